@@ -1,3 +1,3 @@
 file(GLOB_RECURSE protos CONFIGURE_DEPENDS *.proto)
 circula_proto(ledger_proto ${protos})
-circula_layer(ledger LINK circula_crypto circula_ledger_proto leveldb Boost::json)
+circula_layer(ledger LINK circula_crypto circula_ledger_proto leveldb PkgConfig::xxhash Boost::json)

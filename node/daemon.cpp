@@ -67,7 +67,7 @@ Result<void> Daemon::open() {
   if (auto looked = reserve_->look(); !looked) return looked.error();
   if (!reserve_->writable()) log_disk();
   auto started = start_storage(*genesis_, {config_.data_dir.string(), ledger::system_disk(),
-                                           [this](const std::string& name, ledger::LevelDbOptions options) {
+                                           [this](const std::string& name, ledger::StoreOptions options) {
                                              return open_storage(name, std::move(options));
                                            },
                                            [this](const auto& place, const auto& present) {
@@ -86,11 +86,11 @@ Result<void> Daemon::open() {
 }
 
 Result<std::unique_ptr<ledger::Storage>> Daemon::open_storage(const std::string& name,
-                                                              ledger::LevelDbOptions options) {
+                                                              ledger::StoreOptions options) {
   options.on_failure = [this, name, mends = options.notes_corruption](const ledger::Error& failure) {
     end_process(mends ? exit_code_of_state(failure) : exit_code_of(failure), name + "/: " + failure.detail);
   };
-  auto opened = ledger::LevelDbStorage::open(std::move(options));
+  auto opened = ledger::open_store(std::move(options));
   if (!opened) return opened.error();
   for (const ledger::TornTail& torn : (*opened)->torn_tails()) {
     log_event(LogLevel::kWarn, "torn_tail_cut",

@@ -111,7 +111,7 @@ class Daemon final : public Backend {
   // daemon.cpp: starting and stopping.
   [[nodiscard]] ledger::Result<void> open();
   [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open_storage(const std::string& name,
-                                                                              ledger::LevelDbOptions options);
+                                                                              ledger::StoreOptions options);
   void start_replica(Replica::Restored restored);
   [[nodiscard]] TransportOptions transport_options();
   [[nodiscard]] ledger::Result<void> start_transport();

@@ -211,10 +211,8 @@ void Daemon::look_how_far_behind() {
 }
 
 Result<void> Daemon::begin_past(std::uint64_t base) {
-  ledger::LevelDbOptions options;
-  options.instance = ledger::Instance::kState;
-  options.directory = past_directory().string();
-  options.notes_corruption = true;  // rot that no start reads ended the node after every one
+  ledger::StoreOptions options = store_options(ledger::system_disk(), past_directory().string(),
+                                               ledger::Instance::kState, ledger_->rules().number());
   auto state = open_storage("past", options);
   if (!state && state.error().code == Code::E_STORAGE_CORRUPT) {
     remove_past();  // it is executed again

@@ -2,7 +2,7 @@
 
 #include "crypto/encoding.h"
 #include "ledger/proof/chain_file.h"
-#include "ledger/storage/leveldb_storage.h"
+#include "ledger/runs/open_store.h"
 
 namespace circula::ledger {
 namespace {
@@ -13,15 +13,14 @@ bool is_filled(const std::string& directory) {
 }
 
 // None when the directory is not there: opening would create it.
-Result<std::unique_ptr<LevelDbStorage>> open_instance(const std::string& directory, const char* name,
-                                                      Instance instance,
-                                                      std::uint64_t* torn_tails = nullptr) {
+Result<std::unique_ptr<DiskStorage>> open_instance(const std::string& directory, const char* name,
+                                                   Instance instance, std::uint64_t* torn_tails = nullptr) {
   const std::string path = directory + "/" + name;
-  if (!is_filled(path)) return std::unique_ptr<LevelDbStorage>();
-  LevelDbOptions options;
+  if (!is_filled(path)) return std::unique_ptr<DiskStorage>();
+  StoreOptions options;
   options.instance = instance;
   options.directory = path;
-  auto opened = LevelDbStorage::open(std::move(options));
+  auto opened = open_store(std::move(options));
   if (!opened) return opened.error();
   if (torn_tails != nullptr) *torn_tails += (*opened)->torn_tails().size();
   return std::move(*opened);

@@ -6,7 +6,7 @@
 
 namespace circula::ledger {
 
-BackgroundThread::BackgroundThread() : thread_([this] { run(); }) {}
+BackgroundThread::BackgroundThread(const char* name) : thread_([this, name] { run(name); }) {}
 
 BackgroundThread::~BackgroundThread() {
   {
@@ -25,8 +25,8 @@ void BackgroundThread::schedule(Job job) {
   wake_.notify_one();
 }
 
-void BackgroundThread::run() {
-  pthread_setname_np(pthread_self(), "leveldb");
+void BackgroundThread::run(const char* name) {
+  pthread_setname_np(pthread_self(), name);
   std::unique_lock lock(mutex_);
   while (true) {
     wake_.wait(lock, [this] { return stopping_ || !jobs_.empty(); });

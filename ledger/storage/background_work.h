@@ -1,9 +1,9 @@
-// Where LevelDB compacts, and by which clock it waits: the seam at which the simulator takes LevelDB's only
-// thread away from it.
+// Where a store compacts or merges, and by which clock LevelDB waits: the seam at which the simulator takes a store's
+// only thread away from it.
 //
-// LevelDB schedules at most one piece of work of a database at a time, and that piece schedules the next.
-// Whoever runs the work may do so at any later moment, but a write waits for it when the write buffer is full
-// for a second time, and the database's destructor always does.
+// A store schedules at most one piece of work at a time, and that piece schedules the next. Whoever runs the work
+// may do so at any later moment, but a write of LevelDB waits for it when the write buffer is full for a second
+// time, and a store's destructor always does.
 //
 // Threads: all functions from any thread.
 #pragma once
@@ -33,7 +33,7 @@ class BackgroundWork {
 // Production: a thread of its own and the monotonic clock. The destructor finishes what was scheduled.
 class BackgroundThread final : public BackgroundWork {
  public:
-  BackgroundThread();
+  explicit BackgroundThread(const char* name);  // as the system shows the thread
   ~BackgroundThread() override;
   BackgroundThread(const BackgroundThread&) = delete;
   BackgroundThread& operator=(const BackgroundThread&) = delete;
@@ -43,7 +43,7 @@ class BackgroundThread final : public BackgroundWork {
   void sleep_us(std::uint64_t duration_us) override;
 
  private:
-  void run();
+  void run(const char* name);
 
   std::mutex mutex_;  // guards jobs_ and stopping_
   std::condition_variable wake_;

@@ -41,34 +41,25 @@ Status sync_names(DiskCalls& disk, FailureLatch& latch, const std::string& direc
   return Status::OK();
 }
 
-class CountedFile {
- public:
-  CountedFile(DiskCalls& disk, DiskCounters& counters, std::string path, int descriptor)
-      : disk_(disk), counters_(counters), path_(std::move(path)), file_(disk, descriptor) {
-    ++counters_.files_open;
-  }
-  CountedFile(const CountedFile&) = delete;
-  CountedFile& operator=(const CountedFile&) = delete;
-  ~CountedFile() { --counters_.files_open; }
+struct OpenFile {
+  OpenFile(DiskCalls& disk, std::string path, int descriptor)
+      : disk_(disk), path_(std::move(path)), file_(disk, descriptor) {}
 
   Status read(std::uint64_t offset, std::size_t size, Slice* result, char* scratch) const {
     const ssize_t got = pread_all(disk_, file_.number(), scratch, size, offset);
     *result = Slice(scratch, got < 0 ? 0 : static_cast<std::size_t>(got));
     if (got < 0) return read_status(path_);
-    counters_.bytes_read += static_cast<std::uint64_t>(got);
     return Status::OK();
   }
 
   DiskCalls& disk_;
-  DiskCounters& counters_;
   const std::string path_;
   Descriptor file_;
 };
 
 class SequentialFile final : public leveldb::SequentialFile {
  public:
-  SequentialFile(DiskCalls& disk, DiskCounters& counters, const std::string& path, int descriptor)
-      : file_(disk, counters, path, descriptor) {}
+  SequentialFile(DiskCalls& disk, const std::string& path, int descriptor) : file_(disk, path, descriptor) {}
 
   Status Read(std::size_t size, Slice* result, char* scratch) override {
     Status status = file_.read(offset_, size, result, scratch);
@@ -81,28 +72,28 @@ class SequentialFile final : public leveldb::SequentialFile {
   }
 
  private:
-  CountedFile file_;
+  OpenFile file_;
   std::uint64_t offset_ = 0;
 };
 
 class RandomAccessFile final : public leveldb::RandomAccessFile {
  public:
-  RandomAccessFile(DiskCalls& disk, DiskCounters& counters, const std::string& path, int descriptor)
-      : file_(disk, counters, path, descriptor) {}
+  RandomAccessFile(DiskCalls& disk, const std::string& path, int descriptor)
+      : file_(disk, path, descriptor) {}
 
   Status Read(std::uint64_t offset, std::size_t size, Slice* result, char* scratch) const override {
     return file_.read(offset, size, result, scratch);
   }
 
  private:
-  CountedFile file_;
+  OpenFile file_;
 };
 
 class WritableFile final : public leveldb::WritableFile {
  public:
-  WritableFile(DiskCalls& disk, DiskCounters& counters, FailureLatch& latch, const std::string& path,
-               int descriptor)
-      : file_(disk, counters, path, descriptor), latch_(latch) {
+  WritableFile(DiskCalls& disk, std::atomic<std::uint64_t>& written, FailureLatch& latch,
+               const std::string& path, int descriptor)
+      : file_(disk, path, descriptor), written_(written), latch_(latch) {
     buffer_.reserve(kWriteBufferBytes);
   }
 
@@ -136,7 +127,6 @@ class WritableFile final : public leveldb::WritableFile {
   Status Sync() override {
     if (latch_.tripped()) return refused(latch_);
     if (Status status = Flush(); !status.ok()) return status;
-    ++file_.counters_.syncs;
     if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
     return Status::OK();
   }
@@ -152,11 +142,12 @@ class WritableFile final : public leveldb::WritableFile {
     if (write_all(file_.disk_, file_.file_.number(), data, size) != 0) {
       return failed(latch_, "write", file_.path_);
     }
-    file_.counters_.bytes_written += size;
+    written_ += size;
     return Status::OK();
   }
 
-  CountedFile file_;
+  OpenFile file_;
+  std::atomic<std::uint64_t>& written_;
   FailureLatch& latch_;
   std::string buffer_;
 };
@@ -168,7 +159,7 @@ class HeldLock final : public leveldb::FileLock {};
 LevelDbEnv::LevelDbEnv(DiskCalls& disk, FailureLatch& latch, BackgroundWork* background)
     : disk_(disk),
       latch_(latch),
-      thread_(background == nullptr ? std::make_unique<BackgroundThread>() : nullptr),
+      thread_(background == nullptr ? std::make_unique<BackgroundThread>("leveldb") : nullptr),
       background_(background == nullptr ? *thread_ : *background) {}
 
 Status LevelDbEnv::NewSequentialFile(const std::string& path, leveldb::SequentialFile** file) {
@@ -176,7 +167,7 @@ Status LevelDbEnv::NewSequentialFile(const std::string& path, leveldb::Sequentia
   if (latch_.tripped()) return refused(latch_);
   const int descriptor = disk_.open(path, O_RDONLY);
   if (descriptor < 0) return read_status(path);
-  *file = new SequentialFile(disk_, counters_, path, descriptor);
+  *file = new SequentialFile(disk_, path, descriptor);
   return Status::OK();
 }
 
@@ -185,7 +176,7 @@ Status LevelDbEnv::NewRandomAccessFile(const std::string& path, leveldb::RandomA
   if (latch_.tripped()) return refused(latch_);
   const int descriptor = disk_.open(path, O_RDONLY);
   if (descriptor < 0) return read_status(path);
-  *file = new RandomAccessFile(disk_, counters_, path, descriptor);
+  *file = new RandomAccessFile(disk_, path, descriptor);
   return Status::OK();
 }
 
@@ -194,7 +185,7 @@ Status LevelDbEnv::NewWritableFile(const std::string& path, leveldb::WritableFil
   if (latch_.tripped()) return refused(latch_);
   const int descriptor = disk_.open(path, O_WRONLY | O_CREAT | O_TRUNC);
   if (descriptor < 0) return failed(latch_, "create", path);
-  auto opened = std::make_unique<WritableFile>(disk_, counters_, latch_, path, descriptor);
+  auto opened = std::make_unique<WritableFile>(disk_, written_, latch_, path, descriptor);
   if (Status status = sync_names(disk_, latch_, parent_directory(path)); !status.ok()) return status;
   *file = opened.release();
   return Status::OK();

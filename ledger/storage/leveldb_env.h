@@ -9,7 +9,7 @@
 //     would touch a file fails with that error, and nothing buffered is written any more. No sync is
 //     repeated.
 //  3. Files are read with pread: of a mapped file a read error or a truncation is a SIGBUS.
-//  4. Bytes, syncs and open files are counted.
+//  4. Written bytes are counted.
 //  5. One background thread, of this instance alone, so that compaction of one instance does not delay
 //     another; or what the owner gives in its place (background_work.h).
 //
@@ -30,13 +30,6 @@
 
 namespace circula::ledger {
 
-struct DiskCounters {
-  std::atomic<std::uint64_t> bytes_written{0};
-  std::atomic<std::uint64_t> bytes_read{0};
-  std::atomic<std::uint64_t> syncs{0};
-  std::atomic<std::int64_t> files_open{0};
-};
-
 class SilentLogger final : public leveldb::Logger {
  public:
   void Logv(const char*, std::va_list) override {}
@@ -49,7 +42,7 @@ class LevelDbEnv final : public leveldb::Env {
   LevelDbEnv(const LevelDbEnv&) = delete;
   LevelDbEnv& operator=(const LevelDbEnv&) = delete;
 
-  [[nodiscard]] const DiskCounters& counters() const { return counters_; }
+  [[nodiscard]] std::uint64_t bytes_written() const { return written_; }
 
   leveldb::Status NewSequentialFile(const std::string& path, leveldb::SequentialFile** file) override;
   leveldb::Status NewRandomAccessFile(const std::string& path, leveldb::RandomAccessFile** file) override;
@@ -73,7 +66,7 @@ class LevelDbEnv final : public leveldb::Env {
  private:
   DiskCalls& disk_;
   FailureLatch& latch_;
-  DiskCounters counters_;
+  std::atomic<std::uint64_t> written_{0};
   const std::unique_ptr<BackgroundThread> thread_;
   BackgroundWork& background_;
 };

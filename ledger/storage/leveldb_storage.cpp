@@ -7,7 +7,6 @@
 #include <leveldb/options.h>
 #include <leveldb/write_batch.h>
 
-#include <atomic>
 #include <utility>
 
 #include "crypto/encoding.h"
@@ -20,11 +19,10 @@ namespace {
 
 constexpr std::size_t kKiB = 1024;
 constexpr std::size_t kMiB = 1024 * kKiB;
-constexpr const char* kCorruptFile = "/CORRUPT";
 constexpr int kBloomBitsPerKey = 10;  // 1 % false positives; what Bitcoin and geth use
 
-// A write buffer exists twice while it is flushed, and is what an open replays at most. Open files: five
-// instances stay below 550, so that a limit of 1,024 leaves room for sockets.
+// A write buffer exists twice while it is flushed, and is what an open replays at most. Open files: four
+// instances stay below 500, so that a limit of 1,024 leaves room for sockets.
 struct Tuning {
   std::size_t write_buffer_bytes;
   std::size_t table_bytes;
@@ -42,9 +40,8 @@ Tuning tuning_of(Instance instance) {
       return {1 * kMiB, 2 * kMiB, 4 * kKiB, 1 * kMiB, 74, false};
     case Instance::kState:
       return {32 * kMiB, 8 * kMiB, 4 * kKiB, 64 * kMiB, 150, true};
-    case Instance::kViews:
-      return {4 * kMiB, 8 * kMiB, 4 * kKiB, 8 * kMiB, 74, true};
     case Instance::kIndex:
+    case Instance::kViews:
       break;
   }
   return {32 * kMiB, 32 * kMiB, 8 * kKiB, 64 * kMiB, 150, true};
@@ -61,9 +58,9 @@ ByteView bytes(const leveldb::Slice& text) {
 // Everything that a database needs while it is open. Members are destroyed from the last to the first: the
 // database before what it uses, the lock at the very end.
 struct LevelDbStorage::Core {
-  Core(DirectoryLock held, LevelDbOptions chosen)
-      : options(std::move(chosen)),
-        lock(std::move(held)),
+  Core(DirectoryLock held, StoreOptions chosen)
+      : directory(std::move(held), std::move(chosen)),
+        options(directory.options()),
         latch(options.on_failure),
         env(*options.disk, latch, options.background) {}
 
@@ -71,13 +68,6 @@ struct LevelDbStorage::Core {
     if (latch.tripped()) return latch.cause();
     const std::string detail = options.directory + ": " + status.ToString();
     return error(status.IsCorruption() ? Code::E_STORAGE_CORRUPT : Code::E_STORAGE_FAILED, detail);
-  }
-
-  // For the next start; when it cannot be written, that one meets the corruption again.
-  [[nodiscard]] Error noted(Error met) const {
-    if (options.notes_corruption && met.code == Code::E_STORAGE_CORRUPT && !is_noted.exchange(true))
-      (void)write_file_durably(*options.disk, options.directory + kCorruptFile, crypto::as_bytes(met.detail));
-    return met;
   }
 
   [[nodiscard]] leveldb::ReadOptions read_options(const leveldb::Snapshot* at) const {
@@ -100,9 +90,8 @@ struct LevelDbStorage::Core {
                                   const leveldb::Snapshot* at) const;
   [[nodiscard]] Result<void> write(const WriteBatch& batch);
 
-  const LevelDbOptions options;
-  const DirectoryLock lock;
-  mutable std::atomic<bool> is_noted{false};
+  const StoreDirectory directory;
+  const StoreOptions& options;
   std::vector<TornTail> torn_tails;
   FailureLatch latch;
   LevelDbEnv env;
@@ -125,8 +114,7 @@ leveldb::Status LevelDbStorage::Core::open_database() {
   chosen.paranoid_checks = true;
   chosen.reuse_logs = false;  // it would append behind what a crash left (google/leveldb issue 1287)
   chosen.compression = leveldb::kNoCompression;  // hashes and signatures do not shrink
-  chosen.write_buffer_size =
-      options.write_buffer_bytes != 0 ? options.write_buffer_bytes : tuning.write_buffer_bytes;
+  chosen.write_buffer_size = options.work_bytes != 0 ? options.work_bytes : tuning.write_buffer_bytes;
   chosen.max_file_size = tuning.table_bytes;
   chosen.block_size = tuning.block_bytes;
   chosen.max_open_files = tuning.open_files;
@@ -144,9 +132,9 @@ Result<std::optional<Bytes>> LevelDbStorage::Core::get(ByteView key, const level
   std::string stored;
   const leveldb::Status status = db->Get(read_options(at), slice(key), &stored);
   if (status.IsNotFound()) return std::optional<Bytes>{};
-  if (!status.ok()) return noted(to_error(status));
+  if (!status.ok()) return directory.noted(to_error(status));
   auto value = unsealed(key, crypto::as_bytes(stored));
-  if (!value) return noted(value.error());
+  if (!value) return directory.noted(value.error());
   return std::optional<Bytes>(std::move(*value));
 }
 
@@ -171,15 +159,15 @@ Result<void> LevelDbStorage::Core::scan(const KeyRange& range, Direction directi
   while (row->Valid()) {
     // LevelDB's iterator steps over a block that it cannot read and goes on behind it: without this look at
     // the status a row behind the hole would be taken for the next one.
-    if (const leveldb::Status status = row->status(); !status.ok()) return noted(to_error(status));
+    if (const leveldb::Status status = row->status(); !status.ok()) return directory.noted(to_error(status));
     const ByteView key = bytes(row->key());
     if (!range.contains(key)) break;
     const auto value = unsealed(key, bytes(row->value()));
-    if (!value) return noted(value.error());
+    if (!value) return directory.noted(value.error());
     if (!visit(key, *value)) return {};
     direction == Direction::kForward ? row->Next() : row->Prev();
   }
-  if (const leveldb::Status status = row->status(); !status.ok()) return noted(to_error(status));
+  if (const leveldb::Status status = row->status(); !status.ok()) return directory.noted(to_error(status));
   return {};
 }
 
@@ -202,7 +190,7 @@ Result<void> LevelDbStorage::Core::write(const WriteBatch& batch) {
   if (batch.empty()) return {};
   const leveldb::Status status = db->Write(synced, &changes);
   if (status.ok() && !latch.tripped()) return {};
-  latch.trip(noted(to_error(status)));
+  latch.trip(directory.noted(to_error(status)));
   return latch.cause();
 }
 
@@ -224,19 +212,11 @@ class LevelDbStorage::View final : public Snapshot {
   const leveldb::Snapshot* const at_;
 };
 
-Result<std::unique_ptr<LevelDbStorage>> LevelDbStorage::open(LevelDbOptions options) {
-  DiskCalls& disk = *options.disk;
-  auto lock = DirectoryLock::take(disk, options.directory);
+Result<std::unique_ptr<LevelDbStorage>> LevelDbStorage::open(StoreOptions options) {
+  auto lock = StoreDirectory::take(options);
   if (!lock) return lock.error();
-  if (auto claimed = claim_directory(disk, options.directory, options.versions); !claimed) {
-    return claimed.error();
-  }
-  if (file_exists(disk, options.directory + kCorruptFile)) {
-    return error(Code::E_STORAGE_CORRUPT,
-                 options.directory + " was found corrupt while it was open; see the file CORRUPT in it");
-  }
   if (options.quarantine.empty()) options.quarantine = parent_directory(options.directory) + "/quarantine";
-  auto cut = cut_torn_tails(disk, options.directory, options.quarantine);
+  auto cut = cut_torn_tails(*options.disk, options.directory, options.quarantine);
   if (!cut) return cut.error();
   const auto core = std::make_shared<Core>(std::move(*lock), std::move(options));
   core->torn_tails = std::move(*cut);
@@ -262,17 +242,8 @@ Result<std::unique_ptr<Snapshot>> LevelDbStorage::snapshot() const {
 
 bool LevelDbStorage::failed() const { return core_->latch.tripped(); }
 
-const std::vector<TornTail>& LevelDbStorage::torn_tails() const { return core_->torn_tails; }
+std::vector<TornTail> LevelDbStorage::torn_tails() const { return core_->torn_tails; }
 
-StorageCounters LevelDbStorage::counters() const {
-  const DiskCounters& counted = core_->env.counters();
-  return {counted.bytes_written, counted.bytes_read, counted.syncs, counted.files_open};
-}
-
-std::string LevelDbStorage::statistics() const {
-  std::string text;
-  core_->db->GetProperty("leveldb.stats", &text);
-  return text;
-}
+std::uint64_t LevelDbStorage::bytes_written() const { return core_->env.bytes_written(); }
 
 }  // namespace circula::ledger

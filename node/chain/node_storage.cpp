@@ -17,22 +17,39 @@ using ledger::error;
 using ledger::Result;
 
 constexpr std::uint64_t kSubjectsPerLine = 500'000;  // some seconds
+constexpr std::uint64_t kMovedBytesPerLine = 1 << 30;
 
-Result<std::unique_ptr<ledger::Storage>> open_store(const StorageOptions& options, ledger::Instance instance,
-                                                    const std::string& name) {
-  ledger::LevelDbOptions chosen;
-  chosen.instance = instance;
-  chosen.directory = options.directory + "/" + name;
-  chosen.disk = &options.disk;
-  chosen.notes_corruption = instance == ledger::Instance::kState || instance == ledger::Instance::kIndex;
-  return options.open(name, std::move(chosen));
+Result<std::unique_ptr<ledger::Storage>> open_named(const StorageOptions& options, ledger::Instance instance,
+                                                    const std::string& name, std::uint32_t rules = 1) {
+  const ledger::StoreOptions chosen =
+      store_options(options.disk, options.directory + "/" + name, instance, rules);
+  auto opened = options.open(name, chosen);
+  if (!opened) return opened;
+  const auto goes_on = [&, next_line = std::uint64_t{0}](std::uint64_t bytes) mutable {
+    if (bytes >= next_line) {
+      log_event(LogLevel::kInfo, "moves_rows", {{"store", name}, {"bytes", bytes}});
+      next_line = bytes + kMovedBytesPerLine;
+    }
+    return !options.told_to_stop || !options.told_to_stop();
+  };
+  const auto moved = ledger::move_to_a_run(**opened, chosen, goes_on);
+  if (!moved) return moved.error();
+  if (!*moved) return opened;
+  opened->reset();
+  return options.open(name, chosen);
+}
+
+std::uint32_t newest_rules(const ChainStore::Recovered& recovered) {
+  return ledger::rules_of(recovered.members.rbegin()->second);
 }
 
 Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& options, std::uint32_t rules,
                         NodeStorage& storage) {
-  auto state = open_store(options, ledger::Instance::kState, "state");
+  // Those that are there before their rows are moved, and new ones before they get any.
+  if (auto marked = mark_rules(options.disk, options.directory, rules); !marked) return marked;
+  auto state = open_named(options, ledger::Instance::kState, "state", rules);
   if (!state) return state.error();
-  auto index = open_store(options, ledger::Instance::kIndex, "index");
+  auto index = open_named(options, ledger::Instance::kIndex, "index", rules);
   if (!index) return index.error();
   if (auto marked = mark_rules(options.disk, options.directory, rules); !marked) return marked;
   const auto goes_on = [&options, told = std::uint64_t{0}](std::uint64_t subjects) mutable {
@@ -57,9 +74,9 @@ Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& op
 
 Result<void> begin(const ledger::Genesis& genesis, const StorageOptions& options, const std::string& name,
                    ChainStore& store, const ChainStore::Recovered& present) {
-  auto state = open_store(options, ledger::Instance::kState, name);
+  auto state = open_named(options, ledger::Instance::kState, name, newest_rules(present));
   if (!state) return state.error();
-  auto index = open_store(options, ledger::Instance::kIndex, "index");
+  auto index = open_named(options, ledger::Instance::kIndex, "index", newest_rules(present));
   if (!index) return index.error();
   return options.begin({genesis, **state, **index, store}, present);
 }
@@ -105,13 +122,9 @@ Result<void> remove_quarantine(ledger::DiskCalls& disk, const std::string& quara
 Result<bool> has_room_beside(ledger::DiskCalls& disk, const std::string& quarantine) {
   std::uint64_t bytes = 0;
   for (const char* name : {"/state", "/index"}) {
-    std::vector<std::string> files;
-    if (disk.list(quarantine + name, files) != 0 && errno != ENOENT)
-      return ledger::disk_error("list", quarantine + name);
-    for (const std::string& file : files) {
-      std::uint64_t size = 0;
-      if (disk.file_size(quarantine + name + "/" + file, size) == 0) bytes += size;
-    }
+    const auto size = ledger::directory_bytes(disk, quarantine + name);
+    if (!size) return size.error();
+    bytes += *size;
   }
   std::uint64_t free = 0;
   if (disk.free_space(quarantine, free) != 0)
@@ -240,6 +253,17 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
 
 }  // namespace
 
+ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string directory, ledger::Instance instance,
+                                   std::uint32_t rules) {
+  ledger::StoreOptions options;
+  options.instance = instance;
+  options.directory = std::move(directory);
+  options.disk = &disk;
+  options.notes_corruption = instance == ledger::Instance::kState || instance == ledger::Instance::kIndex;
+  options.wants_runs = rules > 1;
+  return options;
+}
+
 Result<void> mark_rules(ledger::DiskCalls& disk, const std::string& directory, std::uint32_t rules) {
   for (const char* name : {"/chain", "/meta", "/state", "/index", "/ahead", "/past"}) {
     if (auto raised = ledger::raise_rules(disk, directory + name, rules); !raised) return raised;
@@ -268,10 +292,10 @@ Result<void> remove_store(ledger::DiskCalls& disk, const std::string& directory)
 
 Result<NodeStorage> open_chain(const ledger::Genesis& genesis, const StorageOptions& options) {
   NodeStorage storage;
-  auto chain = open_store(options, ledger::Instance::kChain, "chain");
+  auto chain = open_named(options, ledger::Instance::kChain, "chain");
   if (!chain) return chain.error();
   storage.chain = std::move(*chain);
-  auto meta = open_store(options, ledger::Instance::kMeta, "meta");
+  auto meta = open_named(options, ledger::Instance::kMeta, "meta");
   if (!meta) return meta.error();
   storage.meta = std::move(*meta);
   storage.store = std::make_unique<ChainStore>(*storage.chain, *storage.meta, genesis);
@@ -288,9 +312,7 @@ Result<StartedStorage> start_storage(const ledger::Genesis& genesis, const Stora
   auto recovered = recover(genesis, options, *storage.store);
   if (!recovered) return recovered.error();
   if (auto changed = change_states(options, *storage.store); !changed) return changed.error();
-  const auto open = [&] {
-    return open_state(genesis, options, ledger::rules_of(recovered->members.rbegin()->second), storage);
-  };
+  const auto open = [&] { return open_state(genesis, options, newest_rules(*recovered), storage); };
   auto opened = open();
   if (!opened && opened.error().code == Code::E_STORAGE_CORRUPT) {
     log_event(LogLevel::kWarn, "state_rebuilt", {{"reason", opened.error().detail}});

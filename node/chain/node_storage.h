@@ -14,8 +14,8 @@
 #include <memory>
 #include <string>
 
+#include "ledger/runs/open_store.h"
 #include "ledger/storage/disk_calls.h"
-#include "ledger/storage/leveldb_storage.h"
 #include "node/chain/chain_store.h"
 #include "node/chain/snapshot_join.h"
 #include "node/replica/replica.h"
@@ -33,13 +33,13 @@ struct StorageOptions {
   ledger::DiskCalls& disk;
   // Opens the store `name`, and may add to the options what concerns neither its place nor its kind.
   std::function<ledger::Result<std::unique_ptr<ledger::Storage>>(const std::string& name,
-                                                                 ledger::LevelDbOptions options)>
+                                                                 ledger::StoreOptions options)>
       open;
   // May fill an empty chain from a snapshot. `present` is what is there.
   std::function<ledger::Result<void>(const SnapshotJoin::Place& place, const ChainStore::Recovered& present)>
       begin = {};
   bool skips_ahead = false;  // also a chain that is not empty: it is far behind
-  // Asked between blocks when many are executed, and while all subjects are read.
+  // Asked between blocks when many are executed, while all subjects are read, and while rows are moved to runs.
   std::function<bool()> told_to_stop = {};
 };
 
@@ -47,6 +47,11 @@ struct StartedStorage {
   NodeStorage storage;
   Replica::Restored restored;  // with the incarnation of this start
 };
+
+// Of a store of a node. What is made by later rules than 1 lies in runs; programs that have only those know LevelDB
+// alone.
+[[nodiscard]] ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string directory,
+                                                 ledger::Instance instance, std::uint32_t rules);
 
 // From now on only a program that has these rules opens the stores of this directory; chain/ first, since all
 // others are made from it. To be done before a block that brings them is written: an older program would take it

@@ -22,8 +22,8 @@ constexpr std::string_view kRecoveryFormat = "circula-recovery-1";
 
 StorageOptions offline(const NodeConfig& config) {
   return {config.data_dir.string(), ledger::system_disk(),
-          [](const std::string&, ledger::LevelDbOptions options) -> Result<std::unique_ptr<ledger::Storage>> {
-            auto opened = ledger::LevelDbStorage::open(std::move(options));
+          [](const std::string&, ledger::StoreOptions options) -> Result<std::unique_ptr<ledger::Storage>> {
+            auto opened = ledger::open_store(std::move(options));
             if (!opened) return opened.error();
             return std::unique_ptr<ledger::Storage>(std::move(*opened));
           }};

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "ledger/storage/leveldb_storage.h"
+#include "ledger/runs/open_store.h"
 #include "ledger/storage/memory_storage.h"
 #include "node/runtime/event_log.h"
 
@@ -14,11 +14,12 @@ using ledger::Result;
 Result<std::unique_ptr<ViewStore>> ViewStore::open(const std::string& directory) {
   if (directory.empty())
     return std::unique_ptr<ViewStore>(new ViewStore(std::make_unique<ledger::MemoryStorage>()));
-  ledger::LevelDbOptions options;
+  ledger::StoreOptions options;
   options.instance = ledger::Instance::kViews;
   options.directory = directory;
   options.notes_corruption = true;
-  auto opened = ledger::LevelDbStorage::open(std::move(options));
+  options.wants_runs = true;
+  auto opened = ledger::open_store(std::move(options));
   if (opened) return std::unique_ptr<ViewStore>(new ViewStore(std::move(*opened)));
   const Code code = opened.error().code;
   if (code != Code::E_STORAGE_CORRUPT && code != Code::E_FORMAT_VERSION) return opened.error();

@@ -1,4 +1,4 @@
-// The store of the views' rows: a LevelDB of its own, views/ in a node's directory. It holds nothing that
+// The store of the views' rows: views/ in a node's directory. It holds nothing that
 // cannot be made again, so one that is damaged, or that another version of the program has written, is
 // removed.
 //

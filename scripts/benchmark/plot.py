@@ -3,7 +3,7 @@
 WIDTH, HEIGHT = 720, 320
 LEFT, RIGHT, TOP, BOTTOM = 56, 120, 40, 44
 LINES = {"all_us": ("all", "#1f4e79"), "executing_us": ("execution", "#2e8b57"),
-         "background_us": ("LevelDB's threads", "#c0722f"), "flushing_us": ("flushing", "#8a8a8a")}
+         "background_us": ("merging", "#c0722f"), "flushing_us": ("flushing", "#8a8a8a")}
 
 
 LABEL_HEIGHT = 15

@@ -2,9 +2,9 @@
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
-// what the last ones took: microseconds of processor time a record (executing blocks, flushing them, LevelDB's own
+// what the last ones took: microseconds of processor time a record (executing blocks, flushing them, the stores' own
 // threads, and all of it), the longest that one block kept the others waiting (milliseconds of processor time), bytes
-// that LevelDB wrote a record, and the memory of the process.
+// that the stores wrote a record, and the memory of the process.
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
 #include <sys/resource.h>
@@ -51,7 +51,7 @@ std::string oid_of(const cli::Cluster& cluster, const std::string& name) {
 // A line for each kReportEvery records.
 class Report {
  public:
-  Report() { std::puts("  records  execute    flush  LevelDB      all longest ms  written     MiB"); }
+  Report() { std::puts("  records  execute    flush  merging      all longest ms  written     MiB"); }
   void show(std::uint64_t records, const ExecutionCost& cost) {
     const auto many = static_cast<double>(records - records_);
     const double parts[] = {(cost.executing_us - last_.executing_us) / many,

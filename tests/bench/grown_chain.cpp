@@ -45,8 +45,8 @@ GrownChain::GrownChain(const ledger::Genesis& genesis, const node::NodeKeys& key
       blocks_(blocks),
       all_threads_us_(processor_us(CLOCK_PROCESS_CPUTIME_ID)),
       this_thread_us_(processor_us(CLOCK_THREAD_CPUTIME_ID)) {
-  const auto open = [this](const std::string&, ledger::LevelDbOptions options) {
-    auto opened = ledger::LevelDbStorage::open(std::move(options));
+  const auto open = [this](const std::string&, ledger::StoreOptions options) {
+    auto opened = ledger::open_store(std::move(options));
     if (!opened) return ledger::Result<std::unique_ptr<ledger::Storage>>(opened.error());
     stores_.push_back(opened->get());
     return ledger::Result<std::unique_ptr<ledger::Storage>>(std::move(*opened));
@@ -128,9 +128,9 @@ void GrownChain::finish(const std::vector<const crypto::SigningKey*>& cosigners)
 ExecutionCost GrownChain::cost() {
   const double others_us = processor_us(CLOCK_PROCESS_CPUTIME_ID) - all_threads_us_ -
                            (processor_us(CLOCK_THREAD_CPUTIME_ID) - this_thread_us_);
-  const std::uint64_t written = std::accumulate(
-      stores_.begin(), stores_.end(), std::uint64_t{0},
-      [](std::uint64_t sum, const auto* store) { return sum + store->counters().bytes_written; });
+  const std::uint64_t written =
+      std::accumulate(stores_.begin(), stores_.end(), std::uint64_t{0},
+                      [](std::uint64_t sum, const auto* store) { return sum + store->bytes_written(); });
   return {executing_us_, flushing_us_, others_us, std::exchange(longest_us_, 0), written};
 }
 

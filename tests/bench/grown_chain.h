@@ -1,14 +1,13 @@
 // The chain of a node that orders alone, in this process: its blocks are executed as any node does it, and kept
 // where the node will look for them.
 //
-// Whatever goes wrong is thrown as std::logic_error. Thread rule: one thread; LevelDB has others.
+// Whatever goes wrong is thrown as std::logic_error. Thread rule: one thread; the stores have others.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "ledger/storage/leveldb_storage.h"
 #include "node/chain/node_files.h"
 #include "node/chain/node_storage.h"
 
@@ -18,7 +17,7 @@ namespace circula::bench {
 struct ExecutionCost {
   double executing_us = 0;
   double flushing_us = 0;    // in a node, of a thread beside the one that executes
-  double background_us = 0;  // LevelDB's threads
+  double background_us = 0;  // the stores' threads
   double longest_us = 0;     // that a block kept the others waiting, since the last time somebody asked
   std::uint64_t bytes_written = 0;
 };
@@ -48,7 +47,7 @@ class GrownChain {
   const ledger::Genesis& genesis_;
   const node::NodeKeys& keys_;
   Blocks blocks_;
-  std::vector<const ledger::LevelDbStorage*> stores_;
+  std::vector<const ledger::DiskStorage*> stores_;
   node::NodeStorage storage_;
   std::vector<ledger::BlockPtr> unwritten_;
   std::uint64_t flushed_at_ms_ = 0;

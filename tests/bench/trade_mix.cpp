@@ -15,7 +15,8 @@ namespace {
 namespace proto = ledger::proto;
 
 constexpr std::uint64_t kRecordsAnAsset = 60;
-constexpr std::uint64_t kLifetimeMs = 3'600'000;
+constexpr std::uint64_t kLifetimeMs = 600'000;
+constexpr std::uint64_t kMovesForOneOfTheBusiest = 9;
 constexpr std::uint64_t kValidForMs = 365ULL * 24 * 3'600'000;
 constexpr std::uint32_t kSellerPpm = 700'000;
 constexpr std::uint32_t kMovedPpm = 1'000;
@@ -122,8 +123,9 @@ TradeMix::Record TradeMix::certified(std::uint64_t time_ms) {
 
 // Back and forth, so that no table ever runs dry.
 TradeMix::Record TradeMix::moved(std::uint64_t time_ms) {
-  Asset& asset = assets_[draw_.below(assets_.size())];
-  const std::size_t right = draw_.below(std::size(kRights));
+  const bool is_busiest = draw_.below(kMovesForOneOfTheBusiest) == 0;
+  Asset& asset = assets_[is_busiest ? 0 : draw_.below(assets_.size())];
+  const std::size_t right = is_busiest ? 0 : draw_.below(std::size(kRights));
   const bool back = (asset.lent >> right & 1) != 0;
   asset.lent ^= static_cast<std::uint8_t>(1U << right);
   const Trader& from = back ? market_.buyer : market_.seller;

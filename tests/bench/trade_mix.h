@@ -1,5 +1,6 @@
 // The records of a grown market, without end: of sixty records three make a certified asset, which is seven new
-// subjects, and the others move shares in assets that are there, the oldest as likely as the newest.
+// subjects, and the others move shares in assets that are there, the oldest as likely as the newest. One in ten records
+// moves the holding right of the very first asset, which so gets a long history.
 //
 // The same seed, keys and times make the same records. Thread rule: one thread.
 #pragma once

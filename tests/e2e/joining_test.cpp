@@ -35,7 +35,7 @@ class Joining : public Consortium {
     }
     up_again_ = start({"up", "--dir", net(), "--json"}, variables());
     const auto has_past = [&] {
-      return std::filesystem::exists(place + "/past/CURRENT") || told(place, "history_complete");
+      return std::filesystem::exists(place + "/past/VERSION") || told(place, "history_complete");
     };
     EXPECT_TRUE(eventually([&] { return has_past() || final_size(4) >= enough; }));
     if (has_past()) return true;

@@ -88,7 +88,7 @@ std::string AuditSample::findings(const AuditOptions& options) {
 
 void AuditSample::store(const std::string& directory) const {
   const auto open = [&](const char* name, Instance instance) {
-    LevelDbOptions options;
+    StoreOptions options;
     options.instance = instance;
     options.directory = directory + "/" + name;
     auto opened = LevelDbStorage::open(options);

@@ -26,7 +26,7 @@ std::optional<DiskPlan> DiskPlan::draw(std::uint64_t seed, bool fails) {
   Random random(~seed);
   const auto on = [&] { return random.chance(500'000); };
   DiskPlan plan;
-  plan.write_buffer_bytes = std::size_t{1} << random.between(16, 20);
+  plan.work_bytes = std::size_t{1} << random.between(12, 20);  // LevelDB takes 64 KiB at least
   if (!fails) return plan;
   if (on()) plan.faults.read_fails_ppm = random.below(2'000);
   if (on()) plan.faults.write_fails_ppm = random.below(2'000);
@@ -45,8 +45,8 @@ NodeDisk::NodeDisk(const ledger::Genesis& genesis, const DiskPlan& plan, std::ui
       copy_(0),
       reserve_(disk_, kDirectory, kReadOnlyBelow, kWritableFrom) {}
 
-ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open(ledger::LevelDbOptions options) const {
-  options.write_buffer_bytes = plan_.write_buffer_bytes;
+ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open(ledger::StoreOptions options) const {
+  options.work_bytes = plan_.work_bytes;
   auto opened = SimStorage::open(std::move(options));
   if (!opened) return opened.error();
   return std::unique_ptr<ledger::Storage>(std::move(*opened));
@@ -56,16 +56,15 @@ ledger::Result<void> NodeDisk::mark_rules(const ledger::Block& block) {
   return node::mark_rules(disk_, kDirectory, block);
 }
 
-ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open_past() {
-  ledger::LevelDbOptions options;
-  options.instance = ledger::Instance::kState;
-  options.directory = std::string(kDirectory) + "/past";
-  options.disk = &disk_;
+ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open_past(std::uint32_t rules) {
+  auto options =
+      node::store_options(disk_, std::string(kDirectory) + "/past", ledger::Instance::kState, rules);
+  options.notes_corruption = false;  // nothing here makes it again
   return use([&] { return open(std::move(options)); });
 }
 
 ledger::Result<node::Replica::Restored> NodeDisk::start(Begin begin, bool skips_ahead) {
-  const auto open = [this](const std::string&, ledger::LevelDbOptions options) {
+  const auto open = [this](const std::string&, ledger::StoreOptions options) {
     return this->open(std::move(options));
   };
   auto started = use([&]() -> ledger::Result<node::StartedStorage> {
@@ -75,6 +74,7 @@ ledger::Result<node::Replica::Restored> NodeDisk::start(Begin begin, bool skips_
   if (!started) return started.error();
   std::vector<std::string> names;
   (void)disk_.list(kDirectory, names);
+  sometimes<"a node starts from runs">(dynamic_cast<SimStorage&>(*started->storage.state).is_runs());
   sometimes<"a torn tail is cut">(std::ranges::count(names, "quarantine") != 0);
   sometimes<"rotten state is made again">(std::ranges::count(names, "quarantine-state") != 0);
   storage_ = std::move(started->storage);

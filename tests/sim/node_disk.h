@@ -1,4 +1,4 @@
-// The data directory of a simulated node that runs on the storage of the product, LevelDB and all, and what
+// The data directory of a simulated node that runs on the storage of the product, LevelDB, runs and all, and what
 // goes wrong with its disk. It starts as the daemon does (node/chain/node_storage.h).
 //
 // Faults happen to the node alone: whoever reads its ledger from outside meets a good disk, but for rot,
@@ -22,7 +22,7 @@ struct DiskPlan {
   SimDisk::Faults faults;
   std::uint64_t full_every_ms = 0;  // mean; 0: never
   std::uint64_t rot_every_ms = 0;   // of state/ and index/
-  std::size_t write_buffer_bytes = 0;
+  std::size_t work_bytes = 0;
 
   // Of seeds with nodes that run on LevelDB; in the others all keep their rows in memory.
   [[nodiscard]] static std::optional<DiskPlan> draw(std::uint64_t seed, bool fails);
@@ -41,7 +41,7 @@ class NodeDisk {
   // As a node does before it writes the block.
   [[nodiscard]] ledger::Result<void> mark_rules(const ledger::Block& block);
   // Where the past is executed (node/chain/past_fill.h). Closed before the node stops.
-  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open_past();
+  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open_past(std::uint32_t rules);
   // Of this start. The node gives it back, destroyed, before it stops.
   [[nodiscard]] std::unique_ptr<ledger::Ledger> take_ledger() { return std::move(storage_.ledger); }
 
@@ -77,7 +77,7 @@ class NodeDisk {
 
  private:
   void close();
-  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open(ledger::LevelDbOptions options) const;
+  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open(ledger::StoreOptions options) const;
 
   const ledger::Genesis& genesis_;
   DiskPlan plan_;

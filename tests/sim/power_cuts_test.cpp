@@ -22,21 +22,26 @@ using Rows = std::map<Bytes, Bytes>;
 constexpr std::uint64_t kSeeds = kSanitized ? 5 : 40;
 constexpr std::uint64_t kCutsPerSeed = 12;
 
+// kMoved: LevelDB for some lives, and then runs are wanted.
+enum class Store { kLevelDb, kRuns, kMoved };
+
 // One database, and what it must hold.
 class Trial {
  public:
-  Trial(SimDisk& disk, std::uint64_t seed)
-      : disk_(disk), random_(seed), large_ppm_(random_.chance(200'000) ? 500'000 : 30'000) {
+  Trial(SimDisk& disk, std::uint64_t seed, Store store)
+      : disk_(disk), store_(store), random_(seed), large_ppm_(random_.chance(200'000) ? 500'000 : 30'000) {
     options_.instance = ledger::Instance::kState;
     options_.directory = "/state";
     options_.disk = &disk;
-    options_.write_buffer_bytes = 1 << 16;  // the least that LevelDB takes: tables and compactions come soon
+    // The least that LevelDB takes: tables and compactions come soon. Merges take many steps.
+    options_.work_bytes = store == Store::kRuns ? 1 << 14 : 1 << 16;
   }
 
   // Opens, compares, writes until the power fails. What was found wrong; empty: nothing.
   std::string live() {
     disk_.lose_power_in(random_.below(random_.chance(500'000) ? 30 : 600));
-    auto opened = SimStorage::open(options_);
+    options_.wants_runs = store_ == Store::kRuns || (store_ == Store::kMoved && ++lives_ > kCutsPerSeed / 3);
+    auto opened = open();
     std::string wrong;
     if (opened) {
       wrong = compare(**opened);
@@ -53,7 +58,20 @@ class Trial {
 
   [[nodiscard]] std::uint64_t batches() const { return batches_; }
 
+  [[nodiscard]] bool has_run_on_runs() const { return has_run_on_runs_; }
+
  private:
+  ledger::Result<std::unique_ptr<SimStorage>> open() {
+    auto opened = SimStorage::open(options_);
+    if (!opened) return opened;
+    has_run_on_runs_ = has_run_on_runs_ || (*opened)->is_runs();
+    const auto moved = ledger::move_to_a_run(**opened, options_);
+    if (!moved) return moved.error();
+    if (!*moved) return opened;
+    opened->reset();
+    return open();
+  }
+
   std::string compare(const ledger::Storage& storage) {
     Rows found;
     const auto scanned = storage.scan(ledger::KeyRange::all(), ledger::Direction::kForward,
@@ -90,24 +108,46 @@ class Trial {
   }
 
   SimDisk& disk_;
+  Store store_;
   Random random_;
   std::uint64_t large_ppm_;  // of values: then nearly every batch fills the write buffer
-  ledger::LevelDbOptions options_;
+  ledger::StoreOptions options_;
   Rows acknowledged_;
   Rows with_last_;  // and the batch that was not acknowledged
   std::uint64_t batches_ = 0;
+  std::uint64_t lives_ = 0;
+  bool has_run_on_runs_ = false;
 };
 
-TEST(PowerCuts, lose_nothing_acknowledged_and_tear_no_batch) {
+void expect_nothing_lost(Store store) {
+  std::uint64_t on_runs = 0;
   std::uint64_t batches = 0;
   for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
     SimDisk disk(seed);
-    Trial trial(disk, seed);
+    Trial trial(disk, seed, store);
     for (std::uint64_t cut = 0; cut < kCutsPerSeed; ++cut)
       ASSERT_EQ(trial.live(), "") << "seed " << seed << ", life " << cut;
     batches += trial.batches();
+    on_runs += trial.has_run_on_runs() ? 1 : 0;
   }
   EXPECT_GT(batches, 10 * kSeeds);
+  EXPECT_EQ(on_runs, store == Store::kLevelDb ? 0 : kSeeds);
+}
+
+TEST(PowerCuts, lose_nothing_acknowledged_and_tear_no_batch) { expect_nothing_lost(Store::kLevelDb); }
+TEST(PowerCuts, lose_nothing_of_runs_while_they_are_merged) { expect_nothing_lost(Store::kRuns); }
+TEST(PowerCuts, lose_nothing_while_rows_are_moved_to_a_run) { expect_nothing_lost(Store::kMoved); }
+
+template <class Disk>
+bool shows_a_fault(Store store) {
+  for (std::uint64_t seed = 0; seed < 100; ++seed) {
+    Disk disk(seed);
+    Trial trial(disk, seed, store);
+    for (std::uint64_t cut = 0; cut < kCutsPerSeed; ++cut) {
+      if (!trial.live().empty()) return true;
+    }
+  }
+  return false;
 }
 
 // LevelDB's own environment does not sync the directory when a new .log was made.
@@ -127,21 +167,37 @@ class ForgetsLogs final : public SimDisk {
 };
 
 TEST(PowerCuts, find_a_log_that_was_not_synced_into_its_directory) {
-  for (std::uint64_t seed = 0; seed < 100; ++seed) {
-    ForgetsLogs disk(seed);
-    Trial trial(disk, seed);
-    for (std::uint64_t cut = 0; cut < kCutsPerSeed; ++cut) {
-      if (!trial.live().empty()) return;
-    }
+  EXPECT_TRUE(shows_a_fault<ForgetsLogs>(Store::kLevelDb));
+}
+
+// Runs sync their bytes with the one call, and their names with the other.
+struct ForgetsBytes final : SimDisk {
+  using SimDisk::SimDisk;
+  int fdatasync(int) override { return 0; }
+};
+
+struct ForgetsNamesOfRuns final : SimDisk {
+  using SimDisk::SimDisk;
+  int rename(const std::string& from, const std::string& to) override {
+    is_named = to.ends_with(".run");
+    return SimDisk::rename(from, to);
   }
-  ADD_FAILURE() << "a planted bug was not found";
+  int fsync(int descriptor) override {
+    return std::exchange(is_named, false) ? 0 : SimDisk::fsync(descriptor);
+  }
+  bool is_named = false;
+};
+
+TEST(PowerCuts, find_a_run_that_was_not_synced) {
+  EXPECT_TRUE(shows_a_fault<ForgetsBytes>(Store::kRuns));
+  EXPECT_TRUE(shows_a_fault<ForgetsNamesOfRuns>(Store::kRuns));
 }
 
 // Equal seeds give equal files, with tables and compactions: otherwise no simulated seed could be repeated.
 TEST(PowerCuts, come_the_same_way_again) {
-  const auto files_after = [](std::uint64_t seed) {
+  const auto files_after = [](std::uint64_t seed, Store store) {
     SimDisk disk(seed);
-    Trial trial(disk, seed);
+    Trial trial(disk, seed, store);
     for (std::uint64_t cut = 0; cut < kCutsPerSeed; ++cut) EXPECT_EQ(trial.live(), "");
     std::vector<std::string> names;
     EXPECT_EQ(disk.list("/state", names), 0);
@@ -150,8 +206,10 @@ TEST(PowerCuts, come_the_same_way_again) {
       files[name] = ledger::read_file(disk, "/state/" + name, 1 << 30).value();
     return files;
   };
-  EXPECT_EQ(files_after(3), files_after(3));
-  EXPECT_NE(files_after(3), files_after(4));
+  for (const Store store : {Store::kLevelDb, Store::kRuns}) {
+    EXPECT_EQ(files_after(3, store), files_after(3, store));
+    EXPECT_NE(files_after(3, store), files_after(4, store));
+  }
 }
 
 }  // namespace

@@ -1,9 +1,8 @@
-// LevelDB without threads: the storage of the product, whose background work runs in the caller's thread when
-// the call that asked for it has returned, until there is none left (the "baton"). Equal calls on equal disks
-// give equal files.
+// A store of the product without threads: its background work runs in the caller's thread when the call that asked
+// for it has returned (the "baton"). Equal calls on equal disks give equal files.
 //
-// A write never waits for that work: it fills the write buffer once at the most, and begins with none
-// pending.
+// LevelDB's is done until none is left, so a write never waits for it: it fills the write buffer once at the most.
+// Runs get a few steps after each write, so that writes and crashes come in the middle of merges.
 //
 // Threads: one.
 #pragma once
@@ -11,7 +10,7 @@
 #include <deque>
 #include <memory>
 
-#include "ledger/storage/leveldb_storage.h"
+#include "ledger/runs/open_store.h"
 
 namespace circula::sim {
 
@@ -20,7 +19,7 @@ class Baton final : public ledger::BackgroundWork {
   void schedule(Job job) override { jobs_.push_back(job); }
   std::uint64_t now_us() override { return now_us_; }
   void sleep_us(std::uint64_t duration_us) override { now_us_ += duration_us; }
-  void drain();
+  void drain(std::size_t jobs_max = SIZE_MAX);
 
  private:
   std::deque<Job> jobs_;
@@ -30,7 +29,7 @@ class Baton final : public ledger::BackgroundWork {
 class SimStorage final : public ledger::Storage {
  public:
   // `options` but for the background work.
-  [[nodiscard]] static ledger::Result<std::unique_ptr<SimStorage>> open(ledger::LevelDbOptions options);
+  [[nodiscard]] static ledger::Result<std::unique_ptr<SimStorage>> open(ledger::StoreOptions options);
   ~SimStorage() override { baton_->drain(); }
   SimStorage(const SimStorage&) = delete;
   SimStorage& operator=(const SimStorage&) = delete;
@@ -47,13 +46,14 @@ class SimStorage final : public ledger::Storage {
     return storage_->snapshot();
   }
   [[nodiscard]] bool failed() const override { return storage_->failed(); }
+  [[nodiscard]] bool is_runs() const;
 
  private:
-  SimStorage(std::unique_ptr<Baton> baton, std::unique_ptr<ledger::LevelDbStorage> storage)
+  SimStorage(std::unique_ptr<Baton> baton, std::unique_ptr<ledger::DiskStorage> storage)
       : baton_(std::move(baton)), storage_(std::move(storage)) {}
 
   std::unique_ptr<Baton> baton_;
-  std::unique_ptr<ledger::LevelDbStorage> storage_;
+  std::unique_ptr<ledger::DiskStorage> storage_;
 };
 
 }  // namespace circula::sim

@@ -41,7 +41,7 @@ TEST(AuditDirectory, waits_for_a_past_that_has_still_to_come) {
   const test::ScratchDirectory scratch;
   sample.store(scratch.path());
   {
-    LevelDbOptions options;
+    StoreOptions options;
     options.instance = Instance::kMeta;
     options.directory = scratch / "meta";
     auto meta = LevelDbStorage::open(options);
@@ -59,7 +59,7 @@ TEST(AuditDirectory, waits_for_the_node_to_be_down) {
   AuditSample sample(1);
   const ScratchDirectory scratch;
   sample.store(scratch / "node");
-  LevelDbOptions options;
+  StoreOptions options;
   options.directory = scratch / "node/index";
   options.instance = Instance::kIndex;
   const auto running = LevelDbStorage::open(options);
@@ -91,7 +91,7 @@ std::vector<Row> all_rows(const std::string& directory) {
   for (const auto& [name, instance] :
        {std::pair("chain", Instance::kChain), std::pair("meta", Instance::kMeta),
         std::pair("state", Instance::kState), std::pair("index", Instance::kIndex)}) {
-    LevelDbOptions options;
+    StoreOptions options;
     options.instance = instance;
     options.directory = directory + "/" + name;
     const auto storage = LevelDbStorage::open(options);
@@ -144,7 +144,7 @@ TEST(AuditDirectory, finds_a_gap_in_the_chain) {
   const ScratchDirectory scratch;
   sample.store(scratch / "node");
   {
-    LevelDbOptions options;
+    StoreOptions options;
     options.instance = Instance::kChain;
     options.directory = scratch / "node/chain";
     const auto chain = LevelDbStorage::open(options);

@@ -44,11 +44,11 @@ int rows_missing_below(const Storage& storage, int end) {
   return missing;
 }
 
-LevelDbOptions options_for(const fs::path& directory, DiskCalls& disk) {
-  LevelDbOptions options;
+StoreOptions options_for(const fs::path& directory, DiskCalls& disk) {
+  StoreOptions options;
   options.directory = directory.string();
   options.disk = &disk;
-  options.write_buffer_bytes = 65536;  // LevelDB's least: flushes and compactions come soon
+  options.work_bytes = 65536;  // LevelDB's least: flushes and compactions come soon
   return options;
 }
 
@@ -70,7 +70,7 @@ TEST(StorageFailure, x1_acknowledges_nothing_after_a_half_append) {
     return ENOSPC;
   };
   std::vector<Error> told;
-  LevelDbOptions options = options_for(scratch.path() / "chain", disk);
+  StoreOptions options = options_for(scratch.path() / "chain", disk);
   options.on_failure = [&](const Error& cause) { told.push_back(cause); };
   {
     const auto storage = LevelDbStorage::open(options).value();
@@ -314,7 +314,7 @@ TEST_P(OneFailure, latches_and_is_never_retried) {
     failed = true;
     return EIO;
   };
-  LevelDbOptions options = options_for(directory, disk);
+  StoreOptions options = options_for(directory, disk);
   options.on_failure = [&](const Error& cause) {
     EXPECT_EQ(cause.code, Code::E_STORAGE_FAILED);
     ++told;

@@ -9,7 +9,7 @@
 #include <random>
 #include <thread>
 
-#include "ledger/storage/leveldb_storage.h"
+#include "ledger/runs/open_store.h"
 #include "ledger/storage/memory_storage.h"
 #include "tests/ledger/scratch_directory.h"
 
@@ -40,16 +40,23 @@ struct InMemory {
   Storage& get() { return storage; }
 };
 
+template <bool kInRuns>
 struct OnDisk {
   test::ScratchDirectory scratch;
-  std::unique_ptr<LevelDbStorage> storage;
-  OnDisk() {
-    LevelDbOptions options;
-    options.directory = scratch / "state";
-    storage = LevelDbStorage::open(options).value();
-  }
+  std::unique_ptr<DiskStorage> storage = open().value();
   Storage& get() { return *storage; }
+
+  // LevelDB flushes and compacts soon, and merges take several steps.
+  [[nodiscard]] Result<std::unique_ptr<DiskStorage>> open() const {
+    StoreOptions options;
+    options.directory = scratch / "state";
+    options.work_bytes = 65536;
+    options.wants_runs = kInRuns;
+    return open_store(options);
+  }
 };
+struct InLevelDb : OnDisk<false> {};
+struct InRuns : OnDisk<true> {};
 
 template <class Kind>
 class StorageContract : public ::testing::Test {
@@ -58,7 +65,7 @@ class StorageContract : public ::testing::Test {
   Storage& storage_ = kind_.get();
 };
 
-using Kinds = ::testing::Types<InMemory, OnDisk>;
+using Kinds = ::testing::Types<InMemory, InLevelDb, InRuns>;
 TYPED_TEST_SUITE(StorageContract, Kinds);
 
 TYPED_TEST(StorageContract, reads_what_was_written_and_nothing_else) {
@@ -199,22 +206,25 @@ TEST(MemoryStorage, refuses_everything_after_a_failure_until_the_disk_is_repaire
   EXPECT_EQ(storage.get(bytes("a")).value(), bytes("1"));
 }
 
-TEST(LevelDbStorage, keeps_its_directory_open_while_a_snapshot_lives) {
-  test::ScratchDirectory scratch;
-  LevelDbOptions options;
-  options.directory = scratch / "state";
-  auto storage = LevelDbStorage::open(options).value();
+template <class Kind>
+class StorageOnDisk : public ::testing::Test {};
+using DiskKinds = ::testing::Types<InLevelDb, InRuns>;
+TYPED_TEST_SUITE(StorageOnDisk, DiskKinds);
+
+TYPED_TEST(StorageOnDisk, keeps_its_directory_open_while_a_snapshot_lives) {
+  TypeParam disk;
+  auto& storage = disk.storage;
   ASSERT_TRUE(storage->write(puts({{"a", "1"}})));
   auto view = storage->snapshot().value();
   storage.reset();
   EXPECT_EQ(view->get(bytes("a")).value(), bytes("1"));
-  EXPECT_EQ(LevelDbStorage::open(options).error().code, Code::E_STORAGE_LOCKED);
+  EXPECT_EQ(disk.open().error().code, Code::E_STORAGE_LOCKED);
   view.reset();
-  EXPECT_TRUE(LevelDbStorage::open(options));
+  EXPECT_TRUE(disk.open());
 }
 
-// Random batches, reads, scans, snapshots and reopens; a small write buffer makes LevelDB flush and compact.
-TEST(LevelDbStorage, behaves_like_an_ordered_map) {
+// Random batches, reads, scans, snapshots and reopens.
+TYPED_TEST(StorageOnDisk, behaves_like_an_ordered_map) {
   for (const std::uint32_t seed : {1U, 2U, 3U}) {
     SCOPED_TRACE(seed);
     std::mt19937 random(seed);
@@ -226,12 +236,8 @@ TEST(LevelDbStorage, behaves_like_an_ordered_map) {
     };
     const auto random_range = [&] { return KeyRange{random_bytes(4, 5), random_bytes(4, 5)}; };
 
-    test::ScratchDirectory scratch;
-    LevelDbOptions options;
-    options.directory = scratch / "index";
-    options.instance = Instance::kIndex;
-    options.write_buffer_bytes = 65536;
-    std::unique_ptr<LevelDbStorage> storage = LevelDbStorage::open(options).value();
+    TypeParam disk;
+    auto& storage = disk.storage;
     std::map<Bytes, Bytes> model;
 
     const auto expect_equal_scan = [&](const Reader& reader, const std::map<Bytes, Bytes>& expected) {
@@ -288,10 +294,10 @@ TEST(LevelDbStorage, behaves_like_an_ordered_map) {
       if (below(60) == 0) {
         view.reset();
         storage.reset();
-        storage = LevelDbStorage::open(options).value();
+        storage = disk.open().value();
       }
     }
-    EXPECT_GT(storage->counters().bytes_written, 0U);
+    EXPECT_GT(storage->bytes_written(), 0U);
   }
 }
 

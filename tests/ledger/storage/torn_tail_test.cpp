@@ -36,8 +36,8 @@ std::string value_of(int number, std::size_t size) {
   return storage.write(batch);
 }
 
-LevelDbOptions options_for(const fs::path& directory) {
-  LevelDbOptions options;
+StoreOptions options_for(const fs::path& directory) {
+  StoreOptions options;
   static test::UnsyncedDisk disk;
   options.instance = Instance::kChain;
   options.disk = &disk;
@@ -195,9 +195,9 @@ TEST_F(TornTailTest, opens_behind_a_torn_manifest_with_every_acknowledged_write)
   const fs::path database = scratch_.path() / "database";
   ManifestCopier disk(live, database);
   {
-    LevelDbOptions options = options_for(live);
+    StoreOptions options = options_for(live);
     options.disk = &disk;
-    options.write_buffer_bytes = 65536;
+    options.work_bytes = 65536;
     const auto storage = LevelDbStorage::open(options).value();
     for (int i = 0; i < 200; ++i) {
       ASSERT_TRUE(put_row(*storage, i, kValueBytes));

@@ -33,8 +33,8 @@ class NodeStorageTest : public ::testing::Test {
   }
   StorageOptions options(StorageOptions more) {
     const auto open = [](const std::string&,
-                         ledger::LevelDbOptions options) -> ledger::Result<std::unique_ptr<ledger::Storage>> {
-      auto opened = ledger::LevelDbStorage::open(std::move(options));
+                         ledger::StoreOptions options) -> ledger::Result<std::unique_ptr<ledger::Storage>> {
+      auto opened = ledger::open_store(std::move(options));
       if (!opened) return opened.error();
       return std::unique_ptr<ledger::Storage>(std::move(*opened));
     };
@@ -87,6 +87,10 @@ class NodeStorageTest : public ::testing::Test {
       ++found;
     }
     ASSERT_EQ(found, 1);
+  }
+
+  [[nodiscard]] bool is_leveldb(const char* store) const {
+    return fs::exists(scratch_.path() / store / "CURRENT");
   }
 
   ledger::testing::TestChain chain_;
@@ -150,6 +154,30 @@ TEST_F(NodeStorageTest, goes_on_after_a_stop_with_the_blocks_that_are_not_execut
     ASSERT_LE(++stops, kBlocks);
   }
   EXPECT_EQ(stops, kBlocks);
+}
+
+// The released program opens LevelDB alone, and no directory that has later rules than 1.
+TEST_F(NodeStorageTest, moves_the_rows_to_runs_at_the_first_start_with_rules_2) {
+  const auto execute_newest = [&] {
+    const StartedStorage started = start();
+    const auto block = std::make_shared<ledger::Block>(chain_.blocks().back());
+    ASSERT_TRUE(started.storage.store->write({{{}, std::nullopt, {block}}}));
+    ASSERT_TRUE(started.storage.ledger->execute(*block));
+    ASSERT_TRUE(started.storage.ledger->flush());
+  };
+  (void)chain_.execute({});
+  execute_newest();
+  (void)chain_.step_to_rules_2();
+  execute_newest();
+  EXPECT_TRUE(is_leveldb("state") && is_leveldb("index"));
+  for (int starts = 0; starts < 2; ++starts) {
+    const StartedStorage started = start();
+    EXPECT_FALSE(is_leveldb("state") || is_leveldb("index"));
+    EXPECT_TRUE(is_leveldb("chain") && is_leveldb("meta"));
+    EXPECT_EQ(started.restored.executed.height, 2U);
+    EXPECT_EQ(started.storage.ledger->state_root(), chain_.ledger().state_root());
+  }
+  EXPECT_FALSE(fs::exists(scratch_.path() / "quarantine-state"));
 }
 
 // There is no block yet: what a beginning has left in state/ is worth nothing.

@@ -36,8 +36,8 @@ class RecoverySteps : public ::testing::Test {
   }
   ledger::Result<StartedStorage> start(std::uint16_t node) {
     const auto open = [](const std::string&,
-                         ledger::LevelDbOptions options) -> ledger::Result<std::unique_ptr<ledger::Storage>> {
-      auto opened = ledger::LevelDbStorage::open(std::move(options));
+                         ledger::StoreOptions options) -> ledger::Result<std::unique_ptr<ledger::Storage>> {
+      auto opened = ledger::open_store(std::move(options));
       if (!opened) return opened.error();
       return std::unique_ptr<ledger::Storage>(std::move(*opened));
     };

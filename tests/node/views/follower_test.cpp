@@ -124,7 +124,7 @@ TEST_F(FollowedViews, rows_of_another_version_or_chain_are_made_again) {
 
 TEST_F(FollowedViews, damaged_or_missing_rows_are_made_again) {
   const Versions all = follow();
-  ledger::test::write_text(scratch / "views/CURRENT", "MANIFEST-999999\n");
+  ledger::test::write_text(scratch / "views/0000000001-0000000999.run", "no run");
   EXPECT_EQ(follow(), all);
   EXPECT_EQ(told, 16);
   ledger::test::write_text(scratch / "views/VERSION", "circula directory\nformat 99\nrules 1\n");

@@ -1,0 +1,44 @@
+#include "ledger/storage/disk_storage.h"
+
+#include <cerrno>
+
+#include "crypto/encoding.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr const char* kCorruptFile = "/CORRUPT";
+
+}  // namespace
+
+Result<std::uint64_t> directory_bytes(DiskCalls& disk, const std::string& directory) {
+  std::vector<std::string> names;
+  if (disk.list(directory, names) != 0 && errno != ENOENT) return disk_error("list", directory);
+  std::uint64_t bytes = 0;
+  for (const std::string& name : names) {
+    std::uint64_t size = 0;
+    if (disk.file_size(directory + "/" + name, size) == 0) bytes += size;
+  }
+  return bytes;
+}
+
+Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
+  DiskCalls& disk = *options.disk;
+  auto lock = DirectoryLock::take(disk, options.directory);
+  if (!lock) return lock;
+  if (auto claimed = claim_directory(disk, options.directory, options.versions); !claimed)
+    return claimed.error();
+  if (file_exists(disk, options.directory + kCorruptFile)) {
+    return error(Code::E_STORAGE_CORRUPT,
+                 options.directory + " was found corrupt while it was open; see the file CORRUPT in it");
+  }
+  return lock;
+}
+
+Error StoreDirectory::noted(Error met) const {
+  if (options_.notes_corruption && met.code == Code::E_STORAGE_CORRUPT && !is_noted_.exchange(true))
+    (void)write_file_durably(*options_.disk, options_.directory + kCorruptFile, crypto::as_bytes(met.detail));
+  return met;
+}
+
+}  // namespace circula::ledger

@@ -1,0 +1,111 @@
+// Rows that a number makes, and a store of runs whose merges happen when a test says so.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <deque>
+
+#include "ledger/runs/open_store.h"
+#include "ledger/runs/run_format.h"
+#include "tests/ledger/faulty_disk.h"
+
+namespace circula::ledger::runs::testing {
+
+inline Bytes key_of(std::uint32_t number) {
+  Bytes key;
+  crypto::put_u32be(key, number);
+  return key;
+}
+
+inline Bytes value_of(std::uint32_t number) { return Bytes(100, static_cast<std::uint8_t>(number)); }
+
+// [begin, end), each `every`-th.
+inline WriteBatch numbered(std::uint32_t begin, std::uint32_t end, std::uint32_t every = 1) {
+  WriteBatch batch;
+  for (std::uint32_t number = begin; number < end; number += every)
+    batch.put(key_of(number), value_of(number));
+  return batch;
+}
+
+// How many rows there are; each must be what its number makes.
+inline Result<std::uint32_t> count_rows(const Reader& reader) {
+  std::uint32_t count = 0;
+  const auto scanned = reader.scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
+    EXPECT_TRUE(std::ranges::equal(value, value_of(crypto::Reader(key).u32be())));
+    return ++count > 0;
+  });
+  if (!scanned) return scanned.error();
+  return count;
+}
+
+class HeldWork final : public BackgroundWork {
+ public:
+  void schedule(Job job) override { jobs_.push_back(job); }
+  std::uint64_t now_us() override { return 0; }
+  void sleep_us(std::uint64_t) override {}
+  void run(std::size_t jobs = SIZE_MAX) {
+    for (; jobs > 0 && !jobs_.empty(); --jobs, jobs_.pop_front())
+      jobs_.front().function(jobs_.front().argument);
+  }
+
+ private:
+  std::deque<Job> jobs_;
+};
+
+class RoomyDisk final : public test::FaultyDisk {
+ public:
+  std::uint64_t free = std::uint64_t{1} << 40;
+
+  int free_space(const std::string&, std::uint64_t& free_bytes) override {
+    free_bytes = free;
+    return 0;
+  }
+};
+
+class RunsTest : public ::testing::Test {
+ protected:
+  RunsTest() {
+    options_.directory = scratch_ / "state";
+    options_.disk = &disk_;
+    options_.background = &work_;
+    options_.wants_runs = true;
+  }
+  ~RunsTest() override { close(); }
+
+  Result<void> open() {
+    close();
+    auto opened = open_store(options_);
+    if (!opened) return opened.error();
+    store_ = std::move(*opened);
+    return {};
+  }
+  void close() {
+    work_.run();
+    store_.reset();
+  }
+
+  [[nodiscard]] std::string path_of(Writes writes) const {
+    return options_.directory + "/" + file_name(writes);
+  }
+  // But LOCK and VERSION; a run as "1-4".
+  [[nodiscard]] std::string files() {
+    std::vector<std::string> names;
+    EXPECT_EQ(disk_.list(options_.directory, names), 0);
+    std::string text;
+    for (const std::string& name : names) {
+      if (name == "LOCK" || name == "VERSION") continue;
+      const auto writes = writes_of(name);
+      text += (text.empty() ? "" : " ") +
+              (writes ? std::to_string(writes->first) + "-" + std::to_string(writes->last) : name);
+    }
+    return text;
+  }
+
+  test::ScratchDirectory scratch_;
+  RoomyDisk disk_;
+  HeldWork work_;
+  StoreOptions options_;
+  std::unique_ptr<DiskStorage> store_;
+};
+
+}  // namespace circula::ledger::runs::testing
