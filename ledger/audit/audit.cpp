@@ -4,6 +4,7 @@
 
 #include "crypto/encoding.h"
 #include "ledger/audit/audit_about.h"
+#include "ledger/audit/audit_ahead.h"
 #include "ledger/audit/audit_checkpoint.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rows.h"
@@ -26,15 +27,16 @@ class ChainAudit {
 
   Result<AuditReport> run() {
     if (auto begun = begin(); !begun) return begun.error();
+    BlocksAhead ahead(source_.chain, report_.chain_id);
     while (!is_broken_) {
-      auto bytes = source_.chain.next();
-      if (!bytes) {
-        find("I01", "the next block cannot be read: " + bytes.error().detail);
+      auto next = ahead.next(configuration_);
+      if (!next) {
+        find("I01", "the next block cannot be read: " + next.error().detail);
         is_broken_ = true;
         break;
       }
-      if (!*bytes) break;
-      auto go_on = block(**bytes);
+      if (!*next) break;
+      auto go_on = block(**next);
       if (!go_on) return go_on.error();
       is_broken_ = !*go_on;
       if (is_broken_) break;
@@ -169,8 +171,8 @@ class ChainAudit {
   }
 
   // Whether the audit can go on with the next block.
-  Result<bool> block(ByteView bytes) {
-    auto decoded = decode_block(bytes, report_.chain_id);
+  Result<bool> block(const VerifiedBlock& read) {
+    const Result<Block>& decoded = read.block;
     if (!decoded) {
       find("I02", "the block does not decode: " + decoded.error().detail);
       return false;
@@ -184,7 +186,7 @@ class ChainAudit {
       return false;
     }
     const std::size_t found = report_.findings.kept().size();
-    check_signatures(*decoded);
+    check_signatures(read);
     const auto members = ledger_->members();
     if (!members) return members.error();
     if (decoded->frame.header.kind == BlockKind::kRecovery) {
@@ -201,23 +203,19 @@ class ChainAudit {
     return true;
   }
 
-  void check_signatures(const Block& block) {
-    const std::uint32_t node = block.frame.header.proposer;
-    const proto::Member* proposer = find_member(configuration_, node);
-    if (proposer == nullptr) proposer = find_member(configuration_before_, node);
+  void check_signatures(const VerifiedBlock& read) {
+    const BlockFrame& frame = read.block->frame;
+    const proto::Member* proposer = find_member(configuration_, frame.header.proposer);
+    if (proposer == nullptr) proposer = find_member(configuration_before_, frame.header.proposer);
     assert(proposer != nullptr && "check_block() has found it in one of them");
-    std::vector<crypto::VerifyJob> jobs = {
-        signature_job(block.frame, PublicKey::from(crypto::as_bytes(proposer->node_key())))};
-    for (const EnvelopePtr& body : block.bodies) {
-      for (const crypto::VerifyJob& job : body->signature_jobs()) jobs.push_back(job);
-    }
-    const std::vector<bool> good = crypto::verify_batch(jobs);
-    report_.signatures += good.size();
-    for (std::size_t number = 0; number < good.size(); ++number) {
-      if (good[number]) continue;
-      find("I03", std::string(number == 0 ? "the header's" : "an envelope's") + " signature by " +
-                      crypto::to_hex(jobs[number].key.view()) + " does not verify");
-    }
+    const auto forged = [this](const std::string& whose, const PublicKey& key) {
+      find("I03", whose + " signature by " + crypto::to_hex(key.view()) + " does not verify");
+    };
+    // The members may have changed since it was read.
+    const auto key = PublicKey::from(crypto::as_bytes(proposer->node_key()));
+    if (read.header_signed_by != key && !is_signed_by(frame, key)) forged("the header's", key);
+    for (const PublicKey& signer : read.forged) forged("an envelope's", signer);
+    report_.signatures += 1 + read.signatures;
   }
 
   // Members and rules change by steps to what an executed record authorised; from rules 1 on to the next ones

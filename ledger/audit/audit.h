@@ -17,7 +17,7 @@
 // Invariants: 1. a difference is a finding, never an error; an error says that the audit could not be made;
 // 2. a block that cannot be read, decoded or chained ends the audit with its finding; 3. memory holds one
 // state, one history frontier a subject and one row a deal, whatever the length of the chain.
-// Threads: one.
+// Threads: the caller's; others verify signatures meanwhile (audit_ahead.h).
 #pragma once
 
 #include <functional>

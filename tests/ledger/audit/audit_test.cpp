@@ -8,6 +8,7 @@
 #include "crypto/checkpoint.h"
 #include "crypto/encoding.h"
 #include "crypto/sanitized.h"
+#include "ledger/audit/audit_ahead.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/members/identity.pb.h"
@@ -111,6 +112,36 @@ TEST(Audit, finds_a_bad_signature_in_a_block_that_is_chained_well) {
                            sample.chain.key("node-2"));
   sample.blocks.back() = encode_block(block);
   EXPECT_EQ(sample.findings(), "I03");
+}
+
+// Some blocks again and again, until a read fails.
+struct RepeatedBlocks final : ChainSource {
+  Result<std::optional<Bytes>> next() override {
+    if (read == end) return error(Code::E_FILE, "cut off");
+    return blocks[read++ % blocks.size()];
+  }
+  std::vector<Bytes> blocks;
+  std::size_t end = 0;
+  std::size_t read = 0;
+};
+
+TEST(BlocksAhead, come_in_order_and_before_the_error_behind_them) {
+  const AuditSample sample(3);
+  const Genesis& genesis = sample.chain.genesis();
+  RepeatedBlocks chain;
+  chain.blocks = {sample.blocks.at(0), Bytes(100'000, 0xff), sample.blocks.at(1)};
+  chain.end = 200;
+  BlocksAhead ahead(chain, genesis.chain_id());
+  for (std::size_t at = 0; at < chain.end; ++at) {
+    const VerifiedBlock read = ahead.next(genesis.configuration()).value().value();
+    ASSERT_LE(chain.read, at + 60) << "nine portions of six blocks at the most";
+    ASSERT_EQ(read.block.has_value(), at % 3 != 1) << at;
+    if (!read.block) continue;
+    EXPECT_EQ(read.block->frame.header.height, at % 3 == 0 ? 1U : 2U);
+    EXPECT_TRUE(read.header_signed_by);
+    EXPECT_TRUE(read.forged.empty());
+  }
+  EXPECT_EQ(ahead.next(genesis.configuration()).error().detail, "cut off");
 }
 
 TEST(Audit, finds_what_a_node_stored_otherwise) {
