@@ -56,6 +56,17 @@ Result<std::optional<Message>> parse_row(const Result<std::optional<Bytes>>& row
   return std::optional(std::move(message));
 }
 
+// Rows whose keys end with consecutive numbers, `count` of them at the most. A scan reads in every file of the store,
+// a look-up only in the one that has the row.
+Result<void> visit_numbered(const WriteBehind& rows, const KeyRange& range, std::uint64_t count,
+                            const RowVisitor& visit) {
+  if (count != 1) return rows.scan(range, Direction::kForward, visit);
+  const auto row = rows.get(range.begin);
+  if (!row) return row.error();
+  if (*row) visit(range.begin, **row);
+  return {};
+}
+
 // Heads of one tree: stored from kStoredLevel on, computed from leaves below.
 class StoredHashes final : public crypto::HashSource {
  public:
@@ -130,14 +141,16 @@ Result<void> LogIndex::entries(std::uint64_t first,
   // What is not flushed yet is copied before it is looked at: no more of it than is wanted.
   const KeyRange range{number_key('e', first), end == kToTheEnd ? tagged('e' + 1) : number_key('e', end)};
   Result<void> outcome;
-  auto scanned = rows_.scan(range, Direction::kForward, [&](ByteView key, ByteView value) {
-    proto::IndexedEntry row;
-    if (key.size() != 1 + kNumberBytes || !row.ParseFromArray(value.data(), static_cast<int>(value.size()))) {
-      outcome = corrupt("an entry");
-      return false;
-    }
-    return visit(last_u64(key), row);
-  });
+  auto scanned =
+      visit_numbered(rows_, range, end > first ? end - first : 0, [&](ByteView key, ByteView value) {
+        proto::IndexedEntry row;
+        if (key.size() != 1 + kNumberBytes ||
+            !row.ParseFromArray(value.data(), static_cast<int>(value.size()))) {
+          outcome = corrupt("an entry");
+          return false;
+        }
+        return visit(last_u64(key), row);
+      });
   return scanned ? outcome : scanned;
 }
 
@@ -187,24 +200,23 @@ Result<std::vector<HistoryRow>> LogIndex::history(const SubjectKey& key, std::ui
   if (begin >= end) return rows;
   std::size_t bytes = 0;
   Result<void> outcome;
-  auto scanned =
-      rows_.scan({history_key(key_hash, begin), history_key(key_hash, end)}, Direction::kForward,
-                 [&](ByteView row_key, ByteView value) {
-                   if (row_key.size() != 1 + Digest::kSize + kNumberBytes || value.size() < kNumberBytes) {
-                     outcome = corrupt("an event");
-                     return false;
-                   }
-                   if ((bytes += value.size()) > kBytesMax) {
-                     outcome = error(Code::E_LIMIT, "more than 24 MiB of events: ask for a shorter period");
-                     return false;
-                   }
-                   crypto::Reader in(value);
-                   HistoryRow row{last_u64(row_key), in.u64be(), {}};
-                   const ByteView effect = in.bytes(in.remaining());
-                   row.effect.assign(effect.begin(), effect.end());
-                   rows.push_back(std::move(row));
-                   return true;
-                 });
+  const KeyRange range{history_key(key_hash, begin), history_key(key_hash, end)};
+  auto scanned = visit_numbered(rows_, range, end - begin, [&](ByteView row_key, ByteView value) {
+    if (row_key.size() != 1 + Digest::kSize + kNumberBytes || value.size() < kNumberBytes) {
+      outcome = corrupt("an event");
+      return false;
+    }
+    if ((bytes += value.size()) > kBytesMax) {
+      outcome = error(Code::E_LIMIT, "more than 24 MiB of events: ask for a shorter period");
+      return false;
+    }
+    crypto::Reader in(value);
+    HistoryRow row{last_u64(row_key), in.u64be(), {}};
+    const ByteView effect = in.bytes(in.remaining());
+    row.effect.assign(effect.begin(), effect.end());
+    rows.push_back(std::move(row));
+    return true;
+  });
   if (!scanned) return scanned.error();
   if (!outcome) return outcome.error();
   return rows;
