@@ -2,6 +2,7 @@
 import json
 import os
 import subprocess
+import time
 
 BUILT = os.path.abspath(os.environ.get("CIRCULA_BIN", "build/release/bin"))
 CIRCULA = f"{BUILT}/circula"
@@ -9,16 +10,20 @@ COLUMNS = ("records", "executing_us", "flushing_us", "background_us", "all_us", 
 
 
 def grow(place, records):
-    """Makes the ledger; what a record took as it grew, a row for each line that circula-grow prints."""
-    rows = []
-    with subprocess.Popen([f"{BUILT}/circula-grow", place, str(records)], stdout=subprocess.PIPE, text=True) as making:
-        for line in making.stdout:
-            print(f"    {line}", end="", flush=True)
-            if line.split()[0].isdigit():
-                rows.append(dict(zip(COLUMNS, map(float, line.split()))))
-    if making.returncode:
-        raise subprocess.CalledProcessError(making.returncode, making.args)
-    return rows
+    """Makes the ledger, unless it has been made there; what a record took as it grew, a row for each line of circula-grow."""
+    growth = f"{place}/growth.txt"
+    if not os.path.exists(growth):
+        lines = []
+        with subprocess.Popen([f"{BUILT}/circula-grow", place, str(records)], stdout=subprocess.PIPE, text=True) as making:
+            for line in making.stdout:
+                print(f"    {line}", end="", flush=True)
+                lines.append(line)
+        if making.returncode:
+            raise subprocess.CalledProcessError(making.returncode, making.args)
+        with open(growth, "w", encoding="utf-8") as file:
+            file.writelines(lines)
+    with open(growth, encoding="utf-8") as file:
+        return [dict(zip(COLUMNS, map(float, line.split()))) for line in file if line.split()[0].isdigit()]
 
 
 def size_of(folder):
@@ -48,6 +53,17 @@ class Circula:
         if os.path.exists(f"{self.place}/cluster.json"):
             self._run("down")
 
+    def start_again(self):
+        """The seconds of the start."""
+        self._run("down")
+        began = time.monotonic()
+        self._run("up")
+        return time.monotonic() - began
+
+    def url(self):
+        with open(f"{self.place}/cluster.json", encoding="utf-8") as file:
+            return f"http://127.0.0.1:{json.load(file)['nodes'][0]['http_port']}"
+
     def folders(self):
         return [f"{self.place}/{node}" for node in (1, 2, 3)]
 
@@ -62,3 +78,6 @@ class Circula:
         """The answer of `circula bench`, which fails when an acknowledged record is missing anywhere."""
         return self._run("bench", "--clients", str(way.clients), "--records-per-envelope", str(way.batch),
                          "--seconds", str(seconds))
+
+    def load_steadily(self, rate, seconds):
+        return self._run("bench", "--rate", str(rate), "--seconds", str(seconds))

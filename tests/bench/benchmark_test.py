@@ -5,7 +5,7 @@ import sys
 import unittest
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../scripts"))
-from benchmark import plot, table  # noqa: E402  pylint: disable=wrong-import-position
+from benchmark import large, plot, table  # noqa: E402  pylint: disable=wrong-import-position
 from benchmark.instructions import compare  # noqa: E402  pylint: disable=wrong-import-position
 
 Way = collections.namedtuple("Way", "name clients batch")
@@ -31,6 +31,12 @@ class Table(unittest.TestCase):
         self.assertEqual(rows[3], "| One client: p50, ms | 1.5 | 3.0 | 3.0 | "
                                   "2.00 (2.00 to 2.00) | 1.00 (1.00 to 1.00) |")
         self.assertEqual(rows[-1], "| Memory of a node, MiB | 64 | 64 | 64 | 1.00 (1.00 to 1.00) | 1.00 (1.00 to 1.00) |")
+
+
+class Large(unittest.TestCase):
+    def test_months_are_spread_over_the_history_and_never_empty(self):
+        self.assertEqual(large.months(range(1_000, 2_200), 3), [(1_000, 1_010), (1_400, 1_410), (1_800, 1_810)])
+        self.assertEqual(large.months(range(5, 6), 2), [(5, 6), (5, 6)])
 
 
 class Instructions(unittest.TestCase):

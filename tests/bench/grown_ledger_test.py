@@ -7,7 +7,7 @@ import tempfile
 
 os.chdir(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../.."))
 sys.path.insert(0, "scripts")
-from benchmark import circula  # noqa: E402  pylint: disable=wrong-import-position
+from benchmark import circula, large  # noqa: E402  pylint: disable=wrong-import-position
 
 RECORDS = 1_000
 Way = collections.namedtuple("Way", "clients batch")
@@ -19,6 +19,10 @@ with tempfile.TemporaryDirectory() as place:
     with circula.Circula(home) as grown:
         answer = grown.load(Way(clients=2, batch=1), 1)
         assert answer["acknowledged"] > 0, answer
+        found = large.measure(grown, rate=10, seconds=1)
+        assert RECORDS / 20 < found["events"] < RECORDS / 5, found
+        assert all(leaves > 0 for _, leaves in found["proofs"]), found
+    assert circula.grow(home, 2 * RECORDS) == rows, "a ledger that is there is not made again"
     for folder in grown.folders():
         audit = subprocess.run([circula.CIRCULA, "audit", "--dir", folder], stdout=subprocess.PIPE, text=True, check=True)
         records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("records "))
