@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::uint64_t kNewerTimes = 3;
 constexpr std::uint64_t kSmallestBytes =
-    256 << 10;                           // smaller runs count as this large: each costs a look-up as much
+    16 << 10;                            // smaller runs count as this large: each costs a look-up as much
 constexpr std::uint64_t kFreeTimes = 4;  // three stores may merge at once
 
 }  // namespace

@@ -74,7 +74,8 @@ TEST_F(Merged, small_runs_do_not_wait_for_large_ones) {
 }
 
 TEST_F(Merged, a_removed_row_stays_away_and_takes_no_room_in_the_end) {
-  constexpr std::uint32_t kRows = 4'000;  // more than four small runs weigh
+  constexpr std::uint32_t kRows =
+      250;  // three times that is more than four small runs weigh, and less than six
   ASSERT_TRUE(open());
   write_runs(1, kRows);
   const auto remove = [&](std::uint32_t begin, std::uint32_t end) {
