@@ -1,4 +1,4 @@
-// circula-grow DIR [RECORDS=1000000] [--state-only]: a ledger as large as you like, in minutes.
+// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1]: a ledger as large as you like, in minutes.
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
@@ -7,6 +7,7 @@
 // that the stores wrote a record, and the memory of the process.
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
+// --rules-1 founds the chain with the released rules, whose state/ and index/ are LevelDB.
 #include <sys/resource.h>
 
 #include <charconv>
@@ -34,6 +35,7 @@ struct Plan {
   std::string directory;
   std::uint64_t records = 1'000'000;
   bool state_only = false;
+  bool has_rules_1 = false;
 };
 
 std::uint64_t now_ms() {
@@ -106,6 +108,7 @@ void run(const Plan& plan) {
   cli::ClusterPlan voters;
   voters.voters = 3;
   voters.learners = 0;
+  if (plan.has_rules_1) voters.rules = 1;
   const cli::Cluster cluster = cli::found_cluster(directory, voters, silent).value();
   const ledger::Genesis genesis = node::load_genesis(directory + "/genesis.json").value();
   std::vector<node::NodeKeys> nodes;
@@ -137,6 +140,8 @@ bool read_plan(int count, char** words, Plan& plan) {
     const std::string_view word = words[at];
     if (word == "--state-only") {
       plan.state_only = true;
+    } else if (word == "--rules-1") {
+      plan.has_rules_1 = true;
     } else if (plan.directory.empty() && !word.starts_with('-')) {
       plan.directory = word;
     } else {
@@ -153,7 +158,7 @@ bool read_plan(int count, char** words, Plan& plan) {
 int main(int count, char** words) {
   circula::bench::Plan plan;
   if (!circula::bench::read_plan(count, words, plan)) {
-    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only]\n", stderr);
+    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1]\n", stderr);
     return 2;
   }
   try {
