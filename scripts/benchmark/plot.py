@@ -20,10 +20,10 @@ def round_up(value):
 
 
 def apart(places):
-    """The same places from the top down, moved so far that no label covers another one."""
-    lowest, moved = 0, {}
-    for name, y in sorted(places.items(), key=lambda place: place[1]):
-        lowest = moved[name] = max(y, lowest + LABEL_HEIGHT)
+    """The same places from the bottom up, raised so far that no label covers another one, or those of the axis."""
+    highest, moved = HEIGHT, {}
+    for name, y in sorted(places.items(), key=lambda place: -place[1]):
+        highest = moved[name] = min(y, highest - LABEL_HEIGHT)
     return moved
 
 

@@ -52,7 +52,7 @@ class Instructions(unittest.TestCase):
 
 class Plot(unittest.TestCase):
     def test_labels_never_cover_each_other(self):
-        self.assertEqual(plot.apart({"a": 100, "b": 101, "c": 200}), {"a": 100, "b": 115, "c": 200})
+        self.assertEqual(plot.apart({"a": 100, "b": 101, "c": 200}), {"a": 86, "b": 101, "c": 200})
 
     def test_an_axis_ends_at_a_round_number_above_all(self):
         self.assertEqual([plot.round_up(value) for value in (7.5, 101, 300)], [8, 200, 300])
