@@ -26,6 +26,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(--param=ggc-min-heapsize=2097152)
 endif()
 
+# In position-independent code GCC otherwise inlines no function that another library could replace.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+
 # Paths in __FILE__ and in debug information are relative to the source tree: the same tree gives the
 # same binary wherever it is built.
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
