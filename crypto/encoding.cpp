@@ -1,5 +1,6 @@
 #include "crypto/encoding.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace circula::crypto {
@@ -70,6 +71,21 @@ Result<Bytes> decode_bits(std::string_view text, const DecodeTable& table, unsig
   return bytes;
 }
 
+// Left to itself a vector that grows from nothing moves five times on its way to the length of a row's key.
+void make_room(Bytes& out, std::size_t more) {
+  constexpr std::size_t kLeastBytes = 64;
+  if (out.capacity() - out.size() < more)
+    out.reserve(std::max({kLeastBytes, out.size() + more, 2 * out.size()}));
+}
+
+template <std::unsigned_integral T>
+void put_be(Bytes& out, T value) {
+  make_room(out, sizeof value);
+  for (int shift = 8 * (static_cast<int>(sizeof(T)) - 1); shift >= 0; shift -= 8) {
+    out.push_back(static_cast<std::uint8_t>(value >> shift));
+  }
+}
+
 }  // namespace
 
 std::string to_hex(ByteView bytes) { return encode_bits<4>(bytes, kHexDigits); }
@@ -116,6 +132,16 @@ Result<std::uint64_t> u64_from_decimal(std::string_view text) {
     return malformed("a decimal number of 64 bits without leading zeros expected");
   }
   return value;
+}
+
+void put_u8(Bytes& out, std::uint8_t value) { put_be(out, value); }
+void put_u16be(Bytes& out, std::uint16_t value) { put_be(out, value); }
+void put_u32be(Bytes& out, std::uint32_t value) { put_be(out, value); }
+void put_u64be(Bytes& out, std::uint64_t value) { put_be(out, value); }
+
+void put_bytes(Bytes& out, ByteView bytes) {
+  make_room(out, bytes.size());
+  out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
 ByteView Reader::bytes(std::size_t count) {

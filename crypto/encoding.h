@@ -50,17 +50,11 @@ template <class Fixed>
 // An unsigned decimal without sign, spaces or leading zeros.
 [[nodiscard]] Result<std::uint64_t> u64_from_decimal(std::string_view text);
 
-template <std::unsigned_integral T>
-void put_be(Bytes& out, T value) {
-  for (int shift = 8 * (static_cast<int>(sizeof(T)) - 1); shift >= 0; shift -= 8) {
-    out.push_back(static_cast<std::uint8_t>(value >> shift));
-  }
-}
-inline void put_u8(Bytes& out, std::uint8_t value) { out.push_back(value); }
-inline void put_u16be(Bytes& out, std::uint16_t value) { put_be(out, value); }
-inline void put_u32be(Bytes& out, std::uint32_t value) { put_be(out, value); }
-inline void put_u64be(Bytes& out, std::uint64_t value) { put_be(out, value); }
-inline void put_bytes(Bytes& out, ByteView bytes) { out.insert(out.end(), bytes.begin(), bytes.end()); }
+void put_u8(Bytes& out, std::uint8_t value);
+void put_u16be(Bytes& out, std::uint16_t value);
+void put_u32be(Bytes& out, std::uint32_t value);
+void put_u64be(Bytes& out, std::uint64_t value);
+void put_bytes(Bytes& out, ByteView bytes);
 inline void put_bytes(Bytes& out, std::string_view text) { put_bytes(out, as_bytes(text)); }
 
 // Reads a fixed binary layout front to back. A read past the end gives zeros and makes the reader fail for
