@@ -67,11 +67,10 @@ Result<std::optional<Bytes>> WriteBehind::get(ByteView key) const {
 
 WriteBehind::Overlay WriteBehind::overlay(const KeyRange& range) const {
   const std::shared_lock lock(mutex_);
-  Overlay overlay{pending_, aside_, {}};
-  pending_->append_to(overlay.rows, range);
+  Overlay overlay{pending_, aside_, pending_->within(range)};
   if (!aside_) return overlay;
-  HeldRows::Rows earlier, both;
-  aside_->append_to(earlier, range);
+  const HeldRows::Rows earlier = aside_->within(range);
+  HeldRows::Rows both;
   // Of two rows of one key the first source has the one that counts.
   std::ranges::set_union(overlay.rows, earlier, std::back_inserter(both), precedes, &HeldRows::Row::key,
                          &HeldRows::Row::key);

@@ -19,10 +19,10 @@ class WriteBehindRows : public ::testing::Test {
     return std::uniform_int_distribution<std::size_t>(0, end - 1)(random);
   }
 
-  // Few letters, so that keys meet, begin others and differ only behind their first eight bytes.
+  // Few letters, so that keys meet, begin others and differ only behind their first eight or sixteen bytes.
   Bytes key() {
-    Bytes made(below(2) * 8, 'a');
-    for (std::size_t length = 1 + below(3); length > 0; --length)
+    Bytes made(below(3) * 8, 'a');
+    for (std::size_t length = 1 + below(letters_max); length > 0; --length)
       made.push_back(static_cast<std::uint8_t>(below(3) * 127));
     return made;
   }
@@ -77,6 +77,7 @@ class WriteBehindRows : public ::testing::Test {
   }
 
   std::mt19937_64 random{7};  // NOLINT(cert-msc51-cpp): a seed that repeats a failure
+  std::size_t letters_max = 3;
   MemoryStorage storage;
   WriteBehind rows{storage};
   Model model;
@@ -91,6 +92,18 @@ TEST_F(WriteBehindRows, are_those_of_a_map_before_and_after_they_are_stored) {
     compare();
     ASSERT_FALSE(HasFailure()) << "in step " << step;
   }
+}
+
+// Each scan sorts what has come since the last one into a piece, and pieces of many lengths are merged.
+TEST_F(WriteBehindRows, are_those_of_a_map_however_many_come_between_two_scans) {
+  letters_max = 7;
+  for (int step = 0; step < 300; ++step) {
+    for (std::size_t times = std::size_t{1} << below(5); times > 0; --times) change_some();
+    compare();
+    ASSERT_FALSE(HasFailure()) << "in step " << step;
+  }
+  ASSERT_TRUE(rows.flush());
+  EXPECT_EQ(scanned(KeyRange::all(), Direction::kForward), expected(KeyRange::all(), Direction::kForward));
 }
 
 // Reads while a flush is under way: what it writes is still seen, under what has come since.
