@@ -121,8 +121,9 @@ std::vector<StateNode> StateTree::level(unsigned level) const {
   return {first, first + (std::ptrdiff_t{1} << level)};
 }
 
-bool StateTree::contains(std::string_view key) const {
-  const Digest key_hash = sha256(key);
+bool StateTree::contains(std::string_view key) const { return contains_hash(sha256(key)); }
+
+bool StateTree::contains_hash(const Digest& key_hash) const {
   const std::size_t part = part_of(key_hash);
   assert(!lacks(part));
   return parts_[part].find(key_hash) != nullptr;

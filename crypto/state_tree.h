@@ -59,6 +59,7 @@ class StateTree {
   // A proof of membership when the key is there, of absence when not; contains() tells which.
   [[nodiscard]] StateProof prove(std::string_view key) const;
   [[nodiscard]] bool contains(std::string_view key) const;
+  [[nodiscard]] bool contains_hash(const Digest& key_hash) const;
 
  private:
   // The node at which the way to a key leaves the top levels.

@@ -105,22 +105,23 @@ void BlockRun::genesis(const Genesis& genesis) {
 void BlockRun::due(const DueRow& due) {
   const DueRule* rule = chain_.rules.find_due_rule(due.rule);
   assert(rule != nullptr && "due rows are written by rules of this program");
-  const std::optional<Subject> before = state_.subject(due.subject);
+  const SubjectPtr before = state_.subject(due.subject);
   if (!before) return;
+  const Digest seed = before->history.root();
   // The legal time of the event is its due time, however late the block came.
   Execution execution = begin(nullptr, due.time_ms, false);
   rule->execute(execution, due.subject);
   execution.done(due);
-  system_entry(execution, due.rule, due.subject, before->history.root());
+  system_entry(execution, due.rule, due.subject, seed);
 }
 
 void BlockRun::configured(const proto::Configuration& configuration) {
   const SubjectKey subject = config_key("voters/next");
-  const std::optional<Subject> before = state_.subject(subject);
+  const SubjectPtr before = state_.subject(subject);
+  const Digest seed = (before ? before->history : crypto::CompactRange()).root();
   Execution execution = begin(nullptr, time_ms_, false);
   follow_configuration(execution, configuration);
-  system_entry(execution, kRuleConfigured, subject,
-               (before ? before->history : crypto::CompactRange()).root());
+  system_entry(execution, kRuleConfigured, subject, seed);
 }
 
 void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const SubjectKey& subject,
@@ -164,7 +165,7 @@ Result<void> BlockRun::check_expectations(const Execution& execution, const prot
       return error(Code::E_REF, expected.subject() + " is no subject", "expects");
     }
     if (!execution.touched(expected.subject())) continue;
-    const std::optional<Subject> subject = state_.subject(expected.subject());
+    const SubjectPtr subject = state_.subject(expected.subject());
     const std::uint64_t version = subject ? subject->count() : 0;
     if (version != expected.version()) {
       const std::string since = subject ? " since entry " + std::to_string(subject->newest_entry) : "";
@@ -260,7 +261,8 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
     state_.changes().spent[{expiry_hour(record.fields.expires_at_ms()), record.id}] = log_.size();
   }
 
-  proto::IndexedEntry row;
+  proto::IndexedEntry& row = record_row_;
+  row.Clear();
   row.set_body(body);
   row.set_error_detail(outcome.detail);
   row.set_error_field(outcome.field);
@@ -304,7 +306,7 @@ BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, pro
     proto::IndexedEffect& indexed = *row.add_effects();
     effect_bytes_ += effect.subject.size() + effect.bytes.size();
     indexed.set_subject(effect.subject);
-    indexed.set_effect(std::string(crypto::as_text(effect.bytes)));
+    indexed.mutable_effect()->assign(crypto::as_text(effect.bytes));
   }
   for (const Execution::HistoryHead& head : execution.history_heads()) {
     rows_.add_history_head(head.subject, head.level, head.n, head.hash);
@@ -320,7 +322,7 @@ BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, pro
 
 void BlockRun::append(const Entry& entry, proto::IndexedEntry& row) {
   const Bytes bytes = encode(entry);
-  row.set_entry(std::string(crypto::as_text(bytes)));
+  row.mutable_entry()->assign(crypto::as_text(bytes));
   row.set_height(height_);
   const std::uint64_t index = log_.size();
   rows_.add_entry(index, row);

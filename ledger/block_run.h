@@ -57,6 +57,7 @@ class BlockRun {
   std::uint64_t height_;
   std::uint64_t time_ms_;
   IndexWriter rows_;
+  proto::IndexedEntry record_row_;  // of each record in turn: it keeps its memory
   std::size_t effect_bytes_ = 0;
   std::vector<RecordOutcome> outcomes_;
 };

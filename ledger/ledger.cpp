@@ -15,7 +15,7 @@ namespace {
 
 template <class Fields>
 Result<Fields> read_config(BlockState& state, std::string_view name) {
-  const std::optional<Subject> subject = state.subject(config_key(name));
+  const SubjectPtr subject = state.subject(config_key(name));
   Fields fields;
   if (!subject || !fields.ParseFromString(subject->fields)) {
     return error(Code::E_STORAGE_CORRUPT, "state/ has no config/" + std::string(name));

@@ -96,6 +96,9 @@ class Ledger {
   [[nodiscard]] const Rules& rules() const { return *rules_; }
   [[nodiscard]] std::uint64_t time_ms() const { return state_->time_ms(); }
 
+  // A start leaves most of a large state on the disk, and the first blocks wait for what they need of it. This reads some
+  // of it, for a few milliseconds; false: all is here.
+  [[nodiscard]] Result<bool> read_ahead() { return state_->read_ahead(); }
   // E_FORMAT_VERSION when the block brings rules that are not in the book; nothing has changed then.
   [[nodiscard]] Result<ExecutedBlock> execute(const Block& block);
   // Returns when everything that was executed is on the disk.

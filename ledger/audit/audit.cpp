@@ -286,7 +286,7 @@ class ChainAudit {
     if (!index_here && !state_here) return {};
     if (auto flushed = ledger_->flush(); !flushed) return flushed;
     if (index_here) index_.finish(height);
-    if (state_here) compare_state_rows(*source_.state, state_, height, report_.findings);
+    if (state_here) compare_state_rows(*source_.state, state_, ledger_->position(), report_.findings);
     return {};
   }
 

@@ -1,9 +1,11 @@
 #include "ledger/audit/audit_rows.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "crypto/encoding.h"
 #include "ledger/audit/audit_memory.h"
+#include "ledger/members/chain_family.h"
 #include "ledger/state/log_index.h"
 #include "ledger/state/state_rows.h"
 
@@ -143,32 +145,51 @@ void IndexRows::finish(std::uint64_t height) {
   stored_ = nullptr;
 }
 
-void compare_state_rows(const Reader& stored, const Reader& computed, std::uint64_t height,
+void compare_state_rows(const Reader& stored, const Reader& computed, const Position& position,
                         AuditFindings& findings) {
-  // A row on one side that the other lacks or has otherwise; a row with two values is found once.
-  const auto look = [&](const Reader& from, const Reader& in, bool values) {
-    Result<void> outcome;
-    auto scanned = from.scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
-      // A node writes them when it knows them all; each of its starts compares them with the state root.
-      if (key.front() == kHeadRows) return true;
-      auto other = in.get(key);
-      if (!other) {
-        outcome = other.error();
-        return false;
-      }
-      if (!*other) {
-        findings.add("I05", height, row_name("state", key) + (values ? " is one too many" : " is missing"));
-      } else if (values && crypto::as_text(**other) != crypto::as_text(value)) {
-        findings.add("I05", height, row_name("state", key) + " is another than execution gives");
-      }
-      return true;
-    });
-    if (scanned && outcome) return;
-    findings.add("I05", height,
-                 "state/ cannot be read: " + (scanned ? outcome.error().detail : scanned.error().detail));
+  const auto find = [&](ByteView key, const char* what) {
+    findings.add("I05", position.height, row_name("state", key) + what);
   };
-  look(stored, computed, true);
-  look(computed, stored, false);
+  const KeyRange expired{row_tag(kSpentRows), spent_row_key({expiry_hour(position.time_ms), {}})};
+  // A node writes the heads when it knows them all, and each of its starts compares them with the state root. How
+  // far it has dropped ids shows in the ids.
+  const auto is_own = [](ByteView key) {
+    return tag_of(key) == kHeadRows || (tag_of(key) == kDroppedRow && key.size() == 1);
+  };
+  const auto is_needed = [&](ByteView key) { return !is_own(key) && !expired.contains(key); };
+  Result<void> outcome;
+  const auto each = [&outcome](const Reader& rows, const auto& visit) {
+    const auto scanned = rows.scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
+      outcome = visit(key, value);
+      return outcome.has_value();
+    });
+    if (!scanned) outcome = scanned;
+  };
+
+  std::uint64_t missing = 0;
+  each(computed, [&](ByteView key, ByteView) {
+    if (is_needed(key)) ++missing;
+    return Result<void>();
+  });
+  each(stored, [&](ByteView key, ByteView value) -> Result<void> {
+    if (is_own(key)) return {};
+    const auto ours = computed.get(key);
+    if (!ours) return ours.error();
+    if (*ours && is_needed(key)) --missing;
+    if (!*ours) find(key, " is one too many");
+    if (*ours && !std::ranges::equal(**ours, value)) find(key, " is another than execution gives");
+    return {};
+  });
+  // Only to name them: each is a look at the disk.
+  if (outcome && missing > 0) {
+    each(computed, [&](ByteView key, ByteView) -> Result<void> {
+      const auto theirs = stored.get(key);
+      if (!theirs) return theirs.error();
+      if (!*theirs && is_needed(key)) find(key, " is missing");
+      return {};
+    });
+  }
+  if (!outcome) findings.add("I05", position.height, "state/ cannot be read: " + outcome.error().detail);
 }
 
 }  // namespace circula::ledger

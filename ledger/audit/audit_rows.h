@@ -52,8 +52,9 @@ class IndexRows final : public Storage {
   HeldRows held_;
 };
 
-// Every row of state/ against the re-executed state at the same height, both whole.
-void compare_state_rows(const Reader& stored, const Reader& computed, std::uint64_t height,
+// Every row of state/ against the re-executed state at the same position, both whole. Ids that have expired may be
+// missing: blocks drop them little by little, and a node that began with a snapshot never had them.
+void compare_state_rows(const Reader& stored, const Reader& computed, const Position& position,
                         AuditFindings& findings);
 
 }  // namespace circula::ledger

@@ -27,18 +27,13 @@ std::string name_of(Usages usages) {
 
 }  // namespace
 
-std::optional<Subject> BlockState::subject(const SubjectKey& key) {
+SubjectPtr BlockState::subject(const SubjectKey& key) {
   if (const auto changed = changes_.subjects.find(key); changed != changes_.subjects.end())
-    return changed->second;
+    return {SubjectPtr(), &changed->second};
   if (const auto kept = kept_.find(key); kept != kept_.end()) return kept->second;
-  // Most new records ask for what is not there yet: the tree knows without a look at the disk.
-  const auto there = state_.contains(key);
-  if (!there) throw StorageFault{there.error()};
-  if (!*there) return std::nullopt;
-  auto stored = state_.subject(key);
+  auto stored = state_.find(key);
   if (!stored) throw StorageFault{stored.error()};
-  if (!*stored) throw StorageFault{error(Code::E_STORAGE_CORRUPT, "state/ has lost the row of " + key)};
-  if (kept_.size() < kKeptMax) kept_.emplace(key, **stored);
+  if (*stored && kept_.size() < kKeptMax) kept_.emplace(key, *stored);
   return std::move(*stored);
 }
 
@@ -49,15 +44,17 @@ bool BlockState::is_spent(const SpentId& id) {
   return *spent;
 }
 
+Execution::Seen& Execution::see(const SubjectKey& key) {
+  const auto place = seen_.lower_bound(key);
+  if (place != seen_.end() && place->first == key) return place->second;
+  return seen_.emplace_hint(place, key, Seen{state_.subject(key), std::nullopt})->second;
+}
+
 const Subject* Execution::find(const SubjectKey& key) {
   // Bodies name organisations and certificates by text of any length; no such subject is ever written.
   if (key.size() > kSubjectKeyBytesMax) return nullptr;
-  auto place = seen_.find(key);
-  if (place == seen_.end()) {
-    touched_.insert(key);
-    place = seen_.emplace(key, state_.subject(key)).first;
-  }
-  return place->second ? &*place->second : nullptr;
+  const Seen& seen = see(key);
+  return seen.after ? &*seen.after : seen.before.get();
 }
 
 Result<SubjectKey> Execution::object_key(const google::protobuf::Descriptor& fields, const std::string& id,
@@ -78,11 +75,10 @@ std::uint64_t Execution::version(const SubjectKey& key) {
 void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
                        const google::protobuf::Message& effect, const google::protobuf::Message& fields) {
   assert(key.size() <= kSubjectKeyBytesMax);
-  const bool first = changed_.insert(key).second;
-  assert(first && "an entry has at most one effect on a subject");
-  (void)find(key);
-  std::optional<Subject>& subject = seen_[key];
-  if (!subject) subject = Subject{kind_of(key), {}, {}, 0};
+  Seen& seen = see(key);
+  assert(!seen.after && "an entry has at most one effect on a subject");
+  std::optional<Subject>& subject = seen.after;
+  subject = seen.before ? *seen.before : Subject{kind_of(key), {}, {}, 0};
   Effect made{effect_type, subject->count(), std::string(crypto::as_text(serialise_canonical(effect)))};
   if (rules().blinds_effects() && has_blind(subject->kind)) made.blind = state_.secret().blind(key, made.seq);
   Bytes bytes = encode(made);
@@ -139,23 +135,24 @@ Result<void> Execution::require(std::string_view oid, Usages usages, std::string
 
 std::vector<SubjectKey> Execution::touched_of_parties() const {
   std::vector<SubjectKey> keys;
-  std::ranges::copy_if(touched_, std::back_inserter(keys),
-                       [](const SubjectKey& key) { return is_for_parties(row_of(kind_of(key)).audience); });
+  for (const auto& [key, seen] : seen_) {
+    if (is_for_parties(row_of(kind_of(key)).audience)) keys.push_back(key);
+  }
   return keys;
 }
 
 Result<void> Execution::within_limits() const {
   const std::size_t most = rules().limits().subjects_per_entry;
-  if (touched_.size() > most) {
+  if (seen_.size() > most) {
     return error(Code::E_LIMIT, "a record touches at most " + std::to_string(most) + " subjects, this one " +
-                                    std::to_string(touched_.size()));
+                                    std::to_string(seen_.size()));
   }
-  if (changed_.size() > kSubjectsPerEntryMax) {
+  if (effects_.size() > kSubjectsPerEntryMax) {
     return error(Code::E_LIMIT, "a record changes at most " + std::to_string(kSubjectsPerEntryMax) +
-                                    " subjects, this one " + std::to_string(changed_.size()));
+                                    " subjects, this one " + std::to_string(effects_.size()));
   }
-  for (const SubjectKey& key : changed_) {
-    const std::size_t size = seen_.at(key)->fields.size();
+  for (const auto& [key, seen] : seen_) {
+    const std::size_t size = seen.after ? seen.after->fields.size() : 0;
     if (size > kSubjectValueBytesMax - 42) {
       return error(Code::E_LIMIT, key + " would have " + std::to_string(size) + " bytes; 16 KiB are allowed");
     }
@@ -164,13 +161,14 @@ Result<void> Execution::within_limits() const {
 }
 
 void Execution::commit() {
-  for (const SubjectKey& key : changed_) state_.changes().subjects[key] = std::move(*seen_[key]);
+  for (auto& [key, seen] : seen_) {
+    if (seen.after) state_.changes().subjects[key] = std::move(*seen.after);
+  }
   for (const auto& [row, added] : due_) state_.changes().due[row] = added;
 }
 
 void Execution::roll_back() {
-  for (const SubjectKey& key : changed_) seen_.erase(key);
-  changed_.clear();
+  for (auto& [key, seen] : seen_) seen.after.reset();
   due_.clear();
   effects_.clear();
   history_heads_.clear();

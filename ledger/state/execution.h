@@ -9,6 +9,7 @@
 
 #include <google/protobuf/message.h>
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cassert>
 #include <map>
 #include <optional>
@@ -57,7 +58,8 @@ class BlockState {
 
   explicit BlockState(State& state) : state_(state) {}
 
-  [[nodiscard]] std::optional<Subject> subject(const SubjectKey& key);
+  // One that the block has changed is only lent: the next commit() of an entry may change it.
+  [[nodiscard]] SubjectPtr subject(const SubjectKey& key);
   [[nodiscard]] bool is_spent(const SpentId& id);
   [[nodiscard]] StateChanges& changes() { return changes_; }
   // REQUIRES: the rules blind effects, and so changes() had one from the beginning.
@@ -69,7 +71,7 @@ class BlockState {
  private:
   State& state_;
   StateChanges changes_;
-  std::map<SubjectKey, Subject> kept_;  // as they were before the block
+  boost::unordered_flat_map<SubjectKey, SubjectPtr> kept_;  // as they were before the block
 };
 
 // A signature that counts for the record: its key, whose it is and what it may do.
@@ -179,7 +181,7 @@ class Execution {
   // Whether the entry keeps within its bounds; asked once, after the rule.
   [[nodiscard]] Result<void> within_limits() const;
   // Each subject that a record expects a version of must be one that it read or changed.
-  [[nodiscard]] bool touched(const SubjectKey& key) const { return touched_.contains(key); }
+  [[nodiscard]] bool touched(const SubjectKey& key) const { return seen_.contains(key); }
   // Those of the subjects read or changed that only their parties may read.
   [[nodiscard]] std::vector<SubjectKey> touched_of_parties() const;
   [[nodiscard]] const std::vector<AppliedEffect>& effects() const { return effects_; }
@@ -198,6 +200,12 @@ class Execution {
   void roll_back();
 
  private:
+  // A subject that the entry has read or changed.
+  struct Seen {
+    SubjectPtr before;
+    std::optional<Subject> after;  // none: unchanged
+  };
+  [[nodiscard]] Seen& see(const SubjectKey& key);
   [[nodiscard]] const Subject* find(const SubjectKey& key);
   [[nodiscard]] Result<SubjectKey> object_key(const google::protobuf::Descriptor& fields,
                                               const std::string& id, const std::string& field) const;
@@ -206,9 +214,7 @@ class Execution {
   BlockState& state_;
   const ChainContext& chain_;
   Entry entry_;
-  std::map<SubjectKey, std::optional<Subject>> seen_;  // read in this entry, with its changes
-  std::set<SubjectKey> changed_;
-  std::set<SubjectKey> touched_;
+  std::map<SubjectKey, Seen> seen_;
   std::map<DueRow, bool> due_;
   std::vector<AppliedEffect> effects_;
   std::vector<HistoryHead> history_heads_;

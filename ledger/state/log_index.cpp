@@ -37,12 +37,6 @@ constexpr std::size_t kNumberBytes = 8;
 // REQUIRES: at least 8 bytes; whoever reads rows has checked the size.
 std::uint64_t last_u64(ByteView bytes) { return crypto::Reader(bytes.last(kNumberBytes)).u64be(); }
 
-Bytes to_bytes(const google::protobuf::Message& message) {
-  const std::string text = message.SerializeAsString();
-  const ByteView view = crypto::as_bytes(text);
-  return {view.begin(), view.end()};
-}
-
 Error corrupt(std::string_view what) {
   return error(Code::E_STORAGE_CORRUPT, "index/: " + std::string(what) + " does not parse");
 }
@@ -101,6 +95,7 @@ class StoredHashes final : public crypto::HashSource {
 
 Bytes HistoryRow::leaf() const {
   Bytes out;
+  out.reserve(kNumberBytes + effect.size());
   crypto::put_u64be(out, log_index);
   crypto::put_bytes(out, effect);
   return out;
@@ -320,7 +315,7 @@ Result<Bytes> LogIndex::log_tile(unsigned level, std::uint64_t n, std::uint64_t 
 }
 
 void IndexWriter::add_entry(std::uint64_t log_index, const proto::IndexedEntry& row) {
-  rows_.put(number_key('e', log_index), to_bytes(row));
+  rows_.put(number_key('e', log_index), crypto::as_bytes(row.SerializeAsString()));
 }
 
 void IndexWriter::add_history(const SubjectKey& key, const HistoryRow& row) {
@@ -341,11 +336,11 @@ void IndexWriter::add_record(const Digest& record_id, std::uint64_t log_index) {
 }
 
 void IndexWriter::add_envelope(const Digest& envelope_id, const proto::IndexedEnvelope& row) {
-  rows_.put(digest_key('v', envelope_id), to_bytes(row));
+  rows_.put(digest_key('v', envelope_id), crypto::as_bytes(row.SerializeAsString()));
 }
 
 void IndexWriter::add_block(std::uint64_t height, const proto::IndexedBlock& row) {
-  rows_.put(number_key('B', height), to_bytes(row));
+  rows_.put(number_key('B', height), crypto::as_bytes(row.SerializeAsString()));
   Bytes mark;
   crypto::put_u64be(mark, height);
   rows_.put(tagged('p'), mark);

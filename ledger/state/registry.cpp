@@ -24,9 +24,11 @@ const EffectType* Rules::find_effect_type(std::uint16_t number) const {
 
 const SubjectFields* Rules::find_subject_fields(std::string_view key) const {
   const auto parts = static_cast<unsigned>(std::ranges::count(key, '/'));
+  const std::optional<SubjectKind> kind = find_kind(key);
   for (const Family* family : families_) {
     for (const SubjectFields& row : family->subjects) {
-      if (key.starts_with(row.key_prefix) && (row.parts == 0 || row.parts == parts)) return &row;
+      if (row.kind == kind && key.starts_with(row.key_prefix) && (row.parts == 0 || row.parts == parts))
+        return &row;
     }
   }
   return nullptr;

@@ -23,7 +23,7 @@ SpentFilter::Print SpentFilter::print_of(const crypto::Digest& id) const {
 bool SpentFilter::may_hold(const SpentId& id) const {
   const Print print = print_of(id.record_id);
   const std::shared_lock lock(mutex_);
-  if (id.hour < first_hour_) return true;
+  if (!is_whole_ || id.hour < first_hour_) return true;
   const auto hour = hours_.find(id.hour);
   return hour != hours_.end() && hour->second[print.set].contains(print.bits);
 }
@@ -40,6 +40,11 @@ bool SpentFilter::add(const SpentId& id) {
 void SpentFilter::drop_before(std::uint32_t hour) {
   const std::unique_lock lock(mutex_);
   if (hour > first_hour_) give_up_before(hour);
+}
+
+void SpentFilter::set_whole() {
+  const std::unique_lock lock(mutex_);
+  is_whole_ = true;
 }
 
 void SpentFilter::give_up_before(std::uint32_t hour) {

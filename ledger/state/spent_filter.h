@@ -3,8 +3,8 @@
 // ids that were not there.
 //
 // Invariants
-//  1. it has every spent id that expires in the hour first_hour_ or later: one that it lacked could be spent
-//     twice;
+//  1. once it is whole, it has every spent id that expires in the hour first_hour_ or later: one that it lacked
+//     could be spent twice. Until then it may hold any id;
 //  2. an id that it has need not be spent. It keeps 40 bits of a hash, and whoever meets another's looks at
 //     the disk. The hash has a secret key, so nobody can choose ids that meet, or that crowd one place.
 // Threads: one adds and drops, any asks. Crash: it is made again from the rows of state/.
@@ -36,6 +36,8 @@ class SpentFilter {
   // False when its hour is given up.
   bool add(const SpentId& id);
   void drop_before(std::uint32_t hour);
+  // All ids that were spent before it was made have been added.
+  void set_whole();
 
  private:
   // A set that is full moves all that it has, and the block waits. So an hour has many, each full at another time.
@@ -49,10 +51,11 @@ class SpentFilter {
 
   const std::size_t ids_max_;
   const std::array<std::uint8_t, 16> hash_key_;
-  mutable std::shared_mutex mutex_;  // guards the three below
+  mutable std::shared_mutex mutex_;  // guards the four below
   std::map<std::uint32_t, Hour> hours_;
   std::size_t ids_ = 0;
   std::uint32_t first_hour_ = 0;
+  bool is_whole_ = false;
 };
 
 }  // namespace circula::ledger

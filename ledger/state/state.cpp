@@ -10,7 +10,9 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint64_t kHourMs = 3600ULL * 1000;
-constexpr std::size_t kDroppedRowsMax = 16384;  // a block: twice what a block can spend, so it catches up
+constexpr std::size_t kDroppedRowsLeast = 64;
+constexpr std::size_t kDroppedRowsOfRules1 = 16384;  // audits of version 0.1.0 expect just so many
+constexpr std::size_t kIdsAtOnce = 4096;             // read in a few milliseconds
 
 // Ids that expire in an earlier hour than this have expired.
 std::uint32_t hour_of(std::uint64_t time_ms) { return static_cast<std::uint32_t>(time_ms / kHourMs); }
@@ -48,25 +50,27 @@ Result<Position> Position::decode(ByteView bytes) {
 
 Result<std::unique_ptr<State>> State::open(Storage& storage, const StateStart& start) {
   std::unique_ptr<State> state(new State(storage, start.spent_in_memory_max));
-  if (auto loaded = state->load(storage, start); !loaded) return loaded.error();
+  if (auto loaded = state->load(start); !loaded) return loaded.error();
   return state;
 }
 
-Result<void> State::load(Storage& storage, const StateStart& start) {
-  auto stored = storage.get(row_tag(kPositionRow));
+Result<void> State::load(const StateStart& start) {
+  dropped_below_ = row_tag(kSpentRows);
+  auto stored = storage_.get(row_tag(kPositionRow));
   if (!stored) return stored.error();
   if (!*stored) {
     // The position is written with the rows: without it there are none, or they are not to be built upon.
-    auto any = storage.first(KeyRange::all());
+    auto any = storage_.first(KeyRange::all());
     if (!any) return any.error();
     if (*any) return error(Code::E_STORAGE_CORRUPT, "state/ has rows and no position");
+    spent_.set_whole();
     return {};
   }
   auto position = Position::decode(**stored);
   if (!position) return position.error();
   position_ = std::move(*position);
   time_ms_ = position_->time_ms;
-  auto secret = storage.get(row_tag(kSecretRow));
+  auto secret = storage_.get(row_tag(kSecretRow));
   if (!secret) return secret.error();
   if (*secret) {
     if ((*secret)->size() != Digest::kSize)
@@ -74,30 +78,75 @@ Result<void> State::load(Storage& storage, const StateStart& start) {
     secret_ = NodeSecret(Digest::from(**secret));
   }
 
+  auto dropped = storage_.get(row_tag(kDroppedRow));
+  if (!dropped) return dropped.error();
+  // Whatever the row says, nothing but ids is dropped.
+  dropped_below_ = std::max(dropped->value_or(Bytes()), dropped_below_);
+
   Result<std::optional<Digest>> root = std::optional<Digest>();
   if (start.root_of) root = start.root_of(position_->height);
   if (!root) return root.error();
   if (auto loaded = tree_.load(*root, start.progress); !loaded) return loaded;
 
-  // From the last hour down to the present one, or to the one at which there is no more room.
   spent_.drop_before(hour_of(time_ms_));
-  KeyRange unexpired = KeyRange::prefix(row_tag(kSpentRows));
-  crypto::put_u32be(unexpired.begin, hour_of(time_ms_));
-  return storage.scan(unexpired, Direction::kReverse, [&](ByteView key, ByteView) {
+  unread_ids_ = KeyRange::prefix(row_tag(kSpentRows));
+  crypto::put_u32be(unread_ids_->begin, hour_of(time_ms_));
+  return read_some_ids();
+}
+
+// From the last hour down to the present one, or to the one at which there is no more room. What has been spent since
+// the start is in the filter already.
+Result<void> State::read_some_ids() {
+  std::size_t count = 0;
+  std::optional<KeyRange> rest;
+  auto scanned = storage_.scan(*unread_ids_, Direction::kReverse, [&](ByteView key, ByteView) {
     crypto::Reader in(key.subspan(1));
     const std::uint32_t hour = in.u32be();
-    return spent_.add({hour, in.fixed<Digest>()});
+    if (!spent_.add({hour, in.fixed<Digest>()})) return false;
+    if (++count == kIdsAtOnce) rest = KeyRange{unread_ids_->begin, {key.begin(), key.end()}};
+    return !rest;
   });
+  if (!scanned) return scanned;
+  unread_ids_ = std::move(rest);
+  if (!unread_ids_) spent_.set_whole();
+  return {};
+}
+
+// The tree first: a block waits much longer for a part of it than for the row of an id.
+Result<bool> State::read_ahead() {
+  if (auto has_read = tree_.read_ahead(); !has_read || *has_read) return has_read;
+  if (!unread_ids_) return false;
+  if (auto done = read_some_ids(); !done) return done.error();
+  return true;
 }
 
 Result<std::optional<Subject>> State::subject(const SubjectKey& key) const {
-  std::uint64_t publications = 0;
-  {
-    const std::shared_lock lock(kept_mutex_);
-    if (const auto kept = kept_.find(key); kept != kept_.end()) return std::optional(kept->second);
-    publications = publications_;
-  }
-  auto stored = rows_.get(subject_row_key(crypto::sha256(key)));
+  if (const SubjectPtr known = kept(key)) return std::optional(*known);
+  return read(key, crypto::sha256(key));
+}
+
+// Most new records ask for what is not there yet, and the tree knows that.
+Result<SubjectPtr> State::find(const SubjectKey& key) {
+  if (SubjectPtr known = kept(key)) return known;
+  const Digest key_hash = crypto::sha256(key);
+  const auto there = tree_.contains(key_hash);
+  if (!there) return there.error();
+  if (!*there) return SubjectPtr();
+  auto stored = read(key, key_hash);
+  if (!stored) return stored.error();
+  if (!*stored) return error(Code::E_STORAGE_CORRUPT, "state/ has lost the row of " + key);
+  return std::make_shared<const Subject>(std::move(**stored));
+}
+
+SubjectPtr State::kept(const SubjectKey& key) const {
+  const std::shared_lock lock(kept_mutex_);
+  const auto found = kept_.find(key);
+  return found == kept_.end() ? nullptr : found->second;
+}
+
+Result<std::optional<Subject>> State::read(const SubjectKey& key, const Digest& key_hash) const {
+  const std::uint64_t publications = publications_;
+  auto stored = rows_.get(subject_row_key(key_hash));
   if (!stored) return stored.error();
   if (!*stored) return std::optional<Subject>();
   auto row = decode_subject_row(**stored);
@@ -107,7 +156,7 @@ Result<std::optional<Subject>> State::subject(const SubjectKey& key) const {
     // What was published meanwhile may have changed it.
     if (publications == publications_) {
       if (kept_.size() >= kKeptMax) kept_.clear();
-      kept_.emplace(key, row->subject);
+      kept_.emplace(key, std::make_shared<const Subject>(row->subject));
     }
   }
   return std::optional(std::move(row->subject));
@@ -223,18 +272,22 @@ void State::publish(const StateChanges& changes, const Position& position) {
   for (const auto& [key, subject] : changes.subjects) kept_.erase(key);
 }
 
+// An hour that ends may leave millions. A block drops a few more rows than it writes: so they get fewer, and no block
+// takes much longer than it would.
 void State::drop_expired(std::uint64_t time_ms, WriteBatch& rows) {
   if (hour_of(time_ms) <= dropped_hour_) return;
-  KeyRange range{dropped_below_.empty() ? row_tag(kSpentRows) : dropped_below_, row_tag(kSpentRows)};
+  KeyRange range{dropped_below_, row_tag(kSpentRows)};
   crypto::put_u32be(range.end, hour_of(time_ms));
+  const std::size_t most = secret_ ? kDroppedRowsLeast + rows.size() : kDroppedRowsOfRules1;
   std::size_t dropped = 0;
   // A row that cannot be read now is dropped with a later block; nothing that executes looks at it.
   const auto scanned = rows_.scan(range, Direction::kForward, [&](ByteView key, ByteView) {
     rows.remove(key);
     dropped_below_.assign(key.begin(), key.end());
-    return ++dropped < kDroppedRowsMax;
+    return ++dropped < most;
   });
-  if (scanned && dropped < kDroppedRowsMax) dropped_hour_ = hour_of(time_ms);
+  if (scanned && dropped < most) dropped_hour_ = hour_of(time_ms);
+  if (secret_ && dropped > 0) rows.put(row_tag(kDroppedRow), dropped_below_);
 }
 
 }  // namespace circula::ledger

@@ -6,6 +6,7 @@
 //                                        u64be(newest entry) || frontier
 //   'd' || u64be(time_ms) || key || 0x00 || u16be(rule)     due work; no value
 //   'x' || u32be(expiry hour) || record id                   u64be(log index)
+//   'w'                                                      the key below which no 'x' row is left, from rules 2 on
 //   'p'                                                      position
 //   'n'                                                      the nodes' secret[32], from rules 2 on
 //   't' ...                                                  heads of the tree (subject_tree.h), from rules 2 on
@@ -18,6 +19,7 @@
 #pragma once
 
 #include <atomic>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <map>
 #include <memory>
 #include <optional>
@@ -51,6 +53,8 @@ struct Position {
   [[nodiscard]] Bytes encode() const;
   [[nodiscard]] static Result<Position> decode(ByteView bytes);
 };
+
+using SubjectPtr = std::shared_ptr<const Subject>;  // null: there is no such subject
 
 // What one block changes.
 struct StateChanges {
@@ -87,8 +91,12 @@ class State {
   [[nodiscard]] Result<std::vector<DueRow>> due_until(std::uint64_t time_ms, std::size_t limit) const;
   [[nodiscard]] Result<std::optional<std::uint64_t>> next_due_ms() const;
 
-  // Whether the subject is there: mostly without a look at the disk.
-  [[nodiscard]] Result<bool> contains(const SubjectKey& key) { return tree_.contains(key); }
+  // Reads a little of what open() has left on the disk, parts of the tree and spent ids; false: nothing is left.
+  // Answers are the same before, and take longer.
+  [[nodiscard]] Result<bool> read_ahead();
+
+  // As subject(), without a copy; and without a look at the disk when there is none.
+  [[nodiscard]] Result<SubjectPtr> find(const SubjectKey& key);
   [[nodiscard]] Result<crypto::StateProof> prove(const SubjectKey& key) { return tree_.prove(key); }
   // The state root with these changes: updates the tree, which must then be followed by publish().
   [[nodiscard]] Result<Digest> apply(const StateChanges& changes);
@@ -101,20 +109,25 @@ class State {
 
  private:
   State(Storage& storage, std::size_t spent_in_memory_max)
-      : rows_(storage), spent_(spent_in_memory_max), tree_(storage, rows_) {}
-  [[nodiscard]] Result<void> load(Storage& storage, const StateStart& start);
+      : storage_(storage), rows_(storage), spent_(spent_in_memory_max), tree_(storage, rows_) {}
+  [[nodiscard]] Result<void> load(const StateStart& start);
+  [[nodiscard]] Result<void> read_some_ids();
+  [[nodiscard]] SubjectPtr kept(const SubjectKey& key) const;
+  [[nodiscard]] Result<std::optional<Subject>> read(const SubjectKey& key, const Digest& key_hash) const;
   // Ids that expired before `time_ms` can only be E_EXPIRED now: their rows go, some with each block.
   void drop_expired(std::uint64_t time_ms, WriteBatch& rows);
 
+  Storage& storage_;
   WriteBehind rows_;
   SpentFilter spent_;
+  std::optional<KeyRange> unread_ids_;  // rows of spent ids that the filter lacks
   SubjectTree tree_;
   std::optional<Position> position_;
   std::optional<NodeSecret> secret_;
   std::atomic<std::uint64_t> time_ms_{0};
 
-  // Each block asks what is due and what has expired. A scan seeks in every level of LevelDB, and steps over each
-  // row that was removed: so what it found is remembered.
+  // Each block asks what is due and what has expired. A scan seeks in every file of the store, and steps over each
+  // row that was removed: so what it found is remembered, for the millions of ids also over a start.
   Bytes dropped_below_;                    // no id stands there any more
   std::uint32_t dropped_hour_ = 0;         // nor any of an earlier hour
   mutable std::uint64_t due_from_ms_ = 0;  // nothing is due earlier
@@ -124,9 +137,9 @@ class State {
   // Subjects that are asked for with every record. When there are too many all go, and whoever is busy is
   // there again with the next one. Some MB; 64 MiB if each were as large as it may be.
   static constexpr std::size_t kKeptMax = 4096;
-  mutable std::shared_mutex kept_mutex_;  // guards the two below
-  mutable std::map<SubjectKey, Subject> kept_;
-  std::uint64_t publications_ = 0;
+  mutable std::shared_mutex kept_mutex_;  // guards kept_, and changes of publications_
+  mutable boost::unordered_flat_map<SubjectKey, SubjectPtr> kept_;
+  std::atomic<std::uint64_t> publications_{0};
 };
 
 }  // namespace circula::ledger

@@ -40,13 +40,15 @@ Bytes spent_row_key(const SpentId& id) {
 
 Bytes encode_subject_row(const SubjectKey& key, const Subject& subject) {
   const Bytes value = subject.value();
+  const Bytes history = subject.history.serialise();
   Bytes row;
+  row.reserve(2 + key.size() + 4 + value.size() + 8 + history.size());
   crypto::put_u16be(row, static_cast<std::uint16_t>(key.size()));
   crypto::put_bytes(row, key);
   crypto::put_u32be(row, static_cast<std::uint32_t>(value.size()));
   crypto::put_bytes(row, value);
   crypto::put_u64be(row, subject.newest_entry);
-  crypto::put_bytes(row, subject.history.serialise());
+  crypto::put_bytes(row, history);
   return row;
 }
 
@@ -61,7 +63,7 @@ Result<SubjectRow> decode_subject_row(ByteView bytes) {
   auto decoded = decode_state_value(value);
   if (!history || !decoded) return error(Code::E_STORAGE_CORRUPT, "a subject row is malformed");
   row.subject = {decoded->kind, std::move(*history), std::move(decoded->fields), newest_entry};
-  if (row.subject.value() != row.value) {
+  if (row.subject.count() != decoded->count || row.subject.history.root() != decoded->history_root) {
     return error(Code::E_STORAGE_CORRUPT, "the stored history of " + row.key + " is not the committed one");
   }
   return row;

@@ -9,6 +9,7 @@ inline constexpr char kSubjectRows = 's';
 inline constexpr char kHeadRows = 't';
 inline constexpr char kDueRows = 'd';
 inline constexpr char kSpentRows = 'x';
+inline constexpr char kDroppedRow = 'w';
 inline constexpr char kPositionRow = 'p';
 inline constexpr char kSecretRow = 'n';
 [[nodiscard]] inline Bytes row_tag(char tag) { return {static_cast<std::uint8_t>(tag)}; }

@@ -16,6 +16,8 @@ using crypto::StateTree;
 
 // A seek in state/ takes as long as some hundred rows, so small parts are read together with their neighbours.
 constexpr std::size_t kRowsPerSeek = 256;
+// Read ahead between two blocks, in a few milliseconds.
+constexpr std::size_t kRowsAhead = 2'048;
 // When all are read: some 5 MB at a time, a quarter of a second.
 constexpr std::size_t kRowsAtOnce = 65'536;
 
@@ -137,9 +139,20 @@ Error SubjectTree::misfit(std::size_t part) {
                "the subjects in part " + std::to_string(part) + " of state/ are not those of the state root");
 }
 
-Result<bool> SubjectTree::contains(std::string_view key) {
-  if (auto there = need(StateTree::part_of(crypto::sha256(key))); !there) return there.error();
-  return nodes_.contains(key);
+Result<bool> SubjectTree::read_ahead() {
+  bool has_read = false;
+  for (std::size_t rows = 0; whole_below_ < StateTree::kParts && (!has_read || rows < kRowsAhead);
+       ++whole_below_) {
+    has_read = has_read || nodes_.lacks(whole_below_);
+    if (auto there = need(whole_below_); !there) return there.error();
+    rows += nodes_.head(whole_below_).rows;
+  }
+  return has_read;
+}
+
+Result<bool> SubjectTree::contains(const Digest& key_hash) {
+  if (auto there = need(StateTree::part_of(key_hash)); !there) return there.error();
+  return nodes_.contains_hash(key_hash);
 }
 
 Result<crypto::StateProof> SubjectTree::prove(std::string_view key) {

@@ -1,5 +1,6 @@
 // The state tree over the subjects in state/. A start takes no more of it than the heads of its parts
-// (crypto/state_part.h); the subjects of a part are read when one of them is first looked for, changed or proven.
+// (crypto/state_part.h); the subjects of a part are read when one of them is first looked for, changed or proven, or
+// by read_ahead().
 //
 // Rows
 //   't' || u16be(group)    of each 4 parts that have subjects, for each that has: u8(its place among them) ||
@@ -34,7 +35,9 @@ class SubjectTree {
   [[nodiscard]] Result<void> load(const std::optional<crypto::Digest>& root, const Progress& progress);
 
   [[nodiscard]] const crypto::StateTree& nodes() const { return nodes_; }
-  [[nodiscard]] Result<bool> contains(std::string_view key);
+  // Reads some of the parts that have not been needed so far; false: all are here.
+  [[nodiscard]] Result<bool> read_ahead();
+  [[nodiscard]] Result<bool> contains(const crypto::Digest& key_hash);
   [[nodiscard]] Result<crypto::StateProof> prove(std::string_view key);
   [[nodiscard]] Result<void> apply(std::span<const crypto::HashedStateChange> changes);
 
@@ -54,6 +57,7 @@ class SubjectTree {
   const WriteBehind& rows_;
   crypto::StateTree nodes_;
   std::bitset<kGroups> changed_;  // groups whose row is another now
+  std::size_t whole_below_ = 0;   // no part before this one lacks its rows
   bool fits_ = true;
 };
 

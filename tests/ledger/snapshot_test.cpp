@@ -74,6 +74,7 @@ TEST_P(SnapshotOfTrade, has_the_rows_of_who_executed_everything) {
   std::erase_if(executed, [&](const auto& row) {
     if (row.first.front() == kHeadRows) return true;  // the first start writes them
     // Out of time, and dropped with later blocks.
+    if (row.first.front() == kDroppedRow) return true;
     return row.first.front() == kSpentRows && crypto::Reader(ByteView(row.first).subspan(1)).u32be() < now;
   });
   EXPECT_EQ(rows_of(state_), executed);

@@ -240,6 +240,22 @@ TEST(Audit, finds_each_row_of_a_node_that_was_changed_removed_or_added) {
   EXPECT_EQ(sample.findings(), "none");
 }
 
+// A node that began with a snapshot was never given them, while others still drop them.
+TEST(Audit, misses_no_ids_that_have_expired) {
+  AuditSample sample(64, {.rules = 2, .voters = 4});
+  sample.chain.advance_ms(3ULL * 3'600'000);
+  sample.chain.execute({});
+  ASSERT_TRUE(sample.chain.ledger().flush());
+  sample.blocks.push_back(encode_block(sample.chain.blocks().back()));
+  sample.note = sample.chain.final_note();
+  const std::vector<Row> expired = rows_of(sample.chain.state(), "x");
+  ASSERT_GT(expired.size(), 1U);
+  for (const Row& row : expired) change(sample.chain.state(), row.key, std::nullopt);
+  EXPECT_EQ(sample.findings(), "none");
+  change(sample.chain.state(), expired.front().key, Bytes{1});
+  EXPECT_EQ(sample.findings(), "I05");
+}
+
 TEST(Audit, finds_a_final_checkpoint_that_execution_does_not_give) {
   AuditSample sample;
   const std::string origin = sample.chain.genesis().message().origin();

@@ -2,6 +2,7 @@
 
 #include "crypto/hash.h"
 #include "ledger/members/clock.pb.h"
+#include "ledger/state/state_rows.h"
 #include "tests/ledger/identity_records.h"
 
 namespace circula::ledger {
@@ -344,6 +345,88 @@ TEST(State, looks_for_spent_ids_on_the_disk_only_when_memory_cannot_tell) {
   }
   EXPECT_TRUE(State::open(storage, {.spent_in_memory_max = 2}).value()->may_be_spent(id(101, 3)))
       << "not even one hour has room";
+}
+
+TEST(State, knows_each_spent_id_before_and_while_it_reads_them_ahead) {
+  MemoryStorage storage;
+  const auto id = [](std::uint32_t number) {
+    return SpentId{100 + number % 2, crypto::sha256(std::to_string(number))};
+  };
+  std::uint32_t spent = 0;
+  auto state = State::open(storage).value();
+  const auto spend = [&](std::uint32_t count) {
+    StateChanges changes;
+    for (; count > 0; --count) changes.spent[id(spent++)] = 0;
+    state->publish(changes, Position{0, 0, 100ULL * 3'600'000, {}, {}});
+  };
+  spend(10'000);
+  ASSERT_TRUE(state->flush());
+  state = State::open(storage).value();
+  EXPECT_TRUE(state->may_be_spent(id(20'000))) << "the start has not read them all";
+  do {
+    spend(10);
+    for (std::uint32_t number = 0; number < spent + 10; ++number)
+      ASSERT_EQ(state->is_spent(id(number)).value(), number < spent) << number;
+  } while (state->read_ahead().value());
+  EXPECT_FALSE(state->may_be_spent(id(20'000)));
+}
+
+// How many ids state/ has after each block, when 1,000 have expired at once and each block spends 100 new ones.
+std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secret, int blocks) {
+  MemoryStorage storage;
+  const auto state = State::open(storage).value();
+  std::uint32_t spent = 0;
+  const auto spend = [&](std::uint32_t hour, std::uint32_t count) {
+    StateChanges changes;
+    changes.secret = secret;
+    for (; count > 0; --count) changes.spent[{hour, crypto::sha256(std::to_string(spent++))}] = 0;
+    state->publish(changes, Position{0, 0, hour * 3'600'000ULL, {}, {}});
+    EXPECT_TRUE(state->flush());
+    std::size_t ids = 0;
+    EXPECT_TRUE(storage.scan(KeyRange::prefix(row_tag(kSpentRows)), Direction::kForward,
+                             [&](ByteView, ByteView) { return ++ids > 0; }));
+    return ids;
+  };
+  EXPECT_EQ(spend(100, 1'000), 1'000U);
+  std::vector<std::size_t> ids;
+  for (; blocks > 0; --blocks) ids.push_back(spend(101, 100));
+  return ids;
+}
+
+TEST(State, drops_expired_ids_a_little_faster_than_it_spends_new_ones) {
+  EXPECT_EQ(ids_after_an_hour(NodeSecret(), 8),
+            (std::vector<std::size_t>{936, 872, 808, 744, 680, 616, 700, 800}));
+}
+
+TEST(State, drops_expired_ids_with_rules_1_as_audits_of_the_released_program_expect) {
+  EXPECT_EQ(ids_after_an_hour(std::nullopt, 2), (std::vector<std::size_t>{100, 200}));
+}
+
+// A scan steps over each row that was removed, and the first block after a start took seconds for that. A row that
+// nobody has removed shows here where the scan begins.
+TEST(State, drops_ids_after_a_start_from_where_it_had_come) {
+  MemoryStorage storage;
+  const auto block_in = [&](std::uint32_t hour) {
+    const auto state = State::open(storage).value();
+    StateChanges changes;
+    changes.secret = NodeSecret();
+    changes.spent[{hour, crypto::sha256("an id")}] = 0;
+    state->publish(changes, Position{0, 0, hour * 3'600'000ULL, {}, {}});
+    ASSERT_TRUE(state->flush());
+  };
+  const auto has_row = [&](std::uint32_t hour) {
+    return storage.get(spent_row_key({hour, crypto::sha256("an id")})).value().has_value();
+  };
+  block_in(100);
+  block_in(101);
+  EXPECT_FALSE(has_row(100));
+  WriteBatch earlier;
+  earlier.put(spent_row_key({99, crypto::sha256("an id")}), {});
+  ASSERT_TRUE(storage.write(earlier));
+  block_in(102);
+  EXPECT_TRUE(has_row(99));
+  EXPECT_FALSE(has_row(101));
+  EXPECT_TRUE(has_row(102));
 }
 
 // One record expired on its way, and so spent nothing; the other was decided. A node that had skipped ahead

@@ -92,8 +92,16 @@ class SubjectTreeTest : public ::testing::Test {
     EXPECT_EQ(state_->tree().root(), all.root());
     EXPECT_EQ(state_->tree().size(), all.size());
     for (std::size_t number = 0; number < 2 * kSubjects; number += 61) {
-      EXPECT_EQ(state_->contains(key_of(number)).value(), number < kSubjects);
+      EXPECT_EQ(state_->find(key_of(number)).value() != nullptr, number < kSubjects);
       EXPECT_EQ(state_->prove(key_of(number)).value(), all.prove(key_of(number)));
+    }
+  }
+
+  Result<void> read_all_ahead() {
+    for (;;) {
+      const auto has_read = state_->read_ahead();
+      if (!has_read) return has_read.error();
+      if (!*has_read) return {};
     }
   }
 
@@ -129,6 +137,18 @@ TEST_F(SubjectTreeTest, a_start_reads_no_subject_and_a_proof_few) {
   EXPECT_GT(counted_.subjects, 0U);
   EXPECT_LT(counted_.subjects, kSubjects / 4);
   expect_the_tree_of_all();
+}
+
+TEST_F(SubjectTreeTest, is_read_ahead_in_pieces_between_blocks_and_no_subject_twice) {
+  ASSERT_TRUE(state_->read_ahead().value());
+  EXPECT_GT(counted_.subjects, 0U);
+  EXPECT_LT(counted_.subjects, kSubjects);
+  change(0, 3);
+  ASSERT_TRUE(read_all_ahead());
+  EXPECT_EQ(counted_.subjects, kSubjects);
+  change(0, kSubjects);
+  expect_the_tree_of_all();
+  EXPECT_EQ(counted_.subjects, kSubjects) << "nothing was left to read";
 }
 
 TEST_F(SubjectTreeTest, stays_that_of_all_subjects_over_stops_and_crashes) {
@@ -180,9 +200,9 @@ TEST_F(SubjectTreeTest, subjects_that_are_not_those_of_their_head_are_corrupt) {
   ASSERT_TRUE(storage_.write(batch));
   StateChanges changes;
   changes.subjects[key_of(1)] = {SubjectKind::kOrg, {}, "x", 1};
-  const std::function<Error()> all[] = {[&] { return state_->apply(changes).error(); },
-                                        [&] { return state_->prove(key_of(1)).error(); },
-                                        [&] { return state_->contains(key_of(1)).error(); }};
+  const std::function<Error()> all[] = {
+      [&] { return state_->apply(changes).error(); }, [&] { return state_->prove(key_of(1)).error(); },
+      [&] { return state_->find(key_of(1)).error(); }, [&] { return read_all_ahead().error(); }};
   for (const auto& need : all) {
     open();
     ASSERT_EQ(counted_.subjects, 0U);
