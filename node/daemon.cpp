@@ -197,6 +197,7 @@ Result<void> Daemon::start_transport() {
   if (!transport) return transport.error();
   transport_ = std::move(*transport);
   started_ = true;  // whom to connect comes with the replica's first effects
+  execution_->post([this] { read_ahead(); });
   return {};
 }
 
@@ -214,7 +215,10 @@ void Daemon::stop() {
   for (const auto& verifier : verifiers_) verifier->stop();
   if (history_) history_->stop();
   if (disk_) disk_->stop();
-  if (promises_) promises_->stop();
+  if (promises_) {
+    post_checkpoints();
+    promises_->stop();
+  }
   if (answers_) answers_->stop();
   if (execution_) {
     execution_->stop();

@@ -159,7 +159,9 @@ class Daemon final : public Backend {
   void verify(const std::vector<ledger::EnvelopePtr>& envelopes);
   void verify_waiting(std::size_t verifier);
   void publish_final(const FinalCheckpoint& checkpoint);
+  void post_checkpoints();
   void save_checkpoints();
+  void read_ahead();
   void flush_if_due();
   void on_frame(ReceivedFrame frame);
   void publish_status();
@@ -187,6 +189,7 @@ class Daemon final : public Backend {
   FinalReads final_reads_;
   std::map<std::uint64_t, Charge> charges_;  // of what is at the verifiers, by token
   std::uint64_t next_tick_ms_ = 0, last_housekeeping_ms_ = 0;
+  std::optional<std::uint64_t> save_final_at_ms_;  // none: no final checkpoint waits for a promise
   DiskForecast disk_forecast_;
   HealthWatch health_watch_;
   std::uint64_t last_health_ms_ = 0;

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::uint64_t kTickMs = 10;
 constexpr std::uint64_t kHousekeepingMs = 100;
+constexpr std::uint64_t kFinalWaitsMs = 10;      // until a final checkpoint gets a sync of its own
 constexpr std::uint64_t kFlushMs = 1'000;        // at most a second of blocks, or kFlushBytes
 constexpr std::uint64_t kSlowExecutionMs = 100;  // worth a line in the log
 constexpr std::uint64_t kSlowSyncMs = 1'000;
@@ -58,6 +59,7 @@ void Daemon::step() {
     replica_->tick(now, wall_ms());
     next_tick_ms_ = now + kTickMs;  // missed ticks are not made up for
   }
+  if (save_final_at_ms_ && now >= *save_final_at_ms_) post_checkpoints();
   if (now >= last_housekeeping_ms_ + kHousekeepingMs) {
     last_housekeeping_ms_ = now;
     if (auto looked = reserve_->look(); looked && replica_->status().read_only == *looked) {
@@ -123,8 +125,10 @@ void Daemon::carry_out(ReplicaEffects effects) {
     connect();
   }
   if (!effects.writes.empty()) write_blocks(std::move(effects.writes));
-  for (const PeerOutput& output : effects.messages)
-    (void)transport_->send(output.to, kPeerFrameKind, *output.frame);
+  std::vector<PeerTransport::Outgoing> frames;
+  frames.reserve(effects.messages.size());
+  for (const PeerOutput& output : effects.messages) frames.push_back({output.to, *output.frame});
+  transport_->send_all(kPeerFrameKind, frames);
   if (!effects.verify.empty()) verify(effects.verify);
   if (!effects.execute.empty()) execute(std::move(effects.execute));
   if (!effects.promises.empty()) {
@@ -132,7 +136,7 @@ void Daemon::carry_out(ReplicaEffects effects) {
       const Lock lock(promises_mutex_);
       promises_waiting_.insert(promises_waiting_.end(), effects.promises.begin(), effects.promises.end());
     }
-    promises_->post([this] { save_checkpoints(); });
+    post_checkpoints();
   }
   for (Admission& admission : effects.admissions) {
     const auto charge = charges_.extract(admission.token);
@@ -193,6 +197,11 @@ void Daemon::write_blocks(std::vector<BlockWrite> writes) {
   });
 }
 
+void Daemon::post_checkpoints() {
+  save_final_at_ms_.reset();
+  promises_->post([this] { save_checkpoints(); });
+}
+
 // As with blocks: what gathered during one sync goes with the next, and the last promise covers all.
 void Daemon::save_checkpoints() {
   std::vector<BlockCheckpoint> promises;
@@ -240,6 +249,14 @@ void Daemon::execute(std::vector<BlockPtr> blocks) {
   });
 }
 
+// One piece at a time, and behind the blocks that have come meanwhile.
+void Daemon::read_ahead() {
+  if (stopping_) return;
+  const auto has_read = ledger_->read_ahead();
+  if (!has_read) end_process(exit_code_of_state(has_read.error()), has_read.error().detail);
+  if (*has_read) execution_->post([this] { read_ahead(); });
+}
+
 // Blocks wait for the disk only when a whole flush has gathered behind the one that is being written.
 void Daemon::flush_if_due() {
   const std::uint64_t time = mono_ms();
@@ -283,7 +300,8 @@ void Daemon::publish_final(const FinalCheckpoint& checkpoint) {
     const Lock lock(promises_mutex_);
     final_waiting_ = checkpoint;
   }
-  promises_->post([this] { save_checkpoints(); });
+  // On a busy chain it goes with the sync of the next promise. Nobody waits for it: the others have it too.
+  if (!save_final_at_ms_) save_final_at_ms_ = mono_ms() + kFinalWaitsMs;
   {
     const Lock lock(published_);
     final_ = checkpoint;

@@ -42,7 +42,10 @@ Result<void> ChainStore::note_configurations(const std::vector<BlockWrite>& writ
 Result<void> ChainStore::write(const std::vector<BlockWrite>& writes) {
   if (auto noted = note_configurations(writes); !noted) return noted;
   ledger::WriteBatch batch;
-  auto last = last_height();  // of what is there, then of the batch so far
+  const bool truncates =
+      std::ranges::any_of(writes, [](const auto& one) { return one.truncate_from.has_value(); });
+  auto last =
+      truncates ? last_height() : Result<std::uint64_t>(0U);  // of what is there, then of the batch so far
   if (!last) return last.error();
   for (const BlockWrite& write : writes) {
     if (write.truncate_from) {

@@ -96,7 +96,8 @@ struct HttpClient::State {
   asio::io_context io{1};
   std::optional<asio::ssl::context> tls;
   std::unique_ptr<HttpStream> stream;
-  std::string received;  // after the last answer
+  std::string received;                                     // after the last answer
+  std::string chunk = std::string(kClientReadBytes, '\0');  // into which it reads
 
   enum class Failure : std::uint8_t { kNone, kConnect, kClosedEarly, kBroken, kNotHttp, kTooLarge };
   struct Exchange {
@@ -213,7 +214,6 @@ asio::awaitable<void> HttpClient::State::send(Exchange& exchange) {
 
 asio::awaitable<void> HttpClient::State::receive(Exchange& exchange, bool header_only) {
   ResponseParser& parser = *exchange.parser;
-  std::string chunk(kClientReadBytes, '\0');
   for (;;) {
     while (!received.empty()) {
       exchange.any_answer = true;

@@ -28,10 +28,18 @@ constexpr std::size_t kLingerBytes = std::size_t{256} * 1024;
 // For the handshake and request of somebody who finds no room: others wait to hear the same.
 constexpr std::chrono::milliseconds kTurnedAwayDeadline{1'000};
 
-// What a browser may do with any answer: run our pages with what this node serves, and nothing else.
-constexpr std::string_view kContentPolicy =
+// The end of each header. What a browser may do with any answer: run our pages with what this node serves, and nothing
+// else.
+constexpr std::string_view kBrowserRules =
+    "X-Content-Type-Options: nosniff\r\n"
+    "X-Frame-Options: DENY\r\n"
+    "Referrer-Policy: no-referrer\r\n"
+    "Cross-Origin-Resource-Policy: same-origin\r\n"
+    "Cross-Origin-Opener-Policy: same-origin\r\n"
+    "Content-Security-Policy: "
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
-    "worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+    "worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'\r\n"
+    "\r\n";
 
 constexpr const char* kStreamsFull =
     "this node or your address has as many event streams and long polls as it may have; other requests are "
@@ -70,13 +78,8 @@ std::string header_of(const Response& response, bool keep_alive, bool chunked) {
     has_cache_rule = has_cache_rule || name == "Cache-Control";
   }
   if (!has_cache_rule) add("Cache-Control", "no-store");
-  add("X-Content-Type-Options", "nosniff");
-  add("X-Frame-Options", "DENY");
-  add("Referrer-Policy", "no-referrer");
-  add("Cross-Origin-Resource-Policy", "same-origin");
-  add("Cross-Origin-Opener-Policy", "same-origin");
-  add("Content-Security-Policy", kContentPolicy);
-  return head + "\r\n";
+  head += kBrowserRules;
+  return head;
 }
 
 ArrivedRequest take_request(RequestParser& parser) {
@@ -271,7 +274,7 @@ asio::awaitable<Arrival> HttpServer::State::read_request(HttpConnectionPtr conne
   BodyShare share(bodies_bytes);
   bool begun = false;
   if (!first) connection->deadline = steady_now() + options.limits.idle_deadline;
-  std::string chunk(kReadBytes, '\0');
+  const auto chunk = std::make_unique_for_overwrite<std::array<char, kReadBytes>>();
   for (;;) {
     while (!connection->received.empty()) {
       if (!begun) {
@@ -304,10 +307,10 @@ asio::awaitable<Arrival> HttpServer::State::read_request(HttpConnectionPtr conne
     }
     // The parser limits headers and bodies, but neither the line of a chunk nor the trailers.
     if (connection->received.size() > options.limits.header_bytes) co_return Arrival::kTooLarge;
-    const StreamResult read = co_await connection->stream->read(asio::buffer(chunk));
+    const StreamResult read = co_await connection->stream->read(asio::buffer(*chunk));
     if (connection->late) co_return begun ? Arrival::kSlow : Arrival::kClosed;
     if (read.failed) co_return Arrival::kClosed;
-    connection->received.append(chunk, 0, read.bytes);
+    connection->received.append(chunk->data(), read.bytes);
   }
 }
 

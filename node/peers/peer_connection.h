@@ -63,7 +63,6 @@ struct PeerLink {
   // Below: guarded by the transport's mutex, since send() runs on any thread.
   bool up = false;
   std::string why_unreachable;  // what became of the last dialling; empty once it is up
-  bool wake_posted = false;
   std::deque<EncodedFrame> queue;
   std::size_t queued_bytes = 0;
   std::uint64_t frames_in = 0, frames_out = 0, bytes_in = 0, bytes_out = 0;

@@ -138,7 +138,8 @@ void PeerTransport::State::close_all() {
   work.reset();
 }
 
-bool PeerTransport::State::send(PeerId peer, const EncodedFrame& frame) {
+bool PeerTransport::State::queue(PeerId peer, const EncodedFrame& frame) {
+  if (frame->at(kFrameHeaderBytes - 1) == kTransportKind) return false;
   const Lock lock(mutex);
   const auto found = links.find(peer);
   if (found == links.end() || !found->second->up ||
@@ -149,17 +150,27 @@ bool PeerTransport::State::send(PeerId peer, const EncodedFrame& frame) {
   const Link& link = found->second;
   link->queue.push_back(frame);
   link->queued_bytes += frame->size();
-  if (!link->wake_posted) {
-    link->wake_posted = true;
-    asio::post(io, [this, link] {
-      {
-        const Lock again(mutex);
-        link->wake_posted = false;
-      }
-      if (link->channel) link->channel->writable.cancel();
-    });
-  }
   return true;
+}
+
+bool PeerTransport::State::queue(PeerId peer, std::uint8_t kind, crypto::ByteView payload) {
+  const auto frame = encode_frame(kind, payload);
+  if (frame.has_value()) return queue(peer, *frame);
+  const Lock lock(mutex);
+  ++counters.sends_refused;
+  return false;
+}
+
+// Without the mutex, which the thread would wake up only to wait for.
+void PeerTransport::State::wake_writers() {
+  if (is_woken.exchange(true)) return;
+  asio::post(io, [this] {
+    is_woken = false;
+    const Lock lock(mutex);
+    for (const auto& [id, link] : links) {
+      if (link->channel && !link->queue.empty()) link->channel->writable.cancel();
+    }
+  });
 }
 
 void PeerTransport::State::apply_peers(const std::vector<PeerAddress>& peers) {
@@ -236,16 +247,21 @@ void PeerTransport::set_peers(std::vector<PeerAddress> peers) {
 }
 
 bool PeerTransport::send(PeerId peer, std::uint8_t kind, crypto::ByteView payload) {
-  const auto frame = encode_frame(kind, payload);
-  if (frame.has_value()) return send(peer, *frame);
-  const Lock lock(state_->mutex);
-  ++state_->counters.sends_refused;
-  return false;
+  const bool is_queued = state_->queue(peer, kind, payload);
+  if (is_queued) state_->wake_writers();
+  return is_queued;
 }
 
 bool PeerTransport::send(PeerId peer, const EncodedFrame& frame) {
-  if (frame->at(kFrameHeaderBytes - 1) == kTransportKind) return false;
-  return state_->send(peer, frame);
+  const bool is_queued = state_->queue(peer, frame);
+  if (is_queued) state_->wake_writers();
+  return is_queued;
+}
+
+void PeerTransport::send_all(std::uint8_t kind, std::span<const Outgoing> frames) {
+  bool is_queued = false;
+  for (const auto& [peer, payload] : frames) is_queued = state_->queue(peer, kind, payload) || is_queued;
+  if (is_queued) state_->wake_writers();
 }
 
 TransportCounters PeerTransport::counters() const {

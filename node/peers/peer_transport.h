@@ -23,6 +23,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -142,6 +143,12 @@ class PeerTransport {
   // False, and nothing is sent, when the peer is not up, its queue is full, or the frame is too large.
   [[nodiscard]] bool send(PeerId peer, std::uint8_t kind, crypto::ByteView payload);
   [[nodiscard]] bool send(PeerId peer, const EncodedFrame& frame);
+  // As send() for each, but the transport's thread is woken once, and what is for one peer leaves in one write.
+  struct Outgoing {
+    PeerId peer = 0;
+    crypto::ByteView payload;
+  };
+  void send_all(std::uint8_t kind, std::span<const Outgoing> frames);
 
   [[nodiscard]] TransportCounters counters() const;
   [[nodiscard]] std::vector<PeerStatus> peers() const;

@@ -1,6 +1,7 @@
 // The inside of PeerTransport: its thread's state and its coroutines; used by peer_transport*.cpp only.
 #pragma once
 
+#include <atomic>
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/ssl/context.hpp>
@@ -45,7 +46,9 @@ struct PeerTransport::State {
   void close_all();
 
   // peer_transport.cpp: from outside
-  bool send(PeerId peer, const EncodedFrame& frame);
+  bool queue(PeerId peer, const EncodedFrame& frame);
+  bool queue(PeerId peer, std::uint8_t kind, crypto::ByteView payload);
+  void wake_writers();
   void apply_peers(const std::vector<PeerAddress>& peers);
 
   // peer_transport_connect.cpp: until a connection has shown its key
@@ -99,6 +102,7 @@ struct PeerTransport::State {
   mutable Mutex mutex;  // guards the marked part of each link, too
   std::map<PeerId, Link> links CIRCULA_GUARDED_BY(mutex);
   TransportCounters counters CIRCULA_GUARDED_BY(mutex);
+  std::atomic<bool> is_woken{false};  // and has not looked at the queues yet
 
   Mutex stop_mutex;  // one stop() at a time
   std::promise<void> ended;

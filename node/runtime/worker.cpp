@@ -36,8 +36,9 @@ std::size_t Worker::depth() const {
 void Worker::run() {
   name_this_thread(name_);
   auto next = std::chrono::steady_clock::now() + period_;
+  std::vector<Task> batch;
   while (true) {
-    std::deque<Task> batch;
+    batch.clear();
     bool last = false;
     {
       Lock lock(mutex_);

@@ -6,9 +6,9 @@
 
 #include <chrono>
 #include <condition_variable>
-#include <deque>
 #include <functional>
 #include <thread>
+#include <vector>
 
 #include "node/runtime/mutex.h"
 
@@ -38,7 +38,7 @@ class Worker {
   Task idle_;
   std::chrono::milliseconds period_;
   mutable Mutex mutex_;
-  std::deque<Task> tasks_ CIRCULA_GUARDED_BY(mutex_);
+  std::vector<Task> tasks_ CIRCULA_GUARDED_BY(mutex_);
   bool stopping_ CIRCULA_GUARDED_BY(mutex_) = false;
   std::condition_variable wake_;
   std::thread thread_;

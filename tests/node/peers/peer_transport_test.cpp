@@ -44,6 +44,21 @@ TEST(PeerTransport, carries_the_largest_frame_and_many_small_ones_in_order) {
   EXPECT_FALSE(one.transport->send(2, 9, crypto::Bytes(kFramePayloadMax + 1)));
 }
 
+TEST(PeerTransport, carries_frames_for_several_peers_at_once_and_leaves_out_who_is_not_there) {
+  Node one(1), two(2), three(3);
+  one.transport->set_peers({two.address(), three.address()});
+  two.transport->set_peers({one.address(false)});
+  three.transport->set_peers({one.address(false)});
+  ASSERT_TRUE(eventually([&] { return one.is_up(2) && one.is_up(3); }));
+  const crypto::Bytes first{1}, second{2};
+  const PeerTransport::Outgoing frames[] = {{2, first}, {4, first}, {3, second}, {2, second}, {4, second}};
+  one.transport->send_all(7, frames);
+  ASSERT_TRUE(eventually([&] { return two.received().size() == 2 && three.received().size() == 1; }));
+  EXPECT_EQ(two.received(), (std::vector<Frame>{{7, first}, {7, second}}));
+  EXPECT_EQ(three.received(), (std::vector<Frame>{{7, second}}));
+  EXPECT_EQ(one.transport->counters().sends_refused, 2U);
+}
+
 TEST(PeerTransport, refuses_to_send_where_nobody_is) {
   Node one(1);
   EXPECT_FALSE(one.transport->send(2, 1, crypto::Bytes{1}));
