@@ -1,5 +1,6 @@
 #include "node/views/related_lists.h"
 
+#include <algorithm>
 #include <functional>
 
 #include "crypto/encoding.h"
@@ -63,16 +64,32 @@ Bytes row_at(Bytes begin, const RelatedPlace& place) {
 void each_list_row(const SubjectKey& key, const RelatedSubject& subject,
                    const std::function<void(const Bytes&)>& visit) {
   const RelatedPlace place{~subject.newest_entry, key};
-  for (const Name& name : subject.names) {
-    for (const bool waits : {false, true}) {
-      if (subject.waits || !waits) visit(row_at(begin_of({name, ledger::kind_of(key), waits}), place));
-    }
-  }
+  const ledger::SubjectKind kind = ledger::kind_of(key);
+  for (const Name& name : subject.names) visit(row_at(begin_of({name, kind, subject.waits}), place));
 }
 
 void put_rows(const SubjectKey& key, const RelatedSubject& subject, WriteBatch& rows) {
   each_list_row(key, subject, [&rows](const Bytes& row) { rows.put(row, {}); });
   rows.put(own_row(key), encode(subject));
+}
+
+ledger::Result<std::vector<RelatedPlace>> places_at(const ledger::WriteBehind& rows, const Bytes& begin,
+                                                    const std::optional<RelatedPlace>& after,
+                                                    std::size_t limit) {
+  ledger::KeyRange range = ledger::KeyRange::prefix(begin);
+  if (after) {
+    range.begin = row_at(begin, *after);
+    range.begin.push_back(0);  // the next key that there can be
+  }
+  std::vector<RelatedPlace> found;
+  auto scanned = rows.scan(range, ledger::Direction::kForward, [&](ByteView row, ByteView) {
+    crypto::Reader in(row.subspan(begin.size()));
+    const std::uint64_t before_end = in.u64be();
+    found.push_back({before_end, SubjectKey(crypto::as_text(in.bytes(in.remaining())))});
+    return found.size() < limit;
+  });
+  if (!scanned) return scanned.error();
+  return found;
 }
 
 }  // namespace
@@ -110,26 +127,20 @@ ledger::Result<std::vector<RelatedPlace>> related_places(const ledger::WriteBehi
                                                          const RelatedList& list,
                                                          const std::optional<RelatedPlace>& after,
                                                          std::size_t limit) {
-  const Bytes begin = begin_of(list);
-  ledger::KeyRange range = ledger::KeyRange::prefix(begin);
-  if (after) {
-    range.begin = row_at(begin, *after);
-    range.begin.push_back(0);  // the next key that there can be
-  }
-  std::vector<RelatedPlace> found;
-  auto scanned = rows.scan(range, ledger::Direction::kForward, [&](ByteView row, ByteView) {
-    crypto::Reader in(row.subspan(begin.size()));
-    const std::uint64_t before_end = in.u64be();
-    found.push_back({before_end, SubjectKey(crypto::as_text(in.bytes(in.remaining())))});
-    return found.size() < limit;
-  });
-  if (!scanned) return scanned.error();
+  auto found = places_at(rows, begin_of({list.name, list.kind, true}), after, limit);
+  if (!found || list.waits) return found;
+  const auto others = places_at(rows, begin_of(list), after, limit);
+  if (!others) return others.error();
+  const auto added = found->insert(found->end(), others->begin(), others->end());
+  std::inplace_merge(found->begin(), added, found->end());
+  found->resize(std::min(found->size(), limit));
   return found;
 }
 
 ledger::Result<bool> is_listed(const ledger::WriteBehind& rows, const RelatedList& list,
                                const RelatedPlace& place) {
-  const auto row = rows.get(row_at(begin_of(list), place));
+  auto row = rows.get(row_at(begin_of(list), place));
+  if (row && !*row && !list.waits) row = rows.get(row_at(begin_of({list.name, list.kind, true}), place));
   if (!row) return row.error();
   return row->has_value();
 }
