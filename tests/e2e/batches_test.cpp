@@ -6,14 +6,14 @@ namespace {
 
 class Batches : public Consortium {};
 
-// Three of four voters must cosign, so one with batches is always among them. The bench looks up each record that
+// Three of four voters must cosign, so both kinds are always among them. The bench looks up each record that
 // was acknowledged on every node, and compares their roots.
 TEST_F(Batches, nodes_with_and_without_them_make_one_ledger) {
   bring_up();
   ASSERT_EQ(run({"down", "--dir", net()}, variables()).exit, 0);
   for (const char* node : {"/1", "/2", "/5"}) {
     const std::string config = net() + node + "/node.toml";
-    write_text(config, "signatures = \"batches\"\n" + read_text(config));
+    write_text(config, "signatures = \"single\"\n" + read_text(config));
   }
   bring_up();
   const Ended loaded =
