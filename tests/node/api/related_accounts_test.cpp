@@ -8,6 +8,7 @@ using RelatedAccounts = testing::ApiServer;
 
 TEST_F(RelatedAccounts, are_those_of_the_organisation_that_the_caller_may_read) {
   chain.fund("buyer", 5'000);
+  backend.finalise();
   const std::string question = "/v1/related?kind=account&to=org/" + chain.oid("buyer");
   const auto accounts = [&](const std::string& as) {
     const boost::json::object answer = get(question, as).json();
