@@ -305,7 +305,7 @@ Result<BenchReport> measure(Shell& shell, const BenchTarget& target, const Bench
   }
   // Everything is final everywhere before the costs are counted; the asking is counted with them.
   const Meter after = Meter::read(target);
-  auto lookup = look_up(target, *acknowledgements, result->unanswered);
+  auto lookup = look_up(target, workload.chain_id(), *acknowledgements, result->unanswered);
   finality.stop();
   if (!lookup) return lookup.error();
   const Meter settled = Meter::read(target);

@@ -24,25 +24,36 @@ struct FinalPoint {
   std::uint64_t size = 0;
   std::uint64_t height = 0;
 };
-std::optional<FinalPoint> final_point(node::HttpClient& client) {
-  const auto status = get_object(client, "/v1/status");
-  if (!status) return std::nullopt;
-  const auto* checkpoint = status->if_contains("checkpoint");
-  if (checkpoint == nullptr || !checkpoint->is_object()) return std::nullopt;
-  return FinalPoint{number_at(checkpoint->as_object(), "size"), number_at(checkpoint->as_object(), "height")};
+
+// One request that fails says nothing about what a node has.
+Result<json::object> insist_on(node::HttpClient& client, const std::string& target) {
+  constexpr int kTries = 5;
+  auto answer = get_object(client, target);
+  for (int tried = 1; !answer && tried < kTries; ++tried) {
+    std::this_thread::sleep_for(kPoll);
+    answer = get_object(client, target);
+  }
+  return answer;
 }
 
-// A node that answers at all is waited for.
-std::optional<FinalPoint> wait_for_size(node::HttpClient& client, std::uint64_t size, bool& answers) {
+// A node that answers at all is waited for. One of another chain may have the address of a node that is down.
+std::optional<FinalPoint> wait_for_size(node::HttpClient& client, const crypto::Digest& chain_id,
+                                        std::uint64_t size, bool& answers) {
+  constexpr int kSilentPolls = 100;  // five seconds
   const auto deadline = std::chrono::steady_clock::now() + kCatchUp;
   answers = false;
-  int silent = 0;
-  while (std::chrono::steady_clock::now() < deadline) {
-    const auto point = final_point(client);
-    if (point) answers = true;
-    if (point && point->size >= size) return point;
-    constexpr int kSilentPolls = 100;  // five seconds
-    if (!point && ++silent > kSilentPolls) return std::nullopt;
+  for (int silent = 0; silent <= kSilentPolls && std::chrono::steady_clock::now() < deadline;) {
+    const auto status = get_object(client, "/v1/status");
+    if (status && text_at(*status, "chain_id") != crypto::to_hex(chain_id.view())) break;
+    const auto* checkpoint = status ? status->if_contains("checkpoint") : nullptr;
+    if (checkpoint != nullptr && checkpoint->is_object()) {
+      answers = true;
+      const FinalPoint point{number_at(checkpoint->as_object(), "size"),
+                             number_at(checkpoint->as_object(), "height")};
+      if (point.size >= size) return point;
+    } else {
+      ++silent;
+    }
     std::this_thread::sleep_for(kPoll);
   }
   return std::nullopt;
@@ -52,21 +63,26 @@ struct FoundEntry {
   std::string record;
   std::int64_t outcome = 0;
 };
+struct FoundEntries {
+  std::map<std::uint64_t, FoundEntry> by_index;
+  std::string why_no_more = "no such entry";
+};
 
 // The record entries that a node has from `first` to before `size`.
-std::map<std::uint64_t, FoundEntry> entries_of(node::HttpClient& client, std::uint64_t first,
-                                               std::uint64_t size) {
-  std::map<std::uint64_t, FoundEntry> found;
+FoundEntries entries_of(node::HttpClient& client, std::uint64_t first, std::uint64_t size) {
+  FoundEntries found;
   while (first < size) {
-    const auto page = get_object(client, "/v1/entries?first=" + std::to_string(first) +
-                                             "&limit=" + std::to_string(std::min(kPage, size - first)));
+    const auto page = insist_on(client, "/v1/entries?first=" + std::to_string(first) +
+                                            "&limit=" + std::to_string(std::min(kPage, size - first)));
+    if (!page) found.why_no_more = page.error().detail;
     const auto* entries = page ? page->if_contains("entries") : nullptr;
     if (entries == nullptr || !entries->is_array() || entries->as_array().empty()) return found;
     for (const json::value& each : entries->as_array()) {
       const json::object& entry = each.as_object();
       const auto* outcome = entry.if_contains("outcome");
       const bool is_record = text_at(entry, "kind") == "record" && outcome != nullptr && outcome->is_int64();
-      if (is_record) found[number_at(entry, "index")] = {text_at(entry, "record"), outcome->as_int64()};
+      if (is_record)
+        found.by_index[number_at(entry, "index")] = {text_at(entry, "record"), outcome->as_int64()};
     }
     first += entries->as_array().size();
   }
@@ -74,15 +90,15 @@ std::map<std::uint64_t, FoundEntry> entries_of(node::HttpClient& client, std::ui
 }
 
 std::string block_roots(node::HttpClient& client, std::uint64_t height) {
-  const auto block = get_object(client, "/v1/blocks/" + std::to_string(height));
-  return block ? text_at(*block, "log_root") + " " + text_at(*block, "state_root") : "no answer";
+  const auto block = insist_on(client, "/v1/blocks/" + std::to_string(height));
+  return block ? text_at(*block, "log_root") + " " + text_at(*block, "state_root") : block.error().detail;
 }
 
 // Where a node has the records of an envelope without acknowledgement: their indices, or "unknown".
 std::string place_of(node::HttpClient& client, const BenchUnanswered& envelope) {
   std::string places;
   for (const crypto::Digest& record : envelope.records) {
-    const auto status = get_object(client, "/v1/records/" + crypto::to_hex(record.view()) + "/status");
+    const auto status = insist_on(client, "/v1/records/" + crypto::to_hex(record.view()) + "/status");
     if (!status) return "no answer";
     const auto* records = status->if_contains("records");
     if (records == nullptr || !records->is_array() || records->as_array().empty()) {
@@ -106,10 +122,11 @@ void compare_nodes(std::vector<Asked>& asked, const std::vector<BenchUnanswered>
   lookup.compared_height = std::ranges::min_element(asked, {}, &Asked::height)->height;
   const std::string roots = block_roots(asked.front().client, lookup.compared_height);
   for (Asked& each : asked) {
-    if (block_roots(each.client, lookup.compared_height) == roots) continue;
+    const std::string own = block_roots(each.client, lookup.compared_height);
+    if (own == roots) continue;
     lookup.contradictions.push_back("nodes " + std::to_string(asked.front().node->id) + " and " +
                                     std::to_string(each.node->id) + " have different roots at height " +
-                                    std::to_string(lookup.compared_height));
+                                    std::to_string(lookup.compared_height) + ": " + roots + "; " + own);
   }
   for (const BenchUnanswered& envelope : unanswered) {
     const std::string place = place_of(asked.front().client, envelope);
@@ -139,7 +156,8 @@ Result<BenchAcknowledgements> read_acknowledgements(const std::vector<std::strin
   return all;
 }
 
-Result<BenchLookup> look_up(const BenchTarget& target, const BenchAcknowledgements& acknowledgements,
+Result<BenchLookup> look_up(const BenchTarget& target, const crypto::Digest& chain_id,
+                            const BenchAcknowledgements& acknowledgements,
                             const std::vector<BenchUnanswered>& unanswered) {
   BenchLookup lookup;
   lookup.acknowledged = acknowledgements.size();
@@ -151,13 +169,13 @@ Result<BenchLookup> look_up(const BenchTarget& target, const BenchAcknowledgemen
     auto client = node::HttpClient::make({.url = node.url});
     if (!client) return client.error();
     bool answers = false;
-    const auto point = wait_for_size(*client, size, answers);
+    const auto point = wait_for_size(*client, chain_id, size, answers);
     if (!answers) {
       lookup.not_asked.push_back(node.id);
       continue;
     }
     lookup.nodes.push_back(node.id);
-    const auto entries = entries_of(*client, first, size);
+    const auto [entries, why_no_more] = entries_of(*client, first, size);
     for (const auto& [index, line] : acknowledgements) {
       const auto entry = entries.find(index);
       if (entry != entries.end() && entry->second.record == line.record &&
@@ -166,8 +184,8 @@ Result<BenchLookup> look_up(const BenchTarget& target, const BenchAcknowledgemen
       lost.insert(&line);
       if (lookup.lost.size() >= kExamples) continue;
       lookup.lost.push_back("node " + std::to_string(node.id) + ": record " + line.record + " at index " +
-                            std::to_string(index) + " with outcome " + std::to_string(line.outcome) +
-                            (entry == entries.end() ? ": no such entry" : ": another entry is there"));
+                            std::to_string(index) + " with outcome " + std::to_string(line.outcome) + ": " +
+                            (entry == entries.end() ? why_no_more : "another entry is there"));
     }
     if (point) asked.push_back({&node, std::move(*client), point->height});
   }

@@ -37,7 +37,7 @@ struct BenchLookup {
 [[nodiscard]] Result<BenchAcknowledgements> read_acknowledgements(const std::vector<std::string>& files);
 
 // Waits until each node has a final checkpoint above the newest index, and looks.
-[[nodiscard]] Result<BenchLookup> look_up(const BenchTarget& target,
+[[nodiscard]] Result<BenchLookup> look_up(const BenchTarget& target, const crypto::Digest& chain_id,
                                           const BenchAcknowledgements& acknowledgements,
                                           const std::vector<BenchUnanswered>& unanswered);
 

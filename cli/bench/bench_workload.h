@@ -34,6 +34,7 @@ class BenchWorkload {
   // Numbers 0 to count-1, on all cores.
   [[nodiscard]] std::vector<BenchEnvelope> prepare(std::uint64_t count) const;
   [[nodiscard]] std::size_t keys() const { return authors_.size(); }
+  [[nodiscard]] const crypto::Digest& chain_id() const { return chain_id_; }
   [[nodiscard]] std::string description() const;
 
  private:

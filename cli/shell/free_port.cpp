@@ -35,17 +35,19 @@ bool is_free_port(std::uint16_t port) {
 
 ledger::Result<std::uint16_t> take_free_ports(std::uint16_t count, std::set<std::uint16_t>& taken) {
   const auto random = crypto::random_fixed<crypto::ShortId>();
-  const std::uint32_t begin =
-      (static_cast<std::uint32_t>(random[0]) << 8 | random[1]) % (kPorts / kRow) * kRow;
-  std::uint16_t found = 0;
-  for (std::uint32_t tried = 0; tried < std::uint32_t{kPorts} + count; ++tried) {
-    const auto port = static_cast<std::uint16_t>(kFirstPort + (begin + tried) % kPorts);
-    if (port == kFirstPort) found = 0;  // the row does not go round the end
-    found = taken.contains(port) || !is_free_port(port) ? 0 : static_cast<std::uint16_t>(found + 1);
-    if (found < count) continue;
-    const auto first = static_cast<std::uint16_t>(port - count + 1);
-    for (std::uint16_t at = 0; at < count; ++at) taken.insert(static_cast<std::uint16_t>(first + at));
-    return first;
+  const std::uint32_t drawn = static_cast<std::uint32_t>(random[0]) << 8 | random[1];
+  const std::uint32_t needed = (count + kRow - 1) / kRow * kRow;
+  const auto is_free = [&](std::uint32_t number) {
+    const auto port = static_cast<std::uint16_t>(number);
+    return number < kFirstPort + kPorts && !taken.contains(port) && is_free_port(port);
+  };
+  for (std::uint32_t row = 0; row < kPorts / kRow; ++row) {
+    const std::uint32_t first = kFirstPort + (drawn + row) * kRow % kPorts;
+    std::uint32_t found = 0;
+    while (found < needed && is_free(first + found)) ++found;
+    if (found < needed) continue;
+    for (std::uint32_t at = 0; at < count; ++at) taken.insert(static_cast<std::uint16_t>(first + at));
+    return static_cast<std::uint16_t>(first);
   }
   return ledger::error(
       ledger::Code::E_FILE,

@@ -18,7 +18,7 @@ TEST_F(Batches, nodes_with_and_without_them_make_one_ledger) {
   bring_up();
   const Ended loaded =
       run({"bench", "--dir", net(), "--clients", "8", "--seconds", "2", "--json"}, variables());
-  EXPECT_EQ(loaded.exit, 0) << loaded.err;
+  EXPECT_EQ(loaded.exit, 0) << loaded.err << loaded.out;
   EXPECT_FALSE(certified_asset("Bus GPS").empty());
 }
 

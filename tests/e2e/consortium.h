@@ -34,6 +34,13 @@ class Consortium : public ::testing::Test {
       EXPECT_EQ(wait_for(node.pid), 0) << read_text(node.log);
     }
     if (up_) (void)run({"down", "--dir", net()}, variables());
+    // A node that a sanitizer has ended is missed by few tests: the others go on, and `up` starts it again.
+    std::error_code none;
+    for (const auto& node : std::filesystem::directory_iterator(net(), none)) {
+      if (!std::filesystem::exists(node.path() / "node.log", none)) continue;
+      const std::string log = read_text(node.path() / "node.log");
+      EXPECT_EQ(log.find("Sanitizer: "), std::string::npos) << log;
+    }
   }
   [[nodiscard]] std::string net() const { return scratch_ / "net"; }
   [[nodiscard]] std::string file(const std::string& name) const { return scratch_ / name; }

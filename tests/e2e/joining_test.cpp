@@ -31,7 +31,7 @@ class Joining : public Consortium {
     while (final_size(1) < enough && !HasFailure()) {
       const Ended loaded =
           run({"bench", "--dir", net(), "--record", "org", "--clients", "8", "--seconds", "4"}, variables());
-      EXPECT_EQ(loaded.exit, 0) << loaded.err;
+      EXPECT_EQ(loaded.exit, 0) << loaded.err << loaded.out;
     }
     up_again_ = start({"up", "--dir", net(), "--json"}, variables());
     const auto has_past = [&] {

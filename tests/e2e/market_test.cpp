@@ -402,7 +402,7 @@ TEST_F(Readers, get_an_answer_to_every_question) {
   EXPECT_EQ(value_at(rejections.out, "/rejections/0/code"), "E_EXPIRED") << rejections.err;
 
   const Ended bench = run({"bench", "--rate", "100", "--seconds", "4", "--kill-leader"}, variables());
-  EXPECT_EQ(bench.exit, 0) << bench.err;
+  EXPECT_EQ(bench.exit, 0) << bench.err << bench.out;
   const std::string last = bench.out.substr(bench.out.rfind('\n', bench.out.size() - 2) + 1);
   std::smatch counts;
   ASSERT_TRUE(std::regex_match(last, counts,
