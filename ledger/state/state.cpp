@@ -10,9 +10,14 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint64_t kHourMs = 3600ULL * 1000;
-constexpr std::size_t kDroppedRowsLeast = 64;
-constexpr std::size_t kDroppedRowsOfRules1 = 16384;  // audits of version 0.1.0 expect just so many
-constexpr std::size_t kIdsAtOnce = 4096;             // read in a few milliseconds
+constexpr std::size_t kIdsAtOnce = 4096;  // read in a few milliseconds
+
+// An hour that ends may leave millions of ids. Five go for every four entries of the log, which has one for each id
+// that is spent: so they get fewer, and no block takes much longer than it would. They go in portions, since finding
+// the first one seeks in every file of the store.
+constexpr std::uint64_t kEntriesAPortion = 256;
+constexpr std::size_t kIdsAPortion = 320;
+constexpr std::size_t kIdsABlockOfRules1 = 16384;  // audits of version 0.1.0 expect just so many
 
 // Ids that expire in an earlier hour than this have expired.
 std::uint32_t hour_of(std::uint64_t time_ms) { return static_cast<std::uint32_t>(time_ms / kHourMs); }
@@ -260,7 +265,9 @@ void State::publish(const StateChanges& changes, const Position& position) {
     spent_.add(id);
   }
   spent_.drop_before(hour_of(position.time_ms));
-  drop_expired(position.time_ms, rows);
+  const std::uint64_t portions =
+      secret_ ? position.log.size() / kEntriesAPortion - position_->log.size() / kEntriesAPortion : 1;
+  for (std::uint64_t done = 0; done < portions; ++done) drop_expired(position.time_ms, rows);
   rows.put(row_tag(kPositionRow), position.encode());
   if (changes.secret) rows.put(row_tag(kSecretRow), changes.secret->value().view());
   position_ = position;
@@ -272,18 +279,17 @@ void State::publish(const StateChanges& changes, const Position& position) {
   for (const auto& [key, subject] : changes.subjects) kept_.erase(key);
 }
 
-// An hour that ends may leave millions. A block drops a few more rows than it writes: so they get fewer, and no block
-// takes much longer than it would.
 void State::drop_expired(std::uint64_t time_ms, WriteBatch& rows) {
   if (hour_of(time_ms) <= dropped_hour_) return;
   KeyRange range{dropped_below_, row_tag(kSpentRows)};
   crypto::put_u32be(range.end, hour_of(time_ms));
-  const std::size_t most = secret_ ? kDroppedRowsLeast + rows.size() : kDroppedRowsOfRules1;
+  const std::size_t most = secret_ ? kIdsAPortion : kIdsABlockOfRules1;
   std::size_t dropped = 0;
   // A row that cannot be read now is dropped with a later block; nothing that executes looks at it.
   const auto scanned = rows_.scan(range, Direction::kForward, [&](ByteView key, ByteView) {
     rows.remove(key);
     dropped_below_.assign(key.begin(), key.end());
+    dropped_below_.push_back(0);  // behind it: scans see it until the block is published
     return ++dropped < most;
   });
   if (scanned && dropped < most) dropped_hour_ = hour_of(time_ms);

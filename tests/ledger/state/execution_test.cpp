@@ -371,16 +371,25 @@ TEST(State, knows_each_spent_id_before_and_while_it_reads_them_ahead) {
   EXPECT_FALSE(state->may_be_spent(id(20'000)));
 }
 
-// How many ids state/ has after each block, when 1,000 have expired at once and each block spends 100 new ones.
-std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secret, int blocks) {
+// That of the next block, which is in this hour and has so many entries.
+Position position_after(const State& state, std::uint32_t hour, std::uint32_t entries) {
+  Position position = state.position().value_or(Position());
+  position.time_ms = hour * 3'600'000ULL;
+  for (; entries > 0; --entries) position.log.append({});
+  return position;
+}
+
+// How many ids state/ has after each block, when 1,000 have expired at once and blocks spend so many new ones.
+std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secret,
+                                           const std::vector<std::uint32_t>& blocks) {
   MemoryStorage storage;
   const auto state = State::open(storage).value();
   std::uint32_t spent = 0;
   const auto spend = [&](std::uint32_t hour, std::uint32_t count) {
     StateChanges changes;
     changes.secret = secret;
-    for (; count > 0; --count) changes.spent[{hour, crypto::sha256(std::to_string(spent++))}] = 0;
-    state->publish(changes, Position{0, 0, hour * 3'600'000ULL, {}, {}});
+    while (changes.spent.size() < count) changes.spent[{hour, crypto::sha256(std::to_string(spent++))}] = 0;
+    state->publish(changes, position_after(*state, hour, count));
     EXPECT_TRUE(state->flush());
     std::size_t ids = 0;
     EXPECT_TRUE(storage.scan(KeyRange::prefix(row_tag(kSpentRows)), Direction::kForward,
@@ -389,17 +398,17 @@ std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secr
   };
   EXPECT_EQ(spend(100, 1'000), 1'000U);
   std::vector<std::size_t> ids;
-  for (; blocks > 0; --blocks) ids.push_back(spend(101, 100));
+  for (const std::uint32_t count : blocks) ids.push_back(spend(101, count));
   return ids;
 }
 
 TEST(State, drops_expired_ids_a_little_faster_than_it_spends_new_ones) {
-  EXPECT_EQ(ids_after_an_hour(NodeSecret(), 8),
-            (std::vector<std::size_t>{936, 872, 808, 744, 680, 616, 700, 800}));
+  EXPECT_EQ(ids_after_an_hour(NodeSecret(), {23, 1, 255, 257, 256, 256}),
+            (std::vector<std::size_t>{1'023, 704, 959, 576, 792, 1'048}));
 }
 
 TEST(State, drops_expired_ids_with_rules_1_as_audits_of_the_released_program_expect) {
-  EXPECT_EQ(ids_after_an_hour(std::nullopt, 2), (std::vector<std::size_t>{100, 200}));
+  EXPECT_EQ(ids_after_an_hour(std::nullopt, {100, 100}), (std::vector<std::size_t>{100, 200}));
 }
 
 // A scan steps over each row that was removed, and the first block after a start took seconds for that. A row that
@@ -411,7 +420,7 @@ TEST(State, drops_ids_after_a_start_from_where_it_had_come) {
     StateChanges changes;
     changes.secret = NodeSecret();
     changes.spent[{hour, crypto::sha256("an id")}] = 0;
-    state->publish(changes, Position{0, 0, hour * 3'600'000ULL, {}, {}});
+    state->publish(changes, position_after(*state, hour, 256));
     ASSERT_TRUE(state->flush());
   };
   const auto has_row = [&](std::uint32_t hour) {
