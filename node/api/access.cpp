@@ -14,7 +14,6 @@
 #include "ledger/money/settlement_banks.h"
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
-#include "ledger/values/organisation_code.h"
 #include "node/api/fields.h"
 
 namespace circula::node::api {
@@ -32,23 +31,9 @@ std::string part(std::string_view key, std::size_t number) {
 }
 
 void add_named(const Message& message, Oids& found) {
-  const google::protobuf::Reflection& reflection = *message.GetReflection();
-  std::vector<const FieldDescriptor*> present;
-  reflection.ListFields(message, &present);
-  for (const FieldDescriptor* field : present) {
-    const int count = field->is_repeated() ? reflection.FieldSize(message, field) : 1;
-    for (int i = 0; i < count; ++i) {
-      if (field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
-        add_named(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, i)
-                                       : reflection.GetMessage(message, field),
-                  found);
-      } else if (field->type() == FieldDescriptor::TYPE_STRING) {
-        std::string text = field->is_repeated() ? reflection.GetRepeatedString(message, field, i)
-                                                : reflection.GetString(message, field);
-        if (ledger::check_oid(text)) found.insert(std::move(text));
-      }
-    }
-  }
+  each_string(message, [&found](const FieldDescriptor& field, const std::string& value) {
+    if (is_organisation(field, value)) found.insert(value);
+  });
 }
 
 void add_income_of(const ledger::proto::IndexedEntry& entry, Oids& found) {

@@ -4,6 +4,7 @@
 
 #include "ledger/families.h"
 #include "ledger/format/new_message.h"
+#include "ledger/values/organisation_code.h"
 
 namespace circula::node::api {
 namespace {
@@ -29,6 +30,39 @@ MessagePtr effect_message(std::uint16_t type, const std::string& fields) {
 MessagePtr body_message(std::uint32_t type, std::uint32_t version, const std::string& body) {
   const ledger::RecordType* row = ledger::rule_book().find_record_type(type, version);
   return row == nullptr ? nullptr : parse(*row->body(), body);
+}
+
+// Not by ListFields(), which asks every number whether it is set, and sorts.
+void each_string(const google::protobuf::Message& message, const StringVisitor& visit) {
+  using google::protobuf::FieldDescriptor;
+  const google::protobuf::Descriptor& type = *message.GetDescriptor();
+  const google::protobuf::Reflection& reflection = *message.GetReflection();
+  std::string unused;  // for strings that Protobuf keeps in pieces
+  for (int number = 0; number < type.field_count(); ++number) {
+    const FieldDescriptor* field = type.field(number);
+    const bool is_message = field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE;
+    if (!is_message && field->cpp_type() != FieldDescriptor::CPPTYPE_STRING) continue;
+    const bool is_list = field->is_repeated();
+    const int count = is_list ? reflection.FieldSize(message, field) : 1;
+    for (int at = 0; at < count; ++at) {
+      if (!is_message) {
+        const std::string& value = is_list
+                                       ? reflection.GetRepeatedStringReference(message, field, at, &unused)
+                                       : reflection.GetStringReference(message, field, &unused);
+        if (!value.empty()) visit(*field, value);
+      } else if (is_list) {
+        each_string(reflection.GetRepeatedMessage(message, field, at), visit);
+      } else if (reflection.HasField(message, field)) {
+        each_string(reflection.GetMessage(message, field), visit);
+      }
+    }
+  }
+}
+
+bool is_organisation(const google::protobuf::FieldDescriptor& field, const std::string& value) {
+  // Most texts are none, and check_oid() would word an error for each.
+  const bool may_be = value.size() == ledger::kUsccCharacters || value.starts_with(ledger::kLeiPrefix);
+  return may_be && field.type() == google::protobuf::FieldDescriptor::TYPE_STRING && ledger::check_oid(value);
 }
 
 boost::json::object message_view(const Backend& backend, const google::protobuf::Message& message,

@@ -4,6 +4,7 @@
 
 #include <google/protobuf/message.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -19,6 +20,12 @@ using MessagePtr = std::unique_ptr<google::protobuf::Message>;
 [[nodiscard]] MessagePtr subject_message(std::string_view key, const std::string& fields);
 [[nodiscard]] MessagePtr effect_message(std::uint16_t type, const std::string& fields);
 [[nodiscard]] MessagePtr body_message(std::uint32_t type, std::uint32_t version, const std::string& body);
+
+// Every value of a text or bytes field that is not empty, at any depth.
+using StringVisitor = std::function<void(const google::protobuf::FieldDescriptor&, const std::string&)>;
+void each_string(const google::protobuf::Message& message, const StringVisitor& visit);
+// Whether such a value is the code of an organisation.
+[[nodiscard]] bool is_organisation(const google::protobuf::FieldDescriptor& field, const std::string& value);
 
 // A message as JSON, its ids of assets and products as what they are in the executed state.
 [[nodiscard]] boost::json::object message_view(const Backend& backend,

@@ -22,31 +22,14 @@ namespace {
 
 namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
-using google::protobuf::Message;
 using ledger::Code;
 using ledger::error;
 using ledger::SubjectKey;
 using ledger::SubjectKind;
 
-void add_objects(const Message& message, std::set<views::Name>& found) {
-  const google::protobuf::Reflection& reflection = *message.GetReflection();
-  std::vector<const FieldDescriptor*> present;
-  reflection.ListFields(message, &present);
-  for (const FieldDescriptor* field : present) {
-    const int count = field->is_repeated() ? reflection.FieldSize(message, field) : 1;
-    for (int i = 0; i < count; ++i) {
-      if (field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
-        add_objects(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, i)
-                                         : reflection.GetMessage(message, field),
-                    found);
-      } else if (field->type() == FieldDescriptor::TYPE_BYTES) {
-        std::string bytes = field->is_repeated() ? reflection.GetRepeatedString(message, field, i)
-                                                 : reflection.GetString(message, field);
-        if (bytes.size() == ledger::ShortId::kSize || bytes.size() == Digest::kSize)
-          found.insert(std::move(bytes));
-      }
-    }
-  }
+bool is_object(const FieldDescriptor& field, const std::string& value) {
+  return field.type() == FieldDescriptor::TYPE_BYTES &&
+         (value.size() == ledger::ShortId::kSize || value.size() == Digest::kSize);
 }
 
 std::set<views::Name> names_in_subject(const Backend& backend, const SubjectKey& key,
@@ -55,8 +38,9 @@ std::set<views::Name> names_in_subject(const Backend& backend, const SubjectKey&
   // Those of a public one are whom it names.
   if (visibility_of(ledger::kind_of(key)) != Visibility::public_) found = parties_of_subject(backend, key);
   if (const auto fields = subject_message(key, subject.fields)) {
-    found.merge(organisations_named(*fields));
-    add_objects(*fields, found);
+    each_string(*fields, [&found](const FieldDescriptor& field, const std::string& value) {
+      if (is_organisation(field, value) || is_object(field, value)) found.insert(value);
+    });
   }
   for (std::size_t slash = key.find('/'); slash != SubjectKey::npos; slash = key.find('/', slash + 1)) {
     const std::string_view rest = std::string_view(key).substr(slash + 1);

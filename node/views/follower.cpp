@@ -17,9 +17,9 @@ using ledger::Result;
 using ledger::SubjectKey;
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::milliseconds kEvery{1'000};
-constexpr std::chrono::milliseconds kTurn{500};  // then those who wait are answered
-constexpr std::chrono::seconds kFlushEvery{10};  // what a crash takes is soon read again
+constexpr std::chrono::milliseconds kEvery{200};  // then most rows that it reads are still in memory
+constexpr std::chrono::milliseconds kTurn{500};   // then those who wait are answered
+constexpr std::chrono::seconds kFlushEvery{10};   // what a crash takes is soon read again
 constexpr std::size_t kFlushBytes = 8 << 20;
 constexpr std::size_t kAskedMax = 64;  // who wait for the thread
 constexpr std::size_t kKeysAtOnce = 1'000;
