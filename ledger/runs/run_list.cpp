@@ -1,9 +1,12 @@
 #include "ledger/runs/run_list.h"
 
+#include <fcntl.h>
 #include <leveldb/cache.h>
 
 #include <algorithm>
-#include <iterator>
+#include <filesystem>
+
+#include "ledger/storage/disk_pace.h"
 
 namespace circula::ledger::runs {
 
@@ -66,20 +69,41 @@ Result<void> RunList::add(Writes writes) {
     const auto begin = std::ranges::lower_bound(runs, writes.first, {}, first);
     const auto end = std::ranges::upper_bound(runs, writes.last, {}, first);
     replaced.assign(begin, end);
-    replaced_.insert(replaced_.end(), begin, end);
     runs.insert(runs.erase(begin, end), std::move(*added));
     runs_ = std::make_shared<const Runs>(std::move(runs));
   }
-  for (const RunPtr& run : replaced) (void)disk_.unlink(run->path());
+  for (const RunPtr& run : replaced) {
+    Descriptor to_cut = open_to_cut(*run);
+    (void)disk_.unlink(run->path());
+    const std::lock_guard lock(mutex_);
+    replaced_.push_back({run, std::move(to_cut)});
+  }
   return {};
 }
 
+// A file that has another name is somebody's copy.
+Descriptor RunList::open_to_cut(const Run& run) const {
+  std::error_code unknown;
+  const bool is_cut =
+      run.bytes() > kFreedBytesMax && std::filesystem::hard_link_count(run.path(), unknown) == 1;
+  return {disk_, is_cut ? disk_.open(run.path(), O_WRONLY) : -1};
+}
+
 void RunList::close_replaced() {
-  Runs unread;  // closed after the lock is given back
-  const std::lock_guard lock(mutex_);
-  const auto rest = std::ranges::partition(replaced_, [](const RunPtr& run) { return run.use_count() > 1; });
-  std::ranges::move(rest, std::back_inserter(unread));
-  replaced_.erase(rest.begin(), rest.end());
+  std::list<Replaced> unread;
+  {
+    const std::lock_guard lock(mutex_);
+    for (auto next = replaced_.begin(); next != replaced_.end();) {
+      if (const auto one = next++; one->run.use_count() == 1) unread.splice(unread.end(), replaced_, one);
+    }
+  }
+  for (const auto& [run, to_cut] : unread) {
+    // What cannot be cut off goes with the rest, when the file is closed.
+    for (std::uint64_t left = run->bytes(); to_cut.is_open() && left > kFreedBytesMax;
+         left -= kFreedBytesMax) {
+      if (disk_.ftruncate(to_cut.number(), left - kFreedBytesMax) != 0) break;
+    }
+  }
 }
 
 Result<std::uint64_t> RunList::free_bytes() const {

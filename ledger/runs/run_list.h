@@ -9,6 +9,7 @@
 #pragma once
 
 #include <atomic>
+#include <list>
 #include <memory>
 #include <mutex>
 
@@ -37,13 +38,19 @@ class RunList {
   [[nodiscard]] std::uint64_t bytes_written() const { return written_; }
 
  private:
+  struct Replaced {
+    RunPtr run;
+    Descriptor to_cut;  // open when it is to be freed in steps
+  };
+  [[nodiscard]] Descriptor open_to_cut(const Run& run) const;
+
   DiskCalls& disk_;
   const std::string directory_;
   const std::unique_ptr<leveldb::Cache> cache_;
   std::atomic<std::uint64_t> written_{0};
   mutable std::mutex mutex_;  // guards the two below
   std::shared_ptr<const Runs> runs_;
-  Runs replaced_;
+  std::list<Replaced> replaced_;
 };
 
 }  // namespace circula::ledger::runs

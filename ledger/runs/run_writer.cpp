@@ -4,13 +4,13 @@
 
 #include <cassert>
 
+#include "ledger/storage/disk_pace.h"
+
 namespace circula::ledger::runs {
 namespace {
 
 constexpr std::size_t kPageBytes = 4 << 10;       // a look-up reads one
 constexpr std::size_t kSectionBytes = 256 << 10;  // has a row in memory as long as the run is open
-// A file system may make the sync of a block wait for all that is unsynced in other files.
-constexpr std::uint64_t kUnsyncedBytesMax = 4 << 20;
 
 }  // namespace
 

@@ -7,6 +7,7 @@
 #include <system_error>
 #include <thread>
 
+#include "ledger/storage/disk_pace.h"
 #include "ledger/storage/durable_file.h"
 
 namespace circula::ledger {
@@ -105,6 +106,9 @@ class WritableFile final : public leveldb::WritableFile {
 
   Status Append(const Slice& data) override {
     if (latch_.tripped()) return refused(latch_);
+    if (unsynced_bytes_ >= kUnsyncedBytesMax && file_.path_.ends_with(".ldb")) {
+      if (Status status = Sync(); !status.ok()) return status;
+    }
     if (buffer_.size() + data.size() <= kWriteBufferBytes) {
       buffer_.append(data.data(), data.size());
       return Status::OK();
@@ -128,6 +132,7 @@ class WritableFile final : public leveldb::WritableFile {
     if (latch_.tripped()) return refused(latch_);
     if (Status status = Flush(); !status.ok()) return status;
     if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
+    unsynced_bytes_ = 0;
     return Status::OK();
   }
 
@@ -143,6 +148,7 @@ class WritableFile final : public leveldb::WritableFile {
       return failed(latch_, "write", file_.path_);
     }
     written_ += size;
+    unsynced_bytes_ += size;
     return Status::OK();
   }
 
@@ -150,6 +156,7 @@ class WritableFile final : public leveldb::WritableFile {
   std::atomic<std::uint64_t>& written_;
   FailureLatch& latch_;
   std::string buffer_;
+  std::uint64_t unsynced_bytes_ = 0;
 };
 
 class HeldLock final : public leveldb::FileLock {};

@@ -109,6 +109,28 @@ TEST_F(Merged, runs_stay_readable_for_a_snapshot) {
   EXPECT_EQ(count_rows(*before).value(), 300U);
 }
 
+// A gigabyte that was freed at once kept syncs waiting for over a second.
+TEST_F(Merged, large_runs_are_freed_in_steps_when_nobody_reads_them_any_more) {
+  ASSERT_TRUE(open());
+  write_runs(1, 20'000);
+  const std::uint64_t bytes = std::filesystem::file_size(path_of({1, 1}));
+  ASSERT_EQ(bytes / kMiB, 2U);
+  auto before = store_->snapshot().value();
+  write_runs(4, 20'000);
+  std::filesystem::create_hard_link(path_of({2, 2}), scratch_ / "copy");
+  work_.run();
+  EXPECT_EQ(files(), "1-5");
+  EXPECT_EQ(count_rows(*before).value(), 20'000U);
+  EXPECT_EQ(std::filesystem::file_size(scratch_ / "copy"), bytes);
+
+  disk_.cut_to.clear();
+  before.reset();
+  write_runs(1, 1);
+  work_.run();
+  EXPECT_EQ(disk_.cut_to, (std::vector{bytes - kMiB, bytes - 2 * kMiB}));
+  EXPECT_EQ(count_rows(*store_).value(), rows_);
+}
+
 TEST_F(Merged, by_the_writer_when_nobody_else_does_it) {
   ASSERT_TRUE(open());
   write_runs(RunStorage::kRunsMax + 1, 1);

@@ -55,7 +55,12 @@ class HeldWork final : public BackgroundWork {
 class RoomyDisk final : public test::FaultyDisk {
  public:
   std::uint64_t free = std::uint64_t{1} << 40;
+  std::vector<std::uint64_t> cut_to;  // sizes
 
+  int ftruncate(int descriptor, std::uint64_t size) override {
+    cut_to.push_back(size);
+    return FaultyDisk::ftruncate(descriptor, size);
+  }
   int free_space(const std::string&, std::uint64_t& free_bytes) override {
     free_bytes = free;
     return 0;

@@ -52,6 +52,32 @@ StoreOptions options_for(const fs::path& directory, DiskCalls& disk) {
   return options;
 }
 
+// LevelDB syncs a table once, when it is whole: the syncs of blocks then wait for 32 MiB.
+TEST(LevelDbTables, are_synced_while_they_are_written) {
+  test::ScratchDirectory scratch;
+  test::FaultyDisk disk;
+  StoreOptions options = options_for(scratch / "chain", disk);
+  options.work_bytes = 16 << 20;
+  {
+    const auto storage = LevelDbStorage::open(options).value();
+    std::mt19937 random(1);  // what cannot be compressed
+    Bytes value(1 << 20);
+    for (int number = 0; number < 10; ++number) {
+      std::ranges::generate(value, [&] { return static_cast<std::uint8_t>(random()); });
+      WriteBatch batch;
+      batch.put(as_bytes(key_of(number)), value);
+      ASSERT_TRUE(storage->write(batch));
+    }
+  }
+  std::vector<std::uintmax_t> synced_mib;
+  disk.fault = [&](test::Call call, const std::string& path) -> std::optional<int> {
+    if (call == test::Call::kSync && path.ends_with(".ldb")) synced_mib.push_back(fs::file_size(path) >> 20);
+    return std::nullopt;
+  };
+  ASSERT_TRUE(LevelDbStorage::open(options));  // makes a table of its log
+  EXPECT_EQ(synced_mib, (std::vector<std::uintmax_t>{4, 8, 10}));
+}
+
 // X1: one append to the .log fails half-way, as on a full disk. LevelDB tells that one caller, advances its
 // offset in the file all the same, and acknowledges the next 1,000 synced writes: on reopen all of them were
 // gone, with Open = OK; with paranoid checks it did not open (google/leveldb pull request 578, issue 1180).
