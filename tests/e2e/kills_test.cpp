@@ -232,6 +232,23 @@ TEST_F(Kills, nothing_acknowledged_is_lost_in_twenty_kills_and_two_of_all_nodes)
   EXPECT_GE(followers_killed_, 2U);
 }
 
+class IdleChain : public Kills {};
+
+// A final checkpoint is written with the next promise; here none comes.
+TEST_F(IdleChain, has_its_last_final_checkpoint_on_the_disk) {
+  EXPECT_TRUE(succeeds_once([&] {
+    nodes_->start_those_down();
+    if (!nodes_->wait_until_equal(kPatience)) return false;
+    const std::optional<NodeView> before = nodes_->view(0);
+    std::this_thread::sleep_for(milliseconds(500));
+    (void)nodes_->kill_all();
+    nodes_->start(0);  // alone: nobody can tell it
+    std::optional<NodeView> after;
+    return eventually([&] { return (after = nodes_->view(0)).has_value(); }) && before &&
+           after->final_size == before->final_size;
+  }));
+}
+
 class Handover : public Kills {};
 
 // Without a leader nothing is ordered before an election, which takes a second at least. A handover takes
