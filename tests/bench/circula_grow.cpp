@@ -1,4 +1,4 @@
-// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1]: a ledger as large as you like, in minutes.
+// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1] [--deposits]: a ledger as large as you like.
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
@@ -8,6 +8,7 @@
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
 // --rules-1 founds the chain with the released rules, whose state/ and index/ are LevelDB.
+// --deposits makes all records deposits into the account of "buyer" at "exchange-a": for a long statement.
 #include <sys/resource.h>
 
 #include <charconv>
@@ -36,6 +37,7 @@ struct Plan {
   std::uint64_t records = 1'000'000;
   bool state_only = false;
   bool has_rules_1 = false;
+  bool deposits = false;
 };
 
 std::uint64_t now_ms() {
@@ -125,6 +127,10 @@ void run(const Plan& plan) {
                 {oid_of(cluster, "provider"), &seller},
                 {oid_of(cluster, "vendor-b"), &buyer},
                 {oid_of(cluster, "registrar"), &registrar}});
+  const crypto::SigningKey bank = crypto::read_key_file(cluster.home("bank") + "/keys/finance.pem").value();
+  if (plan.deposits)
+    mix.deposit_into(
+        {oid_of(cluster, "buyer"), oid_of(cluster, "exchange-a"), {oid_of(cluster, "bank"), &bank}});
   {
     GrownChain chain(genesis, nodes.front(), cluster.node_directory(cluster.nodes.front()),
                      plan.state_only ? GrownChain::Blocks::kDropped : GrownChain::Blocks::kKept);
@@ -142,6 +148,8 @@ bool read_plan(int count, char** words, Plan& plan) {
       plan.state_only = true;
     } else if (word == "--rules-1") {
       plan.has_rules_1 = true;
+    } else if (word == "--deposits") {
+      plan.deposits = true;
     } else if (plan.directory.empty() && !word.starts_with('-')) {
       plan.directory = word;
     } else {
@@ -158,7 +166,7 @@ bool read_plan(int count, char** words, Plan& plan) {
 int main(int count, char** words) {
   circula::bench::Plan plan;
   if (!circula::bench::read_plan(count, words, plan)) {
-    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1]\n", stderr);
+    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1] [--deposits]\n", stderr);
     return 2;
   }
   try {

@@ -1,5 +1,6 @@
 """Three nodes take a ledger that circula-grow has made for their own: they go on with it, and an audit finds no fault."""
 import collections
+import json
 import os
 import subprocess
 import sys
@@ -27,3 +28,10 @@ with tempfile.TemporaryDirectory() as place:
         audit = subprocess.run([circula.CIRCULA, "audit", "--dir", folder], stdout=subprocess.PIPE, text=True, check=True)
         records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("records "))
         assert records >= RECORDS + answer["acknowledged"], audit.stdout
+
+with tempfile.TemporaryDirectory() as place:
+    subprocess.run([f"{circula.BUILT}/circula-grow", f"{place}/grown", "200", "--deposits"], check=True)
+    with circula.Circula(f"{place}/grown"):
+        statement = subprocess.run([circula.CIRCULA, "statement", "--account", "--exchange", "@exchange-a", "--json"],
+                                   env={"CIRCULA_HOME": f"{place}/grown/homes/buyer"}, stdout=subprocess.PIPE, check=True)
+    assert json.loads(statement.stdout)["count"] == 200, statement.stdout

@@ -8,6 +8,7 @@
 #include "ledger/assets/certificate.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/format/canonical.h"
+#include "ledger/money/funds.pb.h"
 
 namespace circula::bench {
 namespace {
@@ -20,6 +21,7 @@ constexpr std::uint64_t kMovesForOneOfTheBusiest = 9;
 constexpr std::uint64_t kValidForMs = 365ULL * 24 * 3'600'000;
 constexpr std::uint32_t kSellerPpm = 700'000;
 constexpr std::uint32_t kMovedPpm = 1'000;
+constexpr std::int64_t kDepositMinor = 100;
 constexpr proto::RightKind kRights[] = {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE,
                                         proto::RIGHT_KIND_OPERATION};
 
@@ -71,6 +73,7 @@ ledger::Bytes TradeMix::envelope(std::size_t records, std::uint64_t time_ms, Sig
 }
 
 TradeMix::Record TradeMix::next(std::uint64_t time_ms) {
+  if (account_) return deposited(time_ms);
   switch (count_++ % kRecordsAnAsset) {
     case 0:
       return registered(time_ms);
@@ -138,6 +141,18 @@ TradeMix::Record TradeMix::moved(std::uint64_t time_ms) {
   add_holder(*transfer.mutable_to(), to, kMovedPpm);
   transfer.set_ppm(kMovedPpm);
   return signed_by({from.key, to.key, market_.registrar.key}, time_ms, 11, ledger::serialise_canonical(body));
+}
+
+TradeMix::Record TradeMix::deposited(std::uint64_t time_ms) {
+  proto::FundsIn body;
+  body.set_oid(account_->owner);
+  body.set_exchange(account_->exchange);
+  body.set_currency("CNY");
+  body.set_amount_minor(kDepositMinor);
+  body.mutable_bank_reference()->set_suite(1);
+  body.mutable_bank_reference()->set_digest(drawn_bytes(crypto::Digest::kSize));
+  body.set_value_date_s(static_cast<std::int64_t>(time_ms / 1000));
+  return signed_by({account_->bank.key}, time_ms, 18, ledger::serialise_canonical(body));
 }
 
 // The first key is the author's.

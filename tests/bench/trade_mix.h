@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,13 @@ class TradeMix {
   };
   explicit TradeMix(Market market, std::uint64_t seed = 1) : market_(std::move(market)), draw_(seed) {}
 
+  // From now on all records are deposits into one account, which so gets a long statement.
+  struct Account {
+    std::string owner, exchange;
+    Trader bank;
+  };
+  void deposit_into(Account account) { account_ = std::move(account); }
+
   // The next records in one envelope. Where nobody will check them, signatures are left blank: they take most
   // of the time.
   enum class Signatures : std::uint8_t { kGood, kBlank };
@@ -50,11 +58,13 @@ class TradeMix {
   [[nodiscard]] Record published(std::uint64_t time_ms);
   [[nodiscard]] Record certified(std::uint64_t time_ms);
   [[nodiscard]] Record moved(std::uint64_t time_ms);
+  [[nodiscard]] Record deposited(std::uint64_t time_ms);
   [[nodiscard]] Record signed_by(Signers keys, std::uint64_t time_ms, std::uint32_t type,
                                  const ledger::Bytes& body);
   [[nodiscard]] std::string drawn_bytes(std::size_t count);
 
   Market market_;
+  std::optional<Account> account_;
   cli::Draw draw_;
   std::uint64_t count_ = 0;
   ledger::ShortId newest_{};  // registered, not certified yet
