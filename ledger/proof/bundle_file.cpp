@@ -61,7 +61,7 @@ std::string write(const BundleFile& file) {
                                   {"blocks", std::move(blocks)}};
   }
   out["checkpoint"] = bundle.checkpoint;
-  return proof_text(out);
+  return proof_text(json::value(std::move(out)));
 }
 
 BlockProof read_block(ProofFields fields, std::optional<Error>& fault) {

@@ -17,6 +17,16 @@ void new_line(std::size_t depth, std::string& out) {
   out.append(2 * depth, ' ');
 }
 
+// Nearly all texts of a proof are digits and base64, and a serializer for each would take half of the time.
+void write_text(json::string_view text, std::string& out) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  if (std::ranges::all_of(text, is_plain)) {
+    out.append(1, '"').append(text.data(), text.size()).append(1, '"');
+  } else {
+    out += json::serialize(text);
+  }
+}
+
 void write(const json::value& value, std::size_t depth, std::string& out) {
   if (const json::object* object = value.if_object(); object != nullptr && !object->empty()) {
     char before = '{';
@@ -24,7 +34,8 @@ void write(const json::value& value, std::size_t depth, std::string& out) {
       out += before;
       before = ',';
       new_line(depth + 1, out);
-      out += json::serialize(name) + ": ";
+      write_text(name, out);
+      out += ": ";
       write(member, depth + 1, out);
     }
     new_line(depth, out);
@@ -39,6 +50,8 @@ void write(const json::value& value, std::size_t depth, std::string& out) {
     }
     new_line(depth, out);
     out += ']';
+  } else if (const json::string* text = value.if_string()) {
+    write_text(*text, out);
   } else {
     out += json::serialize(value);
   }
@@ -66,7 +79,8 @@ std::string without_blanks(std::string_view text) {
 std::string proof_text(const json::value& value) {
   std::string out;
   write(value, 0, out);
-  return out + "\n";
+  out += '\n';
+  return out;
 }
 
 Result<json::value> parse_proof_text(std::string_view text) {
