@@ -208,9 +208,11 @@ Result<boost::json::array> NodeClient::get_all(const std::string& target, std::s
   for (std::size_t pages = 0; pages < kPagesMax && !next.empty(); ++pages) {
     auto page = get(next);
     if (!page) return page.error();
-    for (const boost::json::value& item : array_at(*page, list)) {
-      if (!item.is_object()) return error(Code::E_UNAVAILABLE, "the node sent a malformed list");
-      all.push_back(item);
+    if (boost::json::array* items = (*page)[list].if_array()) {
+      for (boost::json::value& item : *items) {
+        if (!item.is_object()) return error(Code::E_UNAVAILABLE, "the node sent a malformed list");
+        all.push_back(std::move(item));
+      }
     }
     next = text_at(*page, "next");
   }

@@ -21,27 +21,30 @@ Result<ledger::StatementRow> row_of(const boost::json::value& item) {
                               std::move(*effect)};
 }
 
-// Fills in the rows; `at` is empty or the log size that they are of.
-Result<void> fetch(NodeClient& client, const std::string& subject, const MaybePeriod& period,
-                   const std::string& at, ProvenRows& fetched) {
-  boost::json::array list;
-  std::string query = "?limit=1000" + at;
-  if (period) {
-    const std::string from = percent_encoded(ledger::format_time(period->from));
-    auto before = client.get("/v1/history/" + subject + "?limit=1&order=desc&to=" + from + at);
-    if (!before) return before.error();
-    list = array_at(*before, "rows");
-    query += "&from=" + from + "&to=" + percent_encoded(ledger::format_time(period->to));
-  }
-  auto inside = client.get_all("/v1/history/" + subject + query, "rows");
-  if (!inside) return inside.error();
-  fetched.inside = inside->size();
-  list.insert(list.end(), inside->begin(), inside->end());
+Result<void> append_rows(const boost::json::array& list, ProvenRows& fetched) {
   for (const boost::json::value& item : list) {
     auto row = row_of(item);
     if (!row) return row.error();
     fetched.rows.push_back(std::move(*row));
   }
+  return {};
+}
+
+// Fills in the rows; `at` is empty or the log size that they are of.
+Result<void> fetch(NodeClient& client, const std::string& path, const MaybePeriod& period,
+                   const std::string& at, ProvenRows& fetched) {
+  std::string query = "?limit=1000" + at;
+  if (period) {
+    const std::string from = percent_encoded(ledger::format_time(period->from));
+    auto before = client.get(path + "?limit=1&order=desc&to=" + from + at);
+    if (!before) return before.error();
+    if (auto read = append_rows(array_at(*before, "rows"), fetched); !read) return read;
+    query += "&from=" + from + "&to=" + percent_encoded(ledger::format_time(period->to));
+  }
+  auto inside = client.get_all(path + query, "rows");
+  if (!inside) return inside.error();
+  fetched.inside = inside->size();
+  if (auto read = append_rows(*inside, fetched); !read) return read;
   // A line of another time would pass for the one before the period, and its total for the opening.
   const auto lies_inside = [&period](const ledger::StatementRow& row) {
     return !period ||
@@ -95,7 +98,13 @@ Result<ProvenRows> one_part(NodeClient& client, const ledger::SubjectKey& subjec
     facts = std::move(answer->facts);
     if (!facts->value) return part;
   }
-  if (auto fetched = fetch(client, subject, period, at, part); !fetched) {
+  auto fetched = fetch(client, "/v1/lines/" + subject, period, at, part);
+  // Nodes of version 0.1.0 have only the whole history.
+  if (!fetched && fetched.error().code == Code::E_NO_ROUTE) {
+    part.rows.clear();
+    fetched = fetch(client, "/v1/history/" + subject, period, at, part);
+  }
+  if (!fetched) {
     if (fetched.error().code != Code::E_NOT_FOUND) return fetched.error();
     if (facts) return error(Code::E_PROOF, "the node showed no account and proved that there is one");
     return part;

@@ -1,6 +1,7 @@
-// GET /v1/subjects/... and /v1/history/...: what there is, and what happened to it (docs/api.md,
+// GET /v1/subjects/..., /v1/history/... and /v1/lines/...: what there is, and what happened to it (docs/api.md,
 // "Subjects").
 #include <array>
+#include <span>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -149,7 +150,51 @@ json::object row_view(const Backend& backend, const ledger::HistoryRow& row) {
   return view;
 }
 
-Answer history(const Context& context, std::string_view kind, const Request& request) {
+using HistoryRows = std::span<const ledger::HistoryRow>;
+
+ledger::Result<json::array> whole_rows(const Backend& backend, HistoryRows rows) {
+  json::array shown;
+  for (const ledger::HistoryRow& row : rows) shown.push_back(row_view(backend, row));
+  return shown;
+}
+
+ledger::Result<ledger::proto::IndexedBlock> block_of_entry(const ledger::LogIndex& index,
+                                                           std::uint64_t number) {
+  const ledger::Error none = error(Code::E_STORAGE_CORRUPT, "index/ lacks the block of an entry");
+  const auto entry = index.entry(number);
+  if (!entry || !*entry) return entry ? none : entry.error();
+  auto block = index.block((*entry)->height());
+  if (!block || !*block) return block ? none : block.error();
+  return std::move(**block);
+}
+
+// What a statement needs of its thousands of rows.
+ledger::Result<json::array> bare_rows(const Backend& backend, HistoryRows rows) {
+  json::array shown;
+  ledger::proto::IndexedBlock block;
+  for (const ledger::HistoryRow& row : rows) {
+    if (row.log_index < block.first() || row.log_index >= block.size_after()) {
+      auto next = block_of_entry(backend.index(), row.log_index);
+      if (!next) return next.error();
+      block = std::move(*next);
+    }
+    shown.push_back(json::object{{"seq", number_text(row.seq)},
+                                 {"index", number_text(row.log_index)},
+                                 {"time_ms", number_text(block.time_ms())},
+                                 {"bytes", base64url_text(row.effect)}});
+  }
+  return shown;
+}
+
+struct HistoryForm {
+  std::string_view path;
+  ledger::Result<json::array> (*rows)(const Backend&, HistoryRows);
+};
+constexpr HistoryForm kWhole{"/v1/history/", whole_rows};
+constexpr HistoryForm kLines{"/v1/lines/", bare_rows};
+
+Answer history(const Context& context, const HistoryForm& form, std::string_view kind,
+               const Request& request) {
   const Backend& backend = context.backend;
   auto limit = limit_parameter(request);
   if (!limit) return limit.error();
@@ -168,12 +213,12 @@ Answer history(const Context& context, std::string_view kind, const Request& req
   view["begin"] = number_text(span->begin);
   view["end"] = number_text(span->end);
   view["log_size"] = number_text(span->log_size);
-  json::array shown;
-  for (const ledger::HistoryRow& row : *rows) shown.push_back(row_view(backend, row));
-  view["rows"] = std::move(shown);
+  auto shown = form.rows(backend, *rows);
+  if (!shown) return shown.error();
+  view["rows"] = std::move(*shown);
   span->at += count;
   if (span->at < span->end - span->begin) {
-    view["next"] = "/v1/history/" + found->key + "?limit=" + std::to_string(*limit) +
+    view["next"] = std::string(form.path) + found->key + "?limit=" + std::to_string(*limit) +
                    "&cursor=" + write_cursor(found->key, *span);
   }
   return json_answer(view);
@@ -291,16 +336,22 @@ Routes subject_routes(const ContextPtr& context) {
     // The set of spent ids has no history rows (ledger/state/log_index.h).
     if (kind.kind == ledger::SubjectKind::kReplay) continue;
     errors.push_back(Code::E_CURSOR);
-    routes.push_back({Method::get,
-                      "/v1/history/" + name + "/{id*}",
-                      visibility,
-                      {"get" + title + "History", "What happened to a subject of kind " + name, "History"},
-                      at_once(
-                          context, [context, name](const Request& r) { return history(*context, name, r); },
-                          Reads::kFinal),
-                      history_query(),
-                      {},
-                      errors});
+    const auto add = [&](const HistoryForm& form, Operation operation) {
+      const auto answer = [context, form, name](const Request& r) {
+        return history(*context, form, name, r);
+      };
+      routes.push_back({Method::get,
+                        std::string(form.path) + name + "/{id*}",
+                        visibility,
+                        std::move(operation),
+                        at_once(context, answer, Reads::kFinal),
+                        history_query(),
+                        {},
+                        errors});
+    };
+    add(kWhole, {"get" + title + "History", "What happened to a subject of kind " + name, "History"});
+    if (kind.kind == ledger::SubjectKind::kAccount || kind.kind == ledger::SubjectKind::kIncome)
+      add(kLines, {"get" + title + "Lines", "Of its history only what a statement needs", "Lines"});
   }
   return routes;
 }

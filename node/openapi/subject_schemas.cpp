@@ -6,6 +6,12 @@ namespace {
 
 Members subject_reference() { return {{"subject", text()}, {"id", text()}}; }
 
+Schema page_of_history(std::string_view description, Schema row) {
+  return object(description, {subject_reference(), has("kind", text()), has("version", decimal()),
+                              has("begin", decimal()), has("end", decimal()), has("log_size", decimal()),
+                              has("rows", list_of(std::move(row))), may_have("next", text())});
+}
+
 }  // namespace
 
 Schemas subject_schemas() {
@@ -39,10 +45,10 @@ Schemas subject_schemas() {
       {"PaidTo", object("The bank account behind a payout's digest",
                         {has("status", word_of({"registered", "withdrawn since", "not registered"})),
                          may_have("bank_name", text()), may_have("last_four", text())})},
-      {"History", object("What happened to a subject",
-                         {subject_reference(), has("kind", text()), has("version", decimal()),
-                          has("begin", decimal()), has("end", decimal()), has("log_size", decimal()),
-                          has("rows", list_of(named("HistoryRow"))), may_have("next", text())})},
+      {"History", page_of_history("What happened to a subject", named("HistoryRow"))},
+      {"Lines", page_of_history("The lines of an income or an account, as they are proven, and their times",
+                                object({has("seq", decimal()), has("index", decimal()),
+                                        has("time_ms", decimal()), has("bytes", base64url())}))},
       {"HistoryRow",
        together(object({has("seq", decimal()), has("index", decimal()), has("height", decimal()),
                         time("time"), has("source", word_of({"record", "due", "genesis"})),

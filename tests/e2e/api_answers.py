@@ -101,6 +101,8 @@ def read_subjects(caller):
             if kind != "replay":
                 caller.call(f"get{name}History", id=one)
                 caller.call(f"get{name}Proof", "?history=1", id=one)
+            if kind in ("account", "income"):
+                caller.call(f"get{name}Lines", "?limit=1", id=one)
         for client in "public", "merchant":
             caller.call(f"get{name}", client=client, id=ids[0])
         caller.call(f"get{name}", id="none")

@@ -271,10 +271,31 @@ TEST_F(StatementsOfNodes, are_proven_in_parts_when_there_is_too_much_for_one_pro
     EXPECT_EQ(run({"verify", file, "--policy", policy_}).exit, 0) << file;
 
   alter_ = nullptr;
-  alter("/v1/history/", [](boost::json::object& answer) {
+  alter("/v1/lines/", [](boost::json::object& answer) {
     if (!rows_of(answer).empty()) rows_of(answer).pop_back();
   });
   EXPECT_EQ(account({}).exit, 7);
+}
+
+TEST_F(StatementsOfNodes, have_no_line_of_another_time) {
+  alter("/v1/lines/", [](boost::json::object& answer) {
+    if (!rows_of(answer).empty()) rows_of(answer).back().as_object()["time_ms"] = "1";
+  });
+  EXPECT_EQ(account({}).exit, 7);
+}
+
+TEST_F(StatementsOfNodes, are_the_same_by_the_whole_history_which_is_all_that_older_nodes_have) {
+  const CommandRun by_lines = account({"--json"});
+  ASSERT_EQ(by_lines.exit, 0) << by_lines.err;
+  ask_instead_ = [](Request& request) {
+    if (request.query.contains("limit")) request.query["limit"] = request.query["limit"] == "1" ? "1" : "2";
+  };
+  EXPECT_EQ(account({"--json"}).out, by_lines.out) << "in pages of two";
+  alter_ = [](const std::string& path, Response& response) {
+    if (path.starts_with("/v1/lines/"))
+      response = Response::problem(ledger::error(Code::E_NO_ROUTE, "there is no such path"), "");
+  };
+  EXPECT_EQ(account({"--json"}).out, by_lines.out);
 }
 
 TEST_F(StatementsOfNodes, say_that_there_never_was_such_an_account) {

@@ -183,7 +183,7 @@ TEST_F(ApiNode, the_page_for_people_names_every_route) {
   for (const Route& route : server->routes().routes()) {
     std::string pattern = route.pattern;
     // The page describes the kinds of subjects in one place, and the parameters of tiles by name.
-    for (const std::string family : {"/v1/subjects/", "/v1/history/", "/v1/proofs/"}) {
+    for (const std::string family : {"/v1/subjects/", "/v1/history/", "/v1/lines/", "/v1/proofs/"}) {
       if (pattern.starts_with(family)) pattern = family + "{kind}/{id…}";
     }
     if (pattern == "/tile/{tile*}") pattern = "/tile/{L}/{N}";

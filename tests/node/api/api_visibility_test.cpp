@@ -152,6 +152,8 @@ class ApiVisibility : public testing::ApiServer {
         all["GET " + family + name + "/{id*}"] = subject(family, name);
       }
     }
+    for (const std::string name : {"account", "income"})
+      all["GET /v1/lines/" + name + "/{id*}"] = subject("/v1/lines/", name);
     return all;
   }
 
