@@ -1,6 +1,7 @@
 #include "crypto/encoding.h"
 
 #include <algorithm>
+#include <boost/endian/conversion.hpp>
 #include <charconv>
 
 namespace circula::crypto {
@@ -80,10 +81,9 @@ void make_room(Bytes& out, std::size_t more) {
 
 template <std::unsigned_integral T>
 void put_be(Bytes& out, T value) {
-  make_room(out, sizeof value);
-  for (int shift = 8 * (static_cast<int>(sizeof(T)) - 1); shift >= 0; shift -= 8) {
-    out.push_back(static_cast<std::uint8_t>(value >> shift));
-  }
+  std::array<std::uint8_t, sizeof value> bytes;
+  boost::endian::endian_store<T, sizeof value, boost::endian::order::big>(bytes.data(), value);
+  put_bytes(out, bytes);
 }
 
 }  // namespace

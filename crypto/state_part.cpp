@@ -10,9 +10,21 @@ constexpr std::size_t kRowsPerNode = 2;
 
 // The `count` bits behind those that all rows of a part share.
 std::uint64_t next_bits(const Digest& key_hash, unsigned count) {
-  std::uint64_t first = 0;
-  for (std::size_t i = 0; i < sizeof(first); ++i) first = first << 8 | key_hash[i];
-  return count == 0 ? 0 : (first << StatePart::kDepth) >> (64 - count);
+  return count == 0 ? 0 : (first_u64be(key_hash.data()) << StatePart::kDepth) >> (64 - count);
+}
+
+// Hashes are spread evenly, so their bits tell about where a row stands. Halving would wait for memory at each step.
+std::ptrdiff_t rows_before(std::span<const StateRow> rows, const Digest& key_hash) {
+  constexpr unsigned kBits = 16;
+  constexpr int kStepsMax = 16;  // then somebody has crowded a place, or the part is very large
+  auto row = rows.begin() + static_cast<std::ptrdiff_t>(next_bits(key_hash, kBits) * rows.size() >> kBits);
+  for (int steps = 0; steps < kStepsMax; ++steps) {
+    const bool is_early = row != rows.end() && row->key_hash < key_hash;
+    const bool is_late = row != rows.begin() && std::prev(row)->key_hash >= key_hash;
+    if (!is_early && !is_late) return row - rows.begin();
+    row += is_early ? 1 : -1;
+  }
+  return std::ranges::lower_bound(rows, key_hash, {}, &StateRow::key_hash) - rows.begin();
 }
 
 }  // namespace
@@ -38,7 +50,7 @@ void StatePart::apply(std::span<const HashedStateChange* const> changes) {
 }
 
 const StateRow* StatePart::find(const Digest& key_hash) const {
-  const auto row = std::ranges::lower_bound(rows_, key_hash, {}, &StateRow::key_hash);
+  const auto row = rows_.begin() + rows_before(rows_, key_hash);
   return row != rows_.end() && row->key_hash == key_hash ? &*row : nullptr;
 }
 
@@ -58,14 +70,14 @@ void StatePart::prove(const Digest& key_hash, StateProof& proof) const {
 }
 
 void StatePart::change_row(const HashedStateChange& change) {
-  const auto row = std::ranges::lower_bound(rows_, change.key_hash, {}, &StateRow::key_hash);
+  const std::ptrdiff_t place = rows_before(rows_, change.key_hash);
+  const auto row = rows_.begin() + place;
   const bool there = row != rows_.end() && row->key_hash == change.key_hash;
   if (there && change.value_hash) {
     row->value_hash = *change.value_hash;
   } else if (there) {
     rows_.erase(row);
   } else if (change.value_hash) {
-    const auto place = row - rows_.begin();
     // By a quarter, not twofold: there are some ten thousand parts, and half of each would stand empty.
     if (rows_.size() == rows_.capacity()) rows_.reserve(rows_.size() + rows_.size() / 4 + 2);
     rows_.insert(rows_.begin() + place, StateRow{change.key_hash, *change.value_hash});

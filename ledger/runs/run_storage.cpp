@@ -28,13 +28,26 @@ std::vector<runs::Change> in_order(const WriteBatch& batch) {
   return changes;
 }
 
+// Rows lie in memory in the order in which they came: without this each would be waited for.
+constexpr std::size_t kRowsFetchedAhead = 8;
+void prefetch(const runs::Change& change) {
+  constexpr std::size_t kLineBytes = 64;
+  constexpr std::size_t kBytesMax = 8 * kLineBytes;
+  __builtin_prefetch(change.key.data());
+  const ByteView value = change.value.value_or(ByteView());
+  for (std::size_t at = 0; at < std::min(value.size(), kBytesMax); at += kLineBytes)
+    __builtin_prefetch(&value[at]);
+}
+
 Result<void> write_run(runs::RunList& list, const WriteBatch& batch) {
   const auto before = list.now();
   const std::uint64_t number = before->empty() ? 1 : before->back()->writes().last + 1;
   const auto writer = list.begin({number, number});
   if (!writer) return writer.error();
-  for (const runs::Change& change : in_order(batch)) {
-    if (auto added = (*writer)->add(change); !added) return added;
+  const std::vector<runs::Change> changes = in_order(batch);
+  for (std::size_t at = 0; at < changes.size(); ++at) {
+    if (at + kRowsFetchedAhead < changes.size()) prefetch(changes[at + kRowsFetchedAhead]);
+    if (auto added = (*writer)->add(changes[at]); !added) return added;
   }
   if (auto finished = (*writer)->finish(); !finished) return finished;
   return list.add({number, number});

@@ -108,7 +108,7 @@ Result<void> SubjectTree::read_all(const Progress& progress) {
 }
 
 Result<void> SubjectTree::need(std::size_t part) {
-  if (!nodes_.lacks(part)) return {};
+  if (part < whole_below_ || !nodes_.lacks(part)) return {};
   const std::uint64_t as_many = kRowsPerSeek * StateTree::kParts / nodes_.size();
   const std::size_t together = std::bit_floor(std::clamp<std::uint64_t>(as_many, 1, StateTree::kParts));
   const std::size_t begin = part / together * together;

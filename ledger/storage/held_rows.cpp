@@ -1,72 +1,109 @@
 #include "ledger/storage/held_rows.h"
 
-#include <xxhash.h>
-
 #include <algorithm>
+#include <boost/sort/pdqsort/pdqsort.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
-#include <deque>
+#include <memory_resource>
 #include <mutex>
 
-#include "crypto/ed25519.h"
-#include "crypto/encoding.h"
+#include "ledger/storage/seeded_hash.h"
 
 namespace circula::ledger {
 namespace {
 
+// One for each key. Its bytes stand behind it, and its first value behind those: one wait for memory brings all.
+struct HeldRow {
+  [[nodiscard]] HeldRows::Row row() const {
+    return {key, value == nullptr ? std::nullopt : std::optional(ByteView(value, value_bytes))};
+  }
+
+  ByteView key;
+  const std::uint8_t* value = nullptr;  // null: removed
+  std::size_t value_bytes = 0;
+};
+
 // With its hash, so that a table that grows looks at no key.
 struct HashedRow {
-  explicit HashedRow(HeldRows::Row& of)
-      : hash(XXH3_64bits_withSeed(of.key.data(), of.key.size(), seed())), row(&of) {}
+  explicit HashedRow(HeldRow& of) : hash(SeededHash()(of.key)), row(&of) {}
 
-  // Authors of records choose parts of keys, and must not be able to crowd one place.
-  static std::uint64_t seed() {
-    static const std::uint64_t drawn =
-        crypto::first_u64be(crypto::random_fixed<std::array<std::uint8_t, sizeof drawn>>().data());
-    return drawn;
-  }
   bool operator==(const HashedRow& other) const {
     return hash == other.hash && crypto::as_text(row->key) == crypto::as_text(other.row->key);
   }
   friend std::size_t hash_value(const HashedRow& hashed) { return hashed.hash; }
 
-  std::uint64_t hash;
-  HeldRows::Row* row;
+  std::size_t hash;
+  HeldRow* row;
 };
 
-// Most keys differ in their first 16 bytes, which then spare a look at the others.
-struct OrderedRow {
-  explicit OrderedRow(const HeldRows::Row& of) : row(&of) {
-    std::array<std::uint8_t, sizeof head> first{};
-    std::ranges::copy(of.key.first(std::min(of.key.size(), first.size())), first.begin());
-    head = {crypto::first_u64be(first.data()), crypto::first_u64be(first.data() + sizeof head[0])};
+// Sixteen bytes of a key as numbers, with zeros behind its end.
+struct KeyPiece {
+  static constexpr std::size_t kBytes = 16;
+
+  KeyPiece(ByteView key, std::size_t from) {
+    std::array<std::uint8_t, kBytes> bytes{};
+    const ByteView rest = key.subspan(std::min(from, key.size()));
+    std::ranges::copy(rest.first(std::min(rest.size(), kBytes)), bytes.begin());
+    high = crypto::first_u64be(bytes.data());
+    low = crypto::first_u64be(bytes.data() + sizeof high);
   }
+  auto operator<=>(const KeyPiece&) const = default;
+
+  std::uint64_t high = 0;
+  std::uint64_t low = 0;
+};
+
+// Most keys differ in their first piece, which then spares a look at them.
+struct OrderedRow {
+  explicit OrderedRow(const HeldRow& of) : piece(of.key, 0), row(&of) {}
 
   bool operator<(const OrderedRow& other) const {
-    if (head[0] != other.head[0]) return head[0] < other.head[0];
-    if (head[1] != other.head[1]) return head[1] < other.head[1];
-    return crypto::as_text(row->key) < crypto::as_text(other.row->key);
+    return piece != other.piece ? piece < other.piece
+                                : crypto::as_text(row->key) < crypto::as_text(other.row->key);
   }
 
-  std::array<std::uint64_t, 2> head{};
-  const HeldRows::Row* row;
+  KeyPiece piece;
+  const HeldRow* row;
 };
 
-// Rows in sorted pieces, each more than twice as long as the next, and behind them those that came since the last
+// Piece by piece: the keys of one list begin alike, and each comparison would wait for two of them.
+// REQUIRES: the rows have their pieces at `from`, and are equal before. They have them again afterwards.
+void sort_by_pieces(std::span<OrderedRow> rows, std::size_t from) {
+  boost::sort::pdqsort(rows.begin(), rows.end(), [](const OrderedRow& left, const OrderedRow& right) {
+    return left.piece < right.piece;
+  });
+  const std::size_t next = from + KeyPiece::kBytes;
+  while (!rows.empty()) {
+    const KeyPiece piece = rows.front().piece;
+    const std::span<OrderedRow> alike(
+        rows.begin(), std::ranges::find_if(rows, [&](const OrderedRow& one) { return one.piece != piece; }));
+    rows = rows.subspan(alike.size());
+    if (alike.size() == 1) continue;
+    if (std::ranges::all_of(alike, [next](const OrderedRow& one) { return one.row->key.size() <= next; })) {
+      std::sort(alike.begin(), alike.end());  // they differ in the zeros at their ends
+      continue;
+    }
+    for (OrderedRow& one : alike) one.piece = KeyPiece(one.row->key, next);
+    sort_by_pieces(alike, next);
+    for (OrderedRow& one : alike) one.piece = piece;
+  }
+}
+
+// Rows in sorted stretches, each more than twice as long as the next, and behind them those that came since the last
 // question. So asking often sorts a row no more often than asking once.
 class RowOrder {
  public:
-  void add(const HeldRows::Row& row) { rows_.emplace_back(row); }
+  void add(const HeldRow& row) { rows_.emplace_back(row); }
 
   std::vector<OrderedRow> within(const KeyRange& range) {
-    const HeldRows::Row first{range.begin, {}};
-    const HeldRows::Row behind{range.end, {}};
+    const HeldRow first{range.begin};
+    const HeldRow behind{range.end};
     std::vector<OrderedRow> found;
     const std::lock_guard lock(mutex_);
     sort_newest();
-    for (std::size_t piece = ends_.size() - 1; piece-- > 0;) {
-      const auto from = std::lower_bound(begin_of(piece), begin_of(piece + 1), OrderedRow(first));
-      const auto to = range.end.empty() ? begin_of(piece + 1)
-                                        : std::lower_bound(from, begin_of(piece + 1), OrderedRow(behind));
+    for (std::size_t stretch = ends_.size() - 1; stretch-- > 0;) {
+      const auto from = std::lower_bound(begin_of(stretch), begin_of(stretch + 1), OrderedRow(first));
+      const auto to = range.end.empty() ? begin_of(stretch + 1)
+                                        : std::lower_bound(from, begin_of(stretch + 1), OrderedRow(behind));
       const auto added = found.insert(found.end(), from, to);
       std::inplace_merge(found.begin(), added, found.end());
     }
@@ -74,11 +111,11 @@ class RowOrder {
   }
 
  private:
-  std::vector<OrderedRow>::iterator begin_of(std::size_t piece) { return rows_.begin() + ends_[piece]; }
+  std::vector<OrderedRow>::iterator begin_of(std::size_t stretch) { return rows_.begin() + ends_[stretch]; }
 
   void sort_newest() {
     if (ends_.back() == std::ssize(rows_)) return;
-    std::stable_sort(begin_of(ends_.size() - 1), rows_.end());
+    sort_by_pieces({begin_of(ends_.size() - 1), rows_.end()}, 0);
     while (ends_.size() > 1) {
       const auto earlier = begin_of(ends_.size() - 2);
       const auto newest = begin_of(ends_.size() - 1);
@@ -91,14 +128,20 @@ class RowOrder {
 
   std::mutex mutex_;  // between readers
   std::vector<OrderedRow> rows_;
-  std::vector<std::ptrdiff_t> ends_{0};  // 0, then that of each piece
+  std::vector<std::ptrdiff_t> ends_{0};  // 0, then that of each stretch
 };
 
 }  // namespace
 
 struct HeldRows::Inside {
-  std::vector<Bytes> contents;  // of the batches
-  std::deque<Row> rows;         // one for each key
+  // Never null, also of no bytes.
+  const std::uint8_t* keep(ByteView some) {
+    auto* place = static_cast<std::uint8_t*>(memory.allocate(std::max<std::size_t>(some.size(), 1), 1));
+    std::ranges::copy(some, place);
+    return place;
+  }
+
+  std::pmr::monotonic_buffer_resource memory;
   boost::unordered_flat_set<HashedRow> by_key;
   RowOrder order;
   std::size_t bytes = 0;
@@ -107,51 +150,35 @@ struct HeldRows::Inside {
 HeldRows::HeldRows() : inside_(std::make_unique<Inside>()) {}
 HeldRows::~HeldRows() = default;
 
+void HeldRows::add(const Row& row) {
+  HeldRow* held = std::pmr::polymorphic_allocator<>(&inside_->memory).new_object<HeldRow>();
+  held->key = {inside_->keep(row.key), row.key.size()};
+  const auto [known, is_new] = inside_->by_key.insert(HashedRow(*held));
+  if (is_new) inside_->order.add(*held);
+  known->row->value = row.value ? inside_->keep(*row.value) : nullptr;
+  known->row->value_bytes = row.value ? row.value->size() : 0;
+  inside_->bytes += row.key.size() + known->row->value_bytes;
+}
+
 void HeldRows::add(const WriteBatch& rows) {
-  if (rows.empty()) return;
-  const ByteView added = rows.content();
-  const std::uint8_t* place = inside_->contents.emplace_back(added.begin(), added.end()).data();
-  const auto held = [&](ByteView part) {
-    return ByteView(place + (part.data() - added.data()), part.size());
-  };
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const Row change = rows[i];
-    Row& row = inside_->rows.emplace_back(
-        Row{held(change.key), change.value ? std::optional(held(*change.value)) : std::nullopt});
-    if (const auto [known, is_new] = inside_->by_key.insert(HashedRow(row)); is_new) {
-      inside_->order.add(row);
-    } else {
-      known->row->value = row.value;
-      inside_->rows.pop_back();
-    }
-  }
-  inside_->bytes += added.size();
+  for (std::size_t i = 0; i < rows.size(); ++i) add(rows[i]);
 }
 
 std::optional<HeldRows::Row> HeldRows::find(ByteView key) const {
-  Row wanted{key, {}};
+  HeldRow wanted{key};
   const auto known = inside_->by_key.find(HashedRow(wanted));
-  return known == inside_->by_key.end() ? std::nullopt : std::optional(*known->row);
+  return known == inside_->by_key.end() ? std::nullopt : std::optional(known->row->row());
 }
 
 HeldRows::Rows HeldRows::within(const KeyRange& range) const {
   const std::vector<OrderedRow> ordered = inside_->order.within(range);
   Rows rows;
   rows.reserve(ordered.size());
-  for (const OrderedRow& one : ordered) rows.push_back(*one.row);
+  for (const OrderedRow& one : ordered) rows.push_back(one.row->row());
   return rows;
 }
 
-WriteBatch HeldRows::all() const {
-  WriteBatch batch;
-  batch.reserve(inside_->rows.size(), inside_->bytes);
-  for (const auto& [key, value] : within(KeyRange::all())) {
-    value ? batch.put(key, *value) : batch.remove(key);
-  }
-  return batch;
-}
-
-bool HeldRows::empty() const { return inside_->rows.empty(); }
+bool HeldRows::empty() const { return inside_->by_key.empty(); }
 
 std::size_t HeldRows::bytes() const { return inside_->bytes; }
 

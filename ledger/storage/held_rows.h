@@ -22,12 +22,11 @@ class HeldRows {
   HeldRows();
   ~HeldRows();
 
+  void add(const Row& row);
   void add(const WriteBatch& rows);
 
   [[nodiscard]] std::optional<Row> find(ByteView key) const;
-  // Both ascending by key.
-  [[nodiscard]] Rows within(const KeyRange& range) const;
-  [[nodiscard]] WriteBatch all() const;
+  [[nodiscard]] Rows within(const KeyRange& range) const;  // ascending by key
   [[nodiscard]] bool empty() const;
   [[nodiscard]] std::size_t bytes() const;  // of all that was added
 

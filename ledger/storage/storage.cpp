@@ -5,6 +5,11 @@
 
 namespace circula::ledger {
 
+WriteBatch::WriteBatch(std::vector<Change> changes, std::shared_ptr<const void> owner)
+    : lent_(std::move(changes)), owner_(std::move(owner)) {
+  for (const auto& [key, value] : lent_) lent_bytes_ += key.size() + value.value_or(ByteView()).size();
+}
+
 void WriteBatch::put(ByteView key, ByteView value) {
   marks_.push_back({content_.size(), key.size(), value.size(), true});
   content_.insert(content_.end(), key.begin(), key.end());
@@ -17,14 +22,16 @@ void WriteBatch::remove(ByteView key) {
 }
 
 void WriteBatch::append(const WriteBatch& later) {
-  const std::size_t shift = content_.size();
-  const std::size_t first = marks_.size();
-  marks_.insert(marks_.end(), later.marks_.begin(), later.marks_.end());
-  for (std::size_t i = first; i < marks_.size(); ++i) marks_[i].begin += shift;
-  content_.insert(content_.end(), later.content_.begin(), later.content_.end());
+  for (std::size_t i = 0; i < later.size(); ++i) {
+    const auto [key, value] = later[i];
+    value ? put(key, *value) : remove(key);
+  }
 }
 
 void WriteBatch::clear() {
+  lent_.clear();
+  lent_bytes_ = 0;
+  owner_.reset();
   marks_.clear();
   content_.clear();
 }
@@ -35,7 +42,8 @@ void WriteBatch::reserve(std::size_t changes, std::size_t bytes) {
 }
 
 WriteBatch::Change WriteBatch::operator[](std::size_t number) const {
-  const Mark& mark = marks_[number];
+  if (number < lent_.size()) return lent_[number];
+  const Mark& mark = marks_[number - lent_.size()];
   const ByteView content = content_;
   Change change{content.subspan(mark.begin, mark.key_bytes), std::nullopt};
   if (mark.is_put) change.value = content.subspan(mark.begin + mark.key_bytes, mark.value_bytes);

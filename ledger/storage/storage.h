@@ -37,17 +37,20 @@ class WriteBatch {
     std::optional<ByteView> value;  // none: the key is removed
   };
 
+  WriteBatch() = default;
+  // Without a copy of their bytes, which stay as they are while `owner` lives.
+  WriteBatch(std::vector<Change> changes, std::shared_ptr<const void> owner);
+
   void put(ByteView key, ByteView value);
   void remove(ByteView key);
   void append(const WriteBatch& later);
   void clear();
   void reserve(std::size_t changes, std::size_t bytes);
 
-  [[nodiscard]] bool empty() const { return marks_.empty(); }
-  [[nodiscard]] std::size_t size() const { return marks_.size(); }          // changes
-  [[nodiscard]] std::size_t size_bytes() const { return content_.size(); }  // keys and values
+  [[nodiscard]] bool empty() const { return size() == 0; }
+  [[nodiscard]] std::size_t size() const { return lent_.size() + marks_.size(); }         // changes
+  [[nodiscard]] std::size_t size_bytes() const { return lent_bytes_ + content_.size(); }  // keys and values
   [[nodiscard]] Change operator[](std::size_t number) const;
-  [[nodiscard]] ByteView content() const { return content_; }  // in which all keys and values lie
 
  private:
   struct Mark {
@@ -56,8 +59,11 @@ class WriteBatch {
     std::size_t value_bytes;
     bool is_put;
   };
+  std::vector<Change> lent_;  // the first ones
+  std::size_t lent_bytes_ = 0;
+  std::shared_ptr<const void> owner_;
   std::vector<Mark> marks_;
-  Bytes content_;  // one buffer for all keys and values: a flush has some 100,000 small rows
+  Bytes content_;  // one buffer for their keys and values: a block has thousands of small rows
 };
 
 // Keys from `begin` (inclusive) to `end` (exclusive); an empty `end` is no bound.

@@ -99,9 +99,8 @@ void WriteBehind::publish(const WriteBatch& rows) {
 }
 
 void WriteBehind::publish(ByteView key, ByteView value) {
-  WriteBatch row;
-  row.put(key, value);
-  publish(row);
+  const std::unique_lock lock(mutex_);
+  pending_->add({key, value});
 }
 
 void WriteBehind::set_aside() {
@@ -117,7 +116,8 @@ Result<void> WriteBehind::write_aside() {
     rows = aside_;
   }
   if (!rows) return {};
-  if (auto written = storage_.write(rows->all()); !written) return written;
+  if (auto written = storage_.write(WriteBatch(rows->within(KeyRange::all()), rows)); !written)
+    return written;
   const std::unique_lock lock(mutex_);
   aside_.reset();
   return {};

@@ -186,6 +186,27 @@ TEST(WriteBatch, counts_its_changes_and_their_bytes) {
   EXPECT_TRUE(batch.empty());
 }
 
+TEST(WriteBatch, has_lent_changes_before_its_own_and_keeps_their_owner) {
+  auto owner = std::make_shared<const Bytes>(bytes("keyvalue"));
+  const std::weak_ptr<const Bytes> watched = owner;
+  const ByteView lent = *owner;
+  WriteBatch batch({{lent.first(3), lent.subspan(3)}, {lent.first(1), std::nullopt}}, std::move(owner));
+  batch.put(bytes("a"), bytes("1"));
+  EXPECT_FALSE(watched.expired());
+  EXPECT_EQ(batch.size_bytes(), 11U);
+
+  WriteBatch copy;
+  copy.append(batch);
+  batch.clear();
+  EXPECT_TRUE(watched.expired());
+  EXPECT_EQ(batch.size() + batch.size_bytes(), 0U);
+  ASSERT_EQ(copy.size(), 3U);
+  EXPECT_EQ(text(copy[0].key) + "=" + text(*copy[0].value), "key=value");
+  EXPECT_EQ(text(copy[1].key), "k");
+  EXPECT_FALSE(copy[1].value);
+  EXPECT_EQ(text(copy[2].key), "a");
+}
+
 TEST(KeyRange, ends_a_prefix_behind_all_keys_that_begin_with_it) {
   EXPECT_EQ(KeyRange::prefix(bytes("ab")).end, bytes("ac"));
   EXPECT_EQ(KeyRange::prefix(bytes("a\xff\xff")).end, bytes("b"));

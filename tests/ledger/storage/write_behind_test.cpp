@@ -19,9 +19,9 @@ class WriteBehindRows : public ::testing::Test {
     return std::uniform_int_distribution<std::size_t>(0, end - 1)(random);
   }
 
-  // Few letters, so that keys meet, begin others and differ only behind their first eight or sixteen bytes.
+  // Few letters, so that keys meet, begin others and differ only behind their first sixteen or 32 bytes.
   Bytes key() {
-    Bytes made(below(3) * 8, 'a');
+    Bytes made(below(3) * 15, 'a');
     for (std::size_t length = 1 + below(letters_max); length > 0; --length)
       made.push_back(static_cast<std::uint8_t>(below(3) * 127));
     return made;
@@ -94,7 +94,7 @@ TEST_F(WriteBehindRows, are_those_of_a_map_before_and_after_they_are_stored) {
   }
 }
 
-// Each scan sorts what has come since the last one into a piece, and pieces of many lengths are merged.
+// Each scan sorts what has come since the last one into a stretch, and stretches of many lengths are merged.
 TEST_F(WriteBehindRows, are_those_of_a_map_however_many_come_between_two_scans) {
   letters_max = 7;
   for (int step = 0; step < 300; ++step) {
