@@ -300,9 +300,9 @@ BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, pro
   std::vector<Digest> leaves;
   const std::vector<AppliedEffect>& effects = execution.effects();
   leaves.reserve(effects.size());
+  const EffectLeaves salted(salt_seed);
   for (const AppliedEffect& effect : effects) {
-    leaves.push_back(
-        effect_leaf(salt_seed, static_cast<std::uint16_t>(leaves.size()), effect.subject, effect.bytes));
+    leaves.push_back(salted.leaf(static_cast<std::uint16_t>(leaves.size()), effect.subject, effect.bytes));
     proto::IndexedEffect& indexed = *row.add_effects();
     effect_bytes_ += effect.subject.size() + effect.bytes.size();
     indexed.set_subject(effect.subject);
@@ -313,7 +313,7 @@ BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, pro
   }
   for (const AppliedEffect& effect : effects) {
     if (kind_of(effect.subject) == SubjectKind::kReplay) continue;
-    rows_.add_history(effect.subject, {decode_effect(effect.bytes)->seq, log_.size(), effect.bytes});
+    rows_.add_history(effect.subject, {effect.seq, log_.size(), effect.bytes});
   }
   const auto count = static_cast<std::uint16_t>(effects.size());
   execution.commit();

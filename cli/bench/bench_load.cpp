@@ -176,7 +176,8 @@ bool BenchLoad::acknowledge(Client& client, const BenchEnvelope& envelope, Bench
                             const std::string& body) {
   const BenchTime at = now();
   boost::system::error_code failed;
-  const auto answer = json::parse(body, failed);
+  json::monotonic_resource memory(2 * body.size());
+  const auto answer = json::parse(body, failed, &memory);
   if (failed || !answer.is_object()) return false;
   const std::string status = text_at(answer.as_object(), "status");
   if (status != "final" && (status != "ordered" || plan_.wait == "final")) return false;

@@ -2,8 +2,6 @@
 #include "crypto/utf8.h"
 
 #include <google/protobuf/descriptor.h>
-#include <google/protobuf/io/coded_stream.h>
-#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 #include <google/protobuf/message.h>
 
 #include <limits>
@@ -331,14 +329,14 @@ Result<void> check_schema(const MessageType& message) {
   return as_result(check_message_schema(message, seen), Code::E_CANONICAL);
 }
 
+// Protobuf's "deterministic" mode would only sort maps, which have no canonical form.
 Bytes serialise_canonical(const google::protobuf::Message& message) {
   Bytes bytes(message.ByteSizeLong());
-  google::protobuf::io::ArrayOutputStream array(bytes.data(), static_cast<int>(bytes.size()));
-  google::protobuf::io::CodedOutputStream stream(&array);
-  stream.SetSerializationDeterministic(true);
-  message.SerializeWithCachedSizes(&stream);
+  if (!bytes.empty()) message.SerializeWithCachedSizesToArray(bytes.data());
   return bytes;
 }
+
+std::string canonical_text(const google::protobuf::Message& message) { return message.SerializeAsString(); }
 
 Result<void> parse_canonical_into(ByteView bytes, google::protobuf::Message& message, Code code,
                                   const CanonicalLimits& limits) {

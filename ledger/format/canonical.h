@@ -53,6 +53,7 @@ struct CanonicalLimits {
 // Fields in ascending number, repeated numbers packed. Canonical if the message is: the caller sets no
 // oneof member to a scalar default and leaves no oneof empty.
 [[nodiscard]] crypto::Bytes serialise_canonical(const google::protobuf::Message& message);
+[[nodiscard]] std::string canonical_text(const google::protobuf::Message& message);  // the same bytes
 
 // Checks, then parses into `message`.
 [[nodiscard]] Result<void> parse_canonical_into(crypto::ByteView bytes, google::protobuf::Message& message,

@@ -102,10 +102,12 @@ Digest history_leaf(std::uint64_t log_index, ByteView effect) {
   return crypto::leaf_hash(leaf);
 }
 
-Digest effect_leaf(ByteView seed, std::uint16_t number, std::string_view subject_key, ByteView effect) {
+EffectLeaves::EffectLeaves(ByteView seed) { seeded_.update(kEffectSalt).update(seed); }
+
+Digest EffectLeaves::leaf(std::uint16_t number, std::string_view subject_key, ByteView effect) const {
   Bytes number_bytes;
   crypto::put_u16be(number_bytes, number);
-  const Digest salt = crypto::Sha256().update(kEffectSalt).update(seed).update(number_bytes).finish();
+  const Digest salt = crypto::Sha256(seeded_).update(number_bytes).finish();
   Bytes leaf;
   leaf.reserve(kSaltBytes + 2 + subject_key.size() + effect.size());
   crypto::put_bytes(leaf, salt.view().first(kSaltBytes));

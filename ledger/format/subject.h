@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/hash.h"
 #include "crypto/merkle.h"
 #include "ledger/format/signing.h"
 #include "ledger/format/subject_key.h"
@@ -110,7 +111,17 @@ struct Effect {
 // first 16 bytes of SHA-256("circula/v1/effect" || seed || u16be number), keeps a public entry from
 // confirming a guess of what it changed. The seed is the record's bytes, genesis' bytes, or the subject's
 // history root before a due entry.
-[[nodiscard]] Digest effect_leaf(ByteView seed, std::uint16_t number, std::string_view subject_key,
-                                 ByteView effect);
+class EffectLeaves {
+ public:
+  explicit EffectLeaves(ByteView seed);
+  [[nodiscard]] Digest leaf(std::uint16_t number, std::string_view subject_key, ByteView effect) const;
+
+ private:
+  crypto::Sha256 seeded_;  // a record is hashed once, however many effects it has
+};
+[[nodiscard]] inline Digest effect_leaf(ByteView seed, std::uint16_t number, std::string_view subject_key,
+                                        ByteView effect) {
+  return EffectLeaves(seed).leaf(number, subject_key, effect);
+}
 
 }  // namespace circula::ledger

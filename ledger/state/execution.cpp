@@ -77,20 +77,20 @@ void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
   assert(key.size() <= kSubjectKeyBytesMax);
   Seen& seen = see(key);
   assert(!seen.after && "an entry has at most one effect on a subject");
+  const Subject none{};
+  const Subject& before = seen.before ? *seen.before : none;
   std::optional<Subject>& subject = seen.after;
-  subject = seen.before ? *seen.before : Subject{kind_of(key), {}, {}, 0};
-  Effect made{effect_type, subject->count(), std::string(crypto::as_text(serialise_canonical(effect)))};
+  subject = Subject{seen.before ? before.kind : kind_of(key), before.history, canonical_text(fields),
+                    entry_.log_index};
+  Effect made{effect_type, before.count(), &effect == &fields ? subject->fields : canonical_text(effect)};
   if (rules().blinds_effects() && has_blind(subject->kind)) made.blind = state_.secret().blind(key, made.seq);
   Bytes bytes = encode(made);
   subject->history.append(history_leaf(entry_.log_index, bytes),
                           [&](unsigned level, std::uint64_t n, const Digest& head) {
                             if (level >= kStoredLevel) history_heads_.push_back({key, level, n, head});
                           });
-  const std::set<DueRow> due_before = chain_.rules.due_rows(key, subject->fields);
-  subject->fields = crypto::as_text(serialise_canonical(fields));
-  follow_due(due_before, chain_.rules.due_rows(key, subject->fields));
-  subject->newest_entry = entry_.log_index;
-  effects_.push_back({key, std::move(bytes)});
+  follow_due(rules().due_rows(key, before.fields), rules().due_rows(key, subject->fields, &fields));
+  effects_.push_back({key, std::move(bytes), made.seq});
 }
 
 // What stays due keeps its row, or its absence: it may have been executed already.

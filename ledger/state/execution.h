@@ -71,7 +71,7 @@ class BlockState {
  private:
   State& state_;
   StateChanges changes_;
-  boost::unordered_flat_map<SubjectKey, SubjectPtr> kept_;  // as they were before the block
+  boost::unordered_flat_map<SubjectKey, SubjectPtr, SeededHash> kept_;  // as they were before the block
 };
 
 // A signature that counts for the record: its key, whose it is and what it may do.
@@ -100,7 +100,8 @@ struct Requirement {
 
 struct AppliedEffect {
   SubjectKey subject;
-  Bytes bytes;  // as subject.h has them
+  Bytes bytes;            // as subject.h has them
+  std::uint64_t seq = 0;  // as in those
 };
 
 class Execution {

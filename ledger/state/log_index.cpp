@@ -6,7 +6,11 @@
 namespace circula::ledger {
 namespace {
 
-Bytes tagged(char tag) { return {static_cast<std::uint8_t>(tag)}; }
+Bytes tagged(char tag) {
+  Bytes key;
+  crypto::put_u8(key, static_cast<std::uint8_t>(tag));  // makes room for the rest
+  return key;
+}
 
 Bytes number_key(char tag, std::uint64_t number) {
   Bytes key = tagged(tag);

@@ -23,11 +23,11 @@ const EffectType* Rules::find_effect_type(std::uint16_t number) const {
 }
 
 const SubjectFields* Rules::find_subject_fields(std::string_view key) const {
-  const auto parts = static_cast<unsigned>(std::ranges::count(key, '/'));
   const std::optional<SubjectKind> kind = find_kind(key);
   for (const Family* family : families_) {
     for (const SubjectFields& row : family->subjects) {
-      if (row.kind == kind && key.starts_with(row.key_prefix) && (row.parts == 0 || row.parts == parts))
+      if (row.kind == kind && key.starts_with(row.key_prefix) &&
+          (row.parts == 0 || row.parts == std::ranges::count(key, '/')))
         return &row;
     }
   }
@@ -49,7 +49,8 @@ bool Rules::has_subjects(SubjectKind kind) const {
   });
 }
 
-std::set<DueRow> Rules::due_rows(const SubjectKey& key, const std::string& fields) const {
+std::set<DueRow> Rules::due_rows(const SubjectKey& key, const std::string& fields,
+                                 const google::protobuf::Message* parsed) const {
   std::set<DueRow> rows;
   const SubjectFields* known = find_subject_fields(key);
   if (known == nullptr) return rows;
@@ -57,7 +58,7 @@ std::set<DueRow> Rules::due_rows(const SubjectKey& key, const std::string& field
     for (const DueRule& rule : family->due_rules) {
       for (const DueTime& time : rule.times) {
         if (time.fields != known->fields) continue;  // the same function, or another message
-        for (const std::uint64_t time_ms : time.of(fields)) rows.insert({time_ms, key, rule.number});
+        for (const std::uint64_t time_ms : time.of(fields, parsed)) rows.insert({time_ms, key, rule.number});
       }
     }
   }

@@ -47,7 +47,7 @@ struct SubjectFields {
 using DueTimes = std::set<std::uint64_t>;
 struct DueTime {
   const google::protobuf::Descriptor* (*fields)();  // of which subjects
-  DueTimes (*of)(const std::string& fields);
+  DueTimes (*of)(const std::string& fields, const google::protobuf::Message* parsed);
 };
 
 // What no record brings about, but ledger time alone. It cannot fail: it finds the subject as it is.
@@ -96,8 +96,9 @@ class Rules {
   // Whether any of its subjects is of this kind.
   [[nodiscard]] bool has_subjects(SubjectKind kind) const;
   [[nodiscard]] const DueRule* find_due_rule(std::uint16_t number) const;
-  // What is due for a subject with these fields.
-  [[nodiscard]] std::set<DueRow> due_rows(const SubjectKey& key, const std::string& fields) const;
+  // What is due for a subject with these fields. Who has them as a message too saves the time to read them.
+  [[nodiscard]] std::set<DueRow> due_rows(const SubjectKey& key, const std::string& fields,
+                                          const google::protobuf::Message* parsed = nullptr) const;
 
  private:
   std::uint16_t number_;
@@ -153,7 +154,8 @@ constexpr SubjectFields subject_fields(SubjectKind kind, std::string_view key_pr
 
 template <class Fields, DueTimes (*times)(const Fields&)>
 constexpr DueTime due_time() {
-  return {&Fields::descriptor, [](const std::string& bytes) {
+  return {&Fields::descriptor, [](const std::string& bytes, const google::protobuf::Message* message) {
+            if (const auto* known = dynamic_cast<const Fields*>(message)) return times(*known);
             Fields fields;
             const bool parsed = fields.ParseFromString(bytes);
             assert(parsed && "a subject's fields are written by rules only");

@@ -23,8 +23,7 @@ constexpr std::size_t kIdsABlockOfRules1 = 16384;  // audits of version 0.1.0 ex
 std::uint32_t hour_of(std::uint64_t time_ms) { return static_cast<std::uint32_t>(time_ms / kHourMs); }
 
 // Organisations, keys and the chain's configuration: admission and execution ask for them with every record.
-bool is_kept(const SubjectKey& key) {
-  const auto kind = find_kind(key);
+bool is_kept(SubjectKind kind) {
   return kind == SubjectKind::kOrg || kind == SubjectKind::kKey || kind == SubjectKind::kConfig;
 }
 
@@ -156,7 +155,7 @@ Result<std::optional<Subject>> State::read(const SubjectKey& key, const Digest& 
   if (!*stored) return std::optional<Subject>();
   auto row = decode_subject_row(**stored);
   if (!row) return row.error();
-  if (is_kept(key)) {
+  if (is_kept(row->subject.kind)) {
     const std::unique_lock lock(kept_mutex_);
     // What was published meanwhile may have changed it.
     if (publications == publications_) {
@@ -276,7 +275,9 @@ void State::publish(const StateChanges& changes, const Position& position) {
   const std::unique_lock lock(kept_mutex_);
   rows_.publish(rows);
   ++publications_;
-  for (const auto& [key, subject] : changes.subjects) kept_.erase(key);
+  for (const auto& [key, subject] : changes.subjects) {
+    if (is_kept(subject.kind)) kept_.erase(key);
+  }
 }
 
 void State::drop_expired(std::uint64_t time_ms, WriteBatch& rows) {

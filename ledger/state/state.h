@@ -20,6 +20,7 @@
 
 #include <atomic>
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <boost/unordered/unordered_map.hpp>
 #include <map>
 #include <memory>
 #include <optional>
@@ -30,6 +31,7 @@
 #include "ledger/state/node_secret.h"
 #include "ledger/state/spent_filter.h"
 #include "ledger/state/subject_tree.h"
+#include "ledger/storage/seeded_hash.h"
 #include "ledger/storage/storage.h"
 #include "ledger/storage/write_behind.h"
 
@@ -58,10 +60,10 @@ using SubjectPtr = std::shared_ptr<const Subject>;  // null: there is no such su
 
 // What one block changes.
 struct StateChanges {
-  std::map<SubjectKey, Subject> subjects;
-  std::map<DueRow, bool> due;              // true: added; false: gone
-  std::map<SpentId, std::uint64_t> spent;  // with the log index of the entry
-  std::optional<NodeSecret> secret;        // none before rules 2
+  boost::unordered_map<SubjectKey, Subject, SeededHash> subjects;  // each stays where it is
+  std::map<DueRow, bool> due;                                      // true: added; false: gone
+  std::map<SpentId, std::uint64_t> spent;                          // with the log index of the entry
+  std::optional<NodeSecret> secret;                                // none before rules 2
 };
 
 struct StateStart {
@@ -138,7 +140,7 @@ class State {
   // there again with the next one. Some MB; 64 MiB if each were as large as it may be.
   static constexpr std::size_t kKeptMax = 4096;
   mutable std::shared_mutex kept_mutex_;  // guards kept_, and changes of publications_
-  mutable boost::unordered_flat_map<SubjectKey, SubjectPtr> kept_;
+  mutable boost::unordered_flat_map<SubjectKey, SubjectPtr, SeededHash> kept_;
   std::atomic<std::uint64_t> publications_{0};
 };
 

@@ -6,7 +6,8 @@
 namespace circula::ledger {
 
 Bytes subject_row_key(const Digest& key_hash) {
-  Bytes key = row_tag(kSubjectRows);
+  Bytes key;
+  crypto::put_u8(key, kSubjectRows);
   crypto::put_bytes(key, key_hash.view());
   return key;
 }
@@ -32,7 +33,8 @@ Result<DueRow> decode_due_row(ByteView key) {
 }
 
 Bytes spent_row_key(const SpentId& id) {
-  Bytes key = row_tag(kSpentRows);
+  Bytes key;
+  crypto::put_u8(key, kSpentRows);
   crypto::put_u32be(key, id.hour);
   crypto::put_bytes(key, id.record_id.view());
   return key;

@@ -51,7 +51,8 @@ bool belongs_to_emoji(char32_t code_point, char32_t before) {
 }  // namespace
 
 bool is_unseen(char32_t code_point, char32_t before) {
-  return is_in(kUnseen, code_point) && !belongs_to_emoji(code_point, before);
+  const bool is_plain = code_point >= U' ' && code_point <= U'~';
+  return !is_plain && is_in(kUnseen, code_point) && !belongs_to_emoji(code_point, before);
 }
 
 std::string visible_text(std::string_view text) {

@@ -12,7 +12,11 @@ json::object record_answer(const Backend& backend, std::uint64_t index,
                            const ledger::proto::IndexedEntry& row, const ledger::RecordEntry& entry,
                            Details details) {
   const std::string id = crypto::to_hex(entry.record_id.view());
-  json::object record{{"record", id}, {"position", entry.position}, {"index", number_text(index)}};
+  constexpr std::size_t kUsualFields = 8;
+  json::object record(kUsualFields);
+  record["record"] = id;
+  record["position"] = entry.position;
+  record["index"] = number_text(index);
   const auto code = ledger::code_from_number(entry.outcome);
   if (code) put_outcome(record, *code);
   if (details == Details::kWith) put_details(record, row.error_detail(), row.error_field());

@@ -40,10 +40,13 @@ constexpr std::array<Range, 12> kBlanks{{{0x0000, 0x002f},
                                          {0xfe00, 0xfe4f},
                                          {0xff5f, 0xff65}}};
 
+constexpr Range kSmallLatin{'a', 'z'};  // common, and in neither table
+
 bool is_in(const Range& range, char32_t point) { return point >= range.first && point <= range.last; }
 
 char32_t folded(char32_t point) {
   constexpr Range kFullWidth{0xff01, 0xff5e};
+  if (is_in(kSmallLatin, point)) return point;
   if (is_in(kFullWidth, point)) point -= kFullWidth.first - U'!';
   for (const Capitals& capitals : kCapitals) {
     if (is_in(capitals.letters, point)) return point + capitals.distance;
@@ -79,7 +82,8 @@ std::string folded_text(std::string_view text) {
     const auto decoded = crypto::decode_code_point(text, offset);
     const char32_t point = decoded ? folded(decoded->value) : U' ';
     offset += decoded ? decoded->length : 1;
-    if (std::ranges::any_of(kBlanks, [point](const Range& range) { return is_in(range, point); })) {
+    if (!is_in(kSmallLatin, point) &&
+        std::ranges::any_of(kBlanks, [point](const Range& range) { return is_in(range, point); })) {
       is_between = !out.empty();
       continue;
     }
