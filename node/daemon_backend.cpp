@@ -184,7 +184,7 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
           return;
         }
         charges_.emplace(token, charge);
-        replica_->submit(token, envelope);
+        replica_->submit(token, envelope, wait == WaitFor::kFinal ? Hurry::kForFinality : Hurry::kNone);
       });
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::uint64_t kTickMs = 10;
 constexpr std::uint64_t kHousekeepingMs = 100;
-constexpr std::uint64_t kFinalWaitsMs = 10;      // until a final checkpoint gets a sync of its own
+constexpr std::uint64_t kFinalWaitsMs = 50;      // until a final checkpoint gets a sync of its own
 constexpr std::uint64_t kFlushMs = 1'000;        // at most a second of blocks, or kFlushBytes
 constexpr std::uint64_t kSlowExecutionMs = 100;  // worth a line in the log
 constexpr std::uint64_t kSlowSyncMs = 1'000;
@@ -124,11 +124,12 @@ void Daemon::carry_out(ReplicaEffects effects) {
     members_ = std::move(*effects.connect);
     connect();
   }
-  if (!effects.writes.empty()) write_blocks(std::move(effects.writes));
+  // Before the disk is woken: a block has the longer way to those of the others.
   std::vector<PeerTransport::Outgoing> frames;
   frames.reserve(effects.messages.size());
   for (const PeerOutput& output : effects.messages) frames.push_back({output.to, *output.frame});
   transport_->send_all(kPeerFrameKind, frames);
+  if (!effects.writes.empty()) write_blocks(std::move(effects.writes));
   if (!effects.verify.empty()) verify(effects.verify);
   if (!effects.execute.empty()) execute(std::move(effects.execute));
   if (!effects.promises.empty()) {

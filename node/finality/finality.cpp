@@ -157,7 +157,7 @@ bool Finality::verify(NodeNumber node, const proto::Cosigned& message, std::stri
   return good[0] && good[1];
 }
 
-Finality::Outcome Finality::executed(const BlockCheckpoint& block) {
+Finality::Outcome Finality::executed(const BlockCheckpoint& block, bool may_pass_over) {
   Outcome outcome;
   if (block.height <= final_.height && !final_.note.empty()) {
     if (block.height == final_.height && (block.size != final_.size || block.root != final_.root)) {
@@ -177,8 +177,16 @@ Finality::Outcome Finality::executed(const BlockCheckpoint& block) {
   settle_pending_note(outcome);
   if (outcome.diverged) return outcome;
 
-  promise(block, outcome);
+  if (!may_pass_over || block.height == reachable() || block.height == promised_height())
+    promise(block, outcome);
   try_assemble(block.height, outcome);
+  return outcome;
+}
+
+Finality::Outcome Finality::promise_newest() {
+  Outcome outcome;
+  if (!executed_.empty() && executed_.rbegin()->first > promised_height())
+    promise(executed_.rbegin()->second, outcome);
   return outcome;
 }
 

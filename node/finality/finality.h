@@ -91,7 +91,10 @@ class Finality {
   void drop_statement(std::uint64_t height, NodeNumber node);
   // The greatest that this node has promised to cosign, or 0.
   [[nodiscard]] std::uint64_t promised_height() const { return promise_ ? promise_->height : 0; }
-  [[nodiscard]] Outcome executed(const BlockCheckpoint& block);
+  // One that may be passed over (cosigning_pace.h) is promised only if it must be: as a handover, or again.
+  [[nodiscard]] Outcome executed(const BlockCheckpoint& block, bool may_pass_over = false);
+  // The newest block that is executed, if that was passed over.
+  [[nodiscard]] Outcome promise_newest();
   [[nodiscard]] Outcome promised(const BlockCheckpoint& promise, std::uint64_t wall_s);
   [[nodiscard]] Outcome cosigned(NodeNumber from, const proto::Cosigned& message);
   // A statement of `signer` that somebody else brings as evidence: looked at only if it contradicts a block

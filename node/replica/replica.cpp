@@ -85,6 +85,7 @@ void Replica::tick(std::uint64_t mono_ms, std::uint64_t wall_ms) {
   ask_for_stuck_block();
   if (leader() != 0) pull_.heard_leader(now_ms_);
   if (!raft_ || hears_no_leader()) pull_blocks();
+  if (cosigning_.takes_pause(now_ms_)) apply_finality(finality_.promise_newest());
   if (now_ms_ >= last_repeat_ms_ + kRepeatMs) repeat_unfinished();
   build_blocks();
 }
@@ -275,6 +276,8 @@ void Replica::on_promised(const BlockCheckpoint& promise) {
 }
 
 void Replica::on_executed(const ledger::ExecutedBlock& block, std::optional<std::uint64_t> next_due_ms) {
+  const bool may_pass_over =
+      cosigning_.passes_over(block.height, block.time_ms - log_.executed_time_ms(), now_ms_);
   const BlockPtr done = log_.executed(block);
   next_due_ms_ = next_due_ms;
   if (block.members) {
@@ -291,7 +294,7 @@ void Replica::on_executed(const ledger::ExecutedBlock& block, std::optional<std:
   for (const auto& [node, statement] : finality_.statements_of(block.height)) {
     if (names_other_block(node, statement)) finality_.drop_statement(block.height, node);
   }
-  apply_finality(finality_.executed({block.height, block.log_size, block.log_root}));
+  apply_finality(finality_.executed({block.height, block.log_size, block.log_root}, may_pass_over));
   execute_committed();
   pump();
   build_blocks();
@@ -408,11 +411,11 @@ void Replica::send_consensus(const consensus::Outgoing& outgoing) {
 }
 
 std::size_t Replica::push_old_envelopes(NodeNumber to, const BlockPtr& block) {
-  proto::PeerMessage message;
+  proto::PeerMessage message = empty_bodies();
   for (const ledger::EnvelopePtr& envelope : block->bodies) {
     message.mutable_bodies()->add_bodies(std::string(crypto::as_text(envelope->bytes())));
   }
-  return message.has_bodies() ? send(to, message) : 0;
+  return block->bodies.empty() ? 0 : send(to, message);
 }
 
 std::size_t Replica::send(NodeNumber to, const proto::PeerMessage& message) {

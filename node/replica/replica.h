@@ -36,6 +36,7 @@
 #include "ledger/format/genesis.h"
 #include "ledger/format/recovery.h"
 #include "ledger/ledger.h"
+#include "node/finality/cosigning_pace.h"
 #include "node/finality/finality.h"
 #include "node/finality/node_status.h"
 #include "node/replica/block_log.h"
@@ -72,7 +73,7 @@ class Replica {
   void on_peer_message(NodeNumber from, ByteView frame);
   void on_peer_up(NodeNumber peer);
   void on_peer_down(NodeNumber peer);
-  void submit(std::uint64_t token, const ledger::EnvelopePtr& envelope);
+  void submit(std::uint64_t token, const ledger::EnvelopePtr& envelope, Hurry hurry = Hurry::kForFinality);
   void on_verified(const Digest& envelope_hash, EnvelopeVerdict verdict);
   void on_durable(const consensus::AppendTicket& ticket);
   void on_promised(const BlockCheckpoint& promise);
@@ -279,6 +280,7 @@ class Replica {
   void on_bodies(NodeNumber from, const proto::Bodies& message);
   void on_announcement(NodeNumber from, const proto::Announcement& message);
   void on_body_request(NodeNumber from, const proto::BodyRequest& message);
+  [[nodiscard]] proto::PeerMessage empty_bodies() const;
   void flush_gossip();
   void announce_pool(NodeNumber to, int hashes_max);
   void remind_leader();
@@ -306,6 +308,7 @@ class Replica {
   // The chain: who makes it, which blocks there are, and what is final.
   std::shared_ptr<MemberLog> members_;
   Finality finality_;
+  CosigningPace cosigning_;
   BlockLog log_;
   std::optional<consensus::Raft> raft_;  // absent: `learner_` stands in for it
   LearnerLog learner_;

@@ -59,7 +59,8 @@ EnvelopeVerdict judge_executed(const ledger::Ledger& ledger, const ledger::Envel
   return known ? EnvelopeVerdict::kGood : EnvelopeVerdict::kStranger;
 }
 
-void Replica::submit(std::uint64_t token, const EnvelopePtr& envelope) {
+void Replica::submit(std::uint64_t token, const EnvelopePtr& envelope, Hurry hurry) {
+  cosigning_.heard_client(hurry, now_ms_);
   // What is under way is not refused any more: it may have expired since, and be executed all the same.
   const Digest hash = envelope->body_hash();
   if (pool_.find(hash) != nullptr || log_.lists(hash) || was_executed(envelope->id())) {

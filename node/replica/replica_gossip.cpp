@@ -20,6 +20,7 @@ constexpr std::size_t kProofCost = 256 * 1024;             // reading it takes a
 }  // namespace
 
 void Replica::on_bodies(NodeNumber from, const proto::Bodies& message) {
+  cosigning_.heard_peer(message.without_hurry() ? Hurry::kNone : Hurry::kForFinality, now_ms_);
   for (const std::string& bytes : message.bodies()) {
     if (!peers_[from].score.is_heard(now_ms_) && exchange_.needed() == 0) return;
     auto envelope = read_envelope(bytes, genesis_.chain_id());
@@ -40,7 +41,7 @@ void Replica::on_announcement(NodeNumber from, const proto::Announcement& messag
 
 void Replica::on_body_request(NodeNumber from, const proto::BodyRequest& message) {
   if (!peers_[from].may_be_served(now_ms_)) return;
-  proto::PeerMessage reply;
+  proto::PeerMessage reply = empty_bodies();
   std::size_t bytes = 0;
   std::size_t bytes_total = 0;
   const auto add = [&](const EnvelopePtr& envelope) {
@@ -48,7 +49,7 @@ void Replica::on_body_request(NodeNumber from, const proto::BodyRequest& message
     bytes_total += envelope->bytes().size();
     if (bytes + envelope->bytes().size() > kMessageBytesMax) {
       send(from, reply);
-      reply.Clear();
+      reply = empty_bodies();
       bytes = 0;
     }
     reply.mutable_bodies()->add_bodies(std::string(crypto::as_text(envelope->bytes())));
@@ -75,7 +76,7 @@ void Replica::on_body_request(NodeNumber from, const proto::BodyRequest& message
     if (missing.empty()) break;
     search(block);
   }
-  if (reply.has_bodies()) send(from, reply);
+  if (!reply.bodies().bodies().empty()) send(from, reply);
   peers_[from].served_bytes += bytes_total;
 }
 
@@ -91,15 +92,21 @@ void Replica::request_envelopes() {
   }
 }
 
+proto::PeerMessage Replica::empty_bodies() const {
+  proto::PeerMessage message;
+  message.mutable_bodies()->set_without_hurry(cosigning_.of_clients(now_ms_) == Hurry::kNone);
+  return message;
+}
+
 void Replica::flush_gossip() {
   if (to_gossip_.empty()) return;
-  proto::PeerMessage envelopes;
+  proto::PeerMessage envelopes = empty_bodies();
   proto::PeerMessage announcement;
   std::size_t bytes = 0;
   for (const EnvelopePtr& envelope : to_gossip_) {
     if (bytes + envelope->bytes().size() > kMessageBytesMax) {
       broadcast(envelopes, Audience::kVoters);
-      envelopes.Clear();
+      envelopes = empty_bodies();
       bytes = 0;
     }
     envelopes.mutable_bodies()->add_bodies(std::string(crypto::as_text(envelope->bytes())));

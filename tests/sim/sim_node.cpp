@@ -239,7 +239,7 @@ void SimNode::deliver(NodeNumber from, const std::shared_ptr<const crypto::Bytes
 }
 
 void SimNode::submit(std::uint64_t token, const ledger::EnvelopePtr& envelope) {
-  replica_->submit(token, envelope);
+  replica_->submit(token, envelope, world_.hurry());
   drain();
 }
 

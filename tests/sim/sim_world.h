@@ -161,6 +161,10 @@ class World {
   [[nodiscard]] const FaultPlan& plan() const { return plan_; }
   [[nodiscard]] bool voter(NodeNumber node) const { return members_.votes(node); }
   [[nodiscard]] bool hears_majority(NodeNumber node) const;
+  // Of all clients; in every other seed voters pass blocks over.
+  [[nodiscard]] node::Hurry hurry() const {
+    return options_.seed % 2 == 0 ? node::Hurry::kNone : node::Hurry::kForFinality;
+  }
   [[nodiscard]] Plant plant() const { return options_.plant; }
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
   [[nodiscard]] bool is_forgetful(NodeNumber node) const { return node == forgetful_; }

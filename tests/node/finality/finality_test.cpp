@@ -140,6 +140,31 @@ TEST_F(FinalityTest, nothing_above_a_handover_is_promised_before_it_is_final) {
   EXPECT_EQ(one.next_for(1).height, 2U) << "who is behind needs the handover first";
 }
 
+TEST_F(FinalityTest, a_block_that_was_passed_over_is_promised_once_when_it_stays_the_newest) {
+  Finality one = node(1);
+  EXPECT_TRUE(one.promise_newest().promises.empty());
+  EXPECT_TRUE(one.executed(block(1), true).promises.empty());
+  EXPECT_TRUE(one.executed(block(2), true).promises.empty());
+  EXPECT_EQ(one.promise_newest().promises, std::vector{block(2)});
+  EXPECT_TRUE(one.promise_newest().promises.empty());
+}
+
+TEST_F(FinalityTest, a_handover_is_never_passed_over) {
+  const MemberLog::Configuration four_voters = chain.genesis().configuration();
+  MemberLog::Configuration three_voters = four_voters;
+  three_voters.mutable_members()->RemoveLast();
+  members->put(1, ledger::joint_members(four_voters, three_voters));
+  members->put(2, three_voters);
+  Finality one = node(1);
+  EXPECT_TRUE(one.executed(block(1), true).promises.empty());
+  EXPECT_EQ(one.executed(block(2), true).promises, std::vector{block(2)});
+}
+
+TEST_F(FinalityTest, what_was_promised_before_a_restart_is_never_passed_over) {
+  EXPECT_EQ(node(1, {block(1), {}}).executed(block(1), true).promises, std::vector{block(1)});
+  EXPECT_TRUE(node(1, {block(1), {}}).executed(block(1, "another root"), true).diverged);
+}
+
 TEST_F(FinalityTest, another_root_is_evidence_against_its_signer) {
   Finality one = node(1);
   Finality liar = node(2);
