@@ -123,9 +123,10 @@ void World::check_proofs(SimNode& node) {
   if (!subjects || subjects->empty()) fail("no subjects");
   for (const ledger::SubjectKey& key : *subjects) {
     const auto answer = ledger.prove(key);
-    if (!answer || !answer->value ||
+    const auto absent = ledger.prove(key + "?");
+    if (!answer || !answer->value || !absent ||
         !crypto::verify_member(ledger.state_root(), key, *answer->value, answer->proof) ||
-        !crypto::verify_absent(ledger.state_root(), key + "?", ledger.state_tree().prove(key + "?")))
+        !crypto::verify_absent(ledger.state_root(), key + "?", absent->proof))
       fail("the state of " + key + " is not proven");
   }
 }
