@@ -23,6 +23,8 @@ class CosigningPace {
   static constexpr std::uint64_t kPauseMs = 20;  // two ticks: one may come right after the block
   static constexpr std::uint64_t kRememberedMs = 1'000;
 
+  explicit CosigningPace(std::uint64_t quick_ms) : quick_ms_(quick_ms) {}
+
   void heard_client(Hurry hurry, std::uint64_t now_ms) {
     (hurry == Hurry::kNone ? calm_until_ms_ : clients_hurry_until_ms_) = now_ms + kRememberedMs;
   }
@@ -37,7 +39,7 @@ class CosigningPace {
   // Asked for each block that is executed.
   [[nodiscard]] bool passes_over(std::uint64_t height, std::uint64_t after_parent_ms, std::uint64_t now_ms) {
     const bool is_calm = of_clients(now_ms) == Hurry::kNone && now_ms >= peers_hurry_until_ms_;
-    const bool passes = is_calm && height % kEvery != 0 && after_parent_ms < kQuickMs;
+    const bool passes = is_calm && height % kEvery != 0 && after_parent_ms < quick_ms_;
     pause_at_ms_ = passes ? std::optional(now_ms + kPauseMs) : std::nullopt;
     return passes;
   }
@@ -49,6 +51,7 @@ class CosigningPace {
   }
 
  private:
+  const std::uint64_t quick_ms_;
   std::uint64_t calm_until_ms_ = 0;
   std::uint64_t clients_hurry_until_ms_ = 0;
   std::uint64_t peers_hurry_until_ms_ = 0;

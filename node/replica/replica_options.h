@@ -11,6 +11,7 @@
 #include "ledger/format/block.h"
 #include "ledger/format/recovery.h"
 #include "ledger/ledger.h"
+#include "node/finality/cosigning_pace.h"
 #include "node/finality/finality.h"
 #include "node/replica/block_log.h"
 #include "node/replica/pool.h"
@@ -36,6 +37,7 @@ struct ReplicaOptions {
   const crypto::SigningKey* node_key = nullptr;
   Finality::Keys finality_keys;
   RecordPool::Limits pool;
+  std::uint64_t quick_block_ms = CosigningPace::kQuickMs;
 };
 
 // What its disk remembers.

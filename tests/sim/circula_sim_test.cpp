@@ -45,11 +45,11 @@ TEST(Program, runs_a_seed_within_a_minute_and_says_what_it_came_to) {
 }
 
 TEST(Program, names_the_invariant_that_breaks_and_how_to_repeat_it) {
-  const Ended ended = run("--seed 2 --nodes 3 --seconds 20 --plant early-acknowledgement");
+  const Ended ended = run("--seed 1 --nodes 3 --seconds 20 --plant early-acknowledgement");
   EXPECT_EQ(ended.code, 1);
   EXPECT_TRUE(ended.said.starts_with("VIOLATED durable-quorum: ")) << ended.said;
   EXPECT_TRUE(
-      ended.said.ends_with("\nreplay: circula-sim --seed 2 --nodes 3 --learners 0 --seconds 20 "
+      ended.said.ends_with("\nreplay: circula-sim --seed 1 --nodes 3 --learners 0 --seconds 20 "
                            "--plant early-acknowledgement --trace\n"))
       << ended.said;
 }

@@ -47,6 +47,7 @@ void SimNode::recover(node::Replica::Restored restored) {
   node::Replica::Options options;
   options.self = id_;
   options.program = "simulated";
+  options.quick_block_ms = UINT64_MAX;  // clients are few here: else hardly a block would be passed over
   options.rules = world_.rules_known_by(id_);
   options.judge_rules = [this](const ledger::proto::RulesInForce& rules, std::uint64_t time_ms) {
     const auto judge = [&] { return ledger::check_agreed_rules(*ledger_, rules, time_ms); };
