@@ -28,6 +28,13 @@ class FinalityTest : public ::testing::Test {
   static BlockCheckpoint block(std::uint64_t height, std::string_view root = "the root") {
     return {height, height * 10, crypto::sha256(root)};
   }
+  void let_node_4_leave_with_block_2() {
+    const MemberLog::Configuration four_voters = chain.genesis().configuration();
+    MemberLog::Configuration three_voters = four_voters;
+    three_voters.mutable_members()->RemoveLast();
+    members->put(1, ledger::joint_members(four_voters, three_voters));
+    members->put(2, three_voters);
+  }
   // Executes and syncs the promise; what the node sends.
   static proto::Cosigned sign(Finality& node, const BlockCheckpoint& block) {
     const auto executed = node.executed(block);
@@ -110,13 +117,8 @@ TEST_F(FinalityTest, a_forged_cosignature_counts_for_nothing) {
   EXPECT_TRUE(one.cosigned(3, three.own_unfinished().at(0)).finalised);
 }
 
-// Node 4 leaves with block 2.
 TEST_F(FinalityTest, nothing_above_a_handover_is_promised_before_it_is_final) {
-  const MemberLog::Configuration four_voters = chain.genesis().configuration();
-  MemberLog::Configuration three_voters = four_voters;
-  three_voters.mutable_members()->RemoveLast();
-  members->put(1, ledger::joint_members(four_voters, three_voters));
-  members->put(2, three_voters);
+  let_node_4_leave_with_block_2();
   Finality one = node(1);
   Finality two = node(2);
   Finality four = node(4);
@@ -150,11 +152,7 @@ TEST_F(FinalityTest, a_block_that_was_passed_over_is_promised_once_when_it_stays
 }
 
 TEST_F(FinalityTest, a_handover_is_never_passed_over) {
-  const MemberLog::Configuration four_voters = chain.genesis().configuration();
-  MemberLog::Configuration three_voters = four_voters;
-  three_voters.mutable_members()->RemoveLast();
-  members->put(1, ledger::joint_members(four_voters, three_voters));
-  members->put(2, three_voters);
+  let_node_4_leave_with_block_2();
   Finality one = node(1);
   EXPECT_TRUE(one.executed(block(1), true).promises.empty());
   EXPECT_EQ(one.executed(block(2), true).promises, std::vector{block(2)});
