@@ -162,6 +162,25 @@ TEST(StateTree, grows_where_it_is_crowded) {
   EXPECT_GT(most, 50U);
 }
 
+// Rows are first looked for where they would stand among evenly spread ones. These are all at one end of their part.
+TEST(StateTree, finds_rows_that_stand_far_from_where_their_hashes_say) {
+  constexpr std::size_t kRows = 100;
+  for (const int end : {0x00, 0xff}) {
+    const auto hash_of = [end](std::size_t number) {
+      Digest hash;
+      hash.fill(static_cast<std::uint8_t>(end));
+      hash[8] = static_cast<std::uint8_t>(number);
+      return hash;
+    };
+    std::vector<StateRow> rows;
+    for (std::size_t row = 0; row < kRows; ++row) rows.push_back({hash_of(2 * row), sha256("value")});
+    const StateTree tree(rows);
+    EXPECT_EQ(tree.root(), state_node(rows, 0).hash);
+    for (std::size_t number = 0; number < 2 * kRows; ++number)
+      ASSERT_EQ(tree.contains_hash(hash_of(number)), number % 2 == 0) << number;
+  }
+}
+
 TEST(StateTree, is_rebuilt_from_stored_rows) {
   const State state = numbered(2000);
   std::vector<StateRow> rows;
