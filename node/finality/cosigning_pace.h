@@ -4,7 +4,7 @@
 //
 // Invariants
 //  1. voters need not agree on it: all cosign every kEvery-th block, and the last one before a pause;
-//  2. whatever peers say, a block waits for at most three quick ones and a pause: 50 ms.
+//  2. whatever peers say, a block waits for three pauses at the most: 60 ms.
 // Thread rule: belongs to the replica. Times are of its monotonic clock, as of its last tick.
 #pragma once
 
