@@ -33,6 +33,10 @@ ssize_t DiskCalls::write(int descriptor, const void* data, std::size_t size) {
   return uninterrupted([&] { return ::write(descriptor, data, size); });
 }
 
+ssize_t DiskCalls::pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset) {
+  return uninterrupted([&] { return ::pwrite(descriptor, data, size, static_cast<off_t>(offset)); });
+}
+
 ssize_t DiskCalls::pread(int descriptor, void* data, std::size_t size, std::uint64_t offset) {
   return uninterrupted([&] { return ::pread(descriptor, data, size, static_cast<off_t>(offset)); });
 }

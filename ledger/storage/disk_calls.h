@@ -25,6 +25,7 @@ class DiskCalls {
   virtual int open(const std::string& path, int flags);  // mode 0600, close on exec
   virtual int close(int descriptor);
   virtual ssize_t write(int descriptor, const void* data, std::size_t size);
+  virtual ssize_t pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset);
   virtual ssize_t pread(int descriptor, void* data, std::size_t size, std::uint64_t offset);
   virtual int fsync(int descriptor);
   virtual int fdatasync(int descriptor);

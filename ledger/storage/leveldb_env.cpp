@@ -9,6 +9,7 @@
 
 #include "ledger/storage/disk_pace.h"
 #include "ledger/storage/durable_file.h"
+#include "ledger/storage/log_scan.h"
 
 namespace circula::ledger {
 
@@ -18,6 +19,9 @@ using leveldb::Slice;
 using leveldb::Status;
 
 constexpr std::size_t kWriteBufferBytes = 65536;  // as LevelDB's own environment: tables come in small pieces
+// Room is written twice. So it is made only behind a record so small that it would hold many of them.
+constexpr std::size_t kLogRoomBytes = 65536;
+constexpr std::size_t kSmallRecordBytesMax = kLogRoomBytes / 8;
 
 // What a read or a look at the directory answers. LevelDB asks for NotFound where a file is missing.
 Status read_status(const std::string& path) {
@@ -131,13 +135,15 @@ class WritableFile final : public leveldb::WritableFile {
   Status Sync() override {
     if (latch_.tripped()) return refused(latch_);
     if (Status status = Flush(); !status.ok()) return status;
-    if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
-    unsynced_bytes_ = 0;
-    return Status::OK();
+    if (room_end_ <= bytes_ && unsynced_bytes_ <= kSmallRecordBytesMax && file_.path_.ends_with(".log")) {
+      if (Status status = make_room(); !status.ok()) return status;
+    }
+    return sync();
   }
 
   Status Close() override {
     Status status = Flush();
+    if (status.ok() && room_end_ > bytes_) status = drop_room();
     if (file_.file_.close() != 0 && status.ok()) status = failed(latch_, "close", file_.path_);
     return status;
   }
@@ -148,15 +154,40 @@ class WritableFile final : public leveldb::WritableFile {
       return failed(latch_, "write", file_.path_);
     }
     written_ += size;
+    bytes_ += size;
     unsynced_bytes_ += size;
     return Status::OK();
+  }
+
+  Status sync() {
+    if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
+    unsynced_bytes_ = 0;
+    return Status::OK();
+  }
+
+  // A short write makes less of it.
+  Status make_room() {
+    const crypto::Bytes room(kLogRoomBytes, kLogRoomByte);
+    const ssize_t made = file_.disk_.pwrite(file_.file_.number(), room.data(), room.size(), bytes_);
+    if (made < 0) return failed(latch_, "write", file_.path_);
+    written_ += static_cast<std::uint64_t>(made);
+    room_end_ = bytes_ + static_cast<std::uint64_t>(made);
+    return Status::OK();
+  }
+
+  // Synced before the next log has a byte: version 0.1.0 would take room in an older log for corruption.
+  Status drop_room() {
+    if (file_.disk_.ftruncate(file_.file_.number(), bytes_) != 0) return failed(latch_, "cut", file_.path_);
+    return sync();
   }
 
   OpenFile file_;
   std::atomic<std::uint64_t>& written_;
   FailureLatch& latch_;
   std::string buffer_;
+  std::uint64_t bytes_ = 0;  // without the room
   std::uint64_t unsynced_bytes_ = 0;
+  std::uint64_t room_end_ = 0;
 };
 
 class HeldLock final : public leveldb::FileLock {};

@@ -12,6 +12,8 @@
 //  4. Written bytes are counted.
 //  5. One background thread, of this instance alone, so that compaction of one instance does not delay
 //     another; or what the owner gives in its place (background_work.h).
+//  6. Small records of a .log are written over room that is on the disk already: their sync then has no new size
+//     to write. The room is gone, durably, when the log is closed; after a crash torn_tail.h cuts it.
 //
 // LevelDB's own directory lock does nothing here: DirectoryLock holds the same file since before the scan for
 // torn tails.

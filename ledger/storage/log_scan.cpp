@@ -34,6 +34,10 @@ std::optional<Fragment> fragment_at(ByteView rest) {
   return Fragment{static_cast<Type>(type), rest.subspan(kLogHeaderBytes, length)};
 }
 
+bool is_room(ByteView bytes) {
+  return std::ranges::all_of(bytes, [](std::uint8_t byte) { return byte == kLogRoomByte; });
+}
+
 std::string describe_bad(ByteView rest) {
   if (rest.size() < kLogHeaderBytes) return "the file ends within a fragment's header";
   const auto is_zero = [](std::uint8_t byte) { return byte == 0; };
@@ -48,15 +52,15 @@ class LogScan {
   LogScan(ByteView file, const LogRecordVisitor& visit) : file_(file), visit_(visit) {}
 
   LogVerdict run() {
-    for (std::uint64_t begin = 0; begin < file_.size() && verdict_.state != LogState::kCorrupt;
+    for (std::uint64_t begin = 0; begin < end_ && verdict_.state != LogState::kCorrupt;
          begin += kLogBlockBytes) {
       scan_block(begin, file_.subspan(begin, std::min<std::size_t>(kLogBlockBytes, file_.size() - begin)));
     }
     if (verdict_.state == LogState::kWhole) {
       if (record_begin_) {
-        mark_bad(file_.size(), "the file ends within a record");
+        mark_bad(end_, "the file ends within a record");
       } else {
-        verdict_.intact_bytes = file_.size();
+        verdict_.intact_bytes = end_;
       }
     }
     return verdict_;
@@ -67,6 +71,10 @@ class LogScan {
     std::size_t at = 0;
     while (at < block.size() && kLogBlockBytes - at >= kLogHeaderBytes) {
       const auto fragment = fragment_at(block.subspan(at));
+      if (!fragment && is_room(file_.subspan(begin + at))) {
+        end_ = begin + at;
+        return;
+      }
       if (!fragment) {
         mark_bad(begin + at, describe_bad(block.subspan(at)));
         seek_beginning(begin, block, at + 1);
@@ -121,6 +129,7 @@ class LogScan {
   }
 
   const ByteView file_;
+  std::uint64_t end_ = file_.size();  // or where the room begins
   const LogRecordVisitor& visit_;
   LogVerdict verdict_;
   std::optional<std::uint64_t> record_begin_;  // of the record whose LAST has not come yet

@@ -15,6 +15,9 @@
 // at every byte of the rest of its block. Bad is also what LevelDB's reader passes over in silence: a zeroed
 // header (it skips the rest of the block), and a record without its end.
 //
+// Behind its last record an open log may have room that was made for the next ones (leveldb_env.h). That is no
+// damage. Its bytes are not zeros, so that a last record which the disk has zeroed still shows.
+//
 // What the rule cannot see: damage to the very last acknowledged record looks like a torn write. Callers
 // learn of every cut, and the chain of blocks and the peers tell the rest.
 //
@@ -32,14 +35,14 @@ namespace circula::ledger {
 
 constexpr std::size_t kLogBlockBytes = 32768;
 constexpr std::size_t kLogHeaderBytes = 7;
+constexpr std::uint8_t kLogRoomByte = 0xa5;
 
 enum class LogState : std::uint8_t { kWhole, kTornTail, kCorrupt };
 
 struct LogVerdict {
   LogState state = LogState::kWhole;
-  std::uint64_t intact_bytes =
-      0;               // all of the file, or up to the start of the first record that is not whole
-  std::string reason;  // of the first bad fragment: what and where
+  std::uint64_t intact_bytes = 0;  // up to the first record that is not whole, the room, or the end
+  std::string reason;              // of the first bad fragment: what and where
 };
 
 // Called for each whole record before the first bad fragment, in order.

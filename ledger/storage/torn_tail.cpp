@@ -74,12 +74,21 @@ Result<Listing> list_database(DiskCalls& disk, const std::string& directory) {
   return found;
 }
 
+struct Cuts {
+  struct Room {
+    std::string file;
+    std::uint64_t begin;
+  };
+  std::vector<TornTail> tails;
+  std::vector<Room> rooms;
+};
+
 class Inspection {
  public:
   Inspection(DiskCalls& disk, std::string directory) : disk_(disk), directory_(std::move(directory)) {}
 
   // Every cut that is needed, or the corruption that was found. Changes nothing.
-  Result<std::vector<TornTail>> run() {
+  Result<Cuts> run() {
     auto listed = list_database(disk_, directory_);
     if (!listed) return listed.error();
     if (!listed->has_current) return without_current(*listed);
@@ -94,13 +103,13 @@ class Inspection {
   }
 
   // A new database writes MANIFEST-000001, then CURRENT, then its first log: a crash between leaves no more.
-  Result<std::vector<TornTail>> without_current(const Listing& listed) const {
+  Result<Cuts> without_current(const Listing& listed) const {
     const bool other_manifest = std::ranges::any_of(
         listed.manifests, [](const NumberedFile& file) { return file.number != kFirstManifest; });
     if (listed.has_tables || !listed.logs.empty() || other_manifest) {
       return corrupt("CURRENT is missing beside files of a database");
     }
-    return std::vector<TornTail>{};
+    return Cuts{};
   }
 
   Result<void> read_manifest() {
@@ -150,17 +159,20 @@ class Inspection {
     if (!read) return read.error();
     const Bytes content = std::move(*read);
     LogVerdict verdict = scan_log(content, visit);
-    if (verdict.state == LogState::kWhole) return content.size();
+    if (verdict.state == LogState::kWhole) {
+      if (verdict.intact_bytes < content.size()) cuts_.rooms.push_back({name, verdict.intact_bytes});
+      return content.size();
+    }
     if (verdict.state == LogState::kCorrupt) return corrupt(name + ": " + verdict.reason);
     if (!may_be_torn) return corrupt(name + ": " + verdict.reason + ", and a newer log exists");
-    cuts_.push_back({name, verdict.intact_bytes, content.size(), std::move(verdict.reason), {}});
+    cuts_.tails.push_back({name, verdict.intact_bytes, content.size(), std::move(verdict.reason), {}});
     return content.size();
   }
 
   DiskCalls& disk_;
   const std::string directory_;
   ManifestNumbers numbers_;
-  std::vector<TornTail> cuts_;
+  Cuts cuts_;
 };
 
 // Copies are named <directory>-<file>.<n>, n counting up over all copies of the directory.
@@ -213,9 +225,12 @@ Result<void> cut(DiskCalls& disk, const std::string& path, std::uint64_t intact_
 
 Result<std::vector<TornTail>> cut_torn_tails(DiskCalls& disk, const std::string& directory,
                                              const std::string& quarantine) {
-  auto tails = Inspection(disk, directory).run();
-  if (!tails) return tails.error();
-  for (TornTail& tail : *tails) {
+  auto cuts = Inspection(disk, directory).run();
+  if (!cuts) return cuts.error();
+  for (const Cuts::Room& room : cuts->rooms) {
+    if (auto done = cut(disk, directory + "/" + room.file, room.begin); !done) return done.error();
+  }
+  for (TornTail& tail : cuts->tails) {
     const std::string path = directory + "/" + tail.file;
     const auto content = read_file(disk, path, bytes_max(tail.file));
     if (!content) return content.error();
@@ -224,7 +239,7 @@ Result<std::vector<TornTail>> cut_torn_tails(DiskCalls& disk, const std::string&
     tail.copy = std::move(*copy);
     if (auto done = cut(disk, path, tail.intact_bytes); !done) return done.error();
   }
-  return tails;
+  return std::move(cuts->tails);
 }
 
 }  // namespace circula::ledger

@@ -13,7 +13,7 @@
 //
 // Everything is looked at before anything is changed: when the answer is an error, no byte of the directory
 // has changed. A cut file is first copied whole to the quarantine directory and synced there. RepairDB is
-// never used.
+// never used. The unused room of a log that was not closed is cut too; that loses nothing, and nobody is told.
 //
 // Crash: at any point, doing it again is right. Threads: hold the directory's lock.
 #pragma once

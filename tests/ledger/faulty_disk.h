@@ -2,6 +2,7 @@
 #pragma once
 
 #include <fcntl.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <filesystem>
@@ -25,7 +26,7 @@ class UnsyncedDisk : public DiskCalls {
   int fdatasync(int) override { return 0; }
 };
 
-enum class Call { kCreate, kWrite, kSync, kSyncDirectory, kClose, kRename };
+enum class Call { kCreate, kWrite, kSync, kSyncDirectory, kClose, kRename, kTruncate };
 
 // Asks `fault` before each call that changes something; a number in the answer is the errno to fail with. A
 // write that fails leaves half of its bytes in the file.
@@ -58,6 +59,14 @@ class FaultyDisk : public DiskCalls {
     if (size > 1) (void)DiskCalls::write(descriptor, data, size / 2);
     errno = failure;
     return -1;
+  }
+
+  ssize_t pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset) override {
+    return fails(Call::kWrite, path_of(descriptor)) ? -1 : DiskCalls::pwrite(descriptor, data, size, offset);
+  }
+
+  int ftruncate(int descriptor, std::uint64_t size) override {
+    return fails(Call::kTruncate, path_of(descriptor)) ? -1 : DiskCalls::ftruncate(descriptor, size);
   }
 
   int fsync(int descriptor) override {
@@ -117,13 +126,23 @@ class PowerCutDisk : public DiskCalls {
   }
 
   ssize_t write(int descriptor, const void* data, std::size_t size) override {
+    const ssize_t written =
+        pwrite(descriptor, data, size, static_cast<std::uint64_t>(lseek(descriptor, 0, SEEK_CUR)));
+    if (written > 0) (void)lseek(descriptor, written, SEEK_CUR);
+    return written;
+  }
+
+  // Nothing behind what is written over counts as synced any more.
+  ssize_t pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset) override {
     const std::lock_guard lock(mutex_);
     if (dead_) return dead();
+    std::uint64_t& synced = synced_bytes_[paths_[descriptor]];
+    synced = std::min(synced, offset);
     if (dies()) {
-      (void)DiskCalls::write(descriptor, data, random_() % (size + 1));
+      (void)DiskCalls::pwrite(descriptor, data, random_() % (size + 1), offset);
       return dead();
     }
-    return DiskCalls::write(descriptor, data, size);
+    return DiskCalls::pwrite(descriptor, data, size, offset);
   }
 
   int fsync(int descriptor) override {

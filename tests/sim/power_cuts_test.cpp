@@ -21,6 +21,7 @@ using Rows = std::map<Bytes, Bytes>;
 
 constexpr std::uint64_t kSeeds = kSanitized ? 5 : 40;
 constexpr std::uint64_t kCutsPerSeed = 12;
+constexpr std::uint64_t kLongLifeCalls = 600;  // enough to open, also when rows are moved
 
 // kMoved: LevelDB for some lives, and then runs are wanted.
 enum class Store { kLevelDb, kRuns, kMoved };
@@ -38,8 +39,9 @@ class Trial {
   }
 
   // Opens, compares, writes until the power fails. What was found wrong; empty: nothing.
-  std::string live() {
-    disk_.lose_power_in(random_.below(random_.chance(500'000) ? 30 : 600));
+  std::string live() { return live(random_.below(random_.chance(500'000) ? 30 : kLongLifeCalls)); }
+  std::string live(std::uint64_t calls) {
+    disk_.lose_power_in(calls);
     options_.wants_runs = store_ == Store::kRuns || (store_ == Store::kMoved && ++lives_ > kCutsPerSeed / 3);
     auto opened = open();
     std::string wrong;
@@ -127,6 +129,7 @@ void expect_nothing_lost(Store store) {
     Trial trial(disk, seed, store);
     for (std::uint64_t cut = 0; cut < kCutsPerSeed; ++cut)
       ASSERT_EQ(trial.live(), "") << "seed " << seed << ", life " << cut;
+    ASSERT_EQ(trial.live(kLongLifeCalls), "") << "seed " << seed << ", the last life";
     batches += trial.batches();
     on_runs += trial.has_run_on_runs() ? 1 : 0;
   }

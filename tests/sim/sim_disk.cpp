@@ -28,9 +28,12 @@ struct SimDisk::Node {
   std::size_t synced = 0;            // so much of it is on the disk
   std::size_t covered = 0;           // and so much was before the last sync: good bytes follow it
   std::optional<std::string> older;  // the disk still has this: a truncation is not synced
+  std::string replaced;              // and this behind `synced`: it is being written over
   std::size_t lost_from = 0;         // a sync failed: from here
   std::size_t lost_to = 0;           // to here the disk never got it, and nobody will write it again
   bool is_written = false;           // open for writing, and never closed
+
+  [[nodiscard]] std::string on_disk() const { return data.substr(0, synced) + replaced; }
 };
 
 SimDisk::SimDisk(std::uint64_t seed) : random_(seed), root_(std::make_shared<Node>()) {
@@ -101,8 +104,9 @@ int SimDisk::open(const std::string& path, int flags) {
     change_name({node, {}, place});
   } else if ((flags & O_TRUNC) != 0 && !node->data.empty()) {
     if (goes_dark()) return fail(EIO);
-    if (!node->older) node->older = node->data.substr(0, node->synced);
+    if (!node->older) node->older = node->on_disk();
     node->data.clear();
+    node->replaced.clear();
     node->synced = node->covered = node->lost_from = node->lost_to = 0;
   }
   node->is_written |= writes;
@@ -118,20 +122,32 @@ int SimDisk::close(int descriptor) {
 }
 
 ssize_t SimDisk::write(int descriptor, const void* data, std::size_t size) {
+  std::uint64_t& offset = open_.at(descriptor).offset;
+  const ssize_t written = pwrite(descriptor, data, size, offset);
+  if (written > 0) offset += static_cast<std::uint64_t>(written);
+  return written;
+}
+
+ssize_t SimDisk::pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset) {
   Node& file = *open_.at(descriptor).node;
-  const auto append = [&](std::size_t bytes) {
-    file.data.append(static_cast<const char*>(data), bytes);
+  if (offset > file.data.size()) throw std::logic_error("a file has no holes");
+  const auto put = [&](std::size_t bytes) {
+    if (offset < file.synced) {
+      file.replaced.insert(0, file.data, offset, file.synced - offset);
+      file.synced = offset;
+    }
+    file.data.replace(offset, bytes, static_cast<const char*>(data), bytes);
     return static_cast<ssize_t>(bytes);
   };
   if (dark_) return fail(EIO);
   if (goes_dark() || random_.chance(faults.write_fails_ppm)) {
-    (void)append(random_.below(size + 1));
+    (void)put(random_.below(size + 1));
     return fail(EIO);
   }
-  if (const std::uint64_t free_bytes = room(); free_bytes < size)
-    return free_bytes == 0 ? fail(ENOSPC) : append(free_bytes);
-  if (size > 1 && random_.chance(faults.short_write_ppm)) return append(random_.between(1, size - 1));
-  return append(size);
+  if (const std::uint64_t fitting = file.data.size() - offset + room(); fitting < size)
+    return fitting == 0 ? fail(ENOSPC) : put(fitting);
+  if (size > 1 && random_.chance(faults.short_write_ppm)) return put(random_.between(1, size - 1));
+  return put(size);
 }
 
 ssize_t SimDisk::pread(int descriptor, void* data, std::size_t size, std::uint64_t offset) {
@@ -161,6 +177,7 @@ int SimDisk::fsync(int descriptor) {
     node->covered = node->synced;
   }
   node->synced = node->data.size();
+  node->replaced.clear();
   if (fails) return fail(EIO);
   node->older.reset();
   return 0;
@@ -169,8 +186,9 @@ int SimDisk::fsync(int descriptor) {
 int SimDisk::ftruncate(int descriptor, std::uint64_t size) {
   Node& file = *open_.at(descriptor).node;
   if (dark_ || goes_dark()) return fail(EIO);
-  if (size > file.data.size()) throw std::logic_error("a file grows at its end only");
-  if (size < file.synced && !file.older) file.older = file.data.substr(0, file.synced);
+  if (size > file.data.size()) throw std::logic_error("a file has no holes");
+  if (size < file.synced + file.replaced.size() && !file.older) file.older = file.on_disk();
+  file.replaced.clear();
   file.data.resize(size);
   file.synced = std::min<std::size_t>(file.synced, size);
   file.covered = std::min<std::size_t>(file.covered, size);
@@ -312,13 +330,14 @@ void SimDisk::settle(Node& file) {
     settle_tail(file);
   }
   file.older.reset();
+  file.replaced.clear();
   file.lost_from = file.lost_to = 0;
   file.synced = file.data.size();
 }
 
 void SimDisk::settle_tail(Node& file) {
   const std::uint64_t whole = random_.below(4);  // often all or nothing: those are the hard cases, too
-  if (whole == 0) file.data.resize(file.synced);
+  if (whole == 0) file.data = file.on_disk();
   if (whole <= 1) return;
   for (std::size_t at = file.synced; at < file.data.size();) {
     const std::size_t end = std::min(file.data.size(), at - at % kSectorBytes + kSectorBytes);
@@ -326,6 +345,8 @@ void SimDisk::settle_tail(Node& file) {
     if (fate == 0) file.data.resize(at);
     for (std::size_t byte = at; byte < end && (fate == 1 || fate == 2); ++byte)
       file.data[byte] = fate == 1 ? '\0' : static_cast<char>(random_.next());
+    if (fate == 3 && at - file.synced < file.replaced.size())
+      file.replaced.copy(&file.data[at], end - at, at - file.synced);
     at = end;
   }
 }

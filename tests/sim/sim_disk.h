@@ -9,7 +9,8 @@
 //     there, zero, garbled or cut off with all behind them; a truncation happened or did not.
 //  3. After a sync that failed the bytes look written and are lost, and the next sync of them answers 0. They
 //     may be gone as soon as the process ends.
-//  4. Files grow at their end only, as those of the storage do.
+//  4. Files have no holes, as those of the storage have none. What is written over may also stay as it was, as a
+//     whole or sector by sector; until the next sync all bytes behind it count as new.
 //
 // A process that ends takes its descriptors and locks with it; what it has written stays.
 //
@@ -71,6 +72,7 @@ class SimDisk : public ledger::DiskCalls {
   int open(const std::string& path, int flags) override;
   int close(int descriptor) override;
   ssize_t write(int descriptor, const void* data, std::size_t size) override;
+  ssize_t pwrite(int descriptor, const void* data, std::size_t size, std::uint64_t offset) override;
   ssize_t pread(int descriptor, void* data, std::size_t size, std::uint64_t offset) override;
   int fsync(int descriptor) override;
   int fdatasync(int descriptor) override { return fsync(descriptor); }
@@ -100,6 +102,7 @@ class SimDisk : public ledger::DiskCalls {
     NodePtr node;
     bool writes = false;
     bool locks = false;
+    std::uint64_t offset = 0;  // of the next write
   };
 
   [[nodiscard]] bool goes_dark();  // before each call that changes something

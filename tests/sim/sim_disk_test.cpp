@@ -104,6 +104,23 @@ TEST(SimDisk, gives_each_unsynced_sector_a_fate_of_its_own) {
   EXPECT_TRUE(is_garbled);
 }
 
+TEST(SimDisk, may_keep_what_was_written_over_sector_by_sector) {
+  const std::string synced(512, 's');
+  const std::string old(512, 'o');
+  const std::string sector(512, 'u');
+  const std::set<std::string> seen = contents_after_cut([&](SimDisk& disk) {
+    const int file = make_file(disk, "/file");
+    append(disk, file, synced);
+    ASSERT_EQ(disk.pwrite(file, (old + old).data(), 1024, 512), 1024);
+    ASSERT_EQ(disk.fsync(file), 0);
+    sync_root(disk);
+    append(disk, file, sector + sector);
+  });
+  for (const std::string& rest : {old + old, old + sector, sector + old, sector + sector})
+    EXPECT_TRUE(seen.contains(synced + rest));
+  for (const std::string& one : seen) EXPECT_TRUE(one.starts_with(synced));
+}
+
 TEST(SimDisk, may_take_a_truncation_back) {
   EXPECT_EQ(contents_after_cut([](SimDisk& disk) {
               ASSERT_TRUE(ledger::write_file_durably(disk, "/file", crypto::as_bytes("whole")));

@@ -86,6 +86,37 @@ TEST(LogScan, reads_whole_logs_of_every_record_size_around_a_block) {
 
 TEST(LogScan, takes_an_empty_file_for_whole) { EXPECT_EQ(scan_log({}).state, LogState::kWhole); }
 
+TEST(LogScan, takes_room_behind_the_last_record_for_no_damage_wherever_that_ends) {
+  for (std::size_t size = 32750; size < 32770; ++size) {
+    Log log;
+    log.add(made_of(size, kLogRoomByte));
+    const std::size_t end = log.file.size();
+    log.file.resize(end + 40000, kLogRoomByte);
+    const auto verdict = scan_log(log.file);
+    EXPECT_EQ(verdict.state, LogState::kWhole) << size << ": " << verdict.reason;
+    const bool is_block_full = end < kLogBlockBytes && kLogBlockBytes - end < kLogHeaderBytes;
+    EXPECT_EQ(verdict.intact_bytes, is_block_full ? kLogBlockBytes : end) << size;
+  }
+}
+
+TEST(LogScan, sees_damage_before_room_as_it_does_before_the_end) {
+  Log log;
+  for (const std::size_t size : {100UL, 100UL, 40000UL}) log.add(made_of(size, 1));
+  const std::size_t end = log.file.size();
+  log.file.resize(end + 1000, kLogRoomByte);
+  const auto with = [&](std::size_t from, std::size_t to, std::uint8_t byte) {
+    Bytes damaged = log.file;
+    std::ranges::fill(std::span(damaged).subspan(from, to - from), byte);
+    const auto verdict = scan_log(damaged);
+    return std::pair(verdict.state, verdict.intact_bytes);
+  };
+  const std::pair<LogState, std::uint64_t> last_is_torn(LogState::kTornTail, log.begins[2]);
+  EXPECT_EQ(with(log.begins[2], end, 0), last_is_torn);
+  EXPECT_EQ(with(log.begins[2], 512, kLogRoomByte), last_is_torn);
+  EXPECT_EQ(with(kLogBlockBytes, end, kLogRoomByte), last_is_torn);
+  EXPECT_EQ(with(log.begins[1], log.begins[2], kLogRoomByte).first, LogState::kCorrupt);
+}
+
 TEST(LogScan, takes_a_cut_at_every_byte_of_the_last_record_for_a_torn_tail) {
   std::mt19937 random(2);
   for (const std::size_t size : {20UL, 66000UL}) {

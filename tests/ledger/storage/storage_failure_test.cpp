@@ -10,6 +10,7 @@
 #include <set>
 
 #include "ledger/storage/leveldb_storage.h"
+#include "ledger/storage/log_scan.h"
 #include "tests/ledger/faulty_disk.h"
 #include "tests/ledger/scratch_directory.h"
 
@@ -76,6 +77,52 @@ TEST(LevelDbTables, are_synced_while_they_are_written) {
   };
   ASSERT_TRUE(LevelDbStorage::open(options));  // makes a table of its log
   EXPECT_EQ(synced_mib, (std::vector<std::uintmax_t>{4, 8, 10}));
+}
+
+// How many sizes the logs have had at their syncs.
+std::size_t log_sizes_synced(int rows, std::size_t filling_bytes) {
+  test::ScratchDirectory scratch;
+  test::FaultyDisk disk;
+  StoreOptions options = options_for(scratch / "chain", disk);
+  options.work_bytes = 16 << 20;
+  std::set<std::uintmax_t> sizes;
+  disk.fault = [&](test::Call call, const std::string& path) -> std::optional<int> {
+    if (call == test::Call::kSync && path.ends_with(".log")) sizes.insert(fs::file_size(path));
+    return std::nullopt;
+  };
+  const auto storage = LevelDbStorage::open(options).value();
+  for (int i = 0; i < rows; ++i) EXPECT_TRUE(put(*storage, i, filling_bytes));
+  return sizes.size();
+}
+
+TEST(LevelDbLogs, seldom_grow_with_small_records_and_get_no_room_for_large_ones) {
+  EXPECT_EQ(log_sizes_synced(100, 1000), 2U);
+  EXPECT_EQ(log_sizes_synced(20, 10000), 20U);
+}
+
+// Version 0.1.0 knows no room, and takes it for a torn tail: which only the newest log with a byte in it may have.
+TEST(LevelDbLogs, have_lost_their_room_on_the_disk_before_the_next_one_is_written) {
+  test::ScratchDirectory scratch;
+  test::FaultyDisk disk;
+  std::mutex mutex;
+  std::map<std::string, bool> has_room;  // at its last sync
+  disk.fault = [&](test::Call call, const std::string& path) -> std::optional<int> {
+    const std::lock_guard lock(mutex);
+    if (!path.ends_with(".log")) return std::nullopt;
+    if (call == test::Call::kSync) {
+      const std::string bytes = test::read_text(path);
+      has_room[path] = scan_log(as_bytes(bytes)).intact_bytes < bytes.size();
+    }
+    for (const auto& [other, room] : has_room)
+      EXPECT_FALSE(call == test::Call::kWrite && other != path && room);
+    return std::nullopt;
+  };
+  {
+    const auto storage = LevelDbStorage::open(options_for(scratch / "chain", disk)).value();
+    for (int i = 0; i < 200; ++i) ASSERT_TRUE(put(*storage, i, 1000));
+  }
+  EXPECT_GT(has_room.size(), 2U);
+  for (const auto& [path, room] : has_room) EXPECT_FALSE(room) << path;
 }
 
 // X1: one append to the .log fails half-way, as on a full disk. LevelDB tells that one caller, advances its
@@ -380,7 +427,8 @@ INSTANTIATE_TEST_SUITE_P(
                       std::tuple(Call::kCreate, ".log", 3), std::tuple(Call::kCreate, ".ldb", 1),
                       std::tuple(Call::kSyncDirectory, "state", 5),
                       std::tuple(Call::kSyncDirectory, "state", 9), std::tuple(Call::kRename, "dbtmp", 1),
-                      std::tuple(Call::kRename, "dbtmp", 2)));
+                      std::tuple(Call::kRename, "dbtmp", 2), std::tuple(Call::kWrite, ".log", 2),
+                      std::tuple(Call::kTruncate, ".log", 1)));
 
 }  // namespace
 }  // namespace circula::ledger

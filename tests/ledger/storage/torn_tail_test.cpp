@@ -10,6 +10,7 @@
 
 #include "ledger/storage/crc32c.h"
 #include "ledger/storage/leveldb_storage.h"
+#include "ledger/storage/log_scan.h"
 #include "tests/ledger/faulty_disk.h"
 #include "tests/ledger/scratch_directory.h"
 
@@ -53,6 +54,11 @@ fs::path only(const fs::path& directory, std::string_view part) {
     found = entry.path();
   }
   return found;
+}
+
+std::string without_room(const fs::path& log) {
+  const std::string bytes = test::read_text(log);
+  return bytes.substr(0, scan_log(crypto::as_bytes(bytes)).intact_bytes);
 }
 
 void expect_rows(const Storage& storage, int count, std::size_t value_bytes) {
@@ -148,14 +154,28 @@ TEST_F(TornTailTest, opens_behind_a_torn_log_with_every_acknowledged_write) {
       const auto storage = LevelDbStorage::open(options_for(database)).value();
       log = only(database, ".log").filename();
       for (int i = 0; i < kRows; ++i) ASSERT_TRUE(put_row(*storage, i, acknowledged_bytes));
-      in_flight.acknowledged = test::read_text(database / log);
+      in_flight.acknowledged = without_room(database / log);
       ASSERT_TRUE(put_row(*storage, kRows, in_flight_bytes));
-      in_flight.complete = test::read_text(database / log);
     }
+    in_flight.complete = test::read_text(database / log);
     for (const std::string& shape : in_flight.shapes(at_every_byte)) {
       ASSERT_NO_FATAL_FAILURE(expect_opens(database, log, shape, in_flight, kRows, acknowledged_bytes));
     }
   }
+}
+
+TEST_F(TornTailTest, cuts_the_room_of_a_log_that_was_not_closed_without_a_word) {
+  const fs::path live = scratch_.path() / "live";
+  const fs::path crashed = scratch_.path() / "crashed";
+  const auto storage = LevelDbStorage::open(options_for(live)).value();
+  for (int i = 0; i < 3; ++i) ASSERT_TRUE(put_row(*storage, i, 30));
+  fs::copy(live, crashed, fs::copy_options::recursive);
+  ASSERT_LT(without_room(only(crashed, ".log")).size(), fs::file_size(only(crashed, ".log")));
+  const auto opened = LevelDbStorage::open(options_for(crashed));
+  ASSERT_TRUE(opened) << opened.error().detail;
+  expect_rows(**opened, 3, 30);
+  EXPECT_TRUE((*opened)->torn_tails().empty());
+  EXPECT_FALSE(fs::exists(scratch_.path() / "quarantine"));
 }
 
 // Stops the world when an edit of a chosen size of history is about to be added to the MANIFEST, and keeps a
@@ -287,7 +307,7 @@ TEST_F(TornTailTest, opens_behind_a_torn_log_and_an_empty_newer_one) {
     const auto storage = LevelDbStorage::open(options_for(database)).value();
     log = only(database, ".log");
     for (int i = 0; i < kRows; ++i) ASSERT_TRUE(put_row(*storage, i, 100));
-    acknowledged = test::read_text(log);
+    acknowledged = without_room(log);
   }
   test::write_text(log, acknowledged + std::string(200, '\0'));
   test::write_text(database / "000999.log", "");
@@ -354,7 +374,7 @@ TEST(TornTail, is_not_misled_by_fragments_inside_a_value) {
     const auto storage = LevelDbStorage::open(options_for(database)).value();
     log = only(database, ".log");
     ASSERT_TRUE(put_row(*storage, 0, 100));
-    begin = fs::file_size(log);
+    begin = without_room(log).size();
     std::string value(5000, 'x');
     for (int i = 0; i < 50; ++i) value += fragment;
     WriteBatch batch;
