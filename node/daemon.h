@@ -8,6 +8,10 @@
 //   verifiers         signatures, a worker a core
 //   network threads   peer transport and HTTP
 //
+// While the replica thread has nothing to do, the disk, promise and transport threads and the verifiers stand in for it
+// with their own news (Worker::dispatch). Not execution, which is the slowest stage, and not HTTP, which must answer while
+// the replica waits for a disk.
+//
 // Crash rule: a failed write or sync anywhere ends the process with its own exit code: 20 corruption, 21
 // disk, 40 divergence. It never retries a sync.
 #pragma once

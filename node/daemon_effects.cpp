@@ -18,7 +18,8 @@ constexpr std::uint64_t kFlushMs = 1'000;        // at most a second of blocks, 
 constexpr std::uint64_t kSlowExecutionMs = 100;  // worth a line in the log
 constexpr std::uint64_t kSlowSyncMs = 1'000;
 constexpr std::uint64_t kStuckLooks = 200;  // of the watching thread, ten a second
-constexpr int kExitPasses = 6;              // started again, it may run
+constexpr std::size_t kSmallFrameBytes = 4'096;
+constexpr int kExitPasses = 6;  // started again, it may run
 constexpr int kExitOutdated = 9;
 constexpr int kExitDisk = 21;
 constexpr int kExitDiverged = 40;
@@ -37,7 +38,11 @@ void Daemon::on_frame(ReceivedFrame frame) {
     return;
   }
   if (frame.kind != kPeerFrameKind) return;
-  if (inbox_.put(std::move(frame))) replica_thread_->post([this] { take_frames(); });
+  // Many frames, or a large one, would keep the transport from the other peers.
+  const bool is_quick = frame.came_alone && frame.payload.size() <= kSmallFrameBytes;
+  if (!inbox_.put(std::move(frame))) return;
+  const auto take = [this] { take_frames(); };
+  is_quick ? replica_thread_->dispatch(take) : replica_thread_->post(take);
 }
 
 // Some at a time: a peer that sends a million small ones does not go before what disk, execution and clients
@@ -192,7 +197,7 @@ void Daemon::write_blocks(std::vector<BlockWrite> writes) {
     writing_ = 0;
     if (const std::uint64_t took_ms = mono_ms() - began_ms; took_ms >= kSlowSyncMs)
       log_event(LogLevel::kWarn, "slow_sync", {{"ms", took_ms}, {"writes", batch.size()}});
-    replica_thread_->post([this, batch] {
+    replica_thread_->dispatch([this, batch] {
       for (const BlockWrite& write : batch) replica_->on_durable(write.ticket);
     });
   });
@@ -218,7 +223,7 @@ void Daemon::save_checkpoints() {
   if (auto saved = store_->save_checkpoints(last, final_checkpoint); !saved)
     end_process(kExitDisk, saved.error().detail);
   if (promises.empty()) return;
-  replica_thread_->post([this, promises] {
+  replica_thread_->dispatch([this, promises] {
     for (const BlockCheckpoint& promise : promises) replica_->on_promised(promise);
   });
 }
@@ -290,7 +295,7 @@ void Daemon::verify_waiting(std::size_t verifier) {
                                                        ? EnvelopeVerdict::kForged
                                                        : judge_executed(*ledger_, *envelope, time_ms));
     }
-    replica_thread_->post([this, verdicts = std::move(verdicts)] {
+    replica_thread_->dispatch([this, verdicts = std::move(verdicts)] {
       for (const auto& [hash, verdict] : verdicts) replica_->on_verified(hash, verdict);
     });
   }

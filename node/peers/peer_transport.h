@@ -15,8 +15,8 @@
 //   4. A stranger gets a TLS handshake within limits of number and time, and nothing else: no answer, no
 //      memory after it, a count, and at most one log line a reason every ten seconds.
 //
-// Thread rule: one thread of its own; the callbacks run on it, one at a time, and must not block. The public
-// functions may be called from any thread, also from a callback (but not stop()).
+// Thread rule: one thread of its own; the callbacks run on it, one at a time, and nothing is read or written
+// meanwhile. The public functions may be called from any thread, also from a callback (but not stop()).
 #pragma once
 
 #include <chrono>
@@ -66,6 +66,7 @@ struct ReceivedFrame {
   std::uint8_t kind = 0;
   crypto::Bytes payload;
   ReceiveCredit credit;
+  bool came_alone = false;  // the same read brought no other
 };
 
 struct TransportOptions {

@@ -125,7 +125,7 @@ asio::awaitable<void> PeerTransport::State::read_frames(Connection connection) {
     auto frames = decoder.feed(crypto::ByteView(buffer).first(size));
     bool good = frames.has_value();
     for (std::size_t next = 0; good && next < frames->size(); ++next) {
-      good = receive(connection, std::move((*frames)[next]));
+      good = receive(connection, std::move((*frames)[next]), frames->size() == 1);
       if (connection->stage == Stage::kClosed) co_return;
     }
     if (!good) {
@@ -146,7 +146,7 @@ asio::awaitable<void> PeerTransport::State::read_frames(Connection connection) {
   }
 }
 
-bool PeerTransport::State::receive(const Connection& connection, Frame frame) {
+bool PeerTransport::State::receive(const Connection& connection, Frame frame, bool came_alone) {
   if (frame.kind == kTransportKind) return receive_control(connection, frame.payload);
   if (connection->stage == Stage::kGreeting || connection->bye_received) return false;
   PeerLink& link = *connection->link;
@@ -157,7 +157,7 @@ bool PeerTransport::State::receive(const Connection& connection, Frame frame) {
   }
   if (!callbacks.on_frame) return true;
   ReceiveCredit credit(link.window, frame.payload.size() + kFrameHeaderBytes);
-  callbacks.on_frame({link.address.id, frame.kind, std::move(frame.payload), std::move(credit)});
+  callbacks.on_frame({link.address.id, frame.kind, std::move(frame.payload), std::move(credit), came_alone});
   return true;
 }
 

@@ -71,7 +71,7 @@ struct PeerTransport::State {
   Awaitable<void> write_frames(Connection connection);
   Awaitable<void> read_frames(Connection connection);
   std::size_t take_batch(PeerConnection& connection, crypto::Bytes& batch);
-  [[nodiscard]] bool receive(const Connection& connection, Frame frame);
+  [[nodiscard]] bool receive(const Connection& connection, Frame frame, bool came_alone);
   [[nodiscard]] bool receive_control(const Connection& connection, const crypto::Bytes& payload);
   void adopt(const Connection& connection);
   void drain(const Connection& connection);

@@ -1,11 +1,12 @@
 // A thread that does what it is told, in order. The node's stages (replica, disk, execution) are one each.
 //
-// Thread rule: post() from any thread; what is posted runs on the worker's own. stop() finishes what was
-// posted before it.
+// Thread rule: post() and dispatch() from any thread. Tasks and `idle` run one at a time, and each sees what those
+// before it did. stop() finishes what was posted before it.
 #pragma once
 
 #include <chrono>
 #include <condition_variable>
+#include <cstdint>
 #include <functional>
 #include <thread>
 #include <vector>
@@ -27,11 +28,20 @@ class Worker {
   Worker(const Worker&) = delete;
   Worker& operator=(const Worker&) = delete;
 
+  // The task runs on the worker's own thread.
   void post(Task task);
+  // The same, but when the worker has nothing to do the caller does this task, and `idle`, itself: waking a thread takes
+  // longer than a small task. The caller holds no lock, and can afford to wait for whatever these two wait for.
+  // What they throw ends the process, as it does on the worker's thread.
+  void dispatch(Task task) noexcept;
   void stop();
   [[nodiscard]] std::size_t depth() const;
 
  private:
+  using Time = std::chrono::steady_clock::time_point;
+
+  [[nodiscard]] bool stand_in();
+  [[nodiscard]] bool take_tasks(std::vector<Task>& batch, Time due);
   void run();
 
   const char* name_;
@@ -40,6 +50,8 @@ class Worker {
   mutable Mutex mutex_;
   std::vector<Task> tasks_ CIRCULA_GUARDED_BY(mutex_);
   bool stopping_ CIRCULA_GUARDED_BY(mutex_) = false;
+  enum class Doer : std::uint8_t { kNobody, kOwnThread, kCaller };
+  Doer doer_ CIRCULA_GUARDED_BY(mutex_) = Doer::kNobody;  // who runs tasks now
   std::condition_variable wake_;
   std::thread thread_;
 };
