@@ -1,4 +1,4 @@
-add_library(circula_bench_chain STATIC grown_chain.cpp trade_mix.cpp)
+add_library(circula_bench_chain STATIC cluster_traders.cpp grown_chain.cpp trade_mix.cpp)
 target_link_libraries(circula_bench_chain PUBLIC circula_flags circula_cli)
 
 add_executable(circula-grow circula_grow.cpp)
@@ -7,6 +7,9 @@ if(NOT CIRCULA_SANITIZE)  # as the program, or it would measure another allocato
   target_sources(circula-grow PRIVATE ${CMAKE_SOURCE_DIR}/cli/allocator.cpp)
   target_link_libraries(circula-grow PRIVATE PkgConfig::jemalloc)
 endif()
+
+add_executable(circula-feed circula_feed.cpp)
+target_link_libraries(circula-feed PRIVATE circula_bench_chain)
 
 set(shared ledger/test_chain node/fake_backend)
 list(TRANSFORM shared REPLACE "(.+)" "${CMAKE_SOURCE_DIR}/tests/\\1.cpp")

@@ -12,16 +12,13 @@
 #include <sys/resource.h>
 
 #include <charconv>
-#include <chrono>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
-#include <stdexcept>
 
-#include "cli/consortium/cluster.h"
-#include "crypto/key_file.h"
+#include "node/runtime/clock.h"
+#include "tests/bench/cluster_traders.h"
 #include "tests/bench/grown_chain.h"
-#include "tests/bench/trade_mix.h"
 
 namespace circula::bench {
 namespace {
@@ -39,18 +36,6 @@ struct Plan {
   bool has_rules_1 = false;
   bool deposits = false;
 };
-
-std::uint64_t now_ms() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
-}
-
-std::string oid_of(const cli::Cluster& cluster, const std::string& name) {
-  for (const cli::ClusterMember& member : cluster.members) {
-    if (member.name == name) return member.oid;
-  }
-  throw std::logic_error("no " + name);
-}
 
 // A line for each kReportEvery records.
 class Report {
@@ -82,7 +67,7 @@ void grow(GrownChain& chain, TradeMix& mix, const Plan& plan) {
   const std::size_t an_envelope = plan.state_only ? 1 : kRecordsAnEnvelope;
   std::uint64_t made = 0;
   while (made < plan.records) {
-    const std::uint64_t time_ms = now_ms();
+    const std::uint64_t time_ms = node::wall_ms();
     std::vector<ledger::Bytes> envelopes;
     for (std::size_t at = 0; at < kRecordsABlock / an_envelope && made < plan.records; ++at) {
       const std::size_t records = std::min<std::uint64_t>(an_envelope, plan.records - made);
@@ -119,18 +104,9 @@ void run(const Plan& plan) {
     nodes.push_back(node::load_node_keys(cluster.home(node.member) + "/node/keys").value());
   for (const node::NodeKeys& keys : nodes) cosigners.push_back(&keys.cosigning);
 
-  const auto key = [&](const std::string& name) {
-    return crypto::read_key_file(cluster.home(name) + "/keys/cdo.pem").value();
-  };
-  const crypto::SigningKey seller = key("provider"), buyer = key("vendor-b"), registrar = key("registrar");
-  TradeMix mix({genesis.chain_id(),
-                {oid_of(cluster, "provider"), &seller},
-                {oid_of(cluster, "vendor-b"), &buyer},
-                {oid_of(cluster, "registrar"), &registrar}});
-  const crypto::SigningKey bank = crypto::read_key_file(cluster.home("bank") + "/keys/finance.pem").value();
-  if (plan.deposits)
-    mix.deposit_into(
-        {oid_of(cluster, "buyer"), oid_of(cluster, "exchange-a"), {oid_of(cluster, "bank"), &bank}});
+  const ClusterTraders traders(cluster);
+  TradeMix mix(traders.market());
+  if (plan.deposits) mix.deposit_into(traders.account());
   {
     GrownChain chain(genesis, nodes.front(), cluster.node_directory(cluster.nodes.front()),
                      plan.state_only ? GrownChain::Blocks::kDropped : GrownChain::Blocks::kKept);

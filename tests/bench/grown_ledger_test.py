@@ -11,6 +11,7 @@ sys.path.insert(0, "scripts")
 from benchmark import circula, large  # noqa: E402  pylint: disable=wrong-import-position
 
 RECORDS = 1_000
+FED = 450
 Way = collections.namedtuple("Way", "clients batch")
 
 with tempfile.TemporaryDirectory() as place:
@@ -23,11 +24,14 @@ with tempfile.TemporaryDirectory() as place:
         found = large.measure(grown, rate=10, seconds=1)
         assert RECORDS / 20 < found["events"] < RECORDS / 5, found
         assert all(leaves > 0 for _, leaves in found["proofs"]), found
+        fed = subprocess.run([f"{circula.BUILT}/circula-feed", home, str(FED)], stdout=subprocess.PIPE, text=True, check=True)
+        records, _, median_ms, longest_ms, *_ = map(float, fed.stdout.splitlines()[-1].split())
+        assert records == FED and 0 < median_ms < longest_ms + 1, fed.stdout
     assert circula.grow(home, 2 * RECORDS) == rows, "a ledger that is there is not made again"
     for folder in grown.folders():
         audit = subprocess.run([circula.CIRCULA, "audit", "--dir", folder], stdout=subprocess.PIPE, text=True, check=True)
         records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("records "))
-        assert records >= RECORDS + answer["acknowledged"], audit.stdout
+        assert records >= RECORDS + FED + answer["acknowledged"], audit.stdout
 
 with tempfile.TemporaryDirectory() as place:
     subprocess.run([f"{circula.BUILT}/circula-grow", f"{place}/grown", "200", "--deposits"], check=True)
