@@ -35,6 +35,29 @@ TEST(Worker, keeps_a_dispatched_task_behind_those_that_came_before) {
   EXPECT_EQ(order, (std::vector{1, 2}));
 }
 
+TEST(Worker, lets_no_caller_overtake_a_task_for_which_its_thread_is_still_waking_up) {
+  for (int trial = 0; trial < 200; ++trial) {
+    std::vector<int> order;
+    Worker worker("test");
+    worker.post([&] { order.push_back(1); });
+    worker.dispatch([&] { order.push_back(2); });
+    worker.stop();
+    ASSERT_EQ(order, (std::vector{1, 2}));
+  }
+}
+
+TEST(Worker, does_not_do_what_is_due_while_a_caller_stands_in) {
+  std::atomic<int> times{0};
+  Worker worker(
+      "test", [&] { ++times; }, milliseconds(1));
+  worker.dispatch([&] {
+    const int before = times;
+    std::this_thread::sleep_for(milliseconds(20));
+    EXPECT_EQ(times, before);
+  });
+  worker.stop();
+}
+
 TEST(Worker, does_on_its_own_thread_what_came_while_a_caller_stood_in) {
   std::promise<std::thread::id> doer;
   Worker worker("test");
