@@ -36,6 +36,7 @@ Node::Node(TransportOptions options) : number(options.self) {
   events.on_frame = [this](ReceivedFrame frame) {
     const std::lock_guard lock(mutex);
     frames.push_back({frame.kind, frame.payload});
+    came_alone.push_back(frame.came_alone);
     if (holding) held.push_back(std::move(frame.credit));
   };
   events.on_up = [this](PeerId peer) {

@@ -48,6 +48,7 @@ class Node {
   std::mutex mutex;
   bool holding = false;
   std::vector<Frame> frames;
+  std::vector<bool> came_alone;  // of each of them
   std::vector<ReceiveCredit> held;
   std::unique_ptr<PeerTransport> transport;
 

@@ -72,6 +72,24 @@ TEST(PeerTransport, stops_reading_while_frames_are_held_and_goes_on_when_they_ar
   EXPECT_EQ(one.down(2), 0);
 }
 
+TEST(PeerTransport, tells_a_frame_that_came_alone_from_those_that_came_together) {
+  Node one(1);
+  one.transport->set_peers({{2, "127.0.0.1", 1, false}});
+  const PeerTls tls = raw_tls(2);
+  RawPeer peer(tls, one.transport->port());
+  peer.hello(5);
+  ASSERT_TRUE(eventually([&] { return one.up(2) == 1; }));
+  const crypto::Bytes frame = *encode_frame(1, crypto::Bytes{7}).value();
+  peer.write(frame);
+  ASSERT_TRUE(eventually([&] { return one.received().size() == 1; }));
+  crypto::Bytes two = frame;  // one record of TLS, and so one read
+  crypto::put_bytes(two, frame);
+  peer.write(two);
+  ASSERT_TRUE(eventually([&] { return one.received().size() == 3; }));
+  const std::lock_guard lock(one.mutex);
+  EXPECT_EQ(one.came_alone, (std::vector{true, false, false}));
+}
+
 TEST(PeerTransport, credits_may_outlive_the_transport) {
   std::vector<ReceiveCredit> kept;
   {
