@@ -53,7 +53,7 @@ Result<Position> Position::decode(ByteView bytes) {
 }
 
 Result<std::unique_ptr<State>> State::open(Storage& storage, const StateStart& start) {
-  std::unique_ptr<State> state(new State(storage, start.spent_in_memory_max));
+  std::unique_ptr<State> state(new State(storage, start));
   if (auto loaded = state->load(start); !loaded) return loaded.error();
   return state;
 }
@@ -126,20 +126,34 @@ Result<bool> State::read_ahead() {
 
 Result<std::optional<Subject>> State::subject(const SubjectKey& key) const {
   if (const SubjectPtr known = kept(key)) return std::optional(*known);
-  return read(key, crypto::sha256(key));
+  const std::uint64_t publications = publications_;
+  const auto row = rows_.get(subject_row_key(crypto::sha256(key)));
+  if (!row) return row.error();
+  if (!*row) return std::optional<Subject>();
+  auto subject = subject_in(key, **row, publications);
+  if (!subject) return subject.error();
+  return std::optional(std::move(*subject));
 }
 
 // Most new records ask for what is not there yet, and the tree knows that.
 Result<SubjectPtr> State::find(const SubjectKey& key) {
   if (SubjectPtr known = kept(key)) return known;
+  const auto shared = [&](ByteView row) -> Result<SubjectPtr> {
+    auto subject = subject_in(key, row, publications_);
+    if (!subject) return subject.error();
+    return std::make_shared<const Subject>(std::move(*subject));
+  };
+  if (const auto cached = cache_.find(key)) return shared(*cached);
   const Digest key_hash = crypto::sha256(key);
   const auto there = tree_.contains(key_hash);
   if (!there) return there.error();
   if (!*there) return SubjectPtr();
-  auto stored = read(key, key_hash);
+  const auto stored = rows_.get(subject_row_key(key_hash));
   if (!stored) return stored.error();
   if (!*stored) return error(Code::E_STORAGE_CORRUPT, "state/ has lost the row of " + key);
-  return std::make_shared<const Subject>(std::move(**stored));
+  auto subject = shared(**stored);
+  if (subject) cache_.put(key, **stored);
+  return subject;
 }
 
 SubjectPtr State::kept(const SubjectKey& key) const {
@@ -148,12 +162,8 @@ SubjectPtr State::kept(const SubjectKey& key) const {
   return found == kept_.end() ? nullptr : found->second;
 }
 
-Result<std::optional<Subject>> State::read(const SubjectKey& key, const Digest& key_hash) const {
-  const std::uint64_t publications = publications_;
-  auto stored = rows_.get(subject_row_key(key_hash));
-  if (!stored) return stored.error();
-  if (!*stored) return std::optional<Subject>();
-  auto row = decode_subject_row(**stored);
+Result<Subject> State::subject_in(const SubjectKey& key, ByteView bytes, std::uint64_t publications) const {
+  auto row = decode_subject_row(bytes);
   if (!row) return row.error();
   if (is_kept(row->subject.kind)) {
     const std::unique_lock lock(kept_mutex_);
@@ -163,7 +173,7 @@ Result<std::optional<Subject>> State::read(const SubjectKey& key, const Digest& 
       kept_.emplace(key, std::make_shared<const Subject>(row->subject));
     }
   }
-  return std::optional(std::move(row->subject));
+  return std::move(row->subject);
 }
 
 Result<bool> State::is_spent(const SpentId& id) const {
@@ -249,7 +259,9 @@ Result<void> State::flush() {
 void State::publish(const StateChanges& changes, const Position& position) {
   WriteBatch rows;
   for (const auto& [key, subject] : changes.subjects) {
-    rows.put(subject_row_key(crypto::sha256(key)), encode_subject_row(key, subject));
+    const Bytes row = encode_subject_row(key, subject);
+    rows.put(subject_row_key(crypto::sha256(key)), row);
+    cache_.renew(key, row);
   }
   for (const auto& [row, added] : changes.due) {
     added ? rows.put(due_row_key(row), {}) : rows.remove(due_row_key(row));

@@ -13,7 +13,7 @@
 //
 // Invariants: 1. all rows of a position are published together, so a crash leaves one whole position;
 // 2. tree() is the tree over exactly the subjects of position(); 3. after a storage fault nothing is applied;
-// 4. a subject that is kept in memory is the published one: execution reads it.
+// 4. a subject that is kept in memory, or its row, is the published one: execution reads it.
 // Threads: time_ms(), subject(), is_spent() and may_be_spent() may be called from any, write_aside() as
 // write_behind.h says; all else belongs to the execution thread.
 #pragma once
@@ -30,6 +30,7 @@
 #include "ledger/format/subject.h"
 #include "ledger/state/node_secret.h"
 #include "ledger/state/spent_filter.h"
+#include "ledger/state/subject_cache.h"
 #include "ledger/state/subject_tree.h"
 #include "ledger/storage/seeded_hash.h"
 #include "ledger/storage/storage.h"
@@ -71,6 +72,7 @@ struct StateStart {
   std::function<Result<std::optional<Digest>>(std::uint64_t height)> root_of = {};
   SubjectTree::Progress progress = {};
   std::size_t spent_in_memory_max = SpentFilter::kIdsMax;
+  std::size_t cached_bytes_max = SubjectCache::kBytesMax;
 };
 
 class State {
@@ -110,12 +112,18 @@ class State {
   [[nodiscard]] Result<std::unique_ptr<Snapshot>> rows() const { return rows_.stored(); }
 
  private:
-  State(Storage& storage, std::size_t spent_in_memory_max)
-      : storage_(storage), rows_(storage), spent_(spent_in_memory_max), tree_(storage, rows_) {}
+  State(Storage& storage, const StateStart& start)
+      : storage_(storage),
+        rows_(storage),
+        spent_(start.spent_in_memory_max),
+        tree_(storage, rows_),
+        cache_(start.cached_bytes_max) {}
   [[nodiscard]] Result<void> load(const StateStart& start);
   [[nodiscard]] Result<void> read_some_ids();
   [[nodiscard]] SubjectPtr kept(const SubjectKey& key) const;
-  [[nodiscard]] Result<std::optional<Subject>> read(const SubjectKey& key, const Digest& key_hash) const;
+  // Of a row that was read after so many publications.
+  [[nodiscard]] Result<Subject> subject_in(const SubjectKey& key, ByteView bytes,
+                                           std::uint64_t publications) const;
   // Ids that expired before `time_ms` can only be E_EXPIRED now: their rows go, some with each block.
   void drop_expired(std::uint64_t time_ms, WriteBatch& rows);
 
@@ -124,6 +132,7 @@ class State {
   SpentFilter spent_;
   std::optional<KeyRange> unread_ids_;  // rows of spent ids that the filter lacks
   SubjectTree tree_;
+  SubjectCache cache_;
   std::optional<Position> position_;
   std::optional<NodeSecret> secret_;
   std::atomic<std::uint64_t> time_ms_{0};

@@ -54,6 +54,11 @@ Bytes encode_subject_row(const SubjectKey& key, const Subject& subject) {
   return row;
 }
 
+std::string_view key_in_subject_row(ByteView bytes) {
+  crypto::Reader in(bytes);
+  return crypto::as_text(in.bytes(in.u16be()));
+}
+
 Result<SubjectRow> decode_subject_row(ByteView bytes) {
   crypto::Reader in(bytes);
   SubjectRow row;

@@ -24,6 +24,7 @@ struct SubjectRow {
   Subject subject;
 };
 [[nodiscard]] Bytes encode_subject_row(const SubjectKey& key, const Subject& subject);
+[[nodiscard]] std::string_view key_in_subject_row(ByteView bytes);
 // E_STORAGE_CORRUPT, also when the history beside the value is not the one that the value commits to.
 [[nodiscard]] Result<SubjectRow> decode_subject_row(ByteView bytes);
 [[nodiscard]] Result<DueRow> decode_due_row(ByteView key);

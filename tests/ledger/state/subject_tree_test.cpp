@@ -9,31 +9,11 @@
 #include "crypto/hash.h"
 #include "ledger/state/state_rows.h"
 #include "ledger/storage/memory_storage.h"
+#include "tests/ledger/counted_reads.h"
 #include "tests/ledger/test_chain.h"
 
 namespace circula::ledger::testing {
 namespace {
-
-class CountedReads final : public Storage {
- public:
-  explicit CountedReads(Storage& storage) : storage_(storage) {}
-
-  mutable std::size_t subjects = 0;  // read by scans
-
-  Result<std::optional<Bytes>> get(ByteView key) const override { return storage_.get(key); }
-  Result<void> scan(const KeyRange& range, Direction direction, const RowVisitor& visit) const override {
-    return storage_.scan(range, direction, [&](ByteView key, ByteView value) {
-      if (key.front() == kSubjectRows) ++subjects;
-      return visit(key, value);
-    });
-  }
-  Result<void> write(const WriteBatch& batch) override { return storage_.write(batch); }
-  Result<std::unique_ptr<Snapshot>> snapshot() const override { return storage_.snapshot(); }
-  bool failed() const override { return storage_.failed(); }
-
- private:
-  Storage& storage_;
-};
 
 SubjectKey key_of(std::size_t number) { return org_key(std::to_string(number)); }
 

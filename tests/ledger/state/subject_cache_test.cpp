@@ -1,0 +1,113 @@
+// Execution reads a subject from the disk once, and always gets the published one, however little room there is.
+#include "ledger/state/subject_cache.h"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+#include "ledger/storage/memory_storage.h"
+#include "tests/ledger/counted_reads.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+SubjectKey key_of(std::size_t number) { return "asset/" + std::to_string(number); }
+
+Bytes row_of(std::size_t number, std::size_t bytes) {
+  return encode_subject_row(key_of(number), {SubjectKind::kAsset, {}, std::string(bytes, 'a'), 0});
+}
+
+TEST(SubjectCache, stays_within_its_bound_and_uses_it) {
+  constexpr std::size_t kBound = 1 << 20;
+  constexpr std::size_t kRows = 20'000;
+  SubjectCache cache(kBound);
+  for (std::size_t number = 0; number < kRows; ++number) {
+    cache.put(key_of(number), row_of(number, number % 400));
+    ASSERT_LE(cache.bytes(), kBound);
+  }
+  std::size_t held = 0;
+  for (std::size_t number = 0; number < kRows; ++number)
+    held += cache.find(key_of(number)).value_or(ByteView()).size();
+  EXPECT_GT(held, kBound / 2);
+  EXPECT_LT(held, cache.bytes());
+}
+
+TEST(SubjectCache, counts_a_row_once_however_often_it_changes) {
+  SubjectCache cache(SubjectCache::kBytesMax);
+  cache.put(key_of(1), row_of(1, 10));
+  const std::size_t before = cache.bytes();
+  cache.renew(key_of(1), row_of(1, 500));
+  cache.put(key_of(1), row_of(1, 13));
+  EXPECT_EQ(cache.bytes(), before + 3);
+}
+
+class CachedState : public ::testing::Test {
+ protected:
+  void open(std::size_t cached_bytes_max) {
+    state_ = State::open(counted_, {.cached_bytes_max = cached_bytes_max}).value();
+  }
+  // One block, which is on the disk afterwards.
+  void change(const std::vector<std::size_t>& numbers) {
+    StateChanges changes;
+    ++height_;
+    for (const std::size_t number : numbers) {
+      fields_[number] = std::string(height_ % 50, 'a') + std::to_string(height_);
+      changes.subjects[key_of(number)] = {SubjectKind::kAsset, {}, fields_[number], height_};
+    }
+    ASSERT_TRUE(state_->apply(changes));
+    state_->publish(changes, Position{height_, 0, 0, {}, {}});
+    ASSERT_TRUE(state_->flush());
+  }
+  // Whether the disk was asked.
+  bool expect_the_published(std::size_t number) {
+    const std::size_t before = counted_.gets;
+    const SubjectPtr found = state_->find(key_of(number)).value();
+    EXPECT_EQ(found ? found->fields : "", fields_[number]) << number << " at " << height_;
+    return counted_.gets > before;
+  }
+
+  MemoryStorage storage_;
+  CountedReads counted_{storage_};
+  std::unique_ptr<State> state_;
+  std::uint64_t height_ = 0;
+  std::map<std::size_t, std::string> fields_;
+};
+
+TEST_F(CachedState, reads_a_subject_once_also_when_it_changes) {
+  open(SubjectCache::kBytesMax);
+  change({1});
+  EXPECT_TRUE(expect_the_published(1)) << "what was only written takes no room";
+  EXPECT_FALSE(expect_the_published(1));
+  change({1});
+  EXPECT_FALSE(expect_the_published(1));
+}
+
+TEST_F(CachedState, does_not_keep_a_damaged_row) {
+  open(SubjectCache::kBytesMax);
+  change({1});
+  const Bytes key = subject_row_key(crypto::sha256(key_of(1)));
+  const Bytes good = storage_.get(key).value().value();
+  WriteBatch damage;
+  damage.put(key, ByteView(good).first(good.size() - 1));
+  ASSERT_TRUE(storage_.write(damage));
+  EXPECT_EQ(state_->find(key_of(1)).error().code, Code::E_STORAGE_CORRUPT);
+  WriteBatch repair;
+  repair.put(key, good);
+  ASSERT_TRUE(storage_.write(repair));
+  EXPECT_TRUE(expect_the_published(1));
+}
+
+TEST_F(CachedState, finds_the_published_subject_with_any_room) {
+  std::mt19937_64 random(31);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the same cases each time
+  const auto draw = [&random] { return random() % 200; };
+  for (const std::size_t room : {0, 300, 10'000, 1'000'000}) {
+    open(room);
+    for (int block = 0; block < 100; ++block) {
+      change({draw(), draw(), draw()});
+      for (int look = 0; look < 30; ++look) expect_the_published(draw());
+    }
+  }
+}
+
+}  // namespace
+}  // namespace circula::ledger::testing
