@@ -56,13 +56,19 @@ Result<std::optional<Message>> parse_row(const Result<std::optional<Bytes>>& row
 
 // Rows whose keys end with consecutive numbers, `count` of them at the most. A scan reads in every file of the store,
 // a look-up only in the one that has the row.
-Result<void> visit_numbered(const WriteBehind& rows, const KeyRange& range, std::uint64_t count,
+Result<void> visit_numbered(const WriteBehind& rows, KeyRange range, std::uint64_t count,
                             const RowVisitor& visit) {
-  if (count != 1) return rows.scan(range, Direction::kForward, visit);
-  const auto row = rows.get(range.begin);
-  if (!row) return row.error();
-  if (*row) visit(range.begin, **row);
-  return {};
+  constexpr std::uint64_t kLookedUpMax = 8;
+  for (; count > 0 && count <= kLookedUpMax; --count) {
+    const auto row = rows.get(range.begin);
+    if (!row) return row.error();
+    if (!*row && count > 1) break;  // a scan finds those behind a gap
+    if (!*row || !visit(range.begin, **row)) return {};
+    const std::uint64_t next = last_u64(range.begin) + 1;
+    range.begin.resize(range.begin.size() - kNumberBytes);
+    crypto::put_u64be(range.begin, next);
+  }
+  return count == 0 ? Result<void>() : rows.scan(range, Direction::kForward, visit);
 }
 
 // Heads of one tree: stored from kStoredLevel on, computed from leaves below.
