@@ -54,6 +54,13 @@ ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind
     if (auto noted = put(change.key, change.subject, change.is_new, rows); !noted) return noted;
   }
   for (const RelatedList& concerned : concerned_by(change)) {
+    // Most rights are to assets, which nobody orders; and to find a list empty reads in every file of the store.
+    if (concerned.kind == SubjectKind::kOrder) {
+      const auto product =
+          seams_.subject(ledger::product_key(ledger::ShortId::from(crypto::as_bytes(concerned.name))));
+      if (!product) return product.error();
+      if (!*product) continue;
+    }
     if (auto noted = note_again(concerned, rows); !noted) return noted;
   }
   return {};
