@@ -79,5 +79,10 @@ class Circula:
         return self._run("bench", "--clients", str(way.clients), "--records-per-envelope", str(way.batch),
                          "--seconds", str(seconds))
 
+    def trade(self, records):
+        """The mix, on the assets that are there and on new ones: its records a second, of the last 100,000 at the most."""
+        fed = subprocess.run([f"{BUILT}/circula-feed", self.place, str(records)], stdout=subprocess.PIPE, text=True, check=True)
+        return float(fed.stdout.splitlines()[-1].split()[1])
+
     def load_steadily(self, rate, seconds):
         return self._run("bench", "--rate", str(rate), "--seconds", str(seconds))

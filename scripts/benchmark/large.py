@@ -19,12 +19,14 @@ def _moment(seconds):
     return datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def busiest(url):
-    """The holding right of the first asset (tests/bench/trade_mix.h): its key, its events, and the seconds that they span."""
+def busiest(url, records):
+    """The holding right of the first asset (tests/bench/trade_mix.h): its key, its events, and the seconds in which it was busy,
+    which are those of the `records` that the ledger was made with."""
     first = json.loads(_get(f"{url}/v1/events?type={ASSET_REGISTER}&limit=1"))["events"][0]
     key = f"right/{first['record'][:32]}/H"
     subject = json.loads(_get(f"{url}/v1/subjects/{key}"))
-    return key, int(subject["version"]), range(int(first["time_ms"]) // 1000, int(subject["last"]["time_ms"]) // 1000 + 1)
+    last = json.loads(_get(f"{url}/v1/events?after={records - 1}&limit=1"))["events"][0]
+    return key, int(subject["version"]), range(int(first["time_ms"]) // 1000, int(last["time_ms"]) // 1000 + 1)
 
 
 def months(span, count):
@@ -33,11 +35,11 @@ def months(span, count):
     return [(begin, begin + length) for begin in (span[len(span) * at // count] for at in range(count))]
 
 
-def measure(grown, rate, seconds):
+def measure(grown, records, rate, seconds):
     """`rate`: records a second that are written meanwhile."""
     steady = grown.load_steadily(rate, seconds)
     url = grown.url()
-    key, events, span = busiest(url)
+    key, events, span = busiest(url, records)
     proofs = []
     with concurrent.futures.ThreadPoolExecutor(1) as writer:
         writing = writer.submit(grown.load_steadily, rate, seconds)

@@ -25,19 +25,22 @@ def figures(way):
 
 
 def row(name, series):
-    """`series`: for each system its values, one a round."""
-    cells = [name, *(number(statistics.median(series[system])) for system in SYSTEMS),
-             ratio_with_range(series["new"], series["etcd"]), ratio_with_range(series["grown"], series["new"])]
+    """`series`: for each system its values, one a round; etcd may have none."""
+    cells = [name, *(number(statistics.median(series[system])) if system in series else "" for system in SYSTEMS),
+             ratio_with_range(series["new"], series["etcd"]) if "etcd" in series else "", ratio_with_range(series["grown"], series["new"])]
     return f"| {' | '.join(cells)} |\n"
 
 
 def table(ways, rounds, records, etcd_version):
-    """`rounds`: for each a dictionary from (system, way) to an answer, and from (system, "memory") to bytes."""
+    """`rounds`: for each a dictionary from (system, way) to an answer, from (system, "memory") to bytes, and from
+    (ledger, "trade") to records a second."""
     heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", f"{records:,} records",
              "New ledger to etcd", "Grown to new"]
     text = f"| {' | '.join(heads)} |\n{'|---' * len(heads)}|\n"
     for way in ways:
         for name, read in figures(way):
             text += row(name, {system: [read(answers[system, way]) for answers in rounds] for system in SYSTEMS})
+    text += row("Trade, one client, batches of 100: records a second",
+                {ledger: [answers[ledger, "trade"] for answers in rounds] for ledger in SYSTEMS[1:]})
     memory = {system: [answers[system, "memory"] / 2**20 for answers in rounds] for system in SYSTEMS}
     return text + row("Memory of a node, MiB", memory)

@@ -4,7 +4,8 @@
 // each node in turn, the next one as soon as the last is ordered and executed there. So one always waits, and no
 // pause of ordering, or of any node's execution, is longer than the longest wait. Every 100,000 records a line says of
 // the last ones how many there were a second, the median and the longest wait in milliseconds, and how many waits
-// were longer than 50 and 200 ms. Fails when a record is refused.
+// were longer than 50 and 200 ms. It trades in the certified assets that are there, too, so these must
+// be of the mix. Fails when a record is refused.
 #include <algorithm>
 #include <boost/json.hpp>
 #include <charconv>
@@ -13,6 +14,7 @@
 #include <stdexcept>
 #include <thread>
 
+#include "crypto/encoding.h"
 #include "node/http/http_client.h"
 #include "node/runtime/clock.h"
 #include "tests/bench/cluster_traders.h"
@@ -25,6 +27,7 @@ using Milliseconds = std::chrono::duration<double, std::milli>;
 
 constexpr std::uint64_t kRecordsAnEnvelope = 100;
 constexpr std::uint64_t kReportEvery = 100'000;
+constexpr std::uint16_t kOk = 200;
 constexpr std::uint16_t kTooMany = 429;
 
 class Report {
@@ -77,6 +80,25 @@ Milliseconds order(node::HttpClient& node, const ledger::Bytes& envelope) {
   }
 }
 
+// Each has one right to operate.
+void add_assets_of(node::HttpClient& node, TradeMix& mix) {
+  constexpr std::string_view kBefore = "right/";
+  constexpr std::string_view kBehind = "/O";
+  for (boost::json::value next = "/v1/subjects?prefix=right/&limit=1000"; next.is_string();) {
+    const auto reply = node.get(next.get_string());
+    if (!reply) throw std::runtime_error(reply.error().detail);
+    if (reply->status != kOk) throw std::runtime_error("the assets were not listed: " + reply->body);
+    const boost::json::value page = boost::json::parse(reply->body);
+    for (const boost::json::value& right : page.at("subjects").as_array()) {
+      const std::string_view key = right.at("subject").as_string();
+      if (!key.ends_with(kBehind)) continue;
+      const auto id = crypto::from_hex(key.substr(kBefore.size(), 2 * ledger::ShortId::kSize));
+      mix.trade_in(ledger::ShortId::from(id.value()));
+    }
+    next = page.as_object().contains("next") ? page.at("next") : nullptr;
+  }
+}
+
 void feed(const std::string& directory, std::uint64_t records) {
   const auto cluster = cli::read_cluster(directory);
   if (!cluster) throw std::runtime_error(cluster.error().detail);
@@ -85,6 +107,7 @@ void feed(const std::string& directory, std::uint64_t records) {
     nodes.push_back(node::HttpClient::make({.url = node.url()}).value());
   const ClusterTraders traders(*cluster);
   TradeMix mix(traders.market(), node::wall_ms());  // other nonces than the ledger has seen
+  add_assets_of(nodes.front(), mix);
   Report report;
   for (std::uint64_t sent = 0, turn = 0; sent < records; ++turn) {
     const std::uint64_t now = std::min(kRecordsAnEnvelope, records - sent);

@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import urllib.request
 
 os.chdir(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../.."))
 sys.path.insert(0, "scripts")
@@ -14,6 +15,12 @@ RECORDS = 1_000
 FED = 450
 Way = collections.namedtuple("Way", "clients batch")
 
+
+def events_of_rights(url):
+    with urllib.request.urlopen(f"{url}/v1/subjects?prefix=right/&view=1&limit=1000", timeout=120) as page:
+        return {right["subject"]: int(right["version"]) for right in json.load(page)["subjects"]}
+
+
 with tempfile.TemporaryDirectory() as place:
     home = f"{place}/grown"
     rows = circula.grow(home, RECORDS)
@@ -21,17 +28,21 @@ with tempfile.TemporaryDirectory() as place:
     with circula.Circula(home) as grown:
         answer = grown.load(Way(clients=2, batch=1), 1)
         assert answer["acknowledged"] > 0, answer
-        found = large.measure(grown, rate=10, seconds=1)
+        found = large.measure(grown, RECORDS, rate=10, seconds=1)
         assert RECORDS / 20 < found["events"] < RECORDS / 5, found
         assert all(leaves > 0 for _, leaves in found["proofs"]), found
         fed = subprocess.run([f"{circula.BUILT}/circula-feed", home, str(FED)], stdout=subprocess.PIPE, text=True, check=True)
         records, _, median_ms, longest_ms, *_ = map(float, fed.stdout.splitlines()[-1].split())
         assert records == FED and 0 < median_ms < longest_ms + 1, fed.stdout
+        before = events_of_rights(grown.url())
+        assert grown.trade(FED) > 0
+        moved = [right for right, events in events_of_rights(grown.url()).items() if events > before.get(right, events)]
+        assert len(moved) > len(before) / 2, f"trade is on old assets, too: {len(moved)} of {len(before)} rights"
     assert circula.grow(home, 2 * RECORDS) == rows, "a ledger that is there is not made again"
     for folder in grown.folders():
         audit = subprocess.run([circula.CIRCULA, "audit", "--dir", folder], stdout=subprocess.PIPE, text=True, check=True)
         records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("records "))
-        assert records >= RECORDS + FED + answer["acknowledged"], audit.stdout
+        assert records >= RECORDS + 2 * FED + answer["acknowledged"], audit.stdout
 
 with tempfile.TemporaryDirectory() as place:
     subprocess.run([f"{circula.BUILT}/circula-grow", f"{place}/grown", "200", "--deposits"], check=True)

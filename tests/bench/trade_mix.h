@@ -30,6 +30,9 @@ class TradeMix {
   };
   explicit TradeMix(Market market, std::uint64_t seed = 1) : market_(std::move(market)), draw_(seed) {}
 
+  // One that an earlier mix has made. The first is the busy one.
+  void trade_in(const ledger::ShortId& asset) { assets_.push_back({asset, 0}); }
+
   // From now on all records are deposits into one account, which so gets a long statement.
   struct Account {
     std::string owner, exchange;
