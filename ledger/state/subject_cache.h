@@ -1,8 +1,8 @@
-// The rows of subjects that execution has read, so that trade on old subjects costs what trade on new ones does: finding
-// a row on the disk takes as long as a third of a whole record. Subjects that were only written take no room here.
+// The rows of subjects that execution has read: finding one in a large state/ takes a third of the time that executing
+// a record does. Subjects that were only written take no room here.
 //
 // The rows lie in many small tables, so that none takes long to grow. When there is no more room these are emptied in
-// turn, and whoever is busy is there again with the next record. An order of use would cost a third more memory.
+// turn, and whoever is busy is there again with the next record. So no order of use is kept.
 //
 // Invariants: 1. what find() answers is the last row that put() or renew() was given for this very key; 2. bytes() is
 // never above the bound. Threads: the execution thread's.
