@@ -1,5 +1,5 @@
 circula_proto(corpus_proto proto/corpus.proto)
-add_library(circula_corpus STATIC corpus.cpp)
+add_library(circula_corpus STATIC corpus.cpp coverage.cpp)
 target_link_libraries(circula_corpus PUBLIC circula_flags circula_ledger circula_corpus_proto)
 circula_precompile(circula_corpus)
 

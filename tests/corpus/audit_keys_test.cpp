@@ -3,8 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
 #include <list>
 
 #include "ledger/format/canonical.h"
@@ -12,8 +10,8 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/identity.pb.h"
 #include "tests/corpus/corpus.h"
+#include "tests/corpus/released_rules.h"
 #include "tests/ledger/test_chain.h"
-#include "tests/paths.h"
 
 namespace circula::corpus {
 namespace {
@@ -107,13 +105,14 @@ class Replaced {
   std::vector<Bytes> records_;
 };
 
-TEST(AuditKeys, would_have_signed_no_record_that_was_accepted) {
+class AuditKeys : public ::testing::TestWithParam<std::uint32_t> {};
+INSTANTIATE_TEST_SUITE_P(Rules, AuditKeys, ::testing::ValuesIn(kReleasedVersions),
+                         ::testing::PrintToStringParamName());
+
+TEST_P(AuditKeys, would_have_signed_no_record_that_was_accepted) {
   ASSERT_TRUE(crypto::init());
-  proto::Corpus packed;
-  std::ifstream file(paths::source("tests/corpus/rules-1.pb"), std::ios::binary);
-  ASSERT_TRUE(packed.ParseFromIstream(&file));
   std::set<std::uint32_t> refused;
-  for (const Chain& chain : unpack(packed)) {
+  for (const Chain& chain : read_corpus(corpus_file(GetParam()))) {
     const auto genesis = ledger::Genesis::decode(chain.genesis.genesis).value();
     ledger::MemoryStorage state, index;
     const auto running = ledger::Ledger::open(genesis, state, index).value();
@@ -132,7 +131,7 @@ TEST(AuditKeys, would_have_signed_no_record_that_was_accepted) {
       (void)running->execute(block).value();
     }
   }
-  for (const ledger::Family* family : ledger::rules_1().families()) {
+  for (const ledger::Family* family : ledger::rule_book().find(GetParam())->families()) {
     for (const ledger::RecordType& type : family->records)
       EXPECT_TRUE(refused.contains(type.number)) << type.name;
   }

@@ -1,8 +1,8 @@
-// circula-corpus FOLDER FILE: makes a corpus of exported chains.
+// circula-corpus RULES FOLDER FILE: makes the corpus of one rules version from exported chains.
 //
-// Executes the chains of the folder, chooses beginnings of some that together show all that any of them
-// shows, and writes them to FILE with what came of each block. What an audit finds fault with is left out,
-// since no node would take it. Equal folders make equal files. How to fill the folder: docs/testing.md.
+// Executes the chains in FOLDER, chooses prefixes that together cover every case (coverage.h) that any of them covers
+// under these rules, and writes them to FILE with the result of each block. Chains that fail the audit are left out,
+// since no node would accept them. The output is deterministic. docs/testing.md explains how to fill the folder.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -10,7 +10,10 @@
 #include <iterator>
 
 #include "crypto/ed25519.h"
+#include "crypto/encoding.h"
 #include "ledger/audit/audit.h"
+#include "ledger/format/canonical.h"
+#include "ledger/format/membership.h"
 #include "ledger/proof/chain_file.h"
 #include "tests/corpus/corpus.h"
 
@@ -20,33 +23,43 @@ namespace {
 constexpr std::uintmax_t kFileBytesMax = 400'000;  // larger chains take long and are never chosen
 
 struct Candidate {
+  std::string path;
   Chain chain;
   std::vector<std::set<std::string>> shown;  // by each block that the chain had not shown before
 };
 
 std::string text_of(ledger::ByteView bytes) { return std::string(crypto::as_text(bytes)); }
 
-Candidate execute(const std::string& path) {
+// Some tests upgrade their chain to rules of their own.
+bool needs_unknown_rules(const ledger::Bytes& stored, const ledger::Digest& chain_id) {
+  const ledger::Bytes configuration = ledger::decode_block(stored, chain_id).value().frame.configuration;
+  return ledger::rules_of(ledger::parse_canonical<ledger::proto::Configuration>(configuration).value()) >
+         ledger::kNewestRules;
+}
+
+Candidate execute(const std::string& path, std::uint32_t rules) {
   const auto file = ledger::ChainFileReader::open(path).value();
-  Candidate candidate{{file->genesis(), {}}, {}};
+  Candidate candidate{path, {file->genesis(), {}}, {}};
   Execution execution(file->genesis());
-  std::set<std::string> before = execution.shown();
+  const ledger::Digest chain_id = ledger::Genesis::decode(file->genesis().genesis).value().chain_id();
+  Cases before;
   while (const auto stored = file->next().value()) {
+    if (needs_unknown_rules(*stored, chain_id)) break;
     candidate.chain.blocks.push_back(execution.execute(text_of(*stored)));
     std::set<std::string>& news = candidate.shown.emplace_back();
-    std::set_difference(execution.shown().begin(), execution.shown().end(), before.begin(), before.end(),
-                        std::inserter(news, news.end()));
+    std::set_difference(execution.covered(rules).begin(), execution.covered(rules).end(), before.begin(),
+                        before.end(), std::inserter(news, news.end()));
     before.insert(news.begin(), news.end());
   }
   return candidate;
 }
 
-std::vector<Candidate> read_folder(const std::string& folder) {
+std::vector<Candidate> read_folder(const std::string& folder, std::uint32_t rules) {
   std::set<std::string> paths;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) paths.insert(entry.path());
   std::vector<Candidate> candidates;
   for (const std::string& path : paths) {
-    if (std::filesystem::file_size(path) <= kFileBytesMax) candidates.push_back(execute(path));
+    if (std::filesystem::file_size(path) <= kFileBytesMax) candidates.push_back(execute(path, rules));
   }
   return candidates;
 }
@@ -89,10 +102,14 @@ class Chosen {
   std::set<std::string> blocks_;
 };
 
-bool is_good(const Chain& chain) {
+// Tests plant faults on purpose, but a finding on an honest chain is a bug in the audit: so each is printed.
+bool passes_audit(const Candidate& candidate, const Chain& chain) {
   ChainBlocks blocks(chain);
   const auto report = ledger::audit_chain({chain.genesis, blocks, ""});
-  return report && report->good();
+  if (report && report->good()) return true;
+  const std::string reason = report ? report->findings.kept().at(0).text : report.error().detail;
+  std::printf("left out %s: %s\n", candidate.path.c_str(), reason.c_str());
+  return false;
 }
 
 std::vector<Chain> choose(std::vector<Candidate> candidates) {
@@ -107,7 +124,7 @@ std::vector<Chain> choose(std::vector<Candidate> candidates) {
     if (best.of == nullptr) return chains;
     Chain chain = best.of->chain;
     chain.blocks.resize(best.blocks);
-    if (is_good(chain)) {
+    if (passes_audit(*best.of, chain)) {
       chosen.add(best);
       chains.push_back(std::move(chain));
     } else {
@@ -145,8 +162,8 @@ proto::Corpus pack(std::vector<Chain> chains) {
   return corpus;
 }
 
-int run(const std::string& folder, const std::string& path) {
-  const proto::Corpus corpus = pack(choose(read_folder(folder)));
+int run(std::uint32_t rules, const std::string& folder, const std::string& path) {
+  const proto::Corpus corpus = pack(choose(read_folder(folder, rules)));
   std::ofstream file(path, std::ios::binary | std::ios::trunc);
   if (!corpus.SerializeToOstream(&file) || !file.flush()) {
     std::fprintf(stderr, "cannot write %s\n", path.c_str());
@@ -162,9 +179,10 @@ int run(const std::string& folder, const std::string& path) {
 }  // namespace circula::corpus
 
 int main(int argc, char** argv) {
-  if (argc != 3 || !circula::crypto::init()) {
-    std::fprintf(stderr, "circula-corpus FOLDER FILE\n");
+  const auto rules = circula::crypto::u64_from_decimal(argc == 4 ? argv[1] : "");
+  if (!rules || !circula::crypto::init()) {
+    std::fprintf(stderr, "usage: circula-corpus RULES FOLDER FILE\n");
     return 2;
   }
-  return circula::corpus::run(argv[1], argv[2]);
+  return circula::corpus::run(static_cast<std::uint32_t>(*rules), argv[2], argv[3]);
 }

@@ -1,8 +1,8 @@
 // Chains that a released program executed, and the same executed by this build.
 #pragma once
 
+#include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -10,6 +10,7 @@
 #include "ledger/ledger.h"
 #include "ledger/proof/chain_source.h"
 #include "ledger/storage/memory_storage.h"
+#include "tests/corpus/coverage.h"
 #include "tests/corpus/proto/corpus.pb.h"
 
 namespace circula::corpus {
@@ -19,7 +20,7 @@ struct Chain {
   std::vector<proto::ExecutedBlock> blocks;
 };
 
-[[nodiscard]] std::vector<Chain> unpack(const proto::Corpus& corpus);
+[[nodiscard]] std::vector<Chain> read_corpus(const std::string& path);
 
 // Its blocks, for whoever reads a chain from its beginning.
 class ChainBlocks final : public ledger::ChainSource {
@@ -38,22 +39,15 @@ class Execution {
   explicit Execution(const ledger::GenesisFile& genesis);
 
   [[nodiscard]] proto::ExecutedBlock execute(const std::string& stored);
-  // What the chain has come to so far, in words: "record PAYOUT 1", "code E_FUNDS", "due hold expires",
-  // "effect ...", "block recovery", and what fields its effects have.
-  [[nodiscard]] const std::set<std::string>& shown() const { return shown_; }
+  // The cases that the chain has exercised so far, while these rules were in force.
+  [[nodiscard]] const Cases& covered(std::uint32_t rules) { return covered_[rules]; }
 
  private:
-  void look_from(std::uint64_t first);
-  void look_at(const ledger::Entry& entry);
-
   ledger::Genesis genesis_;
   ledger::MemoryStorage state_;
   ledger::MemoryStorage index_;
   std::unique_ptr<ledger::Ledger> ledger_;
-  std::set<std::string> shown_;
+  std::map<std::uint32_t, Cases> covered_;
 };
-
-// All that the tables of this build say can stand in a log, in the same words.
-[[nodiscard]] std::set<std::string> all_that_can_be_shown();
 
 }  // namespace circula::corpus

@@ -1,34 +1,24 @@
 // What the released program made of its chains, this one makes of them, too.
 #include <gtest/gtest.h>
 
-#include <filesystem>
-#include <fstream>
-
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "ledger/audit/audit.h"
 #include "tests/corpus/corpus.h"
-#include "tests/paths.h"
+#include "tests/corpus/released_rules.h"
 
 namespace circula::corpus {
 namespace {
 
-// Of all files beside this one: rules that come later have one of their own.
-std::vector<Chain> released_chains() {
-  EXPECT_TRUE(crypto::init());
-  std::set<std::filesystem::path> files;
-  for (const auto& entry : std::filesystem::directory_iterator(paths::source("tests/corpus"))) {
-    if (entry.path().extension() == ".pb") files.insert(entry.path());
+class Corpus : public ::testing::TestWithParam<std::uint32_t> {
+ protected:
+  static std::vector<Chain> released_chains() {
+    EXPECT_TRUE(crypto::init());
+    return read_corpus(corpus_file(GetParam()));
   }
-  proto::Corpus all;
-  for (const auto& path : files) {
-    std::ifstream file(path, std::ios::binary);
-    proto::Corpus corpus;
-    EXPECT_TRUE(corpus.ParseFromIstream(&file)) << path;
-    all.MergeFrom(corpus);
-  }
-  return unpack(all);
-}
+};
+INSTANTIATE_TEST_SUITE_P(Rules, Corpus, ::testing::ValuesIn(kReleasedVersions),
+                         ::testing::PrintToStringParamName());
 
 // One line for each thing that can differ.
 std::string came_of_it(const proto::ExecutedBlock& block) {
@@ -39,7 +29,7 @@ std::string came_of_it(const proto::ExecutedBlock& block) {
          crypto::to_hex(crypto::as_bytes(block.log_root()));
 }
 
-TEST(Corpus, every_block_comes_to_the_released_roots) {
+TEST_P(Corpus, every_block_comes_to_the_released_roots) {
   int number = 0;
   for (const Chain& chain : released_chains()) {
     ++number;
@@ -54,17 +44,19 @@ TEST(Corpus, every_block_comes_to_the_released_roots) {
   }
 }
 
-TEST(Corpus, has_all_that_can_stand_in_a_log) {
-  std::set<std::string> shown;
+TEST_P(Corpus, covers_everything_that_can_appear_in_a_log) {
+  Cases covered;
   for (const Chain& chain : released_chains()) {
     Execution execution(chain.genesis);
     for (const proto::ExecutedBlock& block : chain.blocks) (void)execution.execute(block.stored());
-    shown.insert(execution.shown().begin(), execution.shown().end());
+    covered.insert(execution.covered(GetParam()).begin(), execution.covered(GetParam()).end());
   }
-  for (const std::string& words : all_that_can_be_shown()) EXPECT_TRUE(shown.contains(words)) << words;
+  const ledger::Rules& rules = *ledger::rule_book().find(GetParam());
+  for (const std::string& one : required_cases(rules)) EXPECT_TRUE(covered.contains(one)) << one;
+  for (const std::string& one : impossible_cases(rules)) EXPECT_FALSE(covered.contains(one)) << one;
 }
 
-TEST(Corpus, an_audit_finds_no_fault_with_it) {
+TEST_P(Corpus, an_audit_finds_no_fault_with_it) {
   for (const Chain& chain : released_chains()) {
     ChainBlocks blocks(chain);
     const auto report = ledger::audit_chain({chain.genesis, blocks, ""});
@@ -74,7 +66,7 @@ TEST(Corpus, an_audit_finds_no_fault_with_it) {
 }
 
 // Each of them learns what the whole one does, and the second one needs nothing else.
-TEST(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
+TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
   for (Chain chain : released_chains()) {
     const auto audit = [&](ledger::Bytes begin) {
       ChainBlocks blocks(chain);

@@ -1,5 +1,4 @@
-// What tests/corpus/rules-1.desc has: the .proto files of the released program, as protoc
-// --descriptor_set_out writes them.
+// The Protobuf messages of this build, compared with the descriptor set of each release.
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor.pb.h>
 #include <gtest/gtest.h>
@@ -9,7 +8,7 @@
 
 #include "ledger/families.h"
 #include "node/finality/peer.pb.h"
-#include "tests/paths.h"
+#include "tests/corpus/released_rules.h"
 
 namespace circula::node {
 namespace {
@@ -27,10 +26,10 @@ std::string text_of(const Described& message) {
   return std::regex_replace(message.DebugString(), kJsonName, "");
 }
 
-class ReleasedMessages : public ::testing::Test {
+class ReleasedMessages : public ::testing::TestWithParam<std::uint32_t> {
  protected:
   void SetUp() override {
-    std::ifstream file(paths::source("tests/corpus/rules-1.desc"), std::ios::binary);
+    std::ifstream file(corpus::descriptor_file(GetParam()), std::ios::binary);
     google::protobuf::FileDescriptorSet set;
     ASSERT_TRUE(set.ParseFromIstream(&file));
     for (const auto& one : set.file()) {
@@ -45,12 +44,13 @@ class ReleasedMessages : public ::testing::Test {
   std::vector<const FileDescriptor*> files_;
   const DescriptorPool& now_ = *DescriptorPool::generated_pool();
 };
+INSTANTIATE_TEST_SUITE_P(Rules, ReleasedMessages, ::testing::ValuesIn(corpus::kReleasedVersions),
+                         ::testing::PrintToStringParamName());
 
 // Canonical form is judged by these, so one field or value more would turn a released E_FORMAT into a
 // success: nodes with the one program would come to another root than those with the other. A new version is
-// a new message. One field was added: by which rules a chain goes on. The released program, which has no others,
-// refuses a block with it.
-TEST_F(ReleasedMessages, of_the_ledger_never_change) {
+// a new message. 0.2.0 added one field, Configuration.rules; 0.1.0 rejects a block that has it.
+TEST_P(ReleasedMessages, of_the_ledger_never_change) {
   const std::string added = "  .circula.ledger.proto.RulesInForce rules = 3;\n";
   ASSERT_FALSE(ledger::rules_1().families().empty()) << "so that all of them are linked";
   int seen = 0;
@@ -61,7 +61,7 @@ TEST_F(ReleasedMessages, of_the_ledger_never_change) {
       const Descriptor* present = now_.FindMessageTypeByName(old.full_name());
       ASSERT_NE(present, nullptr) << old.full_name();
       std::string text = text_of(*present);
-      if (old.name() == "Configuration") {
+      if (GetParam() == 1 && old.name() == "Configuration") {
         ASSERT_NE(text.find(added), std::string::npos) << text;
         text.erase(text.find(added), added.size());
       }
@@ -78,7 +78,7 @@ TEST_F(ReleasedMessages, of_the_ledger_never_change) {
 }
 
 // Nodes of both programs talk to each other while a consortium is upgraded: what was there stays as it was.
-TEST_F(ReleasedMessages, between_nodes_keep_their_fields) {
+TEST_P(ReleasedMessages, between_nodes_keep_their_fields) {
   ASSERT_NE(proto::PeerMessage::descriptor(), nullptr);
   int seen = 0;
   for (const FileDescriptor* file : files_) {
