@@ -126,8 +126,8 @@ Result<RulesOfficers> rules_officers(const Ledger& ledger, const proto::RulesInF
 Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce& rules,
                                 std::uint64_t time_ms) {
   const std::string name = "rules " + std::to_string(rules.number());
-  if (rules.number() > kReleasedRules && is_production(ledger.genesis().message()))
-    return error(Code::E_STATE, name + " may still change, and are for scripted and rehearsal chains alone");
+  if (!are_rules_approved(ledger.genesis().message(), rules.number()))
+    return error(Code::E_STATE, unapproved_rules_text(rules.number()));
   const auto members = read<proto::Configuration>(ledger, config_key("voters"));
   if (!members) return members.error();
   if (rules_of(*members) + 1 != rules.number())

@@ -208,16 +208,14 @@ Result<void> add_calendar(const Arguments& arguments, proto::Parameters& paramet
 
 // REQUIRES: clock and profile are there.
 Result<void> choose_rules(const Arguments& arguments, proto::Genesis& genesis) {
-  auto number = arguments.number("rules", ledger::kReleasedRules);
+  auto number = arguments.number("rules", ledger::kProductionRules);
   if (!number) return number.error();
   if (*number == 0 || *number > ledger::kNewestRules)
     return error(Code::E_USAGE, "--rules is 1 to " + std::to_string(ledger::kNewestRules) + ", not " +
                                     std::to_string(*number));
-  if (*number > ledger::kReleasedRules && ledger::is_production(genesis))
-    return error(Code::E_USAGE, "--rules " + std::to_string(*number) +
-                                    " is for scripted and rehearsal chains: a production chain is founded "
-                                    "with rules " +
-                                    std::to_string(ledger::kReleasedRules) + ", and moves on later");
+  if (!ledger::are_rules_approved(genesis, *number))
+    return error(Code::E_USAGE,
+                 ledger::unapproved_rules_text(*number) + "; omit --rules, or add --profile rehearsal");
   genesis.set_rules(static_cast<std::uint32_t>(*number));
   if (*number > 1)
     *genesis.mutable_configuration()->mutable_rules() = ledger::founding_rules(genesis.rules());
@@ -310,8 +308,8 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
     if (ledger::is_production(genesis->message()))
       gap_rows += "  " +
                   advice_rows(comes +
-                                  "which production chains take from the next release on: bring in now "
-                                  "whom you need until then",
+                                  "which are not approved for production chains: include every institution "
+                                  "that you need in the genesis",
                               {2, 2, shell.terminal().width()}) +
                   "\n";
     else if (genesis->message().rules() == 1)

@@ -31,10 +31,8 @@ Result<void> check_next_rules(const boost::json::object& status, std::uint64_t n
     return error(Code::E_FORMAT_VERSION, "this program has rules up to " +
                                              std::to_string(ledger::kNewestRules) +
                                              ": install one that has " + wanted);
-  if (number > ledger::kReleasedRules && !flag_at(status, "rehearsal"))
-    return error(Code::E_STATE,
-                 wanted + " may still change until the next release: a production chain keeps rules " +
-                     std::to_string(in_force) + " until then");
+  if (number > ledger::kProductionRules && !flag_at(status, "rehearsal"))
+    return error(Code::E_STATE, ledger::unapproved_rules_text(number));
   return {};
 }
 

@@ -29,10 +29,10 @@ std::string next_text(Shell& shell, NodeClient& client, const boost::json::objec
   if (next > number_at(rules, "known")) return {};
   const auto status = client.get("/v1/status");
   if (!status) return {};
-  const std::string named = "next       rules " + std::to_string(next);
-  if (next > ledger::kReleasedRules && !flag_at(*status, "rehearsal"))
-    return named + " may still change until the next release; this production chain waits for that\n";
-  return named + ": `" + shell.next_command({"rules", "plan", std::to_string(next)}) + "` begins the step\n";
+  if (next > ledger::kProductionRules && !flag_at(*status, "rehearsal"))
+    return "next       " + ledger::unapproved_rules_text(next) + "\n";
+  return "next       rules " + std::to_string(next) + ": `" +
+         shell.next_command({"rules", "plan", std::to_string(next)}) + "` begins the step\n";
 }
 
 Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::json::object>& rules) {

@@ -128,11 +128,8 @@ Result<void> Genesis::check() const {
                                              ", this program format 1 and rules 1 to " +
                                              std::to_string(kNewestRules));
   }
-  if (message_.rules() > kReleasedRules && is_production(message_)) {
-    return error(Code::E_FORMAT_VERSION, "rules " + std::to_string(message_.rules()) +
-                                             " may still change: a production chain is founded with rules " +
-                                             std::to_string(kReleasedRules) + ", and moves on later");
-  }
+  if (!are_rules_approved(message_, message_.rules()))
+    return error(Code::E_FORMAT_VERSION, unapproved_rules_text(message_.rules()));
   if (configuration().has_rules() != (message_.rules() > 1) ||
       serialise_canonical(configuration().rules()) != serialise_canonical(founding_rules(message_.rules())))
     return error(Code::E_FORMAT, "the configuration has other rules than genesis", "configuration.rules");
@@ -223,6 +220,16 @@ std::vector<std::string> Genesis::founders() const {
 
 bool is_production(const proto::Genesis& genesis) {
   return genesis.clock() == proto::CLOCK_WALL && genesis.profile() == proto::PROFILE_PRODUCTION;
+}
+
+bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules) {
+  return rules <= kProductionRules || !is_production(genesis);
+}
+
+std::string unapproved_rules_text(std::uint64_t rules) {
+  return "rules " + std::to_string(rules) +
+         " are not approved for production: a production chain stays on rules " +
+         std::to_string(kProductionRules) + " until a release approves later ones";
 }
 
 Bytes genesis_statement(const Digest& chain_id) { return statement(kGenesisContext, chain_id, {}); }

@@ -18,8 +18,8 @@
 namespace circula::ledger {
 
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
-// Of execution. Later ones may still change until a release, and are for scripted and rehearsal chains alone.
-inline constexpr std::uint32_t kReleasedRules = 1;
+// The newest rules that are approved for production chains. Scripted and rehearsal chains may use later ones.
+inline constexpr std::uint32_t kProductionRules = 1;
 inline constexpr std::uint32_t kNewestRules = 2;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
@@ -53,6 +53,10 @@ class Genesis {
 
 // Whether the chain is one that people depend on, and not scripted or a rehearsal.
 [[nodiscard]] bool is_production(const proto::Genesis& genesis);
+// Whether this chain may be founded with these rules, or upgraded to them. No record's outcome depends on it.
+[[nodiscard]] bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules);
+// The message for rules that are not.
+[[nodiscard]] std::string unapproved_rules_text(std::uint64_t rules);
 
 // An organisation as a member file has it, and its keys, which nobody else may have: E_USCC, E_FORMAT, E_PI_FIELD,
 // E_ROLE, E_KEY_REUSED, E_POP, E_LAST_KEY.

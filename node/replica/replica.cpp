@@ -44,6 +44,7 @@ Replica::Replica(const ledger::Genesis& genesis, Options options, Restored resto
       evidence_(genesis_, members_),
       lacks_past_(restored.lacks_past) {
   members_->authorise(std::move(restored.authorised));
+  warn_of_unapproved_rules();
   options_.raft.self = {options_.self};
   options_.raft.random = options_.random;
   consensus::Log log =
@@ -283,6 +284,7 @@ void Replica::on_executed(const ledger::ExecutedBlock& block, std::optional<std:
   next_due_ms_ = next_due_ms;
   if (block.members) {
     members_->authorise(block.members->next);
+    warn_of_unapproved_rules();
     due_from_voters_ = log_.committed_height();
   }
   if (done != nullptr) {

@@ -171,6 +171,7 @@ class Replica {
   [[nodiscard]] bool is_still_agreed(const MemberLog::Configuration& step);
   [[nodiscard]] bool allows_rules(const ledger::BlockFrame& frame,
                                   const ledger::proto::RulesInForce& rules) const;
+  void warn_of_unapproved_rules();
   [[nodiscard]] const ledger::BlockFrame* block_beyond_rules() const;
   void end_before(const ledger::BlockFrame& frame);
   void ask_whether_final();

@@ -83,6 +83,8 @@ std::uint64_t Replica::time_of_step_ms() const {
 
 // Why the step waits, in words; empty: nothing keeps the leader from taking it.
 std::string Replica::rules_wait_for(const ledger::proto::RulesInForce& rules) const {
+  if (!ledger::are_rules_approved(genesis_.message(), rules.number()))
+    return "a release that approves " + name_of(rules) + " for production";
   const MemberLog::Configuration& now = members_->newest();
   std::uint32_t ready = 0;
   std::string others;
@@ -142,21 +144,35 @@ bool Replica::allows_rules(const ledger::BlockFrame& frame, const ledger::proto:
   return rules.approvals().empty() || options_.judge_rules(rules, frame.header.time_ms).has_value();
 }
 
-// The next block that is held, when this program does not have its rules: it is neither valid nor invalid here.
+// Execution enacts a decision for any rules, and its outcome cannot change. So the gate is in the replica.
+void Replica::warn_of_unapproved_rules() {
+  if (!members_->next()) return;
+  const std::uint32_t decided = ledger::rules_of(*members_->next());
+  if (!ledger::are_rules_approved(genesis_.message(), decided))
+    effects_.alarms.push_back("the members' decision to upgrade is on hold: " +
+                              ledger::unapproved_rules_text(decided));
+}
+
+// The next held block, if this binary lacks its rules or does not approve them for this chain. Such a block is
+// neither valid nor invalid here.
 const ledger::BlockFrame* Replica::block_beyond_rules() const {
   const ledger::BlockFrame* frame = held_.any() ? held_.front() : nullptr;
   if (frame == nullptr || frame->configuration.empty()) return nullptr;
   const auto configuration = ledger::parse_canonical<MemberLog::Configuration>(frame->configuration);
-  return configuration && ledger::rules_of(*configuration) > options_.rules ? frame : nullptr;
+  if (!configuration) return nullptr;
+  const std::uint32_t rules = ledger::rules_of(*configuration);
+  return rules > options_.rules || !ledger::are_rules_approved(genesis_.message(), rules) ? frame : nullptr;
 }
 
 // When others have made it final there is no way on but a newer program.
 void Replica::end_before(const ledger::BlockFrame& frame) {
   const auto configuration = ledger::parse_canonical<MemberLog::Configuration>(frame.configuration);
-  effects_.outdated = "from block " + std::to_string(frame.header.height) + " on the chain has " +
-                      name_of(configuration->rules()) +
-                      ", which this program does not have: install circula " +
-                      configuration->rules().program() + " or newer, and start the node again";
+  const ledger::proto::RulesInForce& rules = configuration->rules();
+  effects_.outdated =
+      "from block " + std::to_string(frame.header.height) + " on the chain has " + name_of(rules) +
+      (rules.number() > options_.rules ? ", which this program does not have"
+                                       : ", which this release does not approve for production") +
+      ": install circula " + rules.program() + " or newer, and start the node again";
 }
 
 // Its leader's word is not enough: any voter can sign a block that nobody else will ever see.

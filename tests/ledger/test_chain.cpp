@@ -53,7 +53,7 @@ std::string test_oid(unsigned number) {
 
 std::uint32_t TestChain::usual_rules() {
   const char* number = std::getenv("CIRCULA_RULES");
-  return number == nullptr ? kReleasedRules : static_cast<std::uint32_t>(std::stoul(number));
+  return number == nullptr ? 1 : static_cast<std::uint32_t>(std::stoul(number));
 }
 
 TestChain::TestChain(const Options& options)
@@ -66,7 +66,7 @@ TestChain::TestChain(const Options& options)
   message.set_clock(options.clock);
   message.set_profile(options.profile);
   message.set_time_ms(options.time_ms);
-  message.set_generated_keys(true);
+  message.set_generated_keys(!is_production(message));
   *message.mutable_parameters() = default_parameters(options.profile);
   unsigned number = 0;
   for (const TestOrganisation& organisation : organisations()) {

@@ -81,9 +81,8 @@ TEST_F(Founding, is_with_rules_1_unless_the_chain_is_for_trying) {
   EXPECT_EQ(rules({"--clock", "scripted", "--rules", "2"}), 2u);
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",
                                  "a",       "--origin", "test.example/chain",     "--rules"};
-  for (const auto& [number, reason] :
-       {std::pair("2", "a production chain is founded with rules 1, and moves on later"),
-        std::pair("9", "--rules is 1 to 2, not 9")}) {
+  for (const auto& [number, reason] : {std::pair("2", "rules 2 are not approved for production"),
+                                       std::pair("9", "--rules is 1 to 2, not 9")}) {
     words.emplace_back(number);
     const CommandRun refused = run(words);
     EXPECT_EQ(refused.exit, 2);

@@ -11,8 +11,9 @@ using H = testing::ReplicaHarness;
 
 class ReplicaRules : public ::testing::Test {
  protected:
-  explicit ReplicaRules(ledger::proto::Clock clock = ledger::proto::CLOCK_WALL)
-      : chain({.clock = clock, .learners = 1, .voters = 4}) {}
+  explicit ReplicaRules(ledger::proto::Clock clock = ledger::proto::CLOCK_WALL,
+                        ledger::proto::Profile profile = ledger::proto::PROFILE_REHEARSAL)
+      : chain({.clock = clock, .profile = profile, .learners = 1, .voters = 4}) {}
   static proto::PeerMessage about(std::uint32_t rules) {
     proto::PeerMessage message;
     message.mutable_about()->set_program("0.2.0");
@@ -234,6 +235,8 @@ TEST_F(ReplicaRules, do_not_end_a_program_without_them_on_the_word_of_one_voter)
 // Two blocks, the second with the step, and what another node proves of them.
 class FinalRules : public ReplicaRules {
  protected:
+  explicit FinalRules(ledger::proto::Profile profile = ledger::proto::PROFILE_REHEARSAL)
+      : ReplicaRules(ledger::proto::CLOCK_WALL, profile) {}
   void SetUp() override {
     chain.execute({});
     chain.step_to_rules_2();
@@ -278,6 +281,74 @@ TEST_F(FinalRules, end_a_voter_without_them_that_still_hears_its_leader) {
   EXPECT_FALSE(node.take().outdated) << "it proves the block before";
   node.receive(3, proof_of(2));
   EXPECT_TRUE(names_the_program(node.take()));
+}
+
+// The members have decided on rules that every binary has. The parameter says whether the chain is in production.
+class DecidedRules : public ReplicaRules, public ::testing::WithParamInterface<bool> {
+ protected:
+  DecidedRules()
+      : ReplicaRules(ledger::proto::CLOCK_WALL,
+                     GetParam() ? ledger::proto::PROFILE_PRODUCTION : ledger::proto::PROFILE_REHEARSAL) {
+    node.rules_known = decided.number();
+    node.start({});
+  }
+  void enact_with(const BlockPtr& block) {
+    const MemberLog::Configuration& now = chain.genesis().configuration();
+    node.executed(block, ledger::Members{now, ledger::with_rules(now, decided)});
+  }
+
+  const bool in_production = GetParam();
+  const ledger::proto::RulesInForce decided = chain.signed_rules({}, ledger::kProductionRules + 1);
+};
+INSTANTIATE_TEST_SUITE_P(InProduction, DecidedRules, ::testing::Bool(), ::testing::PrintToStringParamName());
+
+TEST_P(DecidedRules, are_proposed_only_if_approved_for_the_chain) {
+  node.lead();
+  node.acknowledge(1);
+  (void)node.take();
+  enact_with(node.disk.at(1));
+  const std::vector<std::string> alarms = node.take().alarms;
+  all_know(decided.number());
+  EXPECT_EQ(blocks_after_a_tick(), in_production ? 1U : 2U);
+  ASSERT_EQ(alarms.size(), in_production ? 1U : 0U);
+  if (!in_production) return;
+
+  EXPECT_NE(alarms[0].find("not approved for production"), std::string::npos) << alarms[0];
+  node.replica->submit(1, node.envelope(), Hurry::kNone);
+  node.verify(node.take());
+  ASSERT_EQ(blocks_after_a_tick(), 2U) << "records are still ordered";
+  EXPECT_TRUE(node.disk.at(2)->frame.configuration.empty());
+}
+
+TEST_P(DecidedRules, are_accepted_from_a_leader_only_if_approved_for_the_chain) {
+  const BlockPtr first = node.follow_node_2(1);
+  node.receive(2, H::append(1, H::link(first), {}, 1));
+  enact_with(first);
+  (void)node.take();
+  node.receive(2,
+               H::append(1, H::link(first), {node.block(H::link(first), 1, 2, {}, 1'000, step(decided))}, 1));
+  const ReplicaEffects effects = node.take();
+  EXPECT_EQ(effects.writes.empty(), in_production);
+  EXPECT_TRUE(effects.evidence.empty()) << "a later release may approve them";
+  EXPECT_FALSE(effects.outdated);
+}
+
+class FinalRulesInProduction : public FinalRules {
+ protected:
+  FinalRulesInProduction() : FinalRules(ledger::proto::PROFILE_PRODUCTION) {}
+};
+
+// A quorum with a later release has upgraded the chain. This binary's rules of that number may be a draft.
+TEST_F(FinalRulesInProduction, end_a_node_whose_release_does_not_approve_them) {
+  node.rules_known = 2;
+  node.start({}, false);
+  node.tick(1'000);
+  (void)node.take();
+  proto::PeerMessage answer = proof_of(2);
+  for (const ledger::Block& block : chain.blocks()) H::add_stored(block, answer);
+  for (const NodeNumber peer : {1, 2, 3, 4}) node.receive(peer, answer);
+  const std::string reason = node.take().outdated.value_or("");
+  EXPECT_NE(reason.find("does not approve for production"), std::string::npos) << reason;
 }
 
 }  // namespace
