@@ -168,8 +168,7 @@ Result<void> Ledger::execute_genesis() try {
   row.set_time_ms(time_ms);
   row.set_state_root(std::string(root->text()));
   run.rows().add_block(0, row);
-  index_.publish(run.rows().rows());
-  state_->publish(block_state.changes(), next);
+  publish(run.rows().rows(), block_state.changes(), next);
   return {};
 } catch (const StorageFault& fault) {
   return fault.error;
@@ -277,13 +276,38 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   row.set_state_root(std::string(root->text()));
   run.rows().add_block(header.height, row);
 
-  index_.publish(run.rows().rows());
-  state_->publish(block_state.changes(),
-                  Position{header.height, header.term, header.time_ms, block.frame.hash, run.log()});
+  publish(run.rows().rows(), block_state.changes(),
+          Position{header.height, header.term, header.time_ms, block.frame.hash, run.log()});
   rules_ = rules;
   return executed;
 } catch (const StorageFault& fault) {
   return fault.error;
+}
+
+void Ledger::publish(const WriteBatch& rows, const StateChanges& changes, const Position& position) {
+  const std::lock_guard lock(publish_mutex_);
+  index_.publish(rows);
+  state_->publish(changes, position);
+  for (SubjectPage& page : open_pages_) page.note(changes);
+}
+
+Result<std::optional<Subject>> Ledger::subject(const SubjectKey& key) const {
+  // The caller may have found the key in index/ a moment before its block reaches state/.
+  std::shared_lock(publish_mutex_).unlock();
+  return state_->subject(key);
+}
+
+Result<Subjects> Ledger::subjects(std::string_view prefix, std::string_view after, std::size_t limit) const {
+  std::unique_lock lock(publish_mutex_);
+  const auto page = open_pages_.emplace(open_pages_.end(), prefix, after, limit);
+  lock.unlock();
+  const auto read = page->read(index_, *state_);
+  std::list<SubjectPage> closed;
+  lock.lock();
+  closed.splice(closed.end(), open_pages_, page);
+  lock.unlock();
+  if (!read) return read.error();
+  return page->take();
 }
 
 Result<void> Ledger::flush() {

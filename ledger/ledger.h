@@ -10,14 +10,18 @@
 //  2. execute() takes the block after position().height and nothing else; on a storage fault it returns the
 //     error and the object must not be used any more;
 //  3. state/ and index/ are flushed index first, so index/ is never behind; a crash is answered by executing
-//     the blocks after position() again.
+//     the blocks after position() again;
+//  4. a reader that has seen a block in index() also sees it in subject(), and the other way round, once the
+//     blocks after a crash are executed again.
 // Threads: one thread executes, flushes and asks for proofs of the state; write_aside(), index(), subject(),
-// time_ms(), is_listed() and is_spent() may be used from any.
+// subjects(), time_ms(), is_listed() and is_spent() may be used from any.
 #pragma once
 
+#include <list>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <shared_mutex>
 #include <vector>
 
 #include "ledger/families.h"
@@ -27,6 +31,7 @@
 #include "ledger/state/execution.h"
 #include "ledger/state/log_index.h"
 #include "ledger/state/state.h"
+#include "ledger/state/subject_page.h"
 
 namespace circula::ledger {
 
@@ -114,9 +119,10 @@ class Ledger {
   // What each record would come to on the present state, one after the other; nothing is kept.
   [[nodiscard]] Result<std::vector<DryRun>> dry_run(const Envelope& envelope, std::uint64_t time_ms);
   [[nodiscard]] Result<StateAnswer> prove(const SubjectKey& key) const;
-  [[nodiscard]] Result<std::optional<Subject>> subject(const SubjectKey& key) const {
-    return state_->subject(key);
-  }
+  [[nodiscard]] Result<std::optional<Subject>> subject(const SubjectKey& key) const;
+  // The first `limit` subjects with this prefix after the key `after`, all as of one height.
+  [[nodiscard]] Result<Subjects> subjects(std::string_view prefix, std::string_view after,
+                                          std::size_t limit) const;
   // Whether index/ knows a block with it: a client that sends an envelope again gets the same answer for
   // ever. When all its records are in time and none is spent, that is known without a look at the disk. It
   // may have entries all the same, of a dishonest leader's block: with nothing but records too early or too
@@ -148,6 +154,7 @@ class Ledger {
   [[nodiscard]] Result<void> check_consistency() const;
   [[nodiscard]] Result<void> execute_genesis();
   [[nodiscard]] Result<ChainContext> chain_context(BlockState& state, const Rules& rules) const;
+  void publish(const WriteBatch& rows, const StateChanges& changes, const Position& position);
 
   Genesis genesis_;
   const RuleBook& book_;
@@ -155,6 +162,9 @@ class Ledger {
   std::unique_ptr<State> state_;
   LogIndex index_;
   std::mutex aside_mutex_;  // index/ and state/ are set aside together, and written in this order
+  // Held while a block is published to index/ and state/. Readers never hold it while they read.
+  mutable std::shared_mutex publish_mutex_;
+  mutable std::list<SubjectPage> open_pages_;  // guarded by publish_mutex_
 };
 
 }  // namespace circula::ledger

@@ -97,6 +97,8 @@ class Daemon final : public Backend {
                std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override;
+  [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
+                                                          std::size_t limit) const override;
   void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
               std::function<void(ledger::Result<ProvenState>)> done) override;
   void catch_up(std::chrono::milliseconds timeout, std::function<void(ledger::Result<void>)> done) override;

@@ -279,6 +279,11 @@ ledger::Result<std::optional<ledger::Subject>> Daemon::subject(const ledger::Sub
   return ledger_->subject(key);
 }
 
+ledger::Result<ledger::Subjects> Daemon::subjects(std::string_view prefix, std::string_view after,
+                                                  std::size_t limit) const {
+  return ledger_->subjects(prefix, after, limit);
+}
+
 void Daemon::proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
                     std::function<void(ledger::Result<ProvenState>)> done) {
   const std::uint64_t deadline_ms = mono_ms() + static_cast<std::uint64_t>(timeout.count());

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "ledger/format/genesis.h"
+#include "ledger/state/subject_page.h"
 #include "node/finality/node_status.h"
 #include "node/health/finding.h"
 
@@ -52,6 +53,10 @@ class Backend {
   // Of the executed state, now, like index(): who may read what is decided by it.
   [[nodiscard]] virtual ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const = 0;
+  // One page of that state, as of one height (ledger::Ledger::subjects).
+  [[nodiscard]] virtual ledger::Result<ledger::Subjects> subjects(std::string_view prefix,
+                                                                  std::string_view after,
+                                                                  std::size_t limit) const = 0;
   // Waits until a final checkpoint covers the state that it answers from.
   virtual void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
                       std::function<void(ledger::Result<ProvenState>)> done) = 0;

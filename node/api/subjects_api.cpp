@@ -224,6 +224,27 @@ Answer history(const Context& context, const HistoryForm& form, std::string_view
   return json_answer(view);
 }
 
+struct Listed {
+  SubjectKey key;
+  std::optional<Subject> subject;
+};
+
+// Keys alone come from index/, which is much cheaper than reading their subjects.
+ledger::Result<std::vector<Listed>> read_page(const Backend& backend, std::string_view prefix,
+                                              std::string_view after, std::size_t limit, bool with_fields) {
+  std::vector<Listed> page;
+  if (with_fields) {
+    auto subjects = backend.subjects(prefix, after, limit);
+    if (!subjects) return subjects.error();
+    for (auto& [key, subject] : *subjects) page.push_back({key, std::move(subject)});
+  } else {
+    auto keys = backend.index().subjects(prefix, after, limit);
+    if (!keys) return keys.error();
+    for (SubjectKey& key : *keys) page.push_back({std::move(key), std::nullopt});
+  }
+  return page;
+}
+
 // Of public kinds to anybody; of every kind, to regulators, auditors and who runs a node, what they may
 // read.
 Answer list(const Context& context, const Request& request, const std::string& path, bool any_kind) {
@@ -255,25 +276,22 @@ Answer list(const Context& context, const Request& request, const std::string& p
       return error(Code::E_CURSOR, "after is a subject key with the prefix", "after");
     after = *key;
   }
-  auto keys = backend.index().subjects(prefix.stored, after, *limit + 1);
-  if (!keys) return keys.error();
-  const bool more = keys->size() > *limit;
-  if (more) keys->pop_back();
+  auto page = read_page(backend, prefix.stored, after, *limit + 1, *with_fields);
+  if (!page) return page.error();
+  const bool more = page->size() > *limit;
+  if (more) page->pop_back();
   json::array shown;
-  for (const SubjectKey& key : *keys) {
+  for (const auto& [key, subject] : *page) {
     if (any_kind && !caller.may_read_subject(key)) continue;
     if (!prefix.shown.empty() && !display_id(backend, key).starts_with(prefix.shown)) continue;
     json::object view = subject_reference(backend, key);
     view["href"] = "/v1/subjects/" + key;
-    if (*with_fields) {
-      const auto subject = backend.subject(key);
-      if (subject && *subject) put_fields(view, context.backend, key, **subject);
-    }
+    if (subject) put_fields(view, backend, key, *subject);
     shown.push_back(std::move(view));
   }
   json::object answer{{"subjects", std::move(shown)}};
   if (more) {
-    answer["next"] = path + "?prefix=" + wanted + "&after=" + keys->back() +
+    answer["next"] = path + "?prefix=" + wanted + "&after=" + page->back().key +
                      "&limit=" + std::to_string(*limit) + (*with_fields ? "&view=1" : "");
   }
   return json_answer(answer);

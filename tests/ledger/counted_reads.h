@@ -1,6 +1,8 @@
 // A store that counts what is asked of another one: for tests of what must not be read.
 #pragma once
 
+#include <functional>
+
 #include "ledger/state/state_rows.h"
 #include "ledger/storage/storage.h"
 
@@ -13,9 +15,11 @@ class CountedReads final : public Storage {
   mutable std::size_t gets = 0;
   mutable std::size_t scans = 0;
   mutable std::size_t subjects = 0;  // read by scans of state/
+  std::function<void()> before_get;
 
   Result<std::optional<Bytes>> get(ByteView key) const override {
     ++gets;
+    if (before_get) before_get();
     return storage_.get(key);
   }
   Result<void> scan(const KeyRange& range, Direction direction, const RowVisitor& visit) const override {

@@ -77,6 +77,10 @@ class FakeBackend final : public Backend {
       const ledger::SubjectKey& key) const override {
     return chain_.ledger().subject(key);
   }
+  [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
+                                                          std::size_t limit) const override {
+    return chain_.ledger().subjects(prefix, after, limit);
+  }
   void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
               std::function<void(ledger::Result<ProvenState>)> done) override;
   // Until it is told otherwise it is up to date.
