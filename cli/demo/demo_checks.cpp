@@ -178,7 +178,9 @@ bool is_true(const boost::json::object& fields, std::string_view name) {
 void check_pattern(DemoSubject& demo, const boost::json::object& audit, const char* pattern) {
   std::set<std::string> entries;
   for (const boost::json::value& one : array_at(audit, "observed")) {
-    if (text_at(one.get_object(), "pattern") == pattern) entries.insert(text_at(one.get_object(), "entry"));
+    if (text_at(one.get_object(), "pattern") != pattern) continue;
+    for (const boost::json::value& entry : array_at(one.get_object(), "entries"))
+      entries.insert(boost::json::serialize(entry));
   }
   const std::vector<std::string> hidden = demo.truth.hidden(pattern);
   const auto found = std::ranges::count_if(hidden, [&](const std::string& record) {

@@ -14,6 +14,7 @@ std::string audit_json(const AuditReport& report) {
     for (const AuditFinding& finding : findings) {
       json::object one{{name, finding.rule}, {"height", finding.height}};
       if (finding.entry) one["entry"] = *finding.entry;
+      if (!finding.entries.empty()) one["entries"] = json::value_from(finding.entries);
       one["text"] = finding.text;
       if (finding.time_ms > 0) one["time"] = format_time_ms(finding.time_ms);
       if (!finding.about.empty()) one["about"] = finding.about;

@@ -23,6 +23,8 @@ struct AuditFinding {
   std::string text;
   std::uint64_t time_ms = 0;  // of its block
   std::string about = {};     // the record: what it is, objects, amounts, parties (audit_about.h)
+  // Of a pattern of trade: the log indices of all its deals, starting with `entry`.
+  std::vector<std::uint64_t> entries = {};
 
   void remember(AuditMemory& memory);
 };
@@ -49,6 +51,16 @@ class AuditFindings {
   // What breaks no rule and is worth a regulator's look: a pattern, not a finding.
   void observe(std::string_view pattern, std::uint64_t height, std::string text, std::uint64_t entry) {
     observed_.add({std::string(pattern), height, entry, std::move(text)});
+  }
+  // A pattern that consists of several entries. REQUIRES: there is at least one.
+  void observe_all(std::string_view pattern, std::uint64_t height, std::string text,
+                   std::vector<std::uint64_t> entries) {
+    const std::uint64_t first = entries.front();
+    observed_.add({.rule = std::string(pattern),
+                   .height = height,
+                   .entry = first,
+                   .text = std::move(text),
+                   .entries = std::move(entries)});
   }
   // Says when and about what those are that have been added since `first`, but for what is known already.
   void explain(std::size_t first, std::uint64_t time_ms, const std::string& about) {

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include "ledger/audit/audit_memory.h"
@@ -41,6 +42,12 @@ struct Deal {
 
 bool is_alike(std::int64_t left_minor, std::int64_t right_minor) {
   return std::abs(left_minor - right_minor) <= std::max(left_minor, right_minor) / 100 * kAlikePercent;
+}
+
+std::vector<std::uint64_t> entries_of(std::span<const Deal* const> deals) {
+  std::vector<std::uint64_t> entries;
+  for (const Deal* deal : deals) entries.push_back(deal->entry);
+  return entries;
 }
 
 // ring   A sells to B and B, or somebody whom B sells to, back to A, for about the same: wash trade looks
@@ -115,10 +122,10 @@ class TradePatterns final : public AuditRule {
       std::string text =
           "about " + first.amount(first.total_minor) + " goes round at " + first.exchange() + ":";
       for (const Deal* deal : ring) text += " " + deal->seller + " sells to";
-      findings.observe("ring", first.height,
-                       text + " " + first.seller + ", from " + format_time(first.time_s) + " to " +
-                           format_time(ring.back()->time_s),
-                       first.entry);
+      findings.observe_all("ring", first.height,
+                           text + " " + first.seller + ", from " + format_time(first.time_s) + " to " +
+                               format_time(ring.back()->time_s),
+                           entries_of(ring));
     }
   }
 
@@ -153,12 +160,12 @@ class TradePatterns final : public AuditRule {
         if (const Deal& one = **first; end - first > 1 && (*(end - 1))->entry >= told_) {
           std::int64_t total_minor = 0;
           for (auto deal = first; deal != end; ++deal) total_minor += (*deal)->total_minor;
-          findings.observe("split", one.height,
-                           std::to_string(end - first) + " deals of up to " + one.amount(one.limit_minor) +
-                               ", together " + one.amount(total_minor) + ", in the week from " +
-                               format_time(one.time_s) + " at " + one.exchange() + ": " + one.seller +
-                               " sells to " + one.buyer,
-                           one.entry);
+          findings.observe_all("split", one.height,
+                               std::to_string(end - first) + " deals of up to " +
+                                   one.amount(one.limit_minor) + ", together " + one.amount(total_minor) +
+                                   ", in the week from " + format_time(one.time_s) + " at " + one.exchange() +
+                                   ": " + one.seller + " sells to " + one.buyer,
+                               entries_of({first, end}));
         }
         first = end;
       }

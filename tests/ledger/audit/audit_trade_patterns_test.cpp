@@ -53,15 +53,19 @@ std::string observed(const std::vector<Signed>& deals) {
   rule->finish(chain.ledger(), found);
   EXPECT_EQ(found.count(), 0U) << "a pattern is no finding";
   std::string patterns;
-  for (const AuditFinding& one : found.observed().kept)
-    patterns += one.rule + "@" + std::to_string(*one.entry) + " ";
+  for (const AuditFinding& one : found.observed().kept) {
+    EXPECT_EQ(one.entry, one.entries.at(0));
+    patterns += one.rule;
+    for (const std::uint64_t deal : one.entries) patterns += "@" + std::to_string(deal);
+    patterns += " ";
+  }
   return patterns;
 }
 
 TEST(TradePatterns, deals_that_go_round_are_a_ring) {
-  EXPECT_EQ(observed({{"a", "b", 1'000}, {"b", "a", 1'005, 3}}), "ring@1 ");
+  EXPECT_EQ(observed({{"a", "b", 1'000}, {"b", "a", 1'005, 3}}), "ring@1@2 ");
   EXPECT_EQ(observed({{"x", "y", 5}, {"a", "b", 1'000}, {"b", "c", 1'000, 3}, {"c", "a", 999, 9}}),
-            "ring@2 ");
+            "ring@2@3@4 ");
 }
 
 TEST(TradePatterns, rounds_among_the_same_people_are_as_many_rings) {
@@ -71,7 +75,7 @@ TEST(TradePatterns, rounds_among_the_same_people_are_as_many_rings) {
                       {"a", "b", 1'000, 5},
                       {"b", "c", 1'000, 5},
                       {"c", "a", 1'000, 5}}),
-            "ring@1 ring@4 ");
+            "ring@1@2@3 ring@4@5@6 ");
 }
 
 TEST(TradePatterns, trade_among_the_same_people_is_none) {
@@ -84,7 +88,7 @@ TEST(TradePatterns, trade_among_the_same_people_is_none) {
 
 TEST(TradePatterns, deals_cut_below_the_approval_limit_are_a_split) {
   EXPECT_EQ(observed({{"a", "b", 90'000'000}, {"a", "b", 90'000'000, 1}, {"a", "b", 60'000'000, 6}}),
-            "split@1 ");
+            "split@1@2@3 ");
   EXPECT_EQ(observed({{"a", "b", kLimit}, {"a", "b", kLimit, 7}}), "") << "a week apart";
   EXPECT_EQ(observed({{"a", "b", kLimit + 1}, {"a", "b", kLimit}}), "") << "one was approved by two";
   EXPECT_EQ(observed({{"a", "b", kLimit / 2}, {"a", "b", kLimit / 2}}), "") << "not above it together";
@@ -96,7 +100,7 @@ TEST(TradePatterns, follow_the_approval_limit_that_the_members_decide) {
   Signed decides = nine;
   decides.decided_limit = 10'000'000;
   EXPECT_EQ(observed({nine, nine, nine}), "") << "far below the limit of genesis";
-  EXPECT_EQ(observed({decides, nine, nine}), "split@2 ") << "from the next block on";
+  EXPECT_EQ(observed({decides, nine, nine}), "split@2@3 ") << "from the next block on";
   EXPECT_EQ(observed({ninety, decides, ninety}), "") << "the second one was approved by two";
   Signed lifts = ninety;
   lifts.decided_limit = 0;
