@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "ledger/assets/title.h"
 #include "ledger/decisions/matter.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/decided.pb.h"
@@ -63,18 +64,27 @@ void set_days(google::protobuf::RepeatedField<std::uint32_t>& days, std::uint32_
   days.Assign(all.begin(), all.end());
 }
 
+// False if the message has no such parameter.
+bool set_parameter(const proto::ParameterChange& change, google::protobuf::Message& message) {
+  if (message.GetDescriptor()->FindFieldByName(change.parameter()) == nullptr) return false;
+  const std::string line = change.parameter() + ": " + std::to_string(change.after());
+  return google::protobuf::TextFormat::MergeFromString(line, &message);
+}
+
+bool says_title_terms(const proto::Proposal& proposal, const Effect& effect,
+                      const std::optional<std::string>& before) {
+  proto::TitleTerms expected = before ? as<proto::TitleTerms>(*before) : default_title_terms();
+  return set_parameter(proposal.parameter(), expected) &&
+         is_equal(as<proto::TitleTerms>(effect.fields), expected);
+}
+
 bool says_parameters(const proto::Proposal& proposal, const Effect& effect, const std::string& before) {
   proto::Parameters expected = as<proto::ParametersSet>(before).parameters();
   if (proposal.has_calendar()) {
     const proto::CalendarChange& change = proposal.calendar();
     set_days(*expected.mutable_holidays(), change.year(), change.after().holidays());
     set_days(*expected.mutable_workdays(), change.year(), change.after().workdays());
-  } else if (proposal.has_parameter()) {
-    const proto::ParameterChange& change = proposal.parameter();
-    if (proto::Parameters::descriptor()->FindFieldByName(change.parameter()) == nullptr) return false;
-    const std::string line = change.parameter() + ": " + std::to_string(change.after());
-    if (!google::protobuf::TextFormat::MergeFromString(line, &expected)) return false;
-  } else {
+  } else if (!set_parameter(proposal.parameter(), expected)) {
     return false;
   }
   return is_equal(as<proto::ParametersSet>(effect.fields).parameters(), expected);
@@ -152,7 +162,9 @@ bool says_stops(const proto::Proposal& proposal, const Effect& effect, const std
 }  // namespace
 
 bool says(const proto::Proposal& proposal, const SubjectKey& key, const Effect& effect,
-          const std::string& before, const std::set<std::string>& with_veto) {
+          const std::optional<std::string>& previous, const std::set<std::string>& with_veto) {
+  if (key == config_key("title_terms")) return says_title_terms(proposal, effect, previous);
+  const std::string before = previous.value_or("");
   if (key.starts_with("org/")) return says_organisation(proposal, key, effect);
   if (key.starts_with("bank/")) {
     return proposal.has_bank() && key == bank_key({proposal.bank().exchange(), proposal.bank().currency()}) &&

@@ -2,6 +2,7 @@
 // proposal and from what stood before.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 
@@ -10,9 +11,9 @@
 
 namespace circula::ledger {
 
-// `before` are the fields of the newest effect on the same subject; empty: there was none. Subjects of the
+// `previous` are the fields of the newest effect on the same subject, if there was one. Subjects of the
 // configuration have their whole value in each effect. `with_veto` are the regulators after the decision.
 [[nodiscard]] bool says(const proto::Proposal& proposal, const SubjectKey& key, const Effect& effect,
-                        const std::string& before, const std::set<std::string>& with_veto);
+                        const std::optional<std::string>& previous, const std::set<std::string>& with_veto);
 
 }  // namespace circula::ledger

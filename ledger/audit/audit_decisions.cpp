@@ -148,9 +148,11 @@ class Decisions final : public AuditRule {
   // `members` are those before the entry.
   [[nodiscard]] bool is_decided(const Decision& decision, const proto::Configuration& members,
                                 const SubjectKey& key, const Effect& effect) {
-    return key == config_key("voters/next")
-               ? says_next(decision, members, effect)
-               : says(decision.proposal, key, effect, values_[key], roll_.next_with_veto());
+    if (key == config_key("voters/next")) return says_next(decision, members, effect);
+    const auto previous = values_.find(key);
+    return says(decision.proposal, key, effect,
+                previous == values_.end() ? std::nullopt : std::optional(previous->second),
+                roll_.next_with_veto());
   }
 
   [[nodiscard]] bool is_for_members(const SubjectKey& key, const Effect& effect) const {

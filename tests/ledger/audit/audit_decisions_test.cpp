@@ -13,6 +13,7 @@
 #include "tests/ledger/audit/planted_chain.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/decided_chain.h"
+#include "tests/ledger/proposals.h"
 #include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger {
@@ -229,6 +230,10 @@ TEST_F(PlantedDecisions, are_found_missing_behind_what_only_the_members_decide) 
          change.set_after(execution.parameters().notice_working_days() + 1);
          change_parameter(execution, change);
        }},
+      {"a term of titles",
+       [](Execution& execution) {
+         change_parameter(execution, testing::parameter("renewal_days", 184, 1).parameter());
+       }},
       {"holidays",
        [](Execution& execution) {
          proto::CalendarChange change;
@@ -402,6 +407,14 @@ TEST(HonestDecisions, of_every_kind_are_good) {
     proposal.mutable_parameter()->set_before(100'000'000);
     proposal.mutable_parameter()->set_after(5);
   });
+  // Until all are 0, which serialises like a subject that does not exist yet; then once more.
+  for (const auto& [name, before, after] : {std::tuple("accept_working_days", 3, 0),
+                                            {"examine_working_days", 10, 0},
+                                            {"answer_working_days", 10, 0},
+                                            {"title_days_max", 1827, 0},
+                                            {"renewal_days", 184, 0},
+                                            {"renewal_days", 0, 30}})
+    EXPECT_EQ(chain.decide(testing::parameter(name, before, after)).code, Code::E_OK) << name;
   for (const char* code : {"XYZ", "ABQ"})
     decide([&](auto& proposal) { proposal.mutable_currency()->set_code(code); });
   decide([](auto& proposal) {

@@ -52,6 +52,14 @@ TEST(Parameters, that_nodes_and_proofs_have_from_genesis_stay_as_they_are) {
   EXPECT_EQ(refusal("notice"), "no parameter is called \"notice\"");
 }
 
+TEST(Parameters, of_titles_limit_the_certificates_that_are_issued_afterwards) {
+  DecidedChain chain;
+  EXPECT_EQ(chain.decide(parameter("title_days_max", 365, 30)).code, Code::E_CONFLICT);
+  ASSERT_EQ(chain.decide(parameter("title_days_max", 1'827, 30)).code, Code::E_OK);
+  const ShortId asset = chain.product("provider", "Bus GPS");  // the registrar asks for a year
+  EXPECT_EQ(asset_state(chain, asset).valid_to_s(), chain.now_s() + 30 * kDay);
+}
+
 TEST(Parameters, count_from_the_next_block_on) {
   DecidedChain chain(proto::PROFILE_PRODUCTION);
   const ShortId first = registered(chain, "provider", asset_body("first"));
