@@ -95,6 +95,12 @@ proto::Rights transfer_body(TestChain& chain, const ShortId& asset, const std::s
   return body;
 }
 
+RecordSpec with_registrar(TestChain& chain, RecordSpec move) {
+  if (chain.ledger().rules().number() > 1)
+    move.signers.insert(move.signers.end(), {"registrar", "registrar.cdo"});
+  return move;
+}
+
 ShortId registered(TestChain& chain, const std::string& applicant, const proto::AssetRegister& body) {
   Error outcome;
   RecordSpec record = spec(applicant + ".cdo", kAssetRegister, body);

@@ -31,6 +31,8 @@ using NamedShares = std::vector<std::pair<std::string, std::uint32_t>>;  // orga
 [[nodiscard]] proto::Certify revoke_body(const ShortId& asset);
 [[nodiscard]] proto::Rights transfer_body(TestChain& chain, const ShortId& asset, const std::string& from,
                                           const NamedShares& to, std::uint32_t ppm);
+// The move of rights, signed so that it takes effect at once: from rules 2 on also by the registrar.
+[[nodiscard]] RecordSpec with_registrar(TestChain& chain, RecordSpec move);
 
 // Registered by the organisation's cdo, and officer where the grade asks for it; throws unless that is E_OK.
 [[nodiscard]] ShortId registered(TestChain& chain, const std::string& applicant,

@@ -141,7 +141,7 @@ TEST(CodesByRules, agreements_and_prices_begin_in_currencies_of_the_list) {
 }
 
 TEST(CodesByRules, an_agreement_goes_on_in_a_currency_that_has_left_the_list) {
-  DealChain chain;
+  DealChain chain({.rules = 1});
   const ShortId asset = chain.product("provider", "Bus GPS");
   const RevenueAgreement terms = all_to(chain.oid("provider"));
   proto::Agreement body = chain.agreement_body(asset, terms);

@@ -326,7 +326,8 @@ class RightsScenario {
   }
 
   // Production periods need the scripted clock here: the keys come from names.
-  TestChain chain_{{.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION}};
+  // title_model.h is the model of rules 2.
+  TestChain chain_{{.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION, .rules = 1}};
   RightsModel model_;
   std::mt19937_64 random_;
   std::map<std::string, std::string> name_of_;  // by oid

@@ -24,7 +24,7 @@ BlockEntry entry_of(const TestChain& chain, Ledger& ledger, std::uint64_t height
 }
 
 TEST(RulesOfBlocks, are_those_of_the_newest_configuration) {
-  TestChain chain;
+  TestChain chain({.rules = 1});
   chain.execute({});
   chain.step_to_rules_2();
   chain.execute({});
@@ -41,7 +41,7 @@ TEST(RulesOfBlocks, are_those_of_the_newest_configuration) {
 }
 
 TEST(RulesOfBlocks, stop_a_program_that_does_not_have_them) {
-  TestChain chain;
+  TestChain chain({.rules = 1});
   chain.execute({});
   chain.step_to_rules_2();
   const Rules* const only[] = {&rules_1()};
@@ -97,7 +97,7 @@ class RulesStep : public ::testing::Test {
     return check_configuration_step(one, serialise_canonical(other)).has_value();
   }
 
-  TestChain chain_{{.voters = 4, .owners = {"exchange", "exchange-2", "bank", "exchange"}}};
+  TestChain chain_{{.rules = 1, .voters = 4, .owners = {"exchange", "exchange-2", "bank", "exchange"}}};
 };
 
 TEST_F(RulesStep, takes_officers_of_two_thirds_of_the_voters_and_of_each_regulator_with_a_veto) {
@@ -181,7 +181,7 @@ TEST(Resolution, brings_the_next_rules_by_officers_of_the_voters_and_each_regula
 }
 
 TEST(Resolution, is_no_record_of_rules_1) {
-  TestChain chain;
+  TestChain chain({.rules = 1});
   proto::Resolution body;
   *body.mutable_propose()->mutable_rules() = chain.signed_rules({}, 2);
   testing::RecordSpec record = testing::spec("exchange", testing::kGovern, body, {"regulator"});

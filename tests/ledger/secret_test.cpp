@@ -48,6 +48,7 @@ TEST(Secret, hides_the_kinds_that_are_not_public) {
 
 class SecretOfTrade : public TradeDeals {
  protected:
+  SecretOfTrade() : TradeDeals(1) {}
   [[nodiscard]] Digest secret() { return chain_.ledger().secret().value().value(); }
   // As somebody comes to it who has all blocks.
   void expect_same_from_genesis() {

@@ -9,6 +9,7 @@ namespace circula::ledger::testing {
 
 class TradeDeals : public ::testing::Test {
  protected:
+  explicit TradeDeals(std::uint32_t rules = TestChain::usual_rules()) : chain_({.rules = rules}) {}
   void SetUp() override {
     RevenueAgreement terms;
     terms.rounding = Rounding::kLargestRemainder;

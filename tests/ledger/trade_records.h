@@ -76,8 +76,9 @@ class Trade : public ::testing::Test {
   }
   // Gives ppm of right O of the product away.
   void give(const std::string& to, std::uint32_t ppm) {
-    require_ok(chain_.submit(chain_.by_cdos(
-        kRights, transfer_body(chain_, product_, "provider", {{to, ppm}}, ppm), {"provider", to})));
+    require_ok(chain_.submit(with_registrar(
+        chain_, chain_.by_cdos(kRights, transfer_body(chain_, product_, "provider", {{to, ppm}}, ppm),
+                               {"provider", to}))));
   }
   void revoke_certificate() { require_ok(chain_.submit(spec("registrar", kCertify, revoke_body(product_)))); }
   RevenueAgreement two_parts() const {

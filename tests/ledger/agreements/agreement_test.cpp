@@ -54,15 +54,17 @@ TEST_F(Agreements, need_a_majority_of_the_operation_right) {
   EXPECT_EQ(
       chain_.submit_name(chain_.by_cdos(kAgreement, chain_.agreement_body(asset_, terms), {"vendor-b"})),
       "E_NO_RIGHT");
-  require_ok(chain_.submit(
+  require_ok(chain_.submit(with_registrar(
+      chain_,
       chain_.by_cdos(kRights, transfer_body(chain_, asset_, "provider", {{"vendor-b", 500'000}}, 500'000),
-                     {"provider", "vendor-b"})));
+                     {"provider", "vendor-b"}))));
   EXPECT_EQ(
       chain_.submit_name(chain_.by_cdos(kAgreement, chain_.agreement_body(asset_, terms), {"vendor-b"})),
       "E_NO_RIGHT")
       << "half is no majority";
-  require_ok(chain_.submit(chain_.by_cdos(
-      kRights, transfer_body(chain_, asset_, "provider", {{"vendor-b", 1}}, 1), {"provider", "vendor-b"})));
+  require_ok(chain_.submit(with_registrar(
+      chain_, chain_.by_cdos(kRights, transfer_body(chain_, asset_, "provider", {{"vendor-b", 1}}, 1),
+                             {"provider", "vendor-b"}))));
   EXPECT_EQ(
       chain_.submit_name(chain_.by_cdos(kAgreement, chain_.agreement_body(asset_, terms), {"vendor-b"})),
       "E_OK");

@@ -119,7 +119,7 @@ TEST(AssetRegister, fields_may_reach_their_bounds) {
               d.set_span_to_s(5);
               d.set_size_bytes(UINT64_MAX);
               d.set_rows(UINT64_MAX);
-              while (d.sources_size() < 16) d.add_sources()->set_how(proto::SOURCE_KIND_PUBLIC);
+              while (d.sources_size() < 16) d.add_sources()->set_how(proto::SOURCE_KIND_COLLECTED);
               for (int item = d.evidence_size(); item < 16; ++item) *d.add_evidence() = data_digest("e");
               d.clear_standards();
               for (int item = 0; item < 64; ++item) d.add_standards("GB/T 36" + std::to_string(100 + item));
@@ -157,12 +157,14 @@ TEST(AssetRegister, a_source_is_certified_in_force_and_open_to_the_applicant) {
 
   proto::Rights share = transfer_body(chain, source, "provider", {{"vendor-b", 1}}, 1);
   share.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
-  EXPECT_EQ(outcome(chain, spec("provider.cdo", kRights, share, {"vendor-b.cdo"})), "E_OK");
+  EXPECT_EQ(outcome(chain, with_registrar(chain, spec("provider.cdo", kRights, share, {"vendor-b.cdo"}))),
+            "E_OK");
   EXPECT_EQ(from("vendor-b", id_text(source), "b"), "E_OK");
 
   share = transfer_body(chain, source, "provider", {{"vendor-b", 999'999}}, 999'999);
   share.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
-  EXPECT_EQ(outcome(chain, spec("provider.cdo", kRights, share, {"vendor-b.cdo"})), "E_OK");
+  EXPECT_EQ(outcome(chain, with_registrar(chain, spec("provider.cdo", kRights, share, {"vendor-b.cdo"}))),
+            "E_OK");
   EXPECT_EQ(from("provider", id_text(source), "gone"), "E_SOURCE")
       << "who has given all of right U away does not process the source any longer";
 
@@ -193,7 +195,7 @@ TEST(AssetRegister, a_derived_asset_has_at_least_the_grade_of_its_sources) {
 }
 
 TEST(AssetRegister, the_same_content_is_registered_once_unless_derived) {
-  TestChain chain;
+  TestChain chain({.rules = 1});  // rules 2 allow several titles to the same content
   const ShortId source = certified(chain, "provider", asset_body("content"));
   EXPECT_EQ(outcome(chain, spec("vendor-b.cdo", kAssetRegister, asset_body("content"))), "E_DUP_CONTENT");
 
@@ -208,7 +210,7 @@ TEST(AssetRegister, the_same_content_is_registered_once_unless_derived) {
 }
 
 TEST(AssetRegister, a_refused_or_revoked_asset_does_not_keep_its_content_from_others) {
-  TestChain chain;
+  TestChain chain({.rules = 1});
   const ShortId refused = registered(chain, "provider", asset_body("one"));
   EXPECT_EQ(outcome(chain, spec("registrar", kCertify, refuse_body(refused))), "E_OK");
   const ShortId again = registered(chain, "vendor-b", asset_body("one"));

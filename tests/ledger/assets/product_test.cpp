@@ -39,7 +39,7 @@ class Products : public ::testing::Test {
   void give_use(const ShortId& subject, const std::string& to, std::uint32_t ppm) {
     proto::Rights body = transfer_body(chain_, subject, "provider", {{to, ppm}}, ppm);
     body.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
-    require_ok(chain_.submit(chain_.by_cdos(kRights, body, {"provider", to})));
+    require_ok(chain_.submit(with_registrar(chain_, chain_.by_cdos(kRights, body, {"provider", to}))));
   }
   ShortId own(const std::string& title, const std::vector<ShortId>& of) {
     std::vector<proto::ProductInput> inputs;
@@ -91,9 +91,10 @@ TEST_F(Products, have_a_notice_that_time_ends_and_can_be_refused) {
 
 TEST_F(Products, certified_have_rights_agreements_and_deals_as_assets_have) {
   const ShortId id = chain_.sold("provider", good());
-  EXPECT_EQ(chain_.submit_name(chain_.by_cdos(
-                kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 400'000}}, 400'000),
-                {"provider", "vendor-b"})),
+  EXPECT_EQ(chain_.submit_name(with_registrar(
+                chain_, chain_.by_cdos(
+                            kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 400'000}}, 400'000),
+                            {"provider", "vendor-b"}))),
             "E_OK");
   const ShortId agreement = chain_.agree("provider", id, all_to(chain_.oid("provider")));
   (void)chain_.sell("provider", id, agreement, 100);
@@ -280,9 +281,9 @@ TEST_F(Products, have_versions_that_follow_each_other_and_stay) {
 TEST_F(Products, that_are_certified_have_new_versions_with_who_holds_right_O) {
   const ShortId id = chain_.sold("provider", good());
   EXPECT_EQ(next("provider", id, 2, good()), "E_OK");
-  require_ok(chain_.submit(
-      chain_.by_cdos(kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 500'000}}, 500'000),
-                     {"provider", "vendor-b"})));
+  require_ok(chain_.submit(with_registrar(
+      chain_, chain_.by_cdos(kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 500'000}}, 500'000),
+                             {"provider", "vendor-b"}))));
   EXPECT_EQ(next("provider", id, 3, good()), "E_NO_RIGHT");
   EXPECT_EQ(
       chain_.submit_name(chain_.by_cdos(kProduct, version_body(id, 3, good()), {"provider", "vendor-b"})),
@@ -314,8 +315,9 @@ TEST_F(Products, that_are_retired_are_not_made_any_further) {
 
 TEST_F(Products, are_retired_by_all_who_hold_right_O) {
   const ShortId id = chain_.sold("provider", good());
-  require_ok(chain_.submit(chain_.by_cdos(
-      kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 1}}, 1), {"provider", "vendor-b"})));
+  require_ok(chain_.submit(with_registrar(
+      chain_, chain_.by_cdos(kRights, transfer_body(chain_, id, "provider", {{"vendor-b", 1}}, 1),
+                             {"provider", "vendor-b"}))));
   EXPECT_EQ(retire(id), "E_NO_RIGHT");
   EXPECT_EQ(chain_.submit_name(chain_.by_cdos(kProduct, retire_body(id), {"provider", "vendor-b"})), "E_OK");
   EXPECT_EQ(chain_.product_state(id).status(), proto::ASSET_STATUS_CERTIFIED) << "for what was sold";

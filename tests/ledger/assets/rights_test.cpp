@@ -24,7 +24,7 @@ class Rights : public ::testing::Test {
     for (const auto& [name, ppm] : to) {
       if (name != from) record.signers.push_back(name + ".cdo");
     }
-    return outcome(chain_, record);
+    return outcome(chain_, with_registrar(chain_, record));
   }
   std::string surrender(const std::string& from, const NamedShares& to, std::uint32_t ppm) {
     const proto::Rights moved = transfer_body(chain_, asset_, from, to, ppm);
@@ -79,8 +79,9 @@ TEST_F(Rights, nobody_gives_what_it_does_not_hold) {
 TEST_F(Rights, two_transfers_of_the_same_share_in_one_block_move_it_once) {
   const auto all_to = [&](const std::string& to) {
     return chain_.envelope(
-        {spec("provider.cdo", kRights,
-              transfer_body(chain_, asset_, "provider", {{to, 1'000'000}}, 1'000'000), {to + ".cdo"})});
+        {with_registrar(chain_, spec("provider.cdo", kRights,
+                                     transfer_body(chain_, asset_, "provider", {{to, 1'000'000}}, 1'000'000),
+                                     {to + ".cdo"}))});
   };
   const ExecutedBlock block = chain_.execute({all_to("vendor-b"), all_to("buyer")});
   EXPECT_EQ(name(block.outcomes[0].error.code), "E_OK");
@@ -253,8 +254,7 @@ TEST_F(Rights, a_table_has_at_most_64_holders) {
     return submit(body, "provider", receivers);
   };
   for (unsigned number = 500; number < 564; ++number) (void)admit_with_cdo(chain_, number);
-  EXPECT_EQ(share_with(500, 530), "E_OK");
-  EXPECT_EQ(share_with(530, 560), "E_OK");
+  for (const unsigned first : {500, 520, 540}) EXPECT_EQ(share_with(first, first + 20), "E_OK");
   EXPECT_EQ(share_with(560, 564), "E_LIMIT");
   EXPECT_EQ(share_with(560, 563), "E_OK");
   EXPECT_EQ(table(chain_, asset_, 'O').size(), 64U);

@@ -52,6 +52,20 @@ TEST_F(Decisions, count_at_once_when_every_regulator_with_a_veto_agrees) {
   EXPECT_EQ(notice(), 10U);
 }
 
+TEST_F(Decisions, that_met_a_conflict_are_enacted_by_a_record_once_it_is_gone) {
+  ASSERT_EQ(chain_.propose(ten_days_, {"exchange-2"}).code, Code::E_OK);
+  proto::Resolution body;
+  body.mutable_enact()->set_decision(std::string(chain_.decision().text()));
+  testing::RecordSpec enact = spec("exchange", testing::kGovern, body);
+  enact.version = 2;
+  ASSERT_EQ(chain_.decide(parameter("notice_working_days", 5, 7)).code, Code::E_OK);
+  chain_.move_clock(2 * kDayMs);
+  EXPECT_EQ(chain_.submit(enact).code, Code::E_CONFLICT);
+  ASSERT_EQ(chain_.decide(parameter("notice_working_days", 7, 5)).code, Code::E_OK);
+  EXPECT_EQ(chain_.submit(enact).code, Code::E_OK);
+  EXPECT_EQ(notice(), 10U);
+}
+
 TEST_F(Decisions, end_with_a_veto) {
   ASSERT_EQ(chain_.propose(ten_days_, {"exchange-2"}).code, Code::E_OK);
   EXPECT_EQ(chain_.veto("auditor").code, Code::E_ROLE);

@@ -146,7 +146,7 @@ TEST_F(Orders, with_a_price_need_accounts_at_the_exchange) {
   share.set_ppm(1);
   require_ok(chain_.submit(
       spec("newcomer", kKey, addition(chain_, "newcomer.cdo", test_oid(800), proto::KEY_USAGE_CDO))));
-  require_ok(chain_.submit(spec("provider.cdo", kRights, body, {"newcomer.cdo"})));
+  require_ok(chain_.submit(with_registrar(chain_, spec("provider.cdo", kRights, body, {"newcomer.cdo"}))));
   EXPECT_EQ(submit(spec("newcomer", kOrder, chain_.accept_body(id), {"provider"})), "E_CROSS_EXCHANGE");
 }
 

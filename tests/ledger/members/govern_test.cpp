@@ -174,9 +174,31 @@ TEST_F(GovernNodes, of_two_decisions_none_is_lost) {
   ASSERT_FALSE(carry_out().empty());
   decision_ = std::max(first, second);
   EXPECT_EQ(status(), proto::DECISION_STATUS_OPEN);
+  if (chain_.ledger().rules().number() > 1) {
+    EXPECT_EQ(enact("exchange"), Code::E_CONFLICT) << "it was proposed for another number of voters";
+    return;
+  }
   EXPECT_EQ(enact("exchange"), Code::E_OK);
   ASSERT_FALSE(carry_out().empty());
   EXPECT_EQ(now(), "1 2 4l 5");
+}
+
+TEST_F(GovernNodes, a_decision_that_waited_for_another_change_is_enacted_by_a_record) {
+  ASSERT_EQ(
+      submit(propose(adding(5, proto::MEMBER_ROLE_VOTER, "exchange")), "exchange", {"exchange-2", "bank"}),
+      Code::E_OK);
+  const ShortId voter = decision_;
+  ASSERT_EQ(submit(propose(adding(6, proto::MEMBER_ROLE_LEARNER, "regulator")), "regulator", {"exchange"}),
+            Code::E_OK);
+  chain_.advance_ms(2 * kDayMs);
+  move_clock();
+  move_clock();
+  decision_ = voter;
+  EXPECT_EQ(enact("exchange"), Code::E_STATE);
+  ASSERT_FALSE(carry_out().empty());
+  EXPECT_EQ(enact("exchange"), Code::E_OK);
+  ASSERT_FALSE(carry_out().empty());
+  EXPECT_EQ(now(), "1 2 3 4l 5 6l");
 }
 
 TEST_F(GovernNodes, a_voter_is_replaced_by_its_owner_and_another_voter_at_once) {

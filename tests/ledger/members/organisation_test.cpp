@@ -198,16 +198,20 @@ TEST_F(Organisations, leave_when_nothing_is_open) {
   proto::Holder& to = *share.mutable_transfer()->add_to();
   to.set_oid(member_);
   to.set_ppm(10);
-  ASSERT_EQ(outcome(chain_, spec("provider.cdo", kRights, share, {"member.cdo"})), "E_OK");
+  ASSERT_EQ(outcome(chain_, with_registrar(chain_, spec("provider.cdo", kRights, share, {"member.cdo"}))),
+            "E_OK");
   EXPECT_EQ(by("member", exit_of(member_), {"exchange"}), "E_OPEN_ITEMS");
 
   proto::Rights back = transfer_body(chain_, asset, "provider", {{"provider", 10}}, 10);
   back.mutable_transfer()->set_from(member_);
-  ASSERT_EQ(outcome(chain_, spec("member.cdo", kRights, back, {"provider.cdo"})), "E_OK");
+  ASSERT_EQ(outcome(chain_, with_registrar(chain_, spec("member.cdo", kRights, back, {"provider.cdo"}))),
+            "E_OK");
   EXPECT_EQ(by("member", exit_of(member_)), "E_POLICY");
   EXPECT_EQ(by("exchange", exit_of(member_)), "E_POLICY");
   EXPECT_EQ(by("member", exit_of(member_), {"exchange-2"}), "E_POLICY");
-  EXPECT_EQ(by("provider", exit_of(chain_.oid("provider")), {"exchange"}), "E_STATE");
+  // Under rules 1 a founding member cannot leave at all.
+  EXPECT_EQ(by("provider", exit_of(chain_.oid("provider")), {"exchange"}),
+            chain_.ledger().rules().number() == 1 ? "E_STATE" : "E_OPEN_ITEMS");
   EXPECT_EQ(by("member", exit_of(member_), {"exchange"}), "E_OK");
   EXPECT_EQ(by("member", exit_of(member_), {"exchange"}), "E_STATE");
   EXPECT_EQ(by("exchange", reinstatement(member_)), "E_STATE");
@@ -239,9 +243,10 @@ TEST_F(Organisations, that_have_left_have_their_applications_refused) {
 // A suspended member does not originate; its signature counts for nothing, wherever it stands.
 TEST_F(Organisations, that_are_suspended_sign_nothing) {
   const ShortId asset = chain_.product("provider", "held by two");
-  require_ok(chain_.submit(
+  require_ok(chain_.submit(with_registrar(
+      chain_,
       chain_.by_cdos(kRights, transfer_body(chain_, asset, "provider", {{"vendor-b", 600'000}}, 600'000),
-                     {"provider", "vendor-b"})));
+                     {"provider", "vendor-b"}))));
   const RevenueAgreement terms = all_to(chain_.oid("provider"));
   ASSERT_EQ(by("regulator", suspension(chain_.oid("vendor-b"))), "E_OK");
   EXPECT_EQ(outcome(chain_, chain_.by_cdos(kAgreement, chain_.agreement_body(asset, terms),

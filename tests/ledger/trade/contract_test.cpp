@@ -41,9 +41,10 @@ TEST_F(Deals, are_about_a_product_that_the_seller_operates) {
   proto::Contract body = deal({100});
   body.mutable_report()->set_seller(chain_.oid("vendor-b"));
   EXPECT_EQ(chain_.submit_name(spec("vendor-b", kContract, body, {"buyer"})), "E_NO_RIGHT");
-  require_ok(chain_.submit(
+  require_ok(chain_.submit(with_registrar(
+      chain_,
       chain_.by_cdos(kRights, transfer_body(chain_, asset_, "provider", {{"vendor-b", 500'000}}, 500'000),
-                     {"provider", "vendor-b"})));
+                     {"provider", "vendor-b"}))));
   EXPECT_EQ(chain_.submit_name(spec("vendor-b", kContract, body, {"buyer"})), "E_NO_RIGHT")
       << "half of the right is no majority of it";
   EXPECT_EQ(chain_.submit_name(spec("vendor-b", kContract, body, {"buyer", "provider"})), "E_OK");
@@ -57,9 +58,10 @@ TEST_F(Deals, about_important_data_need_cdo_and_officer_of_each_side_and_of_who_
   proto::AssetRegister body = asset_body("Grid load");
   body.mutable_description()->set_grade(5);
   const ShortId important = certified(chain_, "provider", body);
-  RecordSpec moved =
+  RecordSpec moved = with_registrar(
+      chain_,
       chain_.by_cdos(kRights, transfer_body(chain_, important, "provider", {{"vendor-b", 600'000}}, 600'000),
-                     {"provider", "vendor-b"});
+                     {"provider", "vendor-b"}));
   for (const char* officer : {"provider", "vendor-b", "regulator"}) moved.signers.push_back(officer);
   require_ok(chain_.submit(moved));
   RecordSpec agreed = chain_.by_cdos(
