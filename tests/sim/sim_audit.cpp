@@ -154,6 +154,7 @@ void World::restart_all() {
   for (const auto& one : nodes_) {
     if (!one->alive()) continue;
     one->crash();
+    one->try_start_with_rot();
     crashed_at_us_[one->id()] = now_us_;
     restart_at_us_[one->id()] = now_us_ + random_.between(10'000, kBackUs);
   }

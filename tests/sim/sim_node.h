@@ -35,6 +35,9 @@ class SimNode {
   [[nodiscard]] std::uint64_t copied_promise() const { return copy_.promise ? copy_.promise->height : 0; }
   // What the operator puts in after a crash: the newest copy, or an empty disk. REQUIRES: !alive().
   void replace_disk(bool by_empty);
+  // Flips a bit in chain/ or meta/, checks that a start fails or loses nothing, and restores the disk.
+  // REQUIRES: the node crashed while it was idle.
+  void try_start_with_rot();
   // Somebody has exchanged two disks: the node must not start from this one. REQUIRES: neither is alive().
   void refuse_disk_of(SimNode& other);
   [[nodiscard]] bool alive() const { return replica_ != nullptr; }

@@ -170,6 +170,12 @@ void SimNode::heal_disk() {
   healed_life_ = life_;
 }
 
+void SimNode::try_start_with_rot() {
+  if (!files_) return;
+  back_up();
+  replace_disk(false);
+}
+
 // A bit in chain/ or meta/ has flipped, so an operator puts another disk in. Until then the node does not
 // start, or has lost nothing: it never goes on with less than it has written.
 void SimNode::replace_files(bool by_empty) {
