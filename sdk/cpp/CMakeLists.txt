@@ -7,14 +7,15 @@ target_link_libraries(circula_verifier PRIVATE circula_flags circula_ledger)
 target_include_directories(circula_verifier INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>
                                                       $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_options(circula_verifier PRIVATE -Wl,--exclude-libs,ALL -Wl,--gc-sections)
+# Programs that were built against 0.2 keep working, so the SOVERSION does not follow the version.
 set_target_properties(circula_verifier PROPERTIES EXPORT_NAME verifier OUTPUT_NAME circula-verifier
-                      VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
+                      VERSION ${PROJECT_VERSION} SOVERSION 0.2)
 
 install(TARGETS circula_verifier EXPORT Circula LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT verifier)
 install(FILES circula/verifier.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/circula COMPONENT verifier)
 install(EXPORT Circula FILE CirculaConfig.cmake NAMESPACE Circula:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Circula
         COMPONENT verifier)
 include(CMakePackageConfigHelpers)
-write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/CirculaConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/CirculaConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/CirculaConfigVersion.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Circula
         COMPONENT verifier)

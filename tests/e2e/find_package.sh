@@ -7,6 +7,8 @@ cmake --install "$(dirname "$circula")/.." --component verifier --prefix "$work/
 cmake -S "$example" -B build -DCMAKE_PREFIX_PATH="$work/usr" >cmake.log || fail "$(<cmake.log)"
 cmake --build build >build.log || fail "$(<build.log)"
 
+check 'the library that programs built against 0.2.0 load' 1 "$(find usr -name libcircula-verifier.so.0.2 | wc -l)"
+
 "$circula" up --dir net --voters 1 --learners 0 --quiet >up.log
 printf '1,2,3\n' >roads.csv
 receipt="$(value "$("$circula" submit asset --title Roads --content roads.csv --json)" receipt)"
