@@ -5,7 +5,7 @@ add_library(circula_cli STATIC ${sources})
 target_link_libraries(circula_cli PUBLIC circula_flags circula_node CLI11::CLI11 PkgConfig::utf8proc csv mustache pugixml::pugixml)
 # Only what is linked with it needs the pages.
 target_link_libraries(circula_cli INTERFACE circula_web)
-circula_precompile(circula_cli)
+circula_precompile(circula_cli RARELY_HOT)
 # Alone: the commit in bench_report changes often, and page_command reads headers of the system that no other needs.
 list(FILTER sources EXCLUDE REGEX "/(bench_report|page_command)\\.cpp$")
 # Apart, so that a new file in one of them changes no groups of the other.

@@ -1,8 +1,11 @@
-# Labels, by which scripts/test chooses:
-#   soak         needs minutes of chance, or judges speed: for scripts/soak
-#   brief        the short form of such a test, for the sanitizers
-#   unsanitized  too slow under a sanitizer
-#   shell, e2e, races  has threads
+# Labels, by which scripts/test and scripts/soak choose. gtest_discover_tests() can give a test only one.
+#   quick        runs in scripts/test
+#   sanitized    runs in the sanitizer step of scripts/test all
+#   soak         takes minutes, or judges speed: runs in scripts/soak
+#   unsanitized  too slow under a sanitizer, or incompatible with one
+#   e2e          starts nodes as processes
+add_custom_target(quick_tests)      # builds the tests with the label quick
+add_custom_target(sanitized_tests)  # builds the tests with the label sanitized
 
 # Where things are on this machine: in one file, so that the others compile to the same everywhere.
 add_library(circula_test_paths OBJECT paths.cpp)

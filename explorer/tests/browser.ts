@@ -142,7 +142,7 @@ async function servePages(folder: string): Promise<ServedPages> {
 }
 
 export function startBrowser(): Promise<Browser> {
-  if (!chromiumPath) throw new Error("No chromium on PATH. Install it with: scripts/setup test");
+  if (!chromiumPath) throw new Error("No chromium on PATH. Install it with: scripts/setup test-all");
   return chromium.launch({
     executablePath: chromiumPath,
     args: [

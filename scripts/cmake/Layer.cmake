@@ -31,11 +31,11 @@ function(circula_together target)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-# circula_layer(NAME [LINK targets...] [ALONE files...]): the static library circula_NAME from every .cpp of the
+# circula_layer(NAME [RARELY_HOT] [LINK targets...] [ALONE files...]): the static library circula_NAME from every .cpp of the
 # current folder and its rooms. LINK is the whole list of what the layer may see. ALONE: names of files that are
-# not compiled with the others.
+# not compiled with the others. RARELY_HOT: see circula_precompile().
 function(circula_layer name)
-  cmake_parse_arguments(LAYER "" "" "LINK;ALONE" ${ARGN})
+  cmake_parse_arguments(LAYER "RARELY_HOT" "" "LINK;ALONE" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   if(NOT sources)
     add_library(circula_${name} INTERFACE)
@@ -44,7 +44,11 @@ function(circula_layer name)
   endif()
   add_library(circula_${name} STATIC ${sources})
   target_link_libraries(circula_${name} PUBLIC circula_flags ${LAYER_LINK})
-  circula_precompile(circula_${name})
+  if(LAYER_RARELY_HOT)
+    circula_precompile(circula_${name} RARELY_HOT)
+  else()
+    circula_precompile(circula_${name})
+  endif()
   foreach(alone ${LAYER_ALONE})
     list(FILTER sources EXCLUDE REGEX "/${alone}\\.cpp$")
   endforeach()
@@ -86,11 +90,13 @@ function(circula_proto name)
   add_dependencies(circula_generated circula_${name})
 endfunction()
 
-# circula_test(NAME [ROOMS] [FILES files...] [ALSO files...] [LINK targets...] [LABELS labels...] [TIMEOUT s] [FILTER cases]):
-# one GoogleTest executable from these files, or from every .cpp of the current folder (with ROOMS also of those
-# below it), and ALSO those of others; each case (of those that the filter takes) becomes a ctest case.
+# circula_test(NAME [ROOMS] [QUICK] [SANITIZED] [FILES files...] [ALSO files...] [LINK targets...] [LABEL label]
+#              [TIMEOUT s] [FILTER cases]):
+# one GoogleTest executable from FILES, or from every .cpp of the current folder (with ROOMS, also of its subfolders),
+# plus ALSO. Each case that matches FILTER becomes a CTest test. QUICK puts them into scripts/test, and SANITIZED into
+# the sanitizer step of scripts/test all.
 function(circula_test name)
-  cmake_parse_arguments(TEST "ROOMS" "TIMEOUT;FILTER" "FILES;ALSO;LINK;LABELS" ${ARGN})
+  cmake_parse_arguments(TEST "ROOMS;QUICK;SANITIZED" "LABEL;TIMEOUT;FILTER" "FILES;ALSO;LINK" ${ARGN})
   set(glob GLOB)
   if(TEST_ROOMS)
     set(glob GLOB_RECURSE)
@@ -112,6 +118,13 @@ function(circula_test name)
   circula_precompile(${name})
   circula_compile_fast(${name})
   circula_together(${name} ${sources})
+  if(TEST_SANITIZED AND CIRCULA_SANITIZE)
+    set(TEST_LABEL sanitized)
+    add_dependencies(sanitized_tests ${name})
+  elseif(TEST_QUICK)
+    set(TEST_LABEL quick)
+    add_dependencies(quick_tests ${name})
+  endif()
   gtest_discover_tests(${name} TEST_PREFIX "${name}." TEST_FILTER "${TEST_FILTER}" DISCOVERY_TIMEOUT 60
-                       PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${TEST_TIMEOUT} LABELS "${TEST_LABELS}")
+                       PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${TEST_TIMEOUT} LABELS "${TEST_LABEL}")
 endfunction()

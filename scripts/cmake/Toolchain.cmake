@@ -54,13 +54,12 @@ else()
   add_compile_definitions($<$<NOT:$<CONFIG:Debug>>:_FORTIFY_SOURCE=2>)
 endif()
 
-# circula_compile_fast(TARGET): for tests. What they spend their time in is the layers, which are compiled with
-# all checks; their own code is compiled once for each time that it runs. Under the address sanitizer it calls
-# the checks instead of holding them, and leaves out those that ask for the same again: 3 of 10 seconds a file.
+# circula_compile_fast(TARGET): for tests. They spend their time in the layers, so optimising their own code costs more
+# than it saves: these options halve its compile time.
 function(circula_compile_fast target)
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
-  if(CIRCULA_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    target_compile_options(${target} PRIVATE --param=asan-instrumentation-with-call-threshold=0
-      -fno-sanitize-address-use-after-scope)
+  if(CIRCULA_SANITIZE)
+    target_compile_options(${target} PRIVATE -O0)
+  else()
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og;-g0>)
   endif()
 endfunction()

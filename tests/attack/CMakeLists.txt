@@ -19,5 +19,6 @@ function(circula_attack name filter timeout)
   set_tests_properties(attack_test.${name} PROPERTIES TIMEOUT ${timeout} COST 100 LABELS ${ARGN})
 endfunction()
 # Bad input is where memory faults show: the brief form is for the address sanitizer.
-circula_attack(brief Attack.brief 600 brief)
+circula_attack(brief Attack.brief 600 sanitized)
+add_dependencies(sanitized_tests attack_test)
 circula_attack(full Attack.full 600 soak)

@@ -13,4 +13,4 @@ set_tests_properties(chaos_test.soak PROPERTIES TIMEOUT 100000 LABELS soak)
 # A few episodes in each change, to see that the test still works.
 add_test(NAME chaos_test.brief COMMAND chaos_test --gtest_filter=Chaos.*)
 set_tests_properties(chaos_test.brief PROPERTIES TIMEOUT 600 COST 60 LABELS unsanitized
-                     ENVIRONMENT CIRCULA_CHAOS_SECONDS=10)
+                     ENVIRONMENT CIRCULA_CHAOS_SECONDS=10 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")

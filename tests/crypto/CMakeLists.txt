@@ -1,5 +1,5 @@
 add_subdirectory(signature_cases)
-circula_test(crypto_test LINK circula_signature_cases Boost::json TIMEOUT 1800)  # a soak verifies 17 million signatures
+circula_test(crypto_test QUICK SANITIZED LINK circula_signature_cases Boost::json TIMEOUT 1800)  # a soak verifies 17 million signatures
 
 # Once more with a libsodium that verifies by another rule than the ledger's.
 add_library(forgiving_sodium MODULE preload/forgiving_sodium.cpp)

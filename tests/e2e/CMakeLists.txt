@@ -1,7 +1,7 @@
 # Real processes of the real executable.
 set(apart "Kills.*:Handover.*:Demo.*:ChangingMembers.*")
 set(brief "Kills.*_in_some_kills")
-circula_test(e2e_test LINK circula_cli Boost::json LABELS e2e TIMEOUT 300
+circula_test(e2e_test LINK circula_cli Boost::json LABEL e2e TIMEOUT 300
              FILTER "-${apart}:*StoppedDemo.*:*.DISABLED_*")
 target_sources(e2e_test PRIVATE ${CMAKE_SOURCE_DIR}/tests/listed_tests.cpp)
 add_library(failing_sync MODULE preload/failing_sync.cpp)
@@ -14,7 +14,7 @@ function(circula_e2e list filter label)
   gtest_discover_tests(e2e_test TEST_PREFIX "e2e_test." TEST_FILTER "${filter}" TEST_LIST e2e_${list}
                        DISCOVERY_TIMEOUT 60 PROPERTIES TIMEOUT 600 COST 100 PROCESSORS 2 LABELS ${label})
 endfunction()
-circula_e2e(brief "${brief}" races)
+circula_e2e(brief "${brief}" e2e)
 circula_e2e(apart "Handover.*:ChangingMembers.*:Demo.*:*StoppedDemo.*" unsanitized)
 circula_e2e(soak "Kills.*-${brief}" soak)
 
@@ -33,6 +33,9 @@ endif()
 circula_story(upgrade python3 upgrade.py 900)
 circula_story(reverse_proxy python3 reverse_proxy.py 600)
 circula_story(reload python3 reload.py 300)
-circula_story(sdk bash web.sh 900 sdk/js/tests/client sdk/js/tests/readme.test.ts)
-circula_story(pages bash web.sh 1800 explorer/tests/with_nodes)
 circula_story(api_answers /usr/bin/python3 api_answers.py 300)  # Debian's own has Debian's packages
+
+add_test(NAME e2e.demo COMMAND circula demo --once)
+set_tests_properties(e2e.demo PROPERTIES LABELS "quick;unsanitized" TIMEOUT 600 COST 600 PROCESSORS 2)
+
+add_test(NAME e2e.test_report COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/test_report.py)

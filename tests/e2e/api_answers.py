@@ -11,7 +11,7 @@ from urllib.parse import quote
 try:
     from api_document import Document
 except ImportError:
-    print("python3-jsonschema is not installed: scripts/setup test")
+    print("SKIPPED: python3-jsonschema is not installed: scripts/setup test-all")
     sys.exit(77)
 from api_client import Client, KeyFile
 from whole_market import PATIENCE, empty_market

@@ -23,7 +23,7 @@ def ends_whole(port, trusted):
 
 def main():
     if not shutil.which("openssl"):
-        print("openssl is not installed: scripts/setup test")
+        print("SKIPPED: openssl is not installed: scripts/setup test-all")
         return 77
     with one_node() as node:
         first, first_key = make_certificate(node.directory, "first", "localhost")

@@ -83,7 +83,7 @@ class Client:
 
 def main():
     if not shutil.which("nginx"):
-        print("nginx is not installed: scripts/setup test")
+        print("SKIPPED: nginx is not installed: scripts/setup test-all")
         return 77
     toml, site, _, other_machine = blocks_of_the_manual()
     with one_node() as node:

@@ -32,4 +32,10 @@ check 'another system, with what it has' 0 "$(setup ubuntu 24.04 0 --no-install 
 check 'root' 0 "$(setup debian 12 0 build)"
 check 'what apt was told' '-qq update, install --no-install-recommends ccache libssl-dev' \
   "$(said="$(<apt.log)"; said="${said//-y -o DPkg::Lock::Timeout=300 /}"; printf '%s' "${said//$'\n'/, }")"
+
+stand_in dpkg-query 'exit 1'
+lists() { setup debian 12 0 "$1" --no-install >/dev/null; grep -cE "$2" said.log || true; }
+check 'scripts/test needs no Clang, browser or LibreOffice' 0 "$(lists test 'clang|chromium|libreoffice')"
+check 'scripts/test all does' 1 "$(lists test-all 'libreoffice.*clang.*chromium')"
+check 'scripts/package --check gets debootstrap' 1 "$(lists package-check debootstrap)"
 finish

@@ -72,7 +72,9 @@ void receipt_of(Parts in) {
   receipt.record = in.bytes();
   receipt.outcome = static_cast<std::uint16_t>(in.number());
   receipt.outcome_name = in.text();
-  for (std::size_t n = in.count(); n > 0; --n) receipt.effects.push_back({in.text(), in.bytes()});
+  for (std::size_t n = in.count(); n > 0; --n)
+    receipt.effects.push_back(in.number() == 1 ? Receipt::Effect{{}, {}, in.digest()}
+                                               : Receipt::Effect{in.text(), in.bytes(), {}});
   receipt.chain_id = in.digest();
   receipt.envelope_records = static_cast<std::uint32_t>(in.number());
   receipt.envelope_root = in.digest();

@@ -1,7 +1,20 @@
 circula_proto(ledger_sample_proto proto/sample.proto)
-circula_test(ledger_test ROOMS ALSO ${CMAKE_SOURCE_DIR}/tests/listed_tests.cpp LINK circula_ledger circula_ledger_sample_proto)
+circula_test(ledger_test ROOMS QUICK ALSO ${CMAKE_SOURCE_DIR}/tests/listed_tests.cpp
+             LINK circula_ledger circula_ledger_sample_proto)
 
-# What others can check, and the audit, once more on chains that are founded with rules 2.
-add_test(NAME ledger_test.proofs_under_rules_2 COMMAND ledger_test
-         --gtest_filter=AccountStatements.*:Statements.*:Bundle.*:Dishonest.*:Receipt.*:Title.*:Audit*.*:TradePatterns.*)
-set_tests_properties(ledger_test.proofs_under_rules_2 PROPERTIES ENVIRONMENT CIRCULA_RULES=2 TIMEOUT 300)
+# Test chains have rules 1 by default. All tests run again under each later version, as ledger_test.rules_N.*; the
+# sanitizer step takes the newest.
+set(genesis_header ${CMAKE_SOURCE_DIR}/ledger/format/genesis.h)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${genesis_header})
+file(STRINGS ${genesis_header} newest_rules REGEX "kNewestRules = [0-9]+")
+string(REGEX REPLACE ".*kNewestRules = ([0-9]+).*" "\\1" newest_rules "${newest_rules}")
+foreach(rules RANGE 2 ${newest_rules})
+  set(label quick)
+  if(CIRCULA_SANITIZE AND rules EQUAL newest_rules)
+    set(label sanitized)
+    add_dependencies(sanitized_tests ledger_test)
+  endif()
+  gtest_discover_tests(ledger_test TEST_PREFIX "ledger_test.rules_${rules}." TEST_LIST ledger_rules_${rules}
+                       DISCOVERY_TIMEOUT 60
+                       PROPERTIES TIMEOUT 300 COST 300 LABELS ${label} ENVIRONMENT CIRCULA_RULES=${rules})
+endforeach()

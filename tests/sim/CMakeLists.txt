@@ -14,5 +14,12 @@ target_link_libraries(circula-sim PRIVATE circula_sim_world)
 
 circula_test(sim_test FILES circula_sim_test.cpp liar_test.cpp power_cuts_test.cpp seeds_test.cpp sim_disk_test.cpp
                             sim_options_test.cpp stand_in_signatures_test.cpp
-             LINK circula_sim_world TIMEOUT 900 LABELS sim)
+             LINK circula_sim_world TIMEOUT 900)
 add_dependencies(sim_test circula-sim)
+
+# A few seeds for scripts/test, which does not build sim_test.
+add_dependencies(quick_tests circula-sim)
+foreach(nodes 3 4 5)
+  add_test(NAME sim.${nodes}_voters COMMAND circula-sim --seed ${nodes} --nodes ${nodes} --learners 1)
+  set_tests_properties(sim.${nodes}_voters PROPERTIES LABELS quick TIMEOUT 900 COST 900)
+endforeach()

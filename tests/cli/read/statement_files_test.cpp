@@ -151,13 +151,16 @@ TEST_F(StatementFiles, journals_of_income_and_of_the_account_balance_in_one_book
   EXPECT_NE(balance.out.find("\"income:refunds\",\"20.00 CNY\""), std::string::npos) << balance.out;
 }
 
+TEST_F(StatementFiles, camt_is_well_formed_xml) {
+  if (!has_tool("xmllint")) GTEST_SKIP() << "xmllint is not installed";
+  const std::string text = camt_text(std::vector{held()}, &recorded_name, *ledger::parse_time("2023-06-02"));
+  const ToolRun checked = run_tool("xmllint --noout " + file("may.xml", text));
+  EXPECT_EQ(checked.exit, 0) << checked.out;
+}
+
 TEST_F(StatementFiles, camt_has_its_elements_in_the_order_of_the_standard) {
   const ledger::Seconds june = *ledger::parse_time("2023-06-02");
   const std::string text = camt_text(std::vector{held()}, &recorded_name, june);
-  if (has_tool("xmllint")) {
-    const ToolRun checked = run_tool("xmllint --noout " + file("may.xml", text));
-    EXPECT_EQ(checked.exit, 0) << checked.out;
-  }
   std::size_t at = 0;
   for (const char* next : {"camt.053.001.08\"",
                            "<GrpHdr>",
