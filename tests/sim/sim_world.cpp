@@ -299,10 +299,13 @@ void World::check_latency() {
   const std::uint64_t before_us = std::max(slowest_us(kMeasureUs), kFloorUs);
   if (before_us > kSlowUs)
     throw Violation("latency", std::to_string(before_us) + " us while nothing is wrong any more");
-  SimNode& victim = *victims[random_.below(victims.size())];
+  // Only a leader with slow links must hand over by its own choice, and chance alone meets that too rarely.
+  const auto leader = std::ranges::find_if(victims, [](SimNode* one) { return one->replica().is_leader(); });
+  const bool slows_leader = options_.seed % 3 == 0 && leader != victims.end();
+  SimNode& victim = slows_leader ? **leader : *victims[random_.below(victims.size())];
   static constexpr const char* kTroubles[] = {"gone", "with a hung disk", "with slow links",
                                               "with a slow disk"};
-  const std::uint64_t trouble = random_.below(std::size(kTroubles));
+  const std::uint64_t trouble = slows_leader ? 2 : random_.below(std::size(kTroubles));
   if (trouble == 0) {
     victim.crash();
     connect(victim.id());
