@@ -28,7 +28,7 @@ class Replaced {
  public:
   explicit Replaced(ledger::Ledger& ledger) : ledger_(ledger) {}
 
-  // Whether the ledger would accept it; none when there is no officer who could register a key.
+  // Whether the ledger would accept it; none when no officer could register a key, or the keys do not fit an envelope.
   [[nodiscard]] std::optional<bool> is_accepted(const ledger::proto::Record& original,
                                                 std::uint64_t time_ms) {
     ledger::proto::Record record = original;
@@ -87,6 +87,7 @@ class Replaced {
     for (const SigningKey& key : keys_) signers[key.public_key()] = &key;
     std::vector<const SigningKey*> ordered;
     for (const auto& [unused, key] : signers) ordered.push_back(key);
+    if (ordered.size() > ledger::kEnvelopeSignaturesMax) return std::nullopt;
     const ledger::Digest& chain = ledger_.genesis().chain_id();
     const auto envelope =
         ledger::Envelope::decode(ledger::seal_envelope(chain, records_, ordered), chain).value();

@@ -253,19 +253,22 @@ class FinalRules : public ReplicaRules {
         *prove_block(chain.ledger().index(), testing::MemoryChain(no_blocks, no_handovers), height, newest);
     return answer;
   }
+  ReplicaEffects learner_pulls_both() {
+    node.start({}, false);
+    node.tick(1'000);
+    (void)node.take();
+    proto::PeerMessage answer = proof_of(2);
+    for (const ledger::Block& block : chain.blocks()) H::add_stored(block, answer);
+    for (const NodeNumber peer : {1, 2, 3, 4}) node.receive(peer, answer);
+    return node.take();
+  }
   static bool names_the_program(const ReplicaEffects& effects) {
     return effects.outdated && effects.outdated->find("install circula 0.2.0") != std::string::npos;
   }
 };
 
 TEST_F(FinalRules, end_a_learner_without_them) {
-  node.start({}, false);
-  node.tick(1'000);
-  (void)node.take();
-  proto::PeerMessage answer = proof_of(2);
-  for (const ledger::Block& block : chain.blocks()) H::add_stored(block, answer);
-  for (const NodeNumber peer : {1, 2, 3, 4}) node.receive(peer, answer);
-  const ReplicaEffects effects = node.take();
+  const ReplicaEffects effects = learner_pulls_both();
   EXPECT_TRUE(names_the_program(effects));
   for (const BlockWrite& write : effects.writes) EXPECT_EQ(write.blocks.size(), 1U) << "not the second one";
 }
@@ -289,44 +292,46 @@ class DecidedRules : public ReplicaRules, public ::testing::WithParamInterface<b
   DecidedRules()
       : ReplicaRules(ledger::proto::CLOCK_WALL,
                      GetParam() ? ledger::proto::PROFILE_PRODUCTION : ledger::proto::PROFILE_REHEARSAL) {
+    // Decisions exist from rules 2 on, so the first block on the disk has brought those.
     node.rules_known = decided.number();
-    node.start({});
+    node.start({first});
   }
-  void enact_with(const BlockPtr& block) {
-    const MemberLog::Configuration& now = chain.genesis().configuration();
-    node.executed(block, ledger::Members{now, ledger::with_rules(now, decided)});
-  }
+  void enact() { node.executed(first, ledger::Members{now, next}); }
 
   const bool in_production = GetParam();
-  const ledger::proto::RulesInForce decided = chain.signed_rules({}, ledger::kProductionRules + 1);
+  const ledger::proto::RulesInForce decided = chain.signed_rules({}, 3);
+  const MemberLog::Configuration now = ledger::with_rules(chain.genesis().configuration(), plan);
+  const MemberLog::Configuration next = ledger::with_rules(now, decided);
+  const BlockPtr first = node.block(node.genesis(), 1, 2, {}, 1, ledger::serialise_canonical(now));
 };
 INSTANTIATE_TEST_SUITE_P(InProduction, DecidedRules, ::testing::Bool(), ::testing::PrintToStringParamName());
 
 TEST_P(DecidedRules, are_proposed_only_if_approved_for_the_chain) {
   node.lead();
-  node.acknowledge(1);
+  node.acknowledge(2);
   (void)node.take();
-  enact_with(node.disk.at(1));
+  enact();
+  node.executed(node.disk.at(2));
   const std::vector<std::string> alarms = node.take().alarms;
   all_know(decided.number());
-  EXPECT_EQ(blocks_after_a_tick(), in_production ? 1U : 2U);
+  EXPECT_EQ(blocks_after_a_tick(), in_production ? 2U : 3U);
   ASSERT_EQ(alarms.size(), in_production ? 1U : 0U);
   if (!in_production) return;
 
   EXPECT_NE(alarms[0].find("not approved for production"), std::string::npos) << alarms[0];
   node.replica->submit(1, node.envelope(), Hurry::kNone);
   node.verify(node.take());
-  ASSERT_EQ(blocks_after_a_tick(), 2U) << "records are still ordered";
-  EXPECT_TRUE(node.disk.at(2)->frame.configuration.empty());
+  ASSERT_EQ(blocks_after_a_tick(), 3U) << "records are still ordered";
+  EXPECT_TRUE(node.disk.at(3)->frame.configuration.empty());
 }
 
 TEST_P(DecidedRules, are_accepted_from_a_leader_only_if_approved_for_the_chain) {
-  const BlockPtr first = node.follow_node_2(1);
   node.receive(2, H::append(1, H::link(first), {}, 1));
-  enact_with(first);
+  enact();
   (void)node.take();
-  node.receive(2,
-               H::append(1, H::link(first), {node.block(H::link(first), 1, 2, {}, 1'000, step(decided))}, 1));
+  node.receive(
+      2, H::append(1, H::link(first),
+                   {node.block(H::link(first), 1, 2, {}, 1'000, ledger::serialise_canonical(next))}, 1));
   const ReplicaEffects effects = node.take();
   EXPECT_EQ(effects.writes.empty(), in_production);
   EXPECT_TRUE(effects.evidence.empty()) << "a later release may approve them";
@@ -341,13 +346,7 @@ class FinalRulesInProduction : public FinalRules {
 // A quorum with a later release has upgraded the chain. This binary's rules of that number may be a draft.
 TEST_F(FinalRulesInProduction, end_a_node_whose_release_does_not_approve_them) {
   node.rules_known = 2;
-  node.start({}, false);
-  node.tick(1'000);
-  (void)node.take();
-  proto::PeerMessage answer = proof_of(2);
-  for (const ledger::Block& block : chain.blocks()) H::add_stored(block, answer);
-  for (const NodeNumber peer : {1, 2, 3, 4}) node.receive(peer, answer);
-  const std::string reason = node.take().outdated.value_or("");
+  const std::string reason = learner_pulls_both().outdated.value_or("");
   EXPECT_NE(reason.find("does not approve for production"), std::string::npos) << reason;
 }
 
