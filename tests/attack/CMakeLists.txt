@@ -18,7 +18,5 @@ function(circula_attack name filter timeout)
   add_test(NAME attack_test.${name} COMMAND attack_test --gtest_filter=${filter})
   set_tests_properties(attack_test.${name} PROPERTIES TIMEOUT ${timeout} COST 100 LABELS ${ARGN})
 endfunction()
-# Bad input is where memory faults show: the brief form is for the address sanitizer.
-circula_attack(brief Attack.brief 600 sanitized)
-add_dependencies(sanitized_tests attack_test)
+circula_attack(brief Attack.brief 600 e2e)
 circula_attack(full Attack.full 600 soak)

@@ -73,7 +73,7 @@ TEST_F(Founding, by_hand_ends_with_a_record_that_is_final) {
   EXPECT_EQ(submitted.exit, 0) << submitted.err;
   EXPECT_EQ(value_at(submitted.out, "/status"), "final") << submitted.out;
   const Ended rules = at_home("a", {"rules", "plan", "2", "-o", file("rules.json")});
-  EXPECT_NE(rules.err.find("a production chain keeps rules 1 until then"), std::string::npos) << rules.err;
+  EXPECT_NE(rules.err.find("a production chain stays on rules 1"), std::string::npos) << rules.err;
 }
 
 // The first block of commands below a heading of the manual, without comments.
