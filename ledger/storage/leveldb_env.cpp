@@ -39,6 +39,7 @@ Status failed(FailureLatch& latch, const std::string& action, const std::string&
 }
 
 Status sync_names(DiskCalls& disk, FailureLatch& latch, const std::string& directory) {
+  if (latch.tripped()) return refused(latch);
   if (const auto synced = sync_directory(disk, directory); !synced) {
     latch.trip(synced.error());
     return refused(latch);
@@ -126,14 +127,12 @@ class WritableFile final : public leveldb::WritableFile {
   }
 
   Status Flush() override {
-    if (latch_.tripped()) return refused(latch_);
     Status status = write(buffer_.data(), buffer_.size());
     buffer_.clear();
     return status;
   }
 
   Status Sync() override {
-    if (latch_.tripped()) return refused(latch_);
     if (Status status = Flush(); !status.ok()) return status;
     if (room_end_ <= bytes_ && unsynced_bytes_ <= kSmallRecordBytesMax && file_.path_.ends_with(".log")) {
       if (Status status = make_room(); !status.ok()) return status;
@@ -149,7 +148,9 @@ class WritableFile final : public leveldb::WritableFile {
   }
 
  private:
+  // Each of these checks the latch again, because another thread can trip it between two of them.
   Status write(const char* data, std::size_t size) {
+    if (latch_.tripped()) return refused(latch_);
     if (write_all(file_.disk_, file_.file_.number(), data, size) != 0) {
       return failed(latch_, "write", file_.path_);
     }
@@ -160,6 +161,7 @@ class WritableFile final : public leveldb::WritableFile {
   }
 
   Status sync() {
+    if (latch_.tripped()) return refused(latch_);
     if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
     unsynced_bytes_ = 0;
     return Status::OK();
@@ -167,6 +169,7 @@ class WritableFile final : public leveldb::WritableFile {
 
   // A short write makes less of it.
   Status make_room() {
+    if (latch_.tripped()) return refused(latch_);
     const crypto::Bytes room(kLogRoomBytes, kLogRoomByte);
     const ssize_t made = file_.disk_.pwrite(file_.file_.number(), room.data(), room.size(), bytes_);
     if (made < 0) return failed(latch_, "write", file_.path_);
@@ -177,6 +180,7 @@ class WritableFile final : public leveldb::WritableFile {
 
   // Synced before the next log has a byte: version 0.1.0 would take room in an older log for corruption.
   Status drop_room() {
+    if (latch_.tripped()) return refused(latch_);
     if (file_.disk_.ftruncate(file_.file_.number(), bytes_) != 0) return failed(latch_, "cut", file_.path_);
     return sync();
   }

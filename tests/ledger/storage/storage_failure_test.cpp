@@ -9,6 +9,8 @@
 #include <random>
 #include <set>
 
+#include "ledger/storage/durable_file.h"
+#include "ledger/storage/leveldb_env.h"
 #include "ledger/storage/leveldb_storage.h"
 #include "ledger/storage/log_scan.h"
 #include "tests/ledger/faulty_disk.h"
@@ -355,6 +357,35 @@ TEST(StorageFailure, makes_the_name_of_a_file_durable_before_its_content_and_bef
   const std::lock_guard lock(mutex);
   EXPECT_GT(tables, 2);
   EXPECT_GT(edits, 4);
+}
+
+// Creating, syncing, closing and renaming a file each take several calls. Another thread can fail between any
+// two of them.
+TEST(StorageFailure, a_failure_on_another_thread_stops_a_step_before_its_next_call) {
+  // Returns the number of calls that changed the disk.
+  const auto calls_with_failure_during = [](int failing_call) {
+    test::ScratchDirectory scratch;
+    test::FaultyDisk disk;
+    FailureLatch latch(nullptr);
+    int calls = 0;
+    disk.fault = [&](test::Call call, const std::string&) -> std::optional<int> {
+      if (call != test::Call::kClose && ++calls == failing_call)
+        latch.trip(disk_error("write", "another file"));
+      return std::nullopt;
+    };
+    LevelDbEnv env(disk, latch, nullptr);
+    const std::string path = (scratch.path() / "000003.log").string();
+    leveldb::WritableFile* opened = nullptr;
+    if (!env.NewWritableFile(path, &opened).ok()) return calls;
+    const std::unique_ptr<leveldb::WritableFile> file(opened);
+    const bool all_done = file->Append("first").ok() && file->Sync().ok() && file->Append("second").ok() &&
+                          file->Close().ok() && env.RenameFile(path, path + ".old").ok();
+    EXPECT_TRUE(all_done || latch.tripped());
+    return calls;
+  };
+  const int all_calls = calls_with_failure_during(0);
+  ASSERT_EQ(all_calls, 10);
+  for (int call = 1; call <= all_calls; ++call) EXPECT_EQ(calls_with_failure_during(call), call);
 }
 
 // Each kind of call fails once, at some point, at open or under load. After that nothing more is written or
