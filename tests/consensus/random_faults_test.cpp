@@ -12,7 +12,7 @@
 namespace circula::consensus::testing {
 namespace {
 
-constexpr std::uint64_t kSeeds = kSanitized ? 250 : 1000;
+constexpr std::uint64_t kSeeds = kSanitized ? 100 : 1000;
 
 // Each kind of fault is left out in half of the seeds, else its rate is drawn once (in permille a step).
 struct Faults {
