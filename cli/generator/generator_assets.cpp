@@ -175,6 +175,7 @@ void certify(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   year.diary.write(8, body, {&registrar.cdo()});
   open_tables(year, asset, body.issue());
   ++year.truth.counts["certificates"];
+  year.certified_provinces.insert(asset.province);
   if (!asset.dormant_in.empty()) return;
   year.assets.push_back(asset);
   GeneratedAsset& certified = year.assets.back();
@@ -256,6 +257,7 @@ void apply_for(GeneratorYearPlan& year, std::size_t number) {
   const proto::AssetRegister body = register_body(year, number, asset);
   asset.title = body.description().title();
   asset.grade = body.description().grade();
+  asset.province = body.description().region().substr(0, 2);
   if (number % 16 == 3) {
     year.diary.write(6, body, {&asset.applicant->finance()}, Code::E_POLICY,
                      "registration signed by a finance key");
@@ -327,7 +329,6 @@ proto::AssetDescription plain_description(std::uint64_t seed, const std::string&
 }
 
 void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to_day) {
-  year.truth.labels["dormant region"].assign(std::begin(kDormantRegions), std::end(kDormantRegions));
   const auto assets = static_cast<std::int64_t>(year.scaled(2'600));
   for (std::int64_t number = 0; number < assets; ++number) {
     year.at_day(from_day + number * (to_day - from_day) / assets,
@@ -342,6 +343,15 @@ void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to
                                              static_cast<std::int64_t>(transfers);
     year.at_day(day, [&year, number] { some_transfer(year, number); });
   }
+}
+
+// These can differ from kDormantRegions: an application can be refused, and not every asset gets an agreement.
+void label_dormant_provinces(GeneratorYearPlan& year) {
+  std::set<std::string> dormant = year.certified_provinces;
+  for (const GeneratedAsset& asset : year.assets) {
+    if (asset.versions > 0) dormant.erase(asset.province);
+  }
+  year.truth.labels["dormant region"].assign(dormant.begin(), dormant.end());
 }
 
 }  // namespace circula::cli

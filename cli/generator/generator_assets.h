@@ -18,6 +18,7 @@ namespace circula::cli {
 struct GeneratedAsset {
   ledger::ShortId id{};
   std::string title;
+  std::string province;
   const GeneratedOrganisation* applicant = nullptr;
   const GeneratedOrganisation* home = nullptr;  // the exchange where all who share its income have accounts
   std::uint32_t grade = 0;
@@ -57,6 +58,7 @@ struct GeneratorYearPlan {
   std::deque<GeneratedProduct> products;
   std::vector<const GeneratedOrganisation*> homes;  // the exchange of each trader: the active ones more often
   std::set<const GeneratedOrganisation*> sold_in_parts = {};  // to stay below what two finance keys must sign
+  std::set<std::string> certified_provinces = {};
   // Income is counted apart by where it comes from, as the ledger does; all agreements stand in both.
   ledger::RevenueScenario posted, reported;
 
@@ -68,6 +70,8 @@ struct GeneratorYearPlan {
 
 // Registrations from one day of the year to another, with all that follows from them.
 void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to_day);
+// Labels the provinces that have certified assets but use none of them. Call it at the end of the year.
+void label_dormant_provinces(GeneratorYearPlan& year);
 
 // Who holds most of a right, and the keys of all its holders, the largest one's first.
 [[nodiscard]] const GeneratedOrganisation& main_holder(const GeneratorYearPlan& year, const RightName& right);

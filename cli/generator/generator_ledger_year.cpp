@@ -222,6 +222,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
       result.truth.income[oid] += static_cast<std::int64_t>(total);
   }
   hide_a_fen(year);
+  label_dormant_provinces(year);
   result.truth.counts["records"] = result.truth.records.size();
   result.truth.counts["envelopes"] = result.envelopes.size();
   return result;

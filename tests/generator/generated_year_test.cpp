@@ -3,15 +3,18 @@
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>
+#include <map>
 #include <memory>
 #include <set>
 
 #include "cli/generator/generator_ledger_year.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/income.pb.h"
+#include "ledger/assets/asset.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/families.h"
@@ -121,6 +124,30 @@ GeneratorPlan plan_for(const ScriptedChain& chain, std::uint64_t seed) {
           .rules = chain.genesis->message().rules()};
 }
 
+// Provinces with certified assets, none of which has an agreement.
+std::vector<std::string> dormant_provinces(const ledger::Ledger& chain) {
+  constexpr std::size_t kAll = 10'000;
+  const ledger::Subjects agreements = chain.subjects("agreement/", "", kAll).value();
+  std::set<ledger::SubjectKey> used;
+  for (const auto& [key, subject] : agreements) {
+    proto::AgreementState agreement;
+    if (std::ranges::count(key, '/') == 1 && agreement.ParseFromString(subject.fields))
+      used.insert("asset/" + crypto::to_hex(crypto::as_bytes(agreement.product())));
+  }
+  const ledger::Subjects assets = chain.subjects("asset/", "", kAll).value();
+  std::map<std::string, bool> in_use;
+  for (const auto& [key, subject] : assets) {
+    proto::AssetState asset;
+    if (asset.ParseFromString(subject.fields) && asset.status() == proto::ASSET_STATUS_CERTIFIED)
+      in_use[asset.description().region().substr(0, 2)] |= used.contains(key);
+  }
+  std::vector<std::string> dormant;
+  for (const auto& [province, is_used] : in_use) {
+    if (!is_used) dormant.push_back(province);
+  }
+  return dormant;
+}
+
 struct Generated {
   std::uint32_t rules;
   std::uint64_t seed;
@@ -183,11 +210,14 @@ TEST_P(GeneratedYearTest, comes_out_as_its_truth_says) {
         balance_minor);
   }
   EXPECT_GT(truth.counts.at("contracts on the exchange"), 10U);
+  EXPECT_EQ(truth.hidden("dormant region"), dormant_provinces(*chain.chain));
 }
 
+// With seed 4 the only application of a province is refused; with seed 13 a fourth province is dormant.
 INSTANTIATE_TEST_SUITE_P(Seeds, GeneratedYearTest,
                          testing::Values(Generated{1, 1}, Generated{1, 2}, Generated{1, 3}, Generated{1, 4},
-                                         Generated{1, 5}, Generated{2, 1}, Generated{2, 2}, Generated{2, 3}));
+                                         Generated{1, 5}, Generated{2, 1}, Generated{2, 2}, Generated{2, 3},
+                                         Generated{2, 4}, Generated{2, 13}));
 
 TEST(GeneratedYear, is_the_same_for_the_same_seed_and_another_for_another) {
   ScriptedChain chain;
