@@ -323,10 +323,12 @@ void World::check_latency() {
     sent_.push_back({envelope->records()[0].id, envelope->id(), std::nullopt, 0});
     victim.submit(sent_.size(), envelope);
   }
-  // While words that a leader said before it stepped down arrive, it seems to be there.
-  const std::uint64_t old_words_us =
+  // A handover crosses the slow links five times: a round trip to measure them, another to bring the successor
+  // up to date, and the request to campaign.
+  constexpr std::uint64_t kHandoverMessages = 5;
+  const std::uint64_t slow_message_us =
       slow_links_ == 0 ? 0 : kSlowFactor * (plan_.delay_min_us + 2 * plan_.delay_mean_us);
-  run_until(now_us_ + kElectionsUs + old_words_us);
+  run_until(now_us_ + kElectionsUs + kHandoverMessages * slow_message_us);
   const std::uint64_t height = report_.commits;
   const std::uint64_t after_us = slowest_us(kMeasureUs);
   if (report_.commits == height)
