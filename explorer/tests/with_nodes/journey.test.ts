@@ -89,6 +89,8 @@ describe.skipIf(!program || !chromiumPath)(
     /** Signs in, and goes on to a page that the header names. */
     async function signIn(member: string, locale: string, to: string) {
       const page = await open(demo.run(member, "page").trim(), locale);
+      // Visitors see some of these links too, and following one too early abandons the sign-in.
+      await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
       await page.getByRole("navigation").locator(`a[href='#/${to}']`).click();
       return page;
     }
