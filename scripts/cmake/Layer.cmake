@@ -4,8 +4,27 @@ include(GoogleTest)
 # unnamed namespaces must differ. The preset `debug` compiles each alone and says when one lacks an include.
 option(CIRCULA_TOGETHER "Compile groups of files together" ON)
 
-# circula_together(TARGET files...): ten files of the target at once. CMake's own unity build names files by absolute
-# paths, and the compiler cache would serve no other clone.
+# circula_group_size(OUT files...): the size of the first group, at most 13 files. The group ends before the candidate
+# whose name has the lowest hash, so a new file changes only nearby groups and the rest stay in the compiler cache.
+function(circula_group_size out)
+  list(LENGTH ARGN size)
+  if(size GREATER 13)
+    set(lowest "g")
+    foreach(candidate RANGE 7 13)
+      list(GET ARGN ${candidate} file)
+      get_filename_component(name ${file} NAME)
+      string(MD5 hash ${name})
+      if(hash STRLESS lowest)
+        set(lowest ${hash})
+        set(size ${candidate})
+      endif()
+    endforeach()
+  endif()
+  set(${out} ${size} PARENT_SCOPE)
+endfunction()
+
+# circula_together(TARGET files...): about ten files of the target at once. CMake's own unity build names files by
+# absolute paths, and the compiler cache would serve no other clone.
 function(circula_together target)
   if(NOT CIRCULA_TOGETHER)
     return()
@@ -13,7 +32,8 @@ function(circula_together target)
   set(rest ${ARGN})
   set_source_files_properties(${rest} PROPERTIES HEADER_FILE_ONLY ON)
   while(rest)
-    list(SUBLIST rest 0 10 files)
+    circula_group_size(size ${rest})
+    list(SUBLIST rest 0 ${size} files)
     list(REMOVE_ITEM rest ${files})
     set(includes "")
     foreach(file ${files})
