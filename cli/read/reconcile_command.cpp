@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/client/names.h"
 #include "cli/client/proven_answer.h"
 #include "cli/read/proven_statement.h"
 #include "cli/read/reconciliation.h"

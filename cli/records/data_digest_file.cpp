@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "cli/shell/local_file.h"
+#include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/hmac.h"

@@ -4,6 +4,7 @@
 #include "ledger/assets/objection.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/title.pb.h"
+#include "ledger/values/object_id.h"
 #include "node/views/related_lists.h"
 
 namespace circula::node::api {
@@ -31,7 +32,7 @@ std::optional<Title> title_with_id(const Backend& backend, const std::string& by
   return Title{maker->profile().region(), maker->profile().industry(), product->registrar()};
 }
 
-std::optional<Title> title_of(const Backend& backend, const SubjectKey& key) {
+std::optional<Title> title_behind(const Backend& backend, const SubjectKey& key) {
   switch (ledger::kind_of(key)) {
     case SubjectKind::kAsset:
     case SubjectKind::kProduct:
@@ -54,7 +55,7 @@ std::optional<Title> title_of(const Backend& backend, const SubjectKey& key) {
 std::function<bool(const SubjectKey&)> looks_after(const Backend& backend, const Caller& caller) {
   if (!caller.reads_everything() && !caller.is_regulator_in_part() && !caller.is_registrar()) return {};
   return [&](const SubjectKey& key) {
-    const auto title = title_of(backend, key);
+    const auto title = title_behind(backend, key);
     return title && (caller.supervises(title->region, title->industry) ||
                      (caller.is_registrar() && caller.has_titles_of(title->registrar)));
   };
