@@ -2,85 +2,31 @@ import { readFileSync } from "node:fs";
 import { referenceDigest, toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { compare, type LedgerMovement } from "../src/pages/month/bank/compare.ts";
-import { readStatement, UnreadableStatement } from "../src/pages/month/bank/statement.ts";
 import { nodes, status } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
-
-const bytes = (text: string) => new TextEncoder().encode(text);
-const read = (text: string) => readStatement(bytes(text), "CNY");
-
-test("a bank's CSV is read with its own headings, below a title, with sums left out", () => {
-  const { movements, closingMinor } = read(
-    "Account 4711\nDate;Reference;Amount;Balance\n" +
-      '2026-04-22;"t – 1";300,000.00;300,000.00\n2026/4/24;T-2;-1,000.00;299,000.00\n;;299,000.00;\n',
-  );
-  expect(movements).toEqual([
-    { row: 3, day: "2026-04-22", amountMinor: 30_000_000n, references: ["t – 1"] },
-    { row: 4, day: "2026-04-24", amountMinor: -100_000n, references: ["T-2"] },
-  ]);
-  expect(closingMinor).toBe(29_900_000n);
-});
-
-test("Chinese banks write two columns for amounts, in GB 18030", () => {
-  // "交易日期,流水号,收入,支出" and a row, as such a bank encodes them
-  const heading = Buffer.from("bdbbd2d7c8d5c6da2cc1f7cbaebac52ccad5c8eb2cd6a7b3f6", "hex");
-  const row = bytes("\n20260424,77,,12.5\n");
-  const { movements } = readStatement(new Uint8Array([...heading, ...row]), "CNY");
-  expect(movements).toEqual([{ row: 2, day: "2026-04-24", amountMinor: -1250n, references: ["77"] }]);
-});
-
-test("what can be read in two ways is refused, and its row named", () => {
-  expect(() => read("Date,Reference,Amount\n04/05/2026,T-1,1.00\n")).toThrow("2: 04/05/2026");
-  expect(() => read('Date,Reference,Amount\n2026-05-04,T-1,"1.234,50"\n')).toThrow("2: 1.234,50");
-  expect(() => read("Name,Town\nA,B\n")).toThrow(UnreadableStatement);
-});
-
-test("lines are paired by reference, then by amount, and what is left is missing", () => {
-  const ledger = (day: string, amountMinor: bigint, reference: string): LedgerMovement => ({
-    day,
-    amountMinor,
-    reference: toHex(referenceDigest(reference).digest),
-    id: reference,
-  });
-  const own = (row: number, day: string, amountMinor: bigint, reference: string) => ({
-    row,
-    day,
-    amountMinor,
-    references: [reference],
-  });
-  const { agree, differences } = compare(
-    [
-      own(1, "2026-04-02", 500n, "t - 1"),
-      own(2, "2026-04-03", 700n, "T-2"),
-      own(3, "2026-04-04", 900n, "salary"),
-      own(4, "2026-04-20", 1n, "fee"),
-    ],
-    [
-      ledger("2026-04-01", 500n, "T-1"),
-      ledger("2026-04-03", 701n, "T-2"),
-      ledger("2026-04-09", 900n, "T-3"),
-      ledger("2026-04-10", 30n, "T-4"),
-      // Booked after the statement ends.
-      ledger("2026-04-21", 40n, "T-5"),
-    ],
-  );
-  expect(agree).toBe(1);
-  expect(differences.map(({ kind, own, ledger }) => [kind, own?.row, ledger?.id])).toEqual([
-    ["other_amount", 2, "T-2"],
-    ["other_reference", 3, "T-3"],
-    ["missing_at_bank", undefined, "T-4"],
-    ["missing_in_ledger", 4, undefined],
-  ]);
-});
 
 /** What a node has answered an exchange that closes April on 4 May 2026, when what was open has been settled and paid. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/month.json", import.meta.url), "utf8"));
 const history = "/v1/history/account/bank/919900000000000018@919900000000000018/CNY";
+const movement = (kind: string, day: string, amount_minor: string, reference: string) => ({
+  kind,
+  id: `${kind}-1`,
+  amount_minor,
+  value_date: day,
+  posting_date: "2026-05-03",
+  bank_reference: toHex(referenceDigest(reference).digest),
+});
 const answers = {
   ...recorded,
   // For whatever period a statement covers.
   [history]: recorded[`${history}?limit=1000&from=2026-04-17&to=2026-05-04`],
+  [`${history}?to=2026-03-27&order=desc&limit=1`]: { rows: [] },
+  [history.replace("history", "movements")]: {
+    rows: [
+      movement("deposit", "2026-04-22", "30000000", "T-1"),
+      movement("payout", "2026-04-24", "-100000", "T-2"),
+    ],
+  },
   "/v1/status": status,
   "/v1/nodes": nodes,
 };
@@ -93,7 +39,10 @@ describePages("month's end", (pages) => {
     return page;
   };
   const drop = (page: Page, name: string, text: string) =>
-    page.locator("main input[type=file]").setInputFiles({ name, mimeType: "", buffer: Buffer.from(text) });
+    page
+      .locator("main input[type=file]")
+      .first()
+      .setInputFiles({ name, mimeType: "", buffer: Buffer.from(text) });
 
   test("says what is open and what the bank should have, and proves it", async () => {
     const page = await open();
@@ -165,14 +114,36 @@ describePages("month's end", (pages) => {
     await page.getByText("2 lines agree, 1 differs.").waitFor();
     await page.getByRole("row", { name: /^missing in the ledger .*FEE-9.*−12.50/ }).waitFor();
     await drop(page, "april.pdf", "%PDF-1.7");
-    await page.getByText("“april.pdf” cannot be read").waitFor();
+    await page.getByText("“april.pdf” cannot be read: this is a file in PDF format").waitFor();
+    expect(await page.getByText(/lines agree|Your bank has/).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
+  });
+
+  test("asks for unknown columns, compares the whole month, and reuses the answers as a profile", async () => {
+    const page = await open();
+    const file = "Tag;Reference;Amount\n22.4.2026;T-1;300.000,00\n";
+    await drop(page, "april.csv", file);
+    await page.getByText("Set “Columns” below").waitFor();
+    await page.getByLabel("Date", { exact: true }).fill("Tag");
+    await page.keyboard.press("Tab");
+    await page.getByText("Period compared: 1 Apr 2026 to 30 Apr 2026.").waitFor();
+    await page.getByRole("row", { name: /^missing at the bank .*−1,000.00/ }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save as a profile" }).click();
+    const profile = await (await saved).path();
+    expect(JSON.parse(readFileSync(profile, "utf8"))).toEqual({ columns: { date: "Tag" } });
+    await page.reload();
+    await drop(page, "april.csv", file);
+    await page.getByLabel("Load a profile").setInputFiles(profile);
+    await page.getByText("1 line agrees, 1 differs.").waitFor();
   });
 
   test("reads camt.053, also in Chinese and on a phone", async () => {
     const page = await open({ language: "zh", width: 390, dark: true });
     const balance = (code: string, amount: string) =>
-      `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp><Amt Ccy="CNY">${amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd></Bal>`;
+      `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp><Amt Ccy="CNY">${amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>2026-04-24</Dt></Dt></Bal>`;
     const entry =
       '<Ntry><Amt Ccy="CNY">1000.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><BookgDt><Dt>2026-04-24</Dt></BookgDt>' +
       "<AcctSvcrRef>T-2</AcctSvcrRef></Ntry>";

@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "node/api/access.h"
+#include "node/api/bank_movements.h"
 #include "node/api/context.h"
 #include "node/api/parameters.h"
 #include "node/api/readable.h"
@@ -189,9 +190,11 @@ ledger::Result<json::array> bare_rows(const Backend& backend, HistoryRows rows) 
 struct HistoryForm {
   std::string_view path;
   ledger::Result<json::array> (*rows)(const Backend&, HistoryRows);
+  std::string_view key_prefix = {};  // of the subjects that have this form
 };
 constexpr HistoryForm kWhole{"/v1/history/", whole_rows};
 constexpr HistoryForm kLines{"/v1/lines/", bare_rows};
+constexpr HistoryForm kMovements{"/v1/movements/", bank_movements, "account/bank/"};
 
 Answer history(const Context& context, const HistoryForm& form, std::string_view kind,
                const Request& request) {
@@ -200,6 +203,9 @@ Answer history(const Context& context, const HistoryForm& form, std::string_view
   if (!limit) return limit.error();
   auto found = readable(backend, kind, request);
   if (!found) return found.error();
+  if (!found->key.starts_with(form.key_prefix))
+    return error(Code::E_REQUEST, "this route requires a subject below " + std::string(form.key_prefix),
+                 "id");
   auto span = read_span(backend, request, *found);
   if (!span) return span.error();
   const std::uint64_t count = std::min<std::uint64_t>(*limit, span->end - span->begin - span->at);
@@ -370,6 +376,8 @@ Routes subject_routes(const ContextPtr& context) {
     add(kWhole, {"get" + title + "History", "What happened to a subject of kind " + name, "History"});
     if (kind.kind == ledger::SubjectKind::kAccount || kind.kind == ledger::SubjectKind::kIncome)
       add(kLines, {"get" + title + "Lines", "Of its history only what a statement needs", "Lines"});
+    if (kind.kind == ledger::SubjectKind::kAccount)
+      add(kMovements, {"getBankMovements", "Postings of a bank account, with value dates", "BankMovements"});
   }
   return routes;
 }

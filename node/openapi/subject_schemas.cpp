@@ -49,6 +49,12 @@ Schemas subject_schemas() {
       {"Lines", page_of_history("The lines of an income or an account, as they are proven, and their times",
                                 object({has("seq", decimal()), has("index", decimal()),
                                         has("time_ms", decimal()), has("bytes", base64url())}))},
+      {"BankMovements",
+       page_of_history(
+           "Postings of an exchange's account at its settlement bank",
+           object({has("index", decimal()), has("kind", word_of({"deposit", "correction", "payout"})),
+                   has("id", text()), has("amount_minor", decimal()), has("posting_date", text()),
+                   has("value_date", text()), has("bank_reference", hex())}))},
       {"HistoryRow",
        together(object({has("seq", decimal()), has("index", decimal()), has("height", decimal()),
                         time("time"), has("source", word_of({"record", "due", "genesis"})),

@@ -21,6 +21,11 @@ add_library(csv INTERFACE)
 target_include_directories(csv SYSTEM INTERFACE ${CSV_INCLUDE_DIR})
 target_link_libraries(csv INTERFACE ${CSV_LIBRARY})
 
+# Bank statements: regular expressions in linear time, .xlsx and .xls.
+find_library(RE2_LIBRARY re2 REQUIRED)
+find_library(ZIP_LIBRARY zip REQUIRED)
+find_library(FREEXL_LIBRARY freexl REQUIRED)
+
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 add_library(mustache INTERFACE)
 target_include_directories(mustache SYSTEM INTERFACE ${MUSTACHE_INCLUDE_DIR})

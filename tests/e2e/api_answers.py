@@ -103,6 +103,9 @@ def read_subjects(caller):
                 caller.call(f"get{name}Proof", "?history=1", id=one)
             if kind in ("account", "income"):
                 caller.call(f"get{name}Lines", "?limit=1", id=one)
+        if kind == "account":
+            for one in ids[0], next(one for one in ids if one.startswith("bank/")):
+                caller.call("getBankMovements", id=one)
         for client in "public", "merchant":
             caller.call(f"get{name}", client=client, id=ids[0])
         caller.call(f"get{name}", id="none")

@@ -213,6 +213,57 @@ TEST_F(MoneyMistakes, a_banks_own_list_says_which_line_is_missing_where) {
   }
 }
 
+TEST_F(MoneyMistakes, reconcile_checks_the_period_and_the_balances_and_reads_the_ledgers_exports) {
+  const auto reconcile = [this](const std::string& name, Words more = {}) {
+    more.insert(more.begin(), {"reconcile", file(name), "--json"});
+    return as("exchange-a", more);
+  };
+  ASSERT_EQ(deposit("T-1").exit, 0);
+  const std::string wrong = value_at(deposit("T-2").out, "/id");
+  ASSERT_EQ(as("bank", {"submit", "deposit", "correct", wrong, "--reason", "misread", "--owner", "@vendor-b",
+                        "--amount", "5.00"})
+                .exit,
+            0);
+  const Ended payout = as("buyer", {"submit", "payout", "order", "--exchange", "@exchange-a", "--amount",
+                                    "3.00", "--account", "account 7", "--json"});
+  ASSERT_EQ(as("bank", {"submit", "payout", "paid", value_at(payout.out, "/id"), "--reference", "P-1"}).exit,
+            0);
+
+  // The file lacks both deposits, which were recorded years after their value date.
+  write_text(file("short.csv"), "Tag,Reference,Amount\n2020-01-20,P-1,-3.00\n");
+  const Ended days = reconcile("short.csv", {"--column", "date=Tag", "--save-profile", file("bank.json")});
+  EXPECT_EQ(value_at(days.out, "/period/from"), "2020-01-20") << days.err;
+  EXPECT_EQ(value_at(days.out, "/unchecked/0/posted_minor"), "1000");
+  const Ended month = reconcile("short.csv", {"--profile", file("bank.json"), "--month", "2020-01"});
+  EXPECT_EQ(month.exit, 8) << month.err;
+  EXPECT_EQ(value_at(month.out, "/agree"), "1");
+  EXPECT_EQ(value_at(month.out, "/differences/1/posted_minor"), "500");
+  EXPECT_EQ(
+      value_at(reconcile("short.csv", {"--profile", file("bank.json"), "--month", "2020-02"}).err, "/code"),
+      "E_USAGE");
+
+  write_text(file("balance.csv"), "Date,Reference,Amount,Balance\n2020-01-20,P-1,-3.00,12.01\n");
+  EXPECT_EQ(value_at(reconcile("balance.csv", {"--save-profile", file("balance.csv")}).err, "/code"),
+            "E_FILE");
+  const Ended balance = reconcile("balance.csv");
+  EXPECT_EQ(balance.exit, 8);
+  EXPECT_EQ(value_at(balance.out, "/differences/0/difference"), "another opening balance") << balance.out;
+
+  for (const char* name : {"export.csv", "export.xml"}) {
+    const Ended exported = as("exchange-a", {"statement", "--account", "--kind", "bank", "--exchange",
+                                             "@exchange-a", "--from", "2021-01-01", "-o", file(name)});
+    ASSERT_EQ(exported.exit, 0) << exported.err;
+    const Ended own = reconcile(name);
+    EXPECT_EQ(own.exit, 0) << own.err << own.out;
+    EXPECT_EQ(value_at(own.out, "/agree"), "5") << own.out;
+  }
+
+  write_text(file("members.csv"), "Member,Balance\n@buyer,7.00\n@vendor-b,5.00\nTotal,12.00\n");
+  EXPECT_EQ(value_at(reconcile("members.csv").out, "/agree"), "2");
+  EXPECT_EQ(value_at(reconcile("members.csv", {"--month", "2021-01"}).out, "/differences/0/ledger_minor"),
+            "0");
+}
+
 TEST_F(MoneyMistakes, an_audit_of_the_running_node_goes_on_where_the_last_one_ended) {
   const Words audit{"audit", "--continue", file("last.audit"), "--json"};
   const Ended first = as("regulator", audit);

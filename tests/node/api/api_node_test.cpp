@@ -186,6 +186,7 @@ TEST_F(ApiNode, the_page_for_people_names_every_route) {
     for (const std::string family : {"/v1/subjects/", "/v1/history/", "/v1/lines/", "/v1/proofs/"}) {
       if (pattern.starts_with(family)) pattern = family + "{kind}/{id…}";
     }
+    if (pattern.starts_with("/v1/movements/")) pattern = "/v1/movements/account/{id…}";
     if (pattern == "/tile/{tile*}") pattern = "/tile/{L}/{N}";
     EXPECT_NE(page.str().find(std::string(to_string(route.method)) + " " + pattern), std::string::npos)
         << to_string(route.method) << " " << pattern;

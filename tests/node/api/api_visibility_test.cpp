@@ -154,6 +154,7 @@ class ApiVisibility : public testing::ApiServer {
     }
     for (const std::string name : {"account", "income"})
       all["GET /v1/lines/" + name + "/{id*}"] = subject("/v1/lines/", name);
+    all["GET /v1/movements/account/{id*}"] = subject("/v1/movements/", "account");
     return all;
   }
 

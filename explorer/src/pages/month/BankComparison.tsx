@@ -1,81 +1,145 @@
-import { parseAmount, plainAmount } from "circula";
-import { useState } from "preact/hooks";
+import { plainAmount } from "circula";
+import type { JSX } from "preact";
+import { useMemo, useState } from "preact/hooks";
 import { money } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
 import { Field, Mistake } from "../../components/Field.tsx";
 import { useDrop } from "../../drop.ts";
-import { lastMoment } from "../../time.ts";
-import { readStatement, type Statement, UnreadableStatement } from "./bank/statement.ts";
+import { language } from "../../language.ts";
+import { useLoaded } from "../../loaded.ts";
+import { day as dayText, lastMoment } from "../../time.ts";
+import { AmountParser } from "./bank/cell_amount.ts";
+import { Comparison } from "./bank/comparison.ts";
+import { contains, type DayRange, dayOf, msPerDay, wholeMonths, widened } from "./bank/days.ts";
+import { readLedgerAccount } from "./bank/ledger_account.ts";
+import type { Profile } from "./bank/read_options.ts";
+import { Refusal } from "./bank/refusal.ts";
+import type { Statement } from "./bank/statement.ts";
+import { readStatement } from "./bank/statement_file.ts";
+import { limits } from "./bank/vocabulary.ts";
+import { words } from "./bank/words.ts";
 import { Differences } from "./Differences.tsx";
 import type { Books } from "./load.ts";
-import { words } from "./words.ts";
+import { ReadingOptions } from "./ReadingOptions.tsx";
 
-const mostBytes = 32 * 1024 * 1024;
-
-/** What the exchange's own bank says beside what the ledger says. It stays in the browser. */
-export function BankComparison({ books }: { books: Books }) {
+/** Compares a typed closing balance, or a bank statement, with the ledger. The file stays in the browser. */
+export function BankComparison({ books }: { books: Books }): JSX.Element {
   const say = words();
-  const { currency, parts, isOver, endMs } = books;
-  const [typed, setTyped] = useState("");
-  const [statement, setStatement] = useState<Statement>();
-  const [mistake, setMistake] = useState<string>();
-  const closing = closingIn(typed, currency);
+  const { exchange, currency, month } = books;
+  const [file, setFile] = useState<{ name: string; bytes: Uint8Array }>();
+  const [profile, setProfile] = useState<Profile>({});
+  const [skipRows, setSkipRows] = useState<readonly number[]>([]);
+  const [typed, setTyped] = useState<string>();
 
-  const take = async (files: FileList | null | undefined) => {
-    const [file] = files ?? [];
-    if (!file) return;
-    try {
-      if (file.size > mostBytes) throw new UnreadableStatement(`> ${mostBytes}`);
-      const read = readStatement(new Uint8Array(await file.arrayBuffer()), currency);
-      setStatement(read);
-      setMistake(undefined);
-      if (read.closingMinor !== undefined) setTyped(plainAmount(read.closingMinor, currency));
-    } catch (fault) {
-      if (!(fault instanceof UnreadableStatement)) throw fault;
-      setMistake(say.unreadable(file.name, fault.message));
-    }
+  const read = useMemo(
+    () => file && orRefusal(() => readStatement(file.bytes, { ...profile, currency, skipRows })),
+    [file, profile, currency, skipRows],
+  );
+  const [refusal, statement] = read instanceof Refusal ? [read, undefined] : [undefined, read];
+  const loaded = useLoaded(
+    async (signal) => {
+      if (!statement) return undefined;
+      const period = periodOf(statement, month);
+      const account = await readLedgerAccount(
+        `account/bank/${exchange}@${exchange}/${currency}`,
+        period,
+        signal,
+      );
+      return { statement, comparison: new Comparison(statement, account, period) };
+    },
+    [statement, month],
+  );
+  const comparison = loaded.value?.statement === statement ? loaded.value?.comparison : undefined;
+
+  const take = async (files: FileList | null | undefined): Promise<void> => {
+    const [chosen] = files ?? [];
+    if (!chosen) return;
+    // A dropped folder cannot be read, and is reported like an empty file.
+    const content = await chosen
+      .slice(0, limits.file_bytes + 1)
+      .arrayBuffer()
+      .catch(() => new ArrayBuffer(0));
+    setFile({ name: chosen.name, bytes: new Uint8Array(content) });
+    setSkipRows([]);
+    setTyped(undefined);
   };
   useDrop(take);
 
+  const text = typed ?? (comparison?.bank ? plainAmount(comparison.bank.closingMinor, currency) : "");
+  const closing = text && orRefusal(() => new AmountParser(currency, ".").parse({ text }, {}));
+  const monthEnd = books.isOver ? say.closing(lastMoment(books.endMs)) : say.balanceNow;
   return (
     <section class="fields">
-      <h2>{say.yourBank}</h2>
+      <h2>{say.title}</h2>
       <Field
-        name={isOver ? say.closing(lastMoment(endMs)) : say.balanceNow}
-        mistake={closing === "unreadable" ? say.noAmount(money(123_456_789n, currency)) : undefined}
+        name={comparison ? say.closing(dayText(comparison.period.last * msPerDay)) : monthEnd}
+        mistake={closing instanceof Refusal ? say.invalidAmount(money(123_456_789n, currency)) : undefined}
       >
         <input
           inputMode="decimal"
           autocomplete="off"
-          value={typed}
+          value={text}
           onChange={({ currentTarget }) => setTyped(currentTarget.value.trim())}
         />
       </Field>
       <p>
         <label class="file-field">
-          <input type="file" onChange={({ currentTarget }) => take(currentTarget.files)} />
+          <input
+            type="file"
+            onChange={async ({ currentTarget }) => {
+              await take(currentTarget.files);
+              currentTarget.value = ""; // so that the corrected file can be chosen again
+            }}
+          />
           <span>{say.statement}</span>
         </label>
         {say.statementHow}
       </p>
-      <Mistake>{mistake}</Mistake>
+      <Mistake>{file && refusal && refusalText(file.name, refusal)}</Mistake>
+      {file && (
+        <ReadingOptions
+          isNeeded={refusal?.setting !== undefined}
+          currency={currency}
+          profile={profile}
+          onProfile={setProfile}
+          skipRows={skipRows}
+          onSkipRows={setSkipRows}
+        />
+      )}
       <p role="status" class="problem-sentence">
-        {typeof closing === "bigint" && differenceText(closing - parts.bank, currency)}
+        {typeof closing === "bigint" &&
+          differenceText(closing - (comparison?.ledger.closingMinor ?? books.parts.bank), currency)}
       </p>
-      {statement && statement.movements.length > 0 && <Differences statement={statement} books={books} />}
+      {statement && (
+        <Answer of={loaded} isPart>
+          {() => comparison && <Differences statement={statement} comparison={comparison} books={books} />}
+        </Answer>
+      )}
     </section>
   );
 }
 
-function closingIn(typed: string, currency: string): bigint | "unreadable" | undefined {
-  if (typed === "") return undefined;
-  // An empty account has a balance, too.
-  if (/^0+(\.0+)?$/.test(typed)) return 0n;
+function orRefusal<Value>(read: () => Value): Value | Refusal {
   try {
-    const sign = typed.startsWith("-") ? -1n : 1n;
-    return sign * parseAmount(typed.replace(/^-/, ""), currency);
-  } catch {
-    return "unreadable";
+    return read();
+  } catch (fault) {
+    if (fault instanceof Refusal) return fault;
+    throw fault;
   }
+}
+
+/** The stated period; otherwise the page's month, unless the file is evidently for other months. */
+function periodOf({ period, lines }: Statement, month: string): DayRange {
+  const chosen = wholeMonths(widened(undefined, dayOf(`${month}-01`)));
+  if (period || lines.some(({ day }) => contains(chosen, day))) return period ?? chosen;
+  return wholeMonths(lines.map(({ day }) => day).reduce<DayRange | undefined>(widened, undefined) ?? chosen);
+}
+
+function refusalText(name: string, { message, zh, setting = "" }: Refusal): string {
+  const say = words();
+  const labels: Readonly<Record<string, string>> = say.settings;
+  const label = labels[setting];
+  return say.unreadable(name, language() === "zh" ? zh : message) + (label ? say.resolveWith(label) : "");
 }
 
 function differenceText(differenceMinor: bigint, currency: string): string {

@@ -1,83 +1,110 @@
 import { plainAmount } from "circula";
+import type { JSX } from "preact";
 import { to } from "../../address.ts";
-import { count, figure } from "../../amount.ts";
-import { Answer } from "../../components/Answer.tsx";
+import { count, figure, money } from "../../amount.ts";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { useLoaded } from "../../loaded.ts";
 import { shortDay } from "../../time.ts";
-import { bookingDays, compare, type Difference } from "./bank/compare.ts";
-import { ledgerMovements } from "./bank/ledger_movements.ts";
-import type { Statement } from "./bank/statement.ts";
+import { type Comparison, type Difference, dayOfDifference } from "./bank/comparison.ts";
+import { type Day, isoDate, msPerDay } from "./bank/days.ts";
+import { type Statement, sumOf } from "./bank/statement.ts";
+import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
-import { words } from "./words.ts";
 
 interface Props {
   readonly statement: Statement;
+  readonly comparison: Comparison;
   readonly books: Books;
 }
 
-/** Each line of the bank's statement beside the ledger's. */
-export function Differences({ statement, books: { exchange, currency, month } }: Props) {
+const examplesMax = 10;
+const dayText = (day: Day): string => shortDay(day * msPerDay);
+
+/** The result of comparing a bank statement with the ledger. */
+export function Differences(props: Props): JSX.Element {
   const say = words();
-  const { movements } = statement;
-  const compared = useLoaded(
-    async (signal) => {
-      const days = movements.map(({ day }) => day).sort();
-      const period = { from: dayBeside(days[0], -bookingDays), to: dayBeside(days.at(-1), bookingDays + 1) };
-      const account = `account/bank/${exchange}@${exchange}/${currency}`;
-      return compare(movements, await ledgerMovements(account, period, signal));
-    },
-    [statement],
+  const { statement, comparison, books } = props;
+  const { agree, differences, openingDiffers } = comparison;
+  const differ = differences.length + statement.gaps.length + (openingDiffers ? 1 : 0);
+  return (
+    <>
+      <p role="status">{say.lines(count(agree), count(differ))}</p>
+      <ul>
+        {remarks(props).map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+      {differences.length > 0 && (
+        <Table
+          caption={say.difference}
+          columns={columnsFor(books)}
+          rows={differences}
+          file={`differences-${isoDate(comparison.period.last).slice(0, 7)}`}
+        />
+      )}
+    </>
   );
-  const dayOf = ({ own, ledger }: Difference) => own?.day ?? ledger?.day ?? "";
-  const movementsOf = (day: string) => to("account", "bank", exchange, exchange, currency, day.slice(0, 7));
-  const amount = (side: "own" | "ledger", title: string): Column<Difference> => ({
+}
+
+function remarks({ statement: { gaps, skipped, lines }, comparison, books }: Props): string[] {
+  const say = words();
+  const { period, bank, ledger, timing, linesOutside } = comparison;
+  const amount = (minor: bigint): string => money(minor, books.currency);
+  const texts = [say.period(dayText(period.first), dayText(period.last))];
+  if (!bank) texts.push(say.noBalances);
+  else if (comparison.openingDiffers)
+    texts.push(say.openingDiffers(amount(bank.openingMinor), amount(ledger.openingMinor)));
+  else texts.push(say.openingAgrees(amount(bank.openingMinor)));
+  for (const { row, statedMinor, computedMinor } of gaps.slice(0, examplesMax))
+    texts.push(say.gap(String(row), amount(statedMinor), amount(computedMinor)));
+  if (gaps.length > examplesMax) texts.push(say.moreGaps(count(gaps.length - examplesMax)));
+  if (timing.length > 0) texts.push(say.timing(count(timing.length), amount(sumOf(timing))));
+  if (linesOutside > 0) texts.push(say.linesOutside(count(linesOutside)));
+  if (lines.length > 0 && lines.every(({ references }) => references.length === 0))
+    texts.push(say.noReferences);
+  for (const [reason, rows] of skipped)
+    texts.push(
+      say.skipped(
+        say.reasons[reason],
+        rows.slice(0, examplesMax).join(", ") + (rows.length > examplesMax ? ", …" : ""),
+      ),
+    );
+  return texts;
+}
+
+function columnsFor({ exchange, currency }: Books): Column<Difference>[] {
+  const say = words();
+  const postingsOf = (day: Day): string =>
+    to("account", "bank", exchange, exchange, currency, isoDate(day).slice(0, 7));
+  const amount = (side: "line" | "movement", title: string): Column<Difference> => ({
     title,
     figures: true,
-    show: ({ [side]: line }) => {
-      const text = line && figure(line.amountMinor, currency);
-      return line && side === "ledger" ? <a href={movementsOf(line.day)}>{text}</a> : text;
+    show: ({ [side]: one }) => {
+      const text = one && figure(one.amountMinor, currency);
+      return one && "posted" in one ? <a href={postingsOf(one.posted)}>{text}</a> : text;
     },
     csv: (row) => (row[side] ? plainAmount(row[side].amountMinor, currency) : ""),
   });
-  const columns: Column<Difference>[] = [
+  return [
     {
       title: say.difference,
       show: ({ kind }) => say.differences[kind],
       csv: ({ kind }) => say.differences[kind],
     },
-    { title: say.day, show: (row) => shortDay(Date.parse(dayOf(row))), csv: dayOf },
     {
-      title: say.reference,
-      show: ({ own, ledger }) => {
-        const [reference] = own?.references ?? [];
-        return reference ? <Quoted text={reference} most={60} /> : ledger?.id.split("/")[0];
-      },
-      csv: ({ own, ledger }) => own?.references[0] ?? ledger?.id ?? "",
+      title: say.day,
+      show: (row) => dayText(dayOfDifference(row)),
+      csv: (row) => isoDate(dayOfDifference(row)),
     },
-    amount("own", say.atBank(currency)),
-    amount("ledger", say.inLedger(currency)),
+    {
+      title: say.roles.reference,
+      show: ({ line, movement }) => {
+        const [reference] = line?.references ?? [];
+        return reference ? <Quoted text={reference} most={60} /> : movement?.id.slice(0, 9);
+      },
+      csv: ({ line, movement }) => line?.references[0] ?? movement?.id ?? "",
+    },
+    amount("line", say.atBank(currency)),
+    amount("movement", say.inLedger(currency)),
   ];
-  return (
-    <Answer of={compared} isPart>
-      {({ agree, differences }) => (
-        <>
-          <p role="status">{say.lines(count(agree), count(differences.length))}</p>
-          {differences.length > 0 && (
-            <Table
-              caption={say.difference}
-              columns={columns}
-              rows={differences}
-              file={`differences-${month}`}
-            />
-          )}
-        </>
-      )}
-    </Answer>
-  );
-}
-
-function dayBeside(day: string | undefined, days: number): string {
-  return new Date(Date.parse(day ?? "") + days * 86_400_000).toISOString().slice(0, 10);
 }

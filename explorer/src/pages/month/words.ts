@@ -23,33 +23,6 @@ export const words = inBothLanguages(
     choose: "Month",
     print: "Print this page",
 
-    yourBank: "Compare it with your bank",
-    closing: (day: string) => `Your bank's closing balance on ${day}`,
-    balanceNow: "Your bank's balance now",
-    noAmount: (example: string) => `This is no amount. Type it as ${example}.`,
-    agrees: "It agrees with the ledger.",
-    bankHasMore: (amount: string) => `Your bank has ${amount} more than the ledger.`,
-    bankHasLess: (amount: string) => `Your bank has ${amount} less than the ledger.`,
-
-    statement: "Choose your bank's statement",
-    statementHow:
-      ", or drop it here: camt.053, or CSV with date, reference and amount. It stays on your computer.",
-    unreadable: (file: string, where: string) =>
-      `“${file}” cannot be read (${where}). The command “circula reconcile” takes more kinds of files, and names for their columns.`,
-    lines: (agree: string, differ: string) =>
-      `${agree} ${agree === "1" ? "line agrees" : "lines agree"}, ${differ} ${differ === "1" ? "differs" : "differ"}.`,
-    difference: "Difference",
-    differences: {
-      missing_in_ledger: "missing in the ledger",
-      missing_at_bank: "missing at the bank",
-      other_amount: "another amount",
-      other_reference: "another reference",
-    },
-    day: "Day",
-    reference: "Reference",
-    atBank: (currency: string) => `At the bank, ${currency}`,
-    inLedger: (currency: string) => `In the ledger, ${currency}`,
-
     account: "What the bank's account consists of",
     what: "What",
     amount: (currency: string) => `Amount, ${currency}`,
@@ -102,31 +75,6 @@ export const words = inBothLanguages(
     months: "月份",
     choose: "月份",
     print: "打印本页",
-
-    yourBank: "与银行核对",
-    closing: (day) => `${day}银行期末余额`,
-    balanceNow: "银行当前余额",
-    noAmount: (example) => `金额无效，请按 ${example} 的格式输入。`,
-    agrees: "与账本一致。",
-    bankHasMore: (amount) => `银行余额比账本多 ${amount}。`,
-    bankHasLess: (amount) => `银行余额比账本少 ${amount}。`,
-
-    statement: "选择银行对账单",
-    statementHow: "，或将其拖到此处：camt.053，或含日期、流水号和金额的 CSV。文件不离开您的电脑。",
-    unreadable: (file, where) =>
-      `无法读取“${file}”（${where}）。命令 circula reconcile 支持更多文件，并可指定列名。`,
-    lines: (agree, differ) => `${agree} 笔一致，${differ} 笔有差异。`,
-    difference: "差异",
-    differences: {
-      missing_in_ledger: "账本中没有",
-      missing_at_bank: "银行没有",
-      other_amount: "金额不同",
-      other_reference: "流水号不同",
-    },
-    day: "日期",
-    reference: "流水号",
-    atBank: (currency) => `银行金额（${currency}）`,
-    inLedger: (currency) => `账本金额（${currency}）`,
 
     account: "银行账户余额构成",
     what: "项目",

@@ -1,42 +1,58 @@
-// Tables as banks and spreadsheets save them: CSV with commas, semicolons or tabs, in UTF-8, UTF-16 or GB 18030.
+// Rows and cells of a CSV file or a worksheet, before they are interpreted.
+import { checkLimit, type Refusal } from "./refusal.ts";
+import { captures, limits, singleSpaced } from "./vocabulary.ts";
 
-export interface TableRow {
-  /** Of the file, from 1, as spreadsheets count. */
+export interface Cell {
+  /** Without surrounding spaces and text guards. */
+  readonly text: string;
+  /** A workbook's numeric cell, whose decimal mark is always ".". */
+  readonly isNumber?: boolean;
+}
+
+export interface Row {
+  /** From 1, as a spreadsheet counts. */
   readonly number: number;
-  readonly cells: readonly string[];
+  readonly cells: readonly Cell[];
 }
 
-export function textOf(bytes: Uint8Array): string {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("gb18030").decode(bytes);
+export interface Table {
+  /** Empty for CSV. */
+  readonly sheet: string;
+  readonly rows: Row[];
+  readonly has1904Dates?: boolean;
+  /** Why parsing stopped early. It matters only if the separator turns out to be the right one. */
+  readonly fault?: Refusal;
+}
+
+export const emptyCell: Cell = { text: "" };
+export const cellAt = (row: Row | undefined, index: number): Cell => row?.cells[index] ?? emptyCell;
+
+/** Enforces the size limits over all sheets of a file. */
+export class TableBudget {
+  #cells = 0;
+  #characters = 0;
+
+  /** Skips an empty row. */
+  append(rows: Row[], row: Row): void {
+    const characters = row.cells.reduce((sum, { text }) => sum + text.length, 0);
+    this.#cells += row.cells.length;
+    this.#characters += characters;
+    checkLimit("cells", this.#cells);
+    checkLimit("unpacked_bytes", this.#characters);
+    if (characters > 0) checkLimit("rows", rows.push(row));
   }
 }
 
-/** Rows that have something in them, without blanks around the cells. */
-export function readTable(text: string): TableRow[] {
-  const separator = separatorOf(text);
-  const rows: string[][] = [[]];
-  // A cell is in quotes, in which a quote stands twice, or goes up to the next separator.
-  const cell = new RegExp(
-    `(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n|\\r|\\n|$)`,
-    "gy",
-  );
-  for (let found = cell.exec(text); found; found = cell.exec(text)) {
-    const [, quoted, plain = "", end] = found;
-    rows.at(-1)?.push((quoted?.replaceAll('""', '"') ?? plain).trim());
-    if (end === "") break;
-    if (end !== separator) rows.push([]);
-  }
-  return rows.map((cells, at) => ({ number: at + 1, cells })).filter(({ cells }) => cells.some(Boolean));
+export function textCell(text: string, row: number): Cell {
+  if (text.length * 3 > limits.cell_bytes)
+    checkLimit("cell_bytes", new TextEncoder().encode(text).length, { row });
+  const trimmed = singleSpaced(text);
+  const guarded = captures("guarded", trimmed);
+  return { text: guarded.length > 0 ? guarded.join("").trim() : trimmed };
 }
 
-/** The one that stands most often in the first lines. */
-function separatorOf(text: string): string {
-  const beginning = text.slice(0, 4096);
-  const countOf = (separator: string) => beginning.split(separator).length;
-  return [",", ";", "\t"].reduce((best, one) => (countOf(one) > countOf(best) ? one : best));
+/** Spreadsheets keep 15 digits, and their sums leave binary residue far below any minor unit. */
+export function numberCell(value: number): Cell {
+  const rounded = Number((Math.abs(value) < 1e9 ? Math.round(value * 1e6) / 1e6 : value).toPrecision(15));
+  return { text: Math.abs(rounded) < 1e15 ? String(rounded) : rounded.toExponential(), isNumber: true };
 }

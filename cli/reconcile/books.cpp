@@ -1,0 +1,67 @@
+#include "cli/reconcile/books.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/client/proven_answer.h"
+#include "cli/read/proven_statement.h"
+
+namespace circula::cli::bank {
+
+Result<ProvenAccount> read_bank_account(const Books& books, const DayRange& period) {
+  auto policy = policy_if_named(books.shell);
+  if (!policy) return policy.error();
+  auto now = ledger_time(books.client);
+  if (!now) return now.error();
+  // Up to today, because a deposit can be recorded or corrected long after its value date.
+  const Day first = first_posting_day(period);
+  const ledger::Period posted{ledger::start_of_day(first),
+                              ledger::start_of_day(std::max(ledger::day_of(*now), first) + 1)};
+  const std::string subject = "account/bank/" + books.exchange + "@" + books.exchange + "/" + books.currency;
+  auto statement = proven_statement(books.client, subject, posted, *policy ? &**policy : nullptr);
+  if (!statement) return statement.error();
+  ProvenAccount result{{statement->sheet.opening_minor, {}}, statement->proven.by};
+  if (statement->sheet.lines.empty()) return result;
+
+  auto rows = books.client.get_all(
+      "/v1/movements/" + subject + "?limit=1000&from=" + ledger::format_date(first), "rows");
+  if (!rows && rows.error().code == Code::E_NO_ROUTE)
+    return error(Code::E_NO_ROUTE,
+                 "this node does not report value dates; choose a node of version 0.3.0 or later with --url");
+  if (!rows) return rows.error();
+  std::map<std::uint64_t, const boost::json::object*> by_entry;
+  for (const boost::json::value& row : *rows) by_entry[number_at(object_in(row), "index")] = &object_in(row);
+  for (const SheetLine& line : statement->sheet.lines) {
+    const auto row = by_entry.find(line.entry);
+    const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
+    if (!day)
+      return error(Code::E_PROOF, "the node returned no value date for entry " + std::to_string(line.entry));
+    result.account.postings.push_back(
+        {line.entry, line.reference, ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000)),
+         *day, line.amount_minor, text_at(*row->second, "bank_reference"),
+         text_at(*row->second, "kind") == "correction",
+         line.what + (line.party.empty() ? " " + line.reference : ", " + books.names.described(line.party))});
+  }
+  return result;
+}
+
+Result<std::map<std::string, std::int64_t>> read_member_balances(const Books& books,
+                                                                 const std::optional<DayRange>& period) {
+  auto organisations = books.client.get_all("/v1/subjects?prefix=org/&limit=1000", "subjects");
+  if (!organisations) return organisations.error();
+  const std::string query =
+      "?limit=1&order=desc" + (period ? "&to=" + ledger::format_date(period->last + 1) : "");
+  std::map<std::string, std::int64_t> balances;
+  for (const boost::json::value& organisation : *organisations) {
+    const std::string oid = text_at(object_in(organisation), "id");
+    auto history = books.client.get("/v1/history/account/avail/" + oid + "@" + books.exchange + "/" +
+                                    books.currency + query);
+    if (!history && history.error().code == Code::E_NOT_FOUND) continue;
+    if (!history) return history.error();
+    for (const boost::json::value& row : array_at(*history, "rows"))
+      balances[oid] = signed_at(object_at(object_in(row), "fields"), "balance_minor");
+  }
+  return balances;
+}
+
+}  // namespace circula::cli::bank

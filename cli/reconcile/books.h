@@ -1,0 +1,32 @@
+// The ledger's side of a reconciliation: an exchange's accounts in one currency, read from a node.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "cli/client/names.h"
+#include "cli/reconcile/comparison.h"
+
+namespace circula::cli::bank {
+
+struct Books {
+  Shell& shell;
+  NodeClient& client;
+  Names& names;
+  std::string exchange;
+  std::string currency;
+};
+
+struct ProvenAccount {
+  LedgerAccount account;
+  std::string proven_by;  // covers the postings and their amounts; empty without a trust policy
+};
+
+// The exchange's account at its settlement bank, as compare() needs it for this period.
+[[nodiscard]] Result<ProvenAccount> read_bank_account(const Books& books, const DayRange& period);
+// Available balances by organisation: at the end of the period, or now.
+[[nodiscard]] Result<std::map<std::string, std::int64_t>> read_member_balances(
+    const Books& books, const std::optional<DayRange>& period);
+
+}  // namespace circula::cli::bank

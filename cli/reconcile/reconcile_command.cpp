@@ -1,0 +1,176 @@
+// circula reconcile: compares a bank statement, or a list of members' balances, with the ledger.
+#include <algorithm>
+#include <set>
+
+#include "cli/client/proven_answer.h"
+#include "cli/read/proven_rows.h"
+#include "cli/read/statement_period.h"
+#include "cli/reconcile/refusal.h"
+#include "cli/reconcile/report.h"
+#include "cli/reconcile/statement_file.h"
+#include "cli/reconcile/vocabulary.h"
+#include "cli/shell/local_file.h"
+
+namespace circula::cli {
+namespace bank {
+namespace {
+
+Result<std::optional<DayRange>> requested_period(const Arguments& arguments, NodeClient& client) {
+  const auto period = statement_period(arguments, [&client] { return ledger_time(client); });
+  if (!period) return period.error();
+  if (!*period) return std::optional<DayRange>();
+  const DayRange days{ledger::day_of((*period)->from), ledger::day_of((*period)->to - 1)};
+  if ((*period)->from != std::max<ledger::Seconds>(ledger::start_of_day(days.first), 0) ||
+      (*period)->to != ledger::start_of_day(days.last + 1))
+    return error(Code::E_USAGE, "statements are compared by whole days; give --from and --to without a time");
+  return std::optional(days);
+}
+
+Result<ComparedPeriod> choose_period(const Statement& statement, const std::optional<DayRange>& requested) {
+  if (requested) return ComparedPeriod{*requested, "option"};
+  if (statement.period) return ComparedPeriod{*statement.period, "statement"};
+  std::optional<DayRange> days;
+  for (const Line& line : statement.lines) widen(days, line.day);
+  if (days) return ComparedPeriod{*days, "lines"};
+  return error(Code::E_FORMAT,
+               "the file has no booked lines and states no period; give the period with --month");
+}
+
+// A statement is no evidence for days that it does not cover.
+Result<void> check_covers(const Books& books, const Statement& statement, const DayRange& period) {
+  const auto now = ledger_time(books.client);
+  if (!now) return now.error();
+  if (const auto& stated = statement.period) {
+    if (stated->contains(period.first) && std::min(period.last, ledger::day_of(*now)) <= stated->last)
+      return {};
+    return error(Code::E_USAGE, "the statement covers only " + ledger::format_date(stated->first) + " to " +
+                                    ledger::format_date(stated->last) +
+                                    "; choose a period within these dates, or omit the option");
+  }
+  if (statement.lines.empty() ||
+      std::ranges::any_of(statement.lines, [&](const Line& line) { return period.contains(line.day); }))
+    return {};
+  return error(Code::E_USAGE, "no line of the file is in the requested period (its first line is dated " +
+                                  ledger::format_date(statement.lines.front().day) +
+                                  "); check the file and the period");
+}
+
+Result<int> reconcile_statement(const Books& books, const Statement& statement,
+                                const std::optional<DayRange>& requested) {
+  const auto period = choose_period(statement, requested);
+  if (!period) return period.error();
+  if (auto covers = check_covers(books, statement, period->days); !covers) return covers.error();
+  const auto ledger = read_bank_account(books, period->days);
+  if (!ledger) return ledger.error();
+  Report report(books);
+  report.add_comparison(statement, compare(statement, ledger->account, period->days), *period);
+  report.add_skipped(statement);
+  report.add_text(proof_text(ledger->proven_by));
+  if (!ledger->proven_by.empty())
+    report.add_text("The proof covers amounts; value dates and references are as reported by the node.\n");
+  return report.finish();
+}
+
+Result<int> reconcile_members(const Books& books, const Statement& statement,
+                              const std::optional<DayRange>& requested) {
+  auto balances = read_member_balances(books, requested);
+  if (!balances) return balances.error();
+  Report report(books);
+  report.add_text("  Available balances " +
+                  (requested ? "at the end of " + ledger::format_date(requested->last) : "now") + "\n");
+  std::set<std::string> listed;
+  for (const MemberBalance& one : statement.members) {
+    const std::string row = "row " + std::to_string(one.row);
+    const auto exported = captures("exported_member", one.member);
+    const auto oid = books.names.organisation(exported.empty() ? one.member : exported[0] + exported[1]);
+    if (!oid) return error(oid.error().code, row + ": " + oid.error().detail);
+    if (!listed.insert(*oid).second)
+      return error(Code::E_FORMAT, row + ": " + excerpt(one.member) +
+                                       " is listed twice; merge the rows, or use --skip-row " +
+                                       std::to_string(one.row));
+    report.add_member(one.row, *oid, one.balance_minor, (*balances)[*oid]);
+  }
+  for (const auto& [oid, balance] : *balances) {
+    if (!listed.contains(oid)) report.add_member(0, oid, 0, balance);
+  }
+  report.add_skipped(statement);
+  return report.finish();
+}
+
+// Replaces an earlier profile, but no other file: the statement's name is an easy mistake here.
+Result<void> save_profile(const std::string& path, const ReadOptions& options) {
+  if (exists(path)) {
+    if (const auto old = read_json(path); !old || !parse_profile(*old))
+      return error(Code::E_FILE,
+                   path + " exists and is not a profile; choose another name for --save-profile");
+  }
+  return write_text(path, pretty(profile_json(options)));
+}
+
+Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
+  const auto options = read_options(arguments);
+  if (!options) return options.error();
+  const std::string path = arguments.text("FILE");
+  const auto bytes = read_text(path, limit("file_bytes"));
+  if (!bytes) return bytes.error();
+  const auto statement = read_statement(*bytes, *options);
+  if (!statement) return error(statement.error().code, path + ": " + statement.error().detail);
+  if (arguments.has("save-profile")) {
+    if (auto saved = save_profile(arguments.text("save-profile"), *options); !saved) return saved.error();
+  }
+
+  auto home = shell.home();
+  if (!home) return home.error();
+  auto client = NodeClient::make(shell);
+  if (!client) return client.error();
+  Names names(*client, *home, NamesFrom::kLedgerToo);
+  const auto exchange = names.oid(arguments.text("exchange", home->settings.oid));
+  if (!exchange) return exchange.error();
+  if (auto bank = names.fields("bank/" + *exchange + "/" + options->currency); !bank) {
+    if (bank.error().code != Code::E_NOT_FOUND) return bank.error();
+    return error(Code::E_USAGE, names.described(*exchange) +
+                                    " is not an exchange with a settlement bank for " + options->currency +
+                                    "; choose one with --exchange");
+  }
+  const auto requested = requested_period(arguments, *client);
+  if (!requested) return requested.error();
+  const Books books{shell, *client, names, *exchange, options->currency};
+  return statement->members.empty() ? reconcile_statement(books, *statement, *requested)
+                                    : reconcile_members(books, *statement, *requested);
+}
+
+constexpr Option kReconcileOptions[] = {
+    {"FILE", "", "Read this bank statement (CSV, .xlsx, .xls, camt.052/053/054) or list of members' balances",
+     Take::kValue, true},
+    {"--exchange", "ORG", "Compare with this exchange's accounts (default: your own)"},
+    {"--currency", "CCY", "Compare this currency (default: CNY)"},
+    {"--month", "MONTH", "Compare this month: 2026-05, last or this (default: the file's period)"},
+    {"--from", "DATE", "Compare from this day"},
+    {"--to", "DATE", "Compare up to and including this day"},
+    {"--account", "NUMBER", "Select one of several bank accounts in the file"},
+    {"--sheet", "NAME", "Select one of several worksheets"},
+    {"--column", "NAME=HEADING",
+     "Assign a heading or #NUMBER to date, amount, credit, debit, direction, reference, balance, currency, "
+     "status, reversal, account or member; NAME= ignores it",
+     Take::kList},
+    {"--meaning", "TEXT=MEANING", "Read a cell's text as credit, debit, booked, unbooked or a currency code",
+     Take::kList},
+    {"--date-order", "ORDER", "Read ambiguous dates as dmy, mdy or ymd"},
+    {"--decimal-mark", "MARK", "Read . or , as the decimal mark"},
+    {"--debit-sign", "SIGN", "Specify whether ordinary debits are positive or negative in the file"},
+    {"--skip-row", "N", "Ignore this row, or camt entry", Take::kList},
+    {"--profile", "FILE", "Load reading options from a profile"},
+    {"--save-profile", "FILE", "Save the reading options for the next statement"},
+};
+const Command kReconcileCommands[] = {
+    {"reconcile", "Compare a bank statement with the ledger", kReconcileOptions, &reconcile_file,
+     "may.csv --month 2026-05 --exchange @exchange-a",
+     "Exit 0 if amounts and balances agree, 8 if they differ, 4 if the file cannot be read."},
+};
+
+}  // namespace
+}  // namespace bank
+
+std::span<const Command> reconcile_commands() { return bank::kReconcileCommands; }
+
+}  // namespace circula::cli

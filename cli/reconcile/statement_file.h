@@ -1,0 +1,16 @@
+// Reads a bank statement in any supported format (docs/reconciliation.md). The format is detected from the content.
+//
+// Every cell that affects the result is either understood completely, or reading stops with E_FORMAT, naming the row,
+// the column and the option that resolves it.
+#pragma once
+
+#include <string_view>
+
+#include "cli/reconcile/read_options.h"
+#include "cli/reconcile/statement.h"
+
+namespace circula::cli::bank {
+
+[[nodiscard]] Result<Statement> read_statement(std::string_view bytes, const ReadOptions& options);
+
+}  // namespace circula::cli::bank

@@ -1,0 +1,227 @@
+#include "cli/reconcile/statement_table.h"
+
+#include <algorithm>
+
+#include "cli/reconcile/cell_amount.h"
+#include "cli/reconcile/cell_date.h"
+#include "cli/reconcile/row_selection.h"
+#include "cli/reconcile/vocabulary.h"
+
+namespace circula::cli::bank {
+namespace {
+
+class TableReader {
+ public:
+  TableReader(const Table& table, const Layout& layout, const ReadOptions& options)
+      : layout_(layout),
+        options_(options),
+        selection_(select_rows(table, layout, options, statement_)),
+        amounts_(options.currency, options.decimal_mark),
+        dates_(options.date_order, table.has_1904_dates) {
+    for (const Cell& date : selection_.period_dates) dates_.observe(date);
+    for (const SelectedRow& one : selection_.rows) {
+      amounts_.observe(one.balance);
+      if (!one.label.empty()) continue;
+      dates_.observe(layout.cell(*one.row, "date"));
+      for (const char* role : {"amount", "credit", "debit", "balance"})
+        amounts_.observe(layout.cell(*one.row, role));
+    }
+    statement_.is_ledger_export = std::ranges::any_of(layout.headings.cells, [](const Cell& heading) {
+      return find_word("labels", heading.text).meaning == "ledger_export";
+    });
+  }
+
+  Statement read_members() {
+    for (const SelectedRow& one : selection_.rows) {
+      if (one.label.empty())
+        statement_.members.push_back(
+            {one.row->number, layout_.cell(*one.row, "member").text, required_amount(*one.row, "balance")});
+    }
+    return std::move(statement_);
+  }
+
+  Statement read_transactions() {
+    for (const SelectedRow& one : selection_.rows) {
+      if (one.label.empty()) read_row(*one.row);
+    }
+    for (auto& [reason, rows] : statement_.skipped) std::ranges::sort(rows);
+    check_no_unnamed_direction();
+    const bool negate_debits = !debits_are_negative();
+    std::vector<Item> items;
+    for (Transaction& one : transactions_) {
+      if (one.is_debit && negate_debits) one.item.line.amount_minor *= -1;
+      items.push_back(std::move(one.item));
+    }
+    read_period();
+    // The dates suggest whether the newest row comes first, and the running balance confirms it.
+    const bool is_descending = !items.empty() && items.front().line.day > items.back().line.day;
+    Statement likely = in_order(items, is_descending);
+    if (likely.gaps.empty()) return likely;
+    Statement other = in_order(items, !is_descending);
+    return other.gaps.empty() ? other : likely;
+  }
+
+ private:
+  struct Transaction {
+    const Row* row = nullptr;
+    Item item;              // with the amount as written
+    bool is_debit = false;  // by its column, or by the direction column
+  };
+
+  [[nodiscard]] std::int64_t required_amount(const Row& row, const std::string& role) const {
+    return amounts_.parse(row.at(layout_.columns.at(role).index), layout_.location(row, role));
+  }
+
+  [[nodiscard]] std::optional<std::int64_t> amount(const Row& row, const std::string& role) const {
+    return layout_.cell(row, role).text.empty() ? std::nullopt : std::optional(required_amount(row, role));
+  }
+
+  [[nodiscard]] Refusal refusal(std::string_view problem, const Row& row, std::string_view role) const {
+    return Refusal(problem, layout_.location(row, role), excerpt(layout_.cell(row, role).text));
+  }
+
+  [[nodiscard]] std::vector<std::string> references(const Row& row) const {
+    constexpr std::string_view kRecordPrefix = "record ";
+    std::vector<std::string> found;
+    const Column* rounded = nullptr;
+    for (const Column& column : layout_.references) {
+      const std::string& text = row.at(column.index).text;
+      const std::string form = normalized(text);
+      if (matches("rounded_reference", form)) {
+        rounded = &column;
+      } else if (!matches("placeholder", form)) {
+        found.push_back(statement_.is_ledger_export && text.starts_with(kRecordPrefix)
+                            ? text.substr(kRecordPrefix.size())
+                            : text);
+      }
+    }
+    if (rounded != nullptr && found.empty())
+      throw Refusal("rounded_reference", {row.number, rounded->heading},
+                    excerpt(row.at(rounded->index).text));
+    return found;
+  }
+
+  void read_row(const Row& row) {
+    Transaction one{&row, {{row.number, 0, 0, references(row)}, {}}};
+    Line& line = one.item.line;
+    const std::string main_role = layout_.has("amount") ? "amount" : "credit";
+    const auto main = amount(row, main_role), debit = amount(row, "debit");
+    // A row with only figures is a total if it equals the sum of the rows above.
+    if (layout_.cell(row, "date").text.empty() && line.references.empty() && main.value_or(0) == main_sum_ &&
+        debit.value_or(0) == debit_sum_)
+      return statement_.skipped["total"].push_back(row.number);
+    line.day = dates_.parse(layout_.cell(row, "date"), layout_.location(row, "date"));
+    one.item.balance_minor = amount(row, "balance");
+    if (!main && !debit && (!one.item.balance_minor || !line.references.empty()))
+      throw refusal("amount", row, main_role);
+    one.is_debit = debit.value_or(0) != 0;
+    if (one.is_debit && main.value_or(0) != 0) throw Refusal("both_sides", {row.number});
+    line.amount_minor = one.is_debit ? *debit : main.value_or(0);
+    std::int64_t& sum = one.is_debit ? debit_sum_ : main_sum_;
+    sum += line.amount_minor;
+    check_limit("amount_digits", std::to_string(std::abs(sum)).size());
+
+    if (line.amount_minor == 0) {
+      statement_.skipped["zero"].push_back(row.number);
+    } else if (layout_.has("direction")) {
+      const std::string direction = options_.meaning("directions", layout_.cell(row, "direction").text);
+      if (direction.empty()) throw refusal("direction", row, "direction");
+      one.is_debit = direction == "debit";
+    }
+    if (is_flagged_reversal(row) && line.amount_minor > 0) throw refusal("reversal", row, "reversal");
+    transactions_.push_back(std::move(one));
+  }
+
+  [[nodiscard]] bool is_flagged_reversal(const Row& row) const {
+    const std::string flag = normalized(layout_.cell(row, "reversal").text);
+    return !flag.empty() && !matches("not_reversed", flag);
+  }
+
+  // Unsigned amounts beside a direction column with an unknown heading would all be read as credits.
+  void check_no_unnamed_direction() const {
+    if (!layout_.has("amount") || layout_.has("direction") || options_.columns.contains("direction")) return;
+    if (std::ranges::any_of(transactions_,
+                            [](const Transaction& one) { return one.item.line.amount_minor < 0; }))
+      return;
+    for (const Transaction& one : transactions_) {
+      for (std::size_t at = 0; at < one.row->cells.size(); ++at) {
+        const std::string& text = one.row->cells[at].text;
+        if (options_.meaning("directions", text) == "debit" &&
+            std::ranges::count(layout_.references, at, &Column::index) == 0)
+          throw Refusal("unnamed_direction", {one.row->number, layout_.heading(at)}, excerpt(text));
+      }
+    }
+  }
+
+  // Some banks write every debit with a minus sign; others use it for a reversed debit (红字冲正).
+  [[nodiscard]] bool debits_are_negative() const {
+    if (!options_.debit_sign.empty()) return options_.debit_sign == "negative";
+    const char* role = layout_.has("debit") ? "debit" : "amount";
+    const Row* negative = nullptr;
+    const Row* negative_reversal = nullptr;
+    bool has_positive = false;
+    for (const Transaction& one : transactions_) {
+      if (!one.is_debit) continue;
+      const bool is_reversal =
+          is_flagged_reversal(*one.row) || std::ranges::any_of(one.row->cells, [](const Cell& cell) {
+            return matches("reversal", normalized(cell.text));
+          });
+      const Row*& first = is_reversal ? negative_reversal : negative;
+      if (one.item.line.amount_minor < 0 && first == nullptr) first = one.row;
+      if (one.item.line.amount_minor > 0 && !is_reversal) has_positive = true;
+    }
+    if (has_positive && negative != nullptr) throw refusal("debit_sign", *negative, role);
+    if (has_positive) return false;
+    if (negative != nullptr || layout_.columns.at(role).is_negative) return true;
+    // Without ordinary debits, this could reverse a debit or a credit.
+    if (negative_reversal != nullptr) throw refusal("debit_sign", *negative_reversal, role);
+    return false;
+  }
+
+  void read_period() {
+    std::vector<Cell> bounds = selection_.period_dates;
+    if (statement_.is_ledger_export) {
+      for (const SelectedRow& one : selection_.rows) {
+        const Cell& date = layout_.cell(*one.row, "date");
+        if (!one.label.empty() && !date.text.empty()) bounds.push_back(date);
+      }
+    }
+    if (bounds.size() == 2) statement_.period = dates_.parse_period(bounds[0], bounds[1], {});
+  }
+
+  [[nodiscard]] Statement in_order(std::vector<Item> items, bool is_reversed) const {
+    if (is_reversed) std::ranges::reverse(items);
+    std::map<std::string, Item> stated;  // the earliest opening balance and the latest closing balance
+    for (const SelectedRow& one : selection_.rows) {
+      if (one.label.empty() || (stated.contains(one.label) && (one.label == "opening") != is_reversed))
+        continue;
+      stated[one.label] = {{one.row->number, 0, 0, {}},
+                           amounts_.parse(one.balance, {one.row->number, {}, "balance"})};
+    }
+    for (const auto& [label, item] : stated)
+      items.insert(label == "opening" ? items.begin() : items.end(), item);
+    Statement statement = statement_;
+    set_items(statement, items);
+    return statement;
+  }
+
+  const Layout& layout_;
+  const ReadOptions& options_;
+  Statement statement_;
+  RowSelection selection_;
+  AmountParser amounts_;
+  DateParser dates_;
+  std::vector<Transaction> transactions_;
+  std::int64_t main_sum_ = 0;  // of the amount or credit column
+  std::int64_t debit_sum_ = 0;
+};
+
+}  // namespace
+
+Statement table_statement(const Table& table, const Layout& layout, const ReadOptions& options) {
+  if (table.fault) throw Refusal(*table.fault);
+  TableReader reader(table, layout, options);
+  return layout.has("member") ? reader.read_members() : reader.read_transactions();
+}
+
+}  // namespace circula::cli::bank

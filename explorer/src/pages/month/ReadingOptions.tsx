@@ -1,0 +1,181 @@
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Field, Mistake } from "../../components/Field.tsx";
+import { downloadText } from "../../download.ts";
+import { isProfile, type Profile } from "./bank/read_options.ts";
+import { choices, type Role } from "./bank/vocabulary.ts";
+import { words } from "./bank/words.ts";
+import "./reading_options.css";
+
+interface ProfileProps {
+  readonly profile: Profile;
+  readonly onProfile: (profile: Profile) => void;
+}
+
+interface Props extends ProfileProps {
+  /** The file cannot be read without one of the options. */
+  readonly isNeeded: boolean;
+  readonly currency: string;
+  readonly skipRows: readonly number[];
+  readonly onSkipRows: (rows: readonly number[]) => void;
+}
+
+const profileBytesMax = 65_536;
+
+/** The reading options of `circula reconcile`, as a form. */
+export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...editing }: Props): JSX.Element {
+  const say = words();
+  const { profile, onProfile } = editing;
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => setOpen((was) => was || isNeeded), [isNeeded]);
+  const labels: Readonly<Record<string, string>> = say.choices;
+  return (
+    <details
+      class="reading-options"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{say.readingOptions}</summary>
+      <div class="option-grid">
+        {(Object.keys(choices) as (keyof typeof choices)[]).map((key) => (
+          <Field key={key} name={say.settings[key]}>
+            <select
+              value={profile[key] ?? ""}
+              onChange={({ currentTarget }) => onProfile({ ...profile, [key]: currentTarget.value })}
+            >
+              <option value="">{say.automatic}</option>
+              {choices[key].map((choice) => (
+                <option key={choice} value={choice}>
+                  {labels[choice]}
+                </option>
+              ))}
+            </select>
+          </Field>
+        ))}
+        {(["account", "sheet"] as const).map((key) => (
+          <TextOption
+            key={key}
+            name={say.settings[key]}
+            value={profile[key] ?? ""}
+            onValue={(text) => onProfile({ ...profile, [key]: text })}
+          />
+        ))}
+        <TextOption
+          name={say.settings.skip_rows}
+          value={skipRows.join(", ")}
+          onValue={(text) => onSkipRows(text.match(/\d+/g)?.map(Number) ?? [])}
+        />
+      </div>
+      <Columns {...editing} />
+      <Meanings currency={currency} {...editing} />
+      <ProfileFile {...editing} />
+    </details>
+  );
+}
+
+function TextOption({
+  name,
+  value,
+  onValue,
+}: {
+  name: string;
+  value: string;
+  onValue: (text: string) => void;
+}): JSX.Element {
+  // A comparison that finishes in the background must not reset a field while the user types.
+  const [draft, setDraft] = useState<string>();
+  return (
+    <Field name={name}>
+      <input
+        value={draft ?? value}
+        onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+        onChange={({ currentTarget }) => {
+          setDraft(undefined);
+          onValue(currentTarget.value.trim());
+        }}
+      />
+    </Field>
+  );
+}
+
+function Columns({ profile, onProfile }: ProfileProps): JSX.Element {
+  const say = words();
+  const { columns = {} } = profile;
+  const assign = (role: Role, text: string): void => {
+    const { [role]: _, ...others } = columns;
+    onProfile({ ...profile, columns: text ? { ...others, [role]: text === "-" ? "" : text } : others });
+  };
+  return (
+    <fieldset class="option-grid">
+      <legend>{say.columnsHow}</legend>
+      {(Object.entries(say.roles) as [Role, string][]).map(([role, name]) => (
+        <TextOption
+          key={role}
+          name={name}
+          value={columns[role] === "" ? "-" : (columns[role] ?? "")}
+          onValue={(text) => assign(role, text)}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function Meanings({ profile, onProfile, currency }: ProfileProps & { currency: string }): JSX.Element {
+  const say = words();
+  const entries = Object.entries(profile.meanings ?? {});
+  const assign = (meaning: string, list: string): void => {
+    const texts = list
+      .split(/[,，]/)
+      .map((text) => text.trim())
+      .filter(Boolean);
+    const others = entries.filter(([, given]) => given !== meaning);
+    onProfile({
+      ...profile,
+      meanings: Object.fromEntries([...others, ...texts.map((text) => [text, meaning])]),
+    });
+  };
+  return (
+    <fieldset class="option-grid">
+      <legend>{say.meaningsHow}</legend>
+      {Object.entries<string>({ ...say.meanings, [currency]: currency }).map(([meaning, name]) => (
+        <TextOption
+          key={meaning}
+          name={name}
+          value={entries.flatMap(([text, given]) => (given === meaning ? text : [])).join(", ")}
+          onValue={(list) => assign(meaning, list)}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function ProfileFile({ profile, onProfile }: ProfileProps): JSX.Element {
+  const say = words();
+  const [mistake, setMistake] = useState<string>();
+  const load = async (file: File | undefined): Promise<void> => {
+    if (!file) return;
+    const loaded: unknown = await file
+      .slice(0, profileBytesMax)
+      .text()
+      .then(JSON.parse)
+      .catch(() => undefined);
+    if (isProfile(loaded)) onProfile(loaded);
+    setMistake(isProfile(loaded) ? undefined : say.invalidProfile(file.name));
+  };
+  const save = (): void =>
+    downloadText("bank-profile.json", "application/json", `${JSON.stringify(profile, null, 2)}\n`);
+  return (
+    <>
+      <p class="profile-actions">
+        <button type="button" onClick={save}>
+          {say.saveProfile}
+        </button>
+        <label class="file-field">
+          <input type="file" onChange={({ currentTarget }) => load(currentTarget.files?.[0])} />
+          <span>{say.loadProfile}</span>
+        </label>
+      </p>
+      <Mistake>{mistake}</Mistake>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+// CSV as libcsv reads it for the command: payment services leave quotes inside cells unescaped, and pad quoted cells.
+import { checkLimit, Refusal } from "./refusal.ts";
+import { type Cell, type Row, type Table, TableBudget, textCell } from "./table.ts";
+
+/** Every line of `text` ends with \n. */
+export function readCsv(text: string, separator: string): Table {
+  const rows: Row[] = [];
+  const budget = new TableBudget();
+  try {
+    for (const row of csvRows(text, separator)) budget.append(rows, row);
+  } catch (fault) {
+    if (!(fault instanceof Refusal)) throw fault;
+    return { sheet: "", rows, fault };
+  }
+  return { sheet: "", rows };
+}
+
+function* csvRows(text: string, separator: string): Generator<Row> {
+  const padding = separator === "\t" ? " *" : "[ \\t]*";
+  const openingQuote = new RegExp(`${padding}"`, "y");
+  const quotedEnd = new RegExp(`""|"${padding}[${separator}\\n]`, "g");
+  const plainEnd = new RegExp(`[${separator}\\n]`, "g");
+  let cells: Cell[] = [];
+  for (let at = 0, row = 1; at < text.length; ) {
+    openingQuote.lastIndex = at;
+    const isQuoted = openingQuote.test(text);
+    const [from, end] = isQuoted ? [openingQuote.lastIndex, quotedEnd] : [at, plainEnd];
+    end.lastIndex = from;
+    let found = end.exec(text);
+    while (found?.[0] === '""') found = end.exec(text);
+    const cell = text.slice(from, found?.index);
+    // A stray opening quote swallows the following rows, up to the end of the next quoted cell.
+    const laterLines = cell.includes("\n") && cell.includes('"') ? cell.slice(cell.indexOf("\n")) : "";
+    if (!found || laterLines.split(separator, 3).length > 2) throw new Refusal("quote", { row });
+    checkLimit("columns", cells.push(textCell(isQuoted ? cell.replaceAll('""', '"') : cell, row)), { row });
+    at = end.lastIndex;
+    if (text[at - 1] !== "\n") continue;
+    yield { number: row, cells };
+    cells = [];
+    row += 1;
+  }
+}

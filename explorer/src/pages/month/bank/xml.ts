@@ -1,0 +1,59 @@
+// XML within the vocabulary's limits, with namespace prefixes removed. Unlike DOMParser, a streaming parser can stop at
+// a limit, and expands no entities.
+import { SaxesParser } from "saxes";
+import { checkLimit, Refusal } from "./refusal.ts";
+
+export interface XmlElement {
+  readonly name: string;
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly children: XmlElement[];
+  text: string;
+}
+
+const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
+
+/** Returns the root element. */
+export function parseXml(text: string): XmlElement {
+  let tags = 0;
+  for (let at = text.indexOf("<"); at >= 0; at = text.indexOf("<", at + 1)) tags += 1;
+  checkLimit("xml_tags", tags);
+  let root: XmlElement | undefined;
+  const open: XmlElement[] = [];
+  const addText = (more: string): void => {
+    const element = open.at(-1);
+    if (element) element.text += more;
+  };
+  const parser = new SaxesParser();
+  parser.on("error", () => {
+    throw new Refusal("xml");
+  });
+  parser.on("opentag", ({ name, attributes }) => {
+    const element = { name: localName(name), attributes, children: [], text: "" };
+    root ??= element;
+    open.at(-1)?.children.push(element);
+    checkLimit("xml_depth", open.push(element));
+  });
+  parser.on("closetag", () => open.pop());
+  parser.on("text", addText);
+  parser.on("cdata", addText);
+  parser.write(text.trimStart()).close();
+  if (!root) throw new Refusal("xml");
+  return root;
+}
+
+/** All elements at a path such as "NtryDtls/TxDtls". */
+export const elements = (parent: XmlElement | undefined, path: string): XmlElement[] =>
+  path
+    .split("/")
+    .reduce(
+      (found, step) => found.flatMap(({ children }) => children.filter(({ name }) => name === step)),
+      parent ? [parent] : [],
+    );
+
+export const element = (parent: XmlElement | undefined, path: string): XmlElement | undefined =>
+  elements(parent, path)[0];
+
+export const attribute = (owner: XmlElement | undefined, name: string): string =>
+  Object.entries(owner?.attributes ?? {}).find(
+    ([key]) => localName(key) === name && !key.startsWith("xmlns:"),
+  )?.[1] ?? "";
