@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import type { AddressInfo } from "node:net";
 import { extname, join, normalize } from "node:path";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { afterAll, beforeAll, describe, inject } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, inject } from "vitest";
 
 export const contentPolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
@@ -74,12 +74,14 @@ export function describePages(about: string, tests: (pages: Pages) => void): voi
     beforeAll(async () => {
       served = await servePages(inject("pages"));
     }, slowMachineMs);
+    afterEach(() => served && closePages(served.browser));
     afterAll(() => served?.close(), slowMachineMs);
     tests({ open: (at, answers, view) => served.open(at, answers, view) });
   });
 }
 
 interface ServedPages extends Pages {
+  readonly browser: Browser;
   close(): Promise<void>;
 }
 
@@ -114,6 +116,7 @@ async function servePages(folder: string): Promise<ServedPages> {
   const browser = await startBrowser();
   const complaints: string[] = [];
   return {
+    browser,
     async open(at, given, { language = "en", width = 1440, dark = false } = {}) {
       answers = given;
       const context = await browser.newContext({
@@ -154,13 +157,20 @@ export function startBrowser(): Promise<Browser> {
   });
 }
 
+/** Open pages keep polling their node, which slows down later tests. */
+export async function closePages(browser: Browser): Promise<void> {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+}
+
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** What keeps people from reading the page with a screen reader, a keyboard or weak eyes. */
 export async function barriers(page: Page): Promise<string[]> {
-  await page.evaluate(axe);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(`${axe};undefined`);
   return page.evaluate(async () => {
-    const { violations } = await (globalThis as unknown as { axe: typeof import("axe-core") }).axe.run();
+    const { axe } = globalThis as unknown as { axe: typeof import("axe-core") };
+    // All rules run, but the elements that pass are not described.
+    const { violations } = await axe.run({ resultTypes: ["violations"] });
     return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
   });
 }

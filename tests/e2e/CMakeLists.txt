@@ -23,7 +23,7 @@ function(circula_story name interpreter file timeout)
   add_test(NAME e2e.${name} COMMAND ${interpreter} ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
   set_tests_properties(e2e.${name} PROPERTIES
     ENVIRONMENT "CIRCULA_BINARY=$<TARGET_FILE:circula>;PYTHONDONTWRITEBYTECODE=1" SKIP_RETURN_CODE 77 TIMEOUT ${timeout} LABELS "e2e;unsanitized"
-    RUN_SERIAL TRUE)
+    PROCESSORS 2)
 endfunction()
 circula_story(disk_full bash disk_full.sh 300)
 circula_story(setup bash setup.sh 300)

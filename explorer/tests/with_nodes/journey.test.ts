@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { barriers, chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { openEachPart } from "../opened_figures.ts";
 import { type Demo, program, startDemo } from "./demo.ts";
 
@@ -59,6 +59,7 @@ describe.skipIf(!program || !chromiumPath)(
       await demo.ready;
       browser = await startBrowser();
     }, slowMachineMs);
+    afterEach(() => closePages(browser));
     afterAll(async () => {
       await browser?.close();
       await demo?.end();
