@@ -27,7 +27,7 @@ ledger::Result<std::optional<HttpTls>> read_certificate(const NodeConfig& config
     auto read = read_whole(path);
     if (!read)
       return ledger::error(ledger::Code::E_CONFIG,
-                           path.empty() ? "http.certificate needs http.private_key" : "cannot read " + path);
+                           path.empty() ? "http.certificate needs http.private_key" : unreadable_file(path));
     text = std::move(*read);
   }
   return tls;

@@ -29,8 +29,7 @@ bool has_keys(const ledger::proto::Member& member, const NodeKeys& keys) {
 Result<ledger::Genesis> load_genesis(const std::filesystem::path& file) {
   const auto text = read_whole(file);
   if (!text)
-    return error(Code::E_FILE,
-                 "cannot read " + file.string() + ": it is the file that `circula genesis finish` wrote",
+    return error(Code::E_FILE, unreadable_file(file) + ": it is the file that `circula genesis finish` wrote",
                  "genesis");
   const auto named = [&](const ledger::Error& problem) {
     return error(problem.code, file.string() + ": " + problem.detail, problem.field);

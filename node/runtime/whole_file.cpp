@@ -1,16 +1,25 @@
 #include "node/runtime/whole_file.h"
 
 #include <fstream>
-#include <sstream>
 
 namespace circula::node {
 
 std::optional<std::string> read_whole(const std::filesystem::path& path) {
   std::ifstream in(path, std::ios::binary);
   if (!in) return std::nullopt;
-  std::ostringstream text;
-  text << in.rdbuf();
-  return text.str();
+  std::string text;
+  char part[4096];
+  while (in.read(part, sizeof part) || in.gcount() > 0) {
+    text.append(part, static_cast<std::size_t>(in.gcount()));
+    if (text.size() > kWholeFileBytesMax) return std::nullopt;
+  }
+  return text;
+}
+
+std::string unreadable_file(const std::filesystem::path& path) {
+  const bool opens = std::ifstream(path).is_open();
+  return "cannot read " + path.string() +
+         (opens ? " (larger than " + std::to_string(kWholeFileBytesMax >> 20) + " MiB)" : "");
 }
 
 }  // namespace circula::node
