@@ -20,8 +20,8 @@ constexpr ConfigKey kKeys[] = {
     {"data_dir", "string", "data", "Where chain, state and evidence are kept."},
     {"keys_dir", "string", "keys", "Where transport.pem, node.pem, cosign.pem and log.pem are, mode 0600."},
     {"invite", "string", "", "The invite by which a node follows a chain until its members have added it."},
-    {"signatures", "string", "batches",
-     "batches: the node's own arithmetic verifies them; single: libsodium does, which takes longer."},
+    {"signatures", "string", "single",
+     "single: verify with libsodium; batches: with Circula's own arithmetic, faster but unreviewed."},
     {"listen.peers", "string", "127.0.0.1:0", "Address for other nodes. Port 0: any free one."},
     {"listen.http", "string", "127.0.0.1:0",
      "Address of the HTTP API. Off loopback it needs http.certificate."},
@@ -57,7 +57,7 @@ class ConfigReader {
     // Without a slash at its end, so that it has a parent.
     config_.keys_dir = (directory_ / value_of<std::string>("keys_dir", "keys") / "").parent_path();
     config_.invite = path_of("invite");
-    config_.verifies_in_batches = one_of("signatures", {"batches", "single"}) == "batches";
+    config_.verifies_in_batches = one_of("signatures", {"single", "batches"}) == "batches";
     config_.listen_peers = address_of("listen.peers");
     config_.listen_http = address_of("listen.http");
     config_.listen_operator = address_of("listen.operator");
@@ -243,7 +243,7 @@ Result<NodeConfig> parse_config(std::string_view text, const std::filesystem::pa
 
 ConfigReading read_whole_config(const std::filesystem::path& file) {
   const auto text = read_whole(file);
-  if (!text) return {{}, {error(Code::E_FILE, "cannot read " + file.string())}, {}};
+  if (!text) return {{}, {error(Code::E_FILE, unreadable_file(file))}, {}};
   ConfigReading reading = parse_text(*text, file.parent_path());
   reading.named_keys_dir = reading.config.keys_dir;
   reading.config.keys_dir = directory_of_node_keys(reading.config.keys_dir);

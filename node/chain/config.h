@@ -41,7 +41,7 @@ struct NodeConfig {
   std::uint64_t snapshot_blocks_min = 1'000;
   std::uint64_t reserve_bytes = 256ULL * 1024 * 1024;
   std::uint64_t resume_bytes = 384ULL * 1024 * 1024;
-  bool verifies_in_batches = true;
+  bool verifies_in_batches = false;
   LogLevel log_level = LogLevel::kInfo;
   LogFormat log_format = LogFormat::kJson;
 

@@ -14,10 +14,10 @@ TEST(NodeConfig, every_default_is_good) {
   EXPECT_EQ(config->node_id, 3);
   EXPECT_EQ(config->genesis, "/somewhere/genesis.json");
   EXPECT_EQ(config->reserve_bytes, 268'435'456U);
-  EXPECT_TRUE(config->verifies_in_batches);
+  EXPECT_FALSE(config->verifies_in_batches);
 }
 
-TEST(NodeConfig, signatures_are_left_to_libsodium_when_it_says_so) {
+TEST(NodeConfig, either_signature_verifier_can_be_selected) {
   EXPECT_FALSE(parse_config("node_id = 3\nsignatures = \"single\"", "/").value().verifies_in_batches);
   EXPECT_TRUE(parse_config("node_id = 3\nsignatures = \"batches\"", "/").value().verifies_in_batches);
   EXPECT_FALSE(parse_config("node_id = 3\nsignatures = \"batch\"", "/"));
