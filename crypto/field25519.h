@@ -1,8 +1,8 @@
 // The field of Ed25519's curve: numbers modulo p = 2^255 - 19, in five limbs of 51 bits.
 //
 // Invariant: limbs of factors stay below 2^54. Then no sum of five products, some of them times 19, leaves its
-// 128 bits, nor its carry 64. A product has limbs below 2^52, so two of them can be added, or one or two
-// subtracted from up to three, without carrying anything.
+// 128 bits, nor its carry 64. A product has limbs below 2^51 + 2^13, so two of them can be added, or one or
+// two subtracted from up to three, without carrying anything.
 // For public values only: what is computed from them may show in the time that it takes.
 #pragma once
 

@@ -18,6 +18,7 @@ class PointMultiples {
   PointMultiples(const Point& point, unsigned width);
 
   // [s]P of the one and [k]Q of the other, the second subtracted from the first.
+  // REQUIRES: both scalars are reduced modulo the group order; a carry out of bit 255 would be lost.
   [[nodiscard]] static Point difference(const PointMultiples& p, std::span<const std::uint8_t, 32> s,
                                         const PointMultiples& q, std::span<const std::uint8_t, 32> k);
 
