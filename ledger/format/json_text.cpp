@@ -25,15 +25,15 @@ struct KeyWatch {
 
   bool on_document_begin(json::error_code&) { return true; }
   bool on_document_end(json::error_code&) { return true; }
-  bool on_object_begin(json::error_code&) {
+  bool on_object_begin(json::error_code& failed) {
     open.emplace_back();
-    return true;
+    return count(failed);
   }
   bool on_object_end(std::size_t, json::error_code&) {
     open.pop_back();
     return true;
   }
-  bool on_array_begin(json::error_code&) { return true; }
+  bool on_array_begin(json::error_code& failed) { return count(failed); }
   bool on_array_end(std::size_t, json::error_code&) { return true; }
   bool on_key_part(json::string_view part, std::size_t, json::error_code&) {
     key.append(part.data(), part.size());
@@ -50,16 +50,24 @@ struct KeyWatch {
     return true;
   }
   bool on_string_part(json::string_view, std::size_t, json::error_code&) { return true; }
-  bool on_string(json::string_view, std::size_t, json::error_code&) { return true; }
+  bool on_string(json::string_view, std::size_t, json::error_code& failed) { return count(failed); }
   bool on_number_part(json::string_view, json::error_code&) { return true; }
-  bool on_int64(std::int64_t, json::string_view, json::error_code&) { return true; }
-  bool on_uint64(std::uint64_t, json::string_view, json::error_code&) { return true; }
-  bool on_double(double, json::string_view, json::error_code&) { return true; }
-  bool on_bool(bool, json::error_code&) { return true; }
-  bool on_null(json::error_code&) { return true; }
+  bool on_int64(std::int64_t, json::string_view, json::error_code& failed) { return count(failed); }
+  bool on_uint64(std::uint64_t, json::string_view, json::error_code& failed) { return count(failed); }
+  bool on_double(double, json::string_view, json::error_code& failed) { return count(failed); }
+  bool on_bool(bool, json::error_code& failed) { return count(failed); }
+  bool on_null(json::error_code& failed) { return count(failed); }
   bool on_comment_part(json::string_view, json::error_code&) { return true; }
   bool on_comment(json::string_view, json::error_code&) { return true; }
 
+  bool count(json::error_code& failed) {
+    if (++values <= values_max) return true;
+    failed = json::error::syntax;
+    return false;
+  }
+
+  std::size_t values = 0;
+  std::size_t values_max = 0;
   std::vector<std::set<std::string>> open;
   std::string key;                   // as far as it was read
   std::optional<std::string> twice;  // the key that stands twice
@@ -90,7 +98,8 @@ std::string cause(std::string_view text, std::size_t at, const json::error_code&
 
 }  // namespace
 
-Result<json::value> parse_json(std::string_view text, const json::storage_ptr& memory) {
+Result<json::value> parse_json(std::string_view text, const json::storage_ptr& memory,
+                               std::size_t values_max) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
@@ -98,8 +107,11 @@ Result<json::value> parse_json(std::string_view text, const json::storage_ptr& m
   json::parse_options options;
   options.max_depth = kDepthMax;
   json::basic_parser<KeyWatch> watch(options);
+  watch.handler().values_max = values_max;
   json::error_code failed;
   const std::size_t read = watch.write_some(false, text.data(), text.size(), failed);
+  if (watch.handler().values > values_max)
+    return error(Code::E_FORMAT, "more than " + std::to_string(values_max) + " JSON values");
   if (!failed && read < text.size()) failed = json::error::extra_data;
   if (failed) {
     const std::optional<std::string>& twice = watch.handler().twice;

@@ -13,8 +13,12 @@
 
 namespace circula::ledger {
 
+// A value takes as little as 2 bytes of text but dozens in memory, so a file size limit is not enough.
+inline constexpr std::size_t kJsonValuesMax = 2'000'000;
+
 // E_FORMAT: what is wrong, and as the field the place, "line 3, column 14".
 [[nodiscard]] Result<boost::json::value> parse_json(std::string_view text,
-                                                    const boost::json::storage_ptr& memory = {});
+                                                    const boost::json::storage_ptr& memory = {},
+                                                    std::size_t values_max = kJsonValuesMax);
 
 }  // namespace circula::ledger

@@ -232,7 +232,8 @@ Result<void> append_case(std::string& text, const json::object& written, Revenue
 }  // namespace
 
 Result<std::string> evaluate_revenue_document(std::string_view text) {
-  const auto document = parse_json(text, json::make_shared_resource<json::monotonic_resource>());
+  // The number of events is limited only by the size of the file.
+  const auto document = parse_json(text, json::make_shared_resource<json::monotonic_resource>(), text.size());
   if (!document) return document.error();
   auto cases = read_revenue_cases(*document);
   if (!cases) return cases.error();

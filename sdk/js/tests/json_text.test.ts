@@ -35,3 +35,9 @@ describe("JSON text", () => {
     expect(() => parseJson("[".repeat(32) + "]".repeat(32))).not.toThrow();
   });
 });
+
+it("limits the number of values", () => {
+  const text = '[{}, "a", -1, true, null]';
+  expect(parseJson(text, 6)).toHaveLength(5);
+  expect(() => parseJson(text, 5)).toThrow("more than 5 JSON values");
+});

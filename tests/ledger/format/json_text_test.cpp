@@ -70,5 +70,13 @@ TEST(JsonText, is_at_most_32_levels_deep) {
   EXPECT_FALSE(parse_json(nested(1'000'000)));
 }
 
+TEST(JsonText, limits_the_number_of_values_of_every_type) {
+  const std::string text = R"([{}, "a", -1, 18446744073709551615, 0.5, true, null])";
+  EXPECT_TRUE(parse_json(text, {}, 8));
+  const auto refused = parse_json(text, {}, 7);
+  ASSERT_FALSE(refused);
+  EXPECT_EQ(refused.error().detail, "more than 7 JSON values");
+}
+
 }  // namespace
 }  // namespace circula::ledger

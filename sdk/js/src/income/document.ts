@@ -9,7 +9,8 @@ import { readScenario } from "./scenario.ts";
  * in each of them. Throws a `LedgerError` with the place of what is wrong.
  */
 export function evaluateDocument(json: string): string {
-  const document = asObject(parseJson(json), "");
+  // The number of events is limited only by the size of the file.
+  const document = asObject(parseJson(json, Infinity), "");
   const { format, version, share, cases } = document;
   expectIs(text(format, "format"), "revenue-cases", "format");
   expectIs(integer(version, "version"), 1n, "version");

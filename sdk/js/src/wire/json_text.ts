@@ -12,8 +12,9 @@ export interface JsonObject {
 const depthMax = 32;
 const number = /-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?/y;
 
-export function parseJson(text: string): Json {
-  const reader = new JsonReader(text.startsWith("\ufeff") ? text.slice(1) : text);
+/** `valuesMax` bounds memory use: a value takes as little as 2 bytes of text but dozens in memory. */
+export function parseJson(text: string, valuesMax = 2_000_000): Json {
+  const reader = new JsonReader(text.startsWith("\ufeff") ? text.slice(1) : text, valuesMax);
   const value = reader.value(depthMax);
   reader.end();
   return value;
@@ -25,13 +26,17 @@ export function isJsonObject(value: Json | undefined): value is JsonObject {
 
 class JsonReader {
   readonly #text: string;
+  readonly #valuesMax: number;
+  #values = 0;
   #at = 0;
 
-  constructor(text: string) {
+  constructor(text: string, valuesMax: number) {
     this.#text = text;
+    this.#valuesMax = valuesMax;
   }
 
   value(depth: number): Json {
+    if (++this.#values > this.#valuesMax) throw this.#fault(`more than ${this.#valuesMax} JSON values`);
     const next = this.#next();
     if (next === "{" || next === "[") {
       if (depth === 0) throw this.#fault(`more than ${depthMax} levels`);
