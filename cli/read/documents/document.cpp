@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/read/documents/audit_sheet.h"
 #include "cli/read/documents/document_text.h"
 #include "cli/read/documents/sheet.h"
 #include "cli/read/judged_file.h"
@@ -71,12 +72,6 @@ Result<json::object> part_of(const ledger::ReceiptVerdict& verdict, const Beside
                      verdict.checkpoint->checkpoint, beside.language);
 }
 
-std::optional<json::object> report_in(const DocumentParts& parts) {
-  boost::system::error_code failed;
-  const json::value report = json::parse(parts.report, failed);
-  return !failed && report.is_object() ? std::optional(report.get_object()) : std::nullopt;
-}
-
 // Takes a line that begins with this word, decoded; nothing when there is none, or another one.
 std::optional<std::string> take_part(std::string_view& rest, std::string_view word) {
   if (!rest.starts_with(word)) return std::nullopt;
@@ -102,7 +97,8 @@ VerifiedParts verify_audit(const DocumentParts& parts, const ChosenPolicy& polic
   }
   const crypto::Checkpoint& log = accepted->checkpoint;
   verified.verdict.add("checkpoint", "final, of " + std::to_string(log.size) + " entries of " + log.origin);
-  if (!report_in(parts)) verified.verdict.add("report", error(Code::E_PROOF, "it is no report of an audit"));
+  if (const auto report = read_audit_report(parts.report); !report)
+    verified.verdict.add("report", report.error());
   verified.checkpoint = std::move(*accepted);
   return verified;
 }
@@ -168,8 +164,9 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
     sheets.push_back(std::move(*sheet));
   }
   if (verified.checkpoint)
-    sheets.push_back(part_values(audit_sheet(report_in(parts).value()), final_ms(*verified.checkpoint),
-                                 verified.checkpoint->checkpoint, parts.language));
+    sheets.push_back(part_values(audit_sheet(read_audit_report(parts.report).value()),
+                                 final_ms(*verified.checkpoint), verified.checkpoint->checkpoint,
+                                 parts.language));
   for (const std::string& proof : parts.proofs)
     proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
   const json::object& first = sheets.front().get_object();

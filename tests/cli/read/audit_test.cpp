@@ -1,10 +1,12 @@
 // `circula audit` of a node's directory.
+#include "cli/read/documents/audit_sheet.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/scratch_directory.h"
 
 #include <gtest/gtest.h>
 
+#include <boost/json.hpp>
 #include <filesystem>
 
 namespace circula::cli::testing {
@@ -44,6 +46,16 @@ TEST(AuditCommand, holds_an_exported_chain_against_the_genesis_that_it_is_given)
   const CommandRun forged = run({"audit", file, "--genesis", scratch / "other.json"});
   EXPECT_EQ(forged.exit, 4);
   EXPECT_NE(forged.err.find("E_CHAIN"), std::string::npos) << forged.err;
+}
+
+TEST(AuditReportInDocument, lists_at_most_1000_findings_and_observations) {
+  for (const char* list : {"details", "observed"}) {
+    const auto report = [list](std::size_t items) {
+      return boost::json::serialize(boost::json::object{{list, boost::json::array(items)}});
+    };
+    EXPECT_TRUE(read_audit_report(report(1000))) << list;
+    EXPECT_FALSE(read_audit_report(report(1001))) << list;
+  }
 }
 
 }  // namespace

@@ -5,6 +5,8 @@ import type { Values } from "./texts.ts";
 import { visibleText } from "./visible_text.ts";
 
 const counted = ["height", "findings", "blocks", "records", "signatures", "effects", "roots_compared"];
+/** An audit counts all findings, but lists no more than this. */
+const listedMax = 1000;
 
 /** `text` is what `circula audit --json` has printed. E_FORMAT when it is something else. */
 export function auditValues(text: string): Values {
@@ -29,6 +31,8 @@ export function auditValues(text: string): Values {
 function findingsIn(report: JsonObject, list: string, name: string): Values[] {
   const found = report[list];
   if (!Array.isArray(found)) return [];
+  if (found.length > listedMax)
+    throw new LedgerError("E_FORMAT", `invalid audit report: ${list} has more than ${listedMax} items`);
   return found.filter(isJsonObject).map((finding) => ({
     rule: textIn(finding, name),
     height: textIn(finding, "height"),
