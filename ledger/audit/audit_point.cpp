@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_point.h"
 
+#include <fcntl.h>
+
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/format/signing.h"
@@ -11,20 +13,29 @@ namespace {
 constexpr std::string_view kHead = "circula/v1/audit\n";
 constexpr std::size_t kBytesMax = std::size_t{64} << 30;  // of a state that is held in memory
 
+// Rejects other files before they are read into memory.
+Result<void> check_audit_point_head(const std::string& path) {
+  const Descriptor file(system_disk(), system_disk().open(path, O_RDONLY));
+  std::string head(kHead.size(), '\0');
+  if (!file.is_open() || pread_all(system_disk(), file.number(), head.data(), head.size(), 0) < 0)
+    return error(Code::E_FILE, disk_error("read", path).detail);
+  if (head == kHead) return {};
+  return error(Code::E_FILE, path + " was not written by `circula audit --continue`: name another file");
+}
+
 }  // namespace
 
 Result<Bytes> read_audit_point(const std::string& path) {
+  if (auto known = check_audit_point_head(path); !known) return known.error();
   auto bytes = read_file(system_disk(), path, kBytesMax);
   if (!bytes) return error(Code::E_FILE, bytes.error().detail);
+  constexpr std::size_t kPrefixBytes = kHead.size() + Digest::kSize;
   const ByteView all(*bytes);
-  if (!crypto::as_text(all).starts_with(kHead))
-    return error(Code::E_FILE,
-                 path + " is not where an audit has ended: `circula audit --continue` writes such a file");
-  const ByteView rest = all.subspan(kHead.size());
-  if (rest.size() < Digest::kSize ||
-      crypto::sha256(rest.subspan(Digest::kSize)) != Digest::from(rest.first(Digest::kSize)))
+  if (all.size() < kPrefixBytes ||
+      crypto::sha256(all.subspan(kPrefixBytes)) != Digest::from(all.subspan(kHead.size(), Digest::kSize)))
     return error(Code::E_FILE, path + " is damaged: remove it, and the audit begins with genesis");
-  return Bytes(rest.begin() + Digest::kSize, rest.end());
+  bytes->erase(bytes->begin(), bytes->begin() + kPrefixBytes);
+  return bytes;
 }
 
 Result<void> write_audit_point(const std::string& path, ByteView point) {
