@@ -11,6 +11,7 @@
 #include "cli/records/decision_view.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
+#include "ledger/assets/title.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 
@@ -144,10 +145,14 @@ class Screen {
     const ledger::JsonViewOptions all{.with_defaults = true};
     const auto agreed = ledger::json_view(message_.parameters(), all);
     const auto usual = ledger::json_view(ledger::default_parameters(message_.profile()), all);
+    // Genesis has no title terms: rules 2 start with the defaults, and rules 1 have none.
+    const auto titles = ledger::json_view(ledger::default_title_terms(), all);
     std::set<std::string_view> shown{"holidays", "workdays", "finality_extra"};
     std::string label = "limits";
     for (const ChainParameter& parameter : chain_parameters()) {
-      const auto value = static_cast<std::int64_t>(number_at(agreed, parameter.field));
+      if (is_of_titles(parameter) && message_.rules() == 1) continue;
+      const auto& values = is_of_titles(parameter) ? titles : agreed;
+      const auto value = static_cast<std::int64_t>(number_at(values, parameter.field));
       row(label, std::string(parameter.sentence) + " " + value_text(parameter, value));
       label.clear();
       shown.insert(parameter.field);

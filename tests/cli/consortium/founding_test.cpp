@@ -322,6 +322,15 @@ TEST_F(Founding, is_one_screen_of_sentences) {
       << asked.err;
 }
 
+TEST_F(Founding, shows_title_terms_only_under_rules_that_have_them) {
+  init_members();
+  const auto shown = [&] { return run({"sign", draft(), "--home", at("a")}).err; };
+  assemble();
+  EXPECT_EQ(shown().find("A title"), std::string::npos) << shown();
+  assemble({"--profile", "rehearsal", "--rules", "2"});
+  EXPECT_NE(shown().find("A title ends at the latest after 1827 days"), std::string::npos) << shown();
+}
+
 TEST_F(Founding, gives_each_founder_a_node_that_could_start) {
   init_members();
   assemble();
