@@ -190,7 +190,7 @@ void Daemon::write_blocks(std::vector<BlockWrite> writes) {
     for (const BlockWrite& write : batch) {
       for (const BlockPtr& block : write.blocks) {
         if (auto marked = mark_rules(ledger::system_disk(), config_.data_dir.string(), *block); !marked)
-          end_process(kExitDisk, marked.error().detail);
+          end_process(ledger::outcome_row(marked.error().code).exit_code, marked.error().detail);
       }
     }
     if (auto written = store_->write(batch); !written) end_process(kExitDisk, written.error().detail);

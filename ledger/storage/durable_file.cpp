@@ -9,6 +9,10 @@ namespace circula::ledger {
 
 Error disk_error(const std::string& action, const std::string& path) {
   const int number = errno;
+  if (number == EMFILE || number == ENFILE)
+    return error(Code::E_UNAVAILABLE, action + " " + path + ": " + std::generic_category().message(number) +
+                                          "; raise " +
+                                          (number == EMFILE ? "`ulimit -n` or LimitNOFILE" : "fs.file-max"));
   const bool full = number == ENOSPC || number == EDQUOT;
   return error(full ? Code::E_DISK_FULL : Code::E_STORAGE_FAILED,
                action + " " + path + ": " + std::generic_category().message(number));

@@ -7,6 +7,8 @@
 #include <leveldb/options.h>
 #include <leveldb/write_batch.h>
 
+#include <cerrno>
+#include <system_error>
 #include <utility>
 
 #include "crypto/encoding.h"
@@ -67,6 +69,12 @@ struct LevelDbStorage::Core {
   [[nodiscard]] Error to_error(const leveldb::Status& status) const {
     if (latch.tripped()) return latch.cause();
     const std::string detail = options.directory + ": " + status.ToString();
+    // A Status carries errno only as text.
+    for (const int number : {EMFILE, ENFILE}) {
+      if (!detail.ends_with(std::generic_category().message(number))) continue;
+      errno = number;
+      return disk_error("open a file in", options.directory);
+    }
     return error(status.IsCorruption() ? Code::E_STORAGE_CORRUPT : Code::E_STORAGE_FAILED, detail);
   }
 

@@ -55,6 +55,26 @@ StoreOptions options_for(const fs::path& directory, DiskCalls& disk) {
   return options;
 }
 
+TEST(FileDescriptors, running_out_is_not_a_disk_failure) {
+  struct LimitedDisk : DiskCalls {
+    int open(const std::string& path, int flags) override {
+      if (opens_left-- > 0) return DiskCalls::open(path, flags);
+      errno = EMFILE;
+      return -1;
+    }
+    std::atomic<int> opens_left = 0;
+  };
+  for (int allowed = 0;; ++allowed) {
+    test::ScratchDirectory scratch;
+    ASSERT_TRUE(put(*LevelDbStorage::open(options_for(scratch / "chain", system_disk())).value(), 0));
+    LimitedDisk disk;
+    disk.opens_left = allowed;
+    const auto opened = LevelDbStorage::open(options_for(scratch / "chain", disk));
+    if (opened) break;
+    ASSERT_EQ(opened.error().code, Code::E_UNAVAILABLE) << allowed << ": " << opened.error().detail;
+  }
+}
+
 // LevelDB syncs a table once, when it is whole: the syncs of blocks then wait for 32 MiB.
 TEST(LevelDbTables, are_synced_while_they_are_written) {
   test::ScratchDirectory scratch;
