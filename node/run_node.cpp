@@ -18,6 +18,7 @@
 #include "node/http/certificate_end.h"
 #include "node/http/http_server.h"
 #include "node/reload.h"
+#include "node/runtime/allocator.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/whole_file.h"
@@ -30,7 +31,7 @@ using ledger::error;
 using ledger::Result;
 
 constexpr rlim_t kDescriptorsWanted = 4096;
-constexpr rlim_t kDescriptorsUsual = 1024;  // of a login on Debian
+constexpr rlim_t kDescriptorsMin = 1024;  // the default of a login on Debian
 // For the databases, which open fewer than 550, and for other nodes.
 constexpr rlim_t kOwnDescriptors = 600;
 
@@ -41,7 +42,7 @@ constexpr HttpLimits http_limits(rlim_t descriptors) {
   return limits;
 }
 static_assert(http_limits(kDescriptorsWanted).descriptors() + kOwnDescriptors <= kDescriptorsWanted);
-static_assert(http_limits(kDescriptorsUsual).descriptors() + kOwnDescriptors <= kDescriptorsUsual);
+static_assert(http_limits(kDescriptorsMin).descriptors() + kOwnDescriptors <= kDescriptorsMin);
 
 // The soft limit is ours to raise. Returns what there is.
 rlim_t raise_descriptor_limit() {
@@ -187,10 +188,15 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   pthread_sigmask(SIG_BLOCK, &signals.awaited, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
 
+  if (const rlim_t limit = raise_descriptor_limit(); limit < kDescriptorsMin)
+    return fail(error(Code::E_FILE, "the limit on open files is " + std::to_string(limit) +
+                                        ", and a node requires at least " + std::to_string(kDescriptorsMin) +
+                                        ": raise it with `ulimit -n` or LimitNOFILE"));
   if (auto ready = crypto::init(); !ready) return fail(error(Code::E_UNAVAILABLE, ready.error().detail));
   const ConfigReading reading = read_whole_config(config_file);
   const NodeConfig& config = reading.config;
   set_up_event_log(config.log_format, config.log_level, config.node_id);
+  release_memory_in_background();
   const NodeCheck checked = check_node(reading);
   for (const std::string& warning : checked.warnings)
     log_event(LogLevel::kWarn, "configuration", {{"warning", warning}});
