@@ -25,6 +25,13 @@ constexpr Text kRenew{
     "Renew the files of http.certificate and http.private_key; it takes them without a restart",
     "更新 http.certificate 和 http.private_key 两个文件，无需重启"};
 
+// Replacing a voter takes a record, which cannot be ordered without a majority.
+constexpr Text kRecoverMajority{
+    "Start or reconnect the voters whose data is intact. If a majority is permanently lost, see `circula "
+    "recover` and `circula restore` in docs/runbook.md",
+    "请启动或重新连接数据完好的投票节点。若多数投票节点已永久丢失，"
+    "请参阅 docs/runbook.md 中的 circula recover 和 circula restore"};
+
 // That a voter does not count has another reason while its disk still knows what it signed.
 constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,
                             {"does not count as a voter yet", "的投票暂不计入"},
@@ -118,8 +125,10 @@ void add_what_to_do(Words& sentence, const Health& health, const NodeStatus& sta
     const auto node = std::ranges::find(status.peers, finding.node, &NodeStatus::Peer::node_id);
     if (!keeps_from_counting(finding) || node == status.peers.end() || node->role != "voter") continue;
     const FindingWords found = words_of(finding, *node);
-    sentence.english += ". " + found.symptom.english + ". " + found.action.english;
-    sentence.chinese += "。" + found.symptom.chinese + "。" + found.action.chinese;
+    const bool may_be_lost = node->has_forgotten || !node->up;
+    const Words action = health.margin.ordering < 0 && may_be_lost ? words(kRecoverMajority) : found.action;
+    sentence.english += ". " + found.symptom.english + ". " + action.english;
+    sentence.chinese += "。" + found.symptom.chinese + "。" + action.chinese;
     return;
   }
 }

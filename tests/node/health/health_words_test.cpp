@@ -50,6 +50,13 @@ TEST_F(HealthWords, a_chain_that_orders_nothing_does_not_call_itself_running) {
   EXPECT_EQ(word_of(summary().state), "stopped");
 }
 
+TEST_F(HealthWords, without_a_majority_the_summary_points_to_recovery_instead_of_replacement) {
+  status.peers[1].has_forgotten = status.peers[2].has_forgotten = true;
+  EXPECT_NE(summary().words.english.find("circula recover"), std::string::npos);
+  EXPECT_NE(summary().words.chinese.find("circula recover"), std::string::npos);
+  EXPECT_EQ(summary().words.english.find("Replace"), std::string::npos);
+}
+
 TEST_F(HealthWords, what_ails_a_learner_or_a_certificate_is_not_what_to_do_first) {
   status.peers.push_back({.node_id = 5, .role = "learner", .up = false});
   status.peers[0].condition->certificate_ends_ms = 1;
