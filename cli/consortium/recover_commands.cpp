@@ -52,6 +52,7 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
   if (!stopped) return stopped.error();
   std::set<std::uint32_t> lost;
   for (const std::string& node : arguments.list("lost")) {
+    if (node == "none") continue;
     const auto number = crypto::u64_from_decimal(node);
     if (!number || *number > UINT16_MAX)
       return error(Code::E_USAGE, "--lost takes node ids, not \"" + node + "\"");
@@ -136,7 +137,7 @@ Result<int> accept(Shell& shell, const Arguments& arguments) {
 
 constexpr Option kRecoveryPlanOptions[] = {
     {"--config", "FILE", "Configuration of the node that is to go on; it is down", Take::kValue, true},
-    {"--lost", "IDS", "Nodes that will never come back", Take::kList, true},
+    {"--lost", "IDS", "Nodes that will never come back; `none` if this is the only voter", Take::kList, true},
     {"-o,--output", "FILE", "Default: recovery.json"},
 };
 constexpr Option kRecoveryCheckOptions[] = {

@@ -6,10 +6,8 @@
 #include "crypto/note.h"
 
 namespace circula::cli {
-namespace {
 
-// The block with which the log had this size.
-Result<std::uint64_t> height_of(NodeClient& client, std::uint64_t log_size) {
+Result<std::uint64_t> height_at_log_size(NodeClient& client, std::uint64_t log_size) {
   std::string name = "latest";
   while (true) {
     auto block = client.get("/v1/blocks/" + name);
@@ -22,8 +20,6 @@ Result<std::uint64_t> height_of(NodeClient& client, std::uint64_t log_size) {
     name = std::to_string(height - 1);
   }
 }
-
-}  // namespace
 
 Result<NodeChain> NodeChain::open(NodeClient& client) {
   NodeChain chain(client);
@@ -39,7 +35,7 @@ Result<NodeChain> NodeChain::open(NodeClient& client) {
   const auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   if (!checkpoint) return error(Code::E_UNAVAILABLE, "the node's checkpoint: " + checkpoint.error().detail);
-  auto last = height_of(client, checkpoint->size);
+  auto last = height_at_log_size(client, checkpoint->size);
   if (!last) return last.error();
   chain.last_ = *last;
   return chain;

@@ -9,6 +9,9 @@
 
 namespace circula::cli {
 
+// The height of the block that ends at this log size. Searches backwards from the latest block.
+[[nodiscard]] Result<std::uint64_t> height_at_log_size(NodeClient& client, std::uint64_t log_size);
+
 class NodeChain final : public ledger::ChainSource {
  public:
   // E_NOT_PARTY for those who may not read everything.

@@ -27,7 +27,7 @@ std::string recovery_text(Shell& shell, const node::proto::RecoveryPlan& plan) {
       following.empty() ? "Nobody follows it." : "These follow it: " + following + ".",
       "These nodes are given up, and must never run again: " + ledger::lost_nodes(recovery) + ".",
       "Everything up to block " + last +
-          " is kept. What the nodes given up have acknowledged after that, if anything, is lost."};
+          " is kept. Any later records are lost, even if they were acknowledged or final."};
   std::string rows;
   for (const std::string& sentence : sentences)
     rows += sentence_rows(sentence, {0, 2, shell.terminal().width()}) + "\n";

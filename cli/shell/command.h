@@ -77,6 +77,7 @@ struct Command {
 // One function a group, in the file of its name.
 [[nodiscard]] std::span<const Command> about_commands();
 [[nodiscard]] std::span<const Command> audit_commands();
+[[nodiscard]] std::span<const Command> backup_commands();
 [[nodiscard]] std::span<const Command> context_commands();
 [[nodiscard]] std::span<const Command> node_commands();
 [[nodiscard]] std::span<const Command> digest_commands();

@@ -23,7 +23,9 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
                                                 const std::set<std::uint32_t>& lost,
                                                 std::uint64_t final_height) {
   if (!is_voter(now, survivor))
-    return error(Code::E_USAGE, "node " + std::to_string(survivor) + " is no voter: a voter goes on");
+    return error(Code::E_USAGE, "node " + std::to_string(survivor) +
+                                    " is not a voter: plan at a voter, if necessary after restoring it from "
+                                    "a backup of this node (docs/runbook.md)");
   if (lost.contains(survivor))
     return error(Code::E_USAGE, "node " + std::to_string(survivor) + " cannot go on and be lost");
   for (const std::uint32_t node : lost) {
@@ -32,7 +34,8 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
   }
   const auto lost_voters =
       std::ranges::count_if(lost, [&](std::uint32_t node) { return is_voter(now, node); });
-  if (2 * lost_voters < voter_count(now))
+  // A sole voter that was restored from a backup has no other voter to give up.
+  if (voter_count(now) > 1 && 2 * lost_voters < voter_count(now))
     return error(Code::E_USAGE, "a majority of the voters is left: `circula voter replace` does it safely");
   proto::Configuration next;
   for (const proto::Member& member : now.members()) {
@@ -53,7 +56,7 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
 std::string lost_nodes(const proto::Recovery& recovery) {
   std::string text;
   for (const std::uint32_t node : recovery.lost()) text += (text.empty() ? "" : ", ") + std::to_string(node);
-  return text;
+  return text.empty() ? "none" : text;
 }
 
 Bytes recovery_statement(const Digest& chain_id, std::uint64_t height, const Digest& parent,

@@ -6,7 +6,7 @@
 //           "promise" -> height u64, size u64, root[32];
 //           "final" -> signed note, "final_height" -> u64;
 //           "incarnation" -> u64; "met" -> for each other voter node u16, incarnation u64, life u64;
-//           "contradiction" -> text;
+//           "contradiction" -> text; "restored" -> nothing: the stores were built from a backup;
 //           "configured/" be64(height) -> nothing: a block with a configuration was written there; or, of a
 //           block that a snapshot stood for, its configuration;
 //           "handover/" be64(height) -> signed note;
@@ -97,6 +97,10 @@ class ChainStore final : public ConfiguredChain {
   [[nodiscard]] ledger::Result<Incarnation> begin_incarnation();
   [[nodiscard]] ledger::Result<void> save_standing(const Standing::Kept& kept);
   [[nodiscard]] ledger::Result<Standing::Kept> standing() const;
+  // Bars the node from voting, with a contradiction that accept_recovery() does not clear: the node may have
+  // voted after that recovery, on the disk that it lost.
+  [[nodiscard]] ledger::Result<void> mark_restored();
+  [[nodiscard]] ledger::Result<void> clear_restored();
 
   // What a replica starts from, but for the executed position. Verifies the newest blocks: their chaining
   // and bodies; E_STORAGE_CORRUPT when they do not fit.

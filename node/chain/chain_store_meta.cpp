@@ -56,6 +56,8 @@ Result<void> ChainStore::accept_recovery(std::uint64_t height, const ledger::Acc
   if (!accepted) return accepted.error();
   auto handed_over = handovers();
   if (!handed_over) return handed_over.error();
+  const auto restored = meta_.get(name("restored"));
+  if (!restored) return restored.error();
   ledger::WriteBatch batch;
   // One that is not in this chain will never come, and its last checkpoint may be one of other blocks.
   for (const auto& [other, given_up] : *accepted) {
@@ -70,7 +72,7 @@ Result<void> ChainStore::accept_recovery(std::uint64_t height, const ledger::Acc
   batch.put(numbered(kRecovery, height), value);
   // One node votes alone from here on: what it has forgotten of before no longer matters, nor does what
   // others remember of it when they vote again.
-  batch.remove(name("contradiction"));
+  if (!*restored) batch.remove(name("contradiction"));
   batch.remove(name("met"));
   return meta_.write(batch);
 }
@@ -158,6 +160,20 @@ Result<Standing::Kept> ChainStore::standing() const {
     kept.met[node] = {number, in.u64be()};
   }
   return kept;
+}
+
+Result<void> ChainStore::mark_restored() {
+  ledger::WriteBatch batch;
+  batch.put(name("restored"), {});
+  batch.put(name("contradiction"), name("this node was restored from a backup, which contains no votes"));
+  return meta_.write(batch);
+}
+
+Result<void> ChainStore::clear_restored() {
+  ledger::WriteBatch batch;
+  batch.remove(name("restored"));
+  batch.remove(name("contradiction"));
+  return meta_.write(batch);
 }
 
 Result<void> ChainStore::save_handover(const FinalCheckpoint& checkpoint) {

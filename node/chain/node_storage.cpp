@@ -290,6 +290,15 @@ Result<void> remove_store(ledger::DiskCalls& disk, const std::string& directory)
   return {};
 }
 
+StorageOptions offline_storage(std::string directory) {
+  return {std::move(directory), ledger::system_disk(),
+          [](const std::string&, ledger::StoreOptions options) -> Result<std::unique_ptr<ledger::Storage>> {
+            auto opened = ledger::open_store(std::move(options));
+            if (!opened) return opened.error();
+            return std::unique_ptr<ledger::Storage>(std::move(*opened));
+          }};
+}
+
 Result<NodeStorage> open_chain(const ledger::Genesis& genesis, const StorageOptions& options) {
   NodeStorage storage;
   auto chain = open_named(options, ledger::Instance::kChain, "chain");

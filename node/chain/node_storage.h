@@ -64,6 +64,9 @@ struct StartedStorage {
 // A database's directory and what is in it; it may be missing.
 [[nodiscard]] ledger::Result<void> remove_store(ledger::DiskCalls& disk, const std::string& directory);
 
+// For commands that open the stores of a stopped node.
+[[nodiscard]] StorageOptions offline_storage(std::string directory);
+
 // Only chain/ and meta/.
 [[nodiscard]] ledger::Result<NodeStorage> open_chain(const ledger::Genesis& genesis,
                                                      const StorageOptions& options);

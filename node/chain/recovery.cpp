@@ -20,15 +20,6 @@ using ledger::Result;
 
 constexpr std::string_view kRecoveryFormat = "circula-recovery-1";
 
-StorageOptions offline(const NodeConfig& config) {
-  return {config.data_dir.string(), ledger::system_disk(),
-          [](const std::string&, ledger::StoreOptions options) -> Result<std::unique_ptr<ledger::Storage>> {
-            auto opened = ledger::open_store(std::move(options));
-            if (!opened) return opened.error();
-            return std::unique_ptr<ledger::Storage>(std::move(*opened));
-          }};
-}
-
 Digest to_digest(const std::string& bytes) { return Digest::from(crypto::as_bytes(bytes)); }
 
 Result<void> check_chain(const ledger::Genesis& genesis, const proto::RecoveryPlan& plan) {
@@ -36,16 +27,9 @@ Result<void> check_chain(const ledger::Genesis& genesis, const proto::RecoveryPl
   return error(Code::E_CHAIN, "a recovery of another chain");
 }
 
-Result<void> accept_in(ChainStore& store, const proto::RecoveryPlan& plan, const Digest& block_hash) {
-  const FinalCheckpoint before{
-      plan.configuration().recovery().final_height(), size_of_note(plan.final_note()), {}, plan.final_note()};
-  return store.accept_recovery(plan.height(), {block_hash, plan.configuration()}, before,
-                               {plan.earlier().begin(), plan.earlier().end()});
-}
-
 // The state of a node without blocks may be half a snapshot, and is not to be opened.
 Result<bool> has_blocks(const ledger::Genesis& genesis, const NodeConfig& config) {
-  auto chain = open_chain(genesis, offline(config));
+  auto chain = open_chain(genesis, offline_storage(config.data_dir));
   if (!chain) return chain.error();
   auto last = chain->store->last_height();
   if (!last) return last.error();
@@ -53,7 +37,7 @@ Result<bool> has_blocks(const ledger::Genesis& genesis, const NodeConfig& config
 }
 
 Result<StartedStorage> open_whole(const ledger::Genesis& genesis, const NodeConfig& config) {
-  auto started = start_storage(genesis, offline(config));
+  auto started = start_storage(genesis, offline_storage(config.data_dir));
   if (!started) return started;
   if (!started->restored.whole)
     return error(Code::E_STATE, "this node still lacks blocks of before its snapshot: let it run first");
@@ -155,6 +139,13 @@ Result<ledger::AcceptedRecovery> applied_recovery(const ledger::Genesis& genesis
   return ledger::AcceptedRecovery{frame->hash, plan.configuration()};
 }
 
+Result<void> save_recovery(ChainStore& store, const proto::RecoveryPlan& plan, const Digest& block_hash) {
+  const FinalCheckpoint before{
+      plan.configuration().recovery().final_height(), size_of_note(plan.final_note()), {}, plan.final_note()};
+  return store.accept_recovery(plan.height(), {block_hash, plan.configuration()}, before,
+                               {plan.earlier().begin(), plan.earlier().end()});
+}
+
 Result<proto::RecoveryPlan> Recovery::plan(const std::set<std::uint32_t>& lost) const {
   auto started = open_whole(genesis_, config_);
   if (!started) return started.error();
@@ -212,6 +203,11 @@ Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey
     *plan.mutable_block() = (*there)->frame.message();
     return {};
   }
+  if (plan.has_block())
+    return error(
+        Code::E_STATE,
+        "this recovery was already applied to another copy of the node's data, and applying it again "
+        "would fork the chain: restore a newer backup, or make a new plan");
   if (plan.parent() != node.tip.hash.text())
     return error(Code::E_STATE, "the node's chain ends at block " + std::to_string(node.tip.height) +
                                     " now: make the plan again");
@@ -236,7 +232,8 @@ Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey
       !good)
     return good;
   // The block last: until it is there this node waits for it, and the step can be done again.
-  if (auto accepted = accept_in(store, plan, block->frame.hash); !accepted) return accepted;
+  if (auto accepted = save_recovery(store, plan, block->frame.hash); !accepted) return accepted;
+  if (auto cleared = store.clear_restored(); !cleared) return cleared;
   if (auto saved = store.save_hard_state({{header.term}, {config_.node_id}}); !saved) return saved;
   if (auto written = store.write({{{}, std::nullopt, {block}}}); !written) return written;
   *plan.mutable_block() = block->frame.message();
@@ -250,9 +247,9 @@ Result<void> Recovery::accept(const proto::RecoveryPlan& plan) const {
   auto begun = has_blocks(genesis_, config_);
   if (!begun) return begun.error();
   if (!*begun) {
-    auto chain = open_chain(genesis_, offline(config_));
+    auto chain = open_chain(genesis_, offline_storage(config_.data_dir));
     if (!chain) return chain.error();
-    return accept_in(*chain->store, plan, block_hash);
+    return save_recovery(*chain->store, plan, block_hash);
   }
   auto started = open_whole(genesis_, config_);
   if (!started) return started.error();
@@ -273,7 +270,7 @@ Result<void> Recovery::accept(const proto::RecoveryPlan& plan) const {
                                     " again and let a new node replace this one");
   }
   if (auto dropped = store.drop_above(committed->height); !dropped) return dropped;
-  return accept_in(store, plan, block_hash);
+  return save_recovery(store, plan, block_hash);
 }
 
 }  // namespace circula::node

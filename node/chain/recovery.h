@@ -29,6 +29,12 @@ namespace circula::node {
 [[nodiscard]] ledger::Result<ledger::AcceptedRecovery> applied_recovery(const ledger::Genesis& genesis,
                                                                         const proto::RecoveryPlan& plan);
 
+class ChainStore;
+
+// Records an applied plan as accepted, without checking it.
+[[nodiscard]] ledger::Result<void> save_recovery(ChainStore& store, const proto::RecoveryPlan& plan,
+                                                 const crypto::Digest& block_hash);
+
 class Recovery {
  public:
   // REQUIRES: `genesis` is the chain's of `config`, and outlives this.

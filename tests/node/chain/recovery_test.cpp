@@ -35,13 +35,7 @@ class RecoverySteps : public ::testing::Test {
     return config;
   }
   ledger::Result<StartedStorage> start(std::uint16_t node) {
-    const auto open = [](const std::string&,
-                         ledger::StoreOptions options) -> ledger::Result<std::unique_ptr<ledger::Storage>> {
-      auto opened = ledger::open_store(std::move(options));
-      if (!opened) return opened.error();
-      return std::unique_ptr<ledger::Storage>(std::move(*opened));
-    };
-    return start_storage(chain_.genesis(), {config(node).data_dir.string(), ledger::system_disk(), open});
+    return start_storage(chain_.genesis(), offline_storage(config(node).data_dir));
   }
   // The node has the first `blocks` blocks, none of them final, and has signed what `promised` came to.
   void fill(std::uint16_t node, std::size_t blocks, std::uint64_t promised) {
@@ -128,6 +122,19 @@ TEST_F(RecoverySteps, a_voter_that_was_contradicted_can_go_on_alone) {
     EXPECT_EQ(started->restored.standing.contradiction, "") << node;
     EXPECT_TRUE(started->restored.standing.met.empty()) << node;
   }
+}
+
+// Node 2 may have been promoted after this recovery, and voted, before it lost its disk.
+TEST_F(RecoverySteps, only_the_survivor_regains_its_vote_after_a_restore) {
+  for (const std::uint16_t node : {1, 2}) {
+    fill(node, 2, 2);
+    ASSERT_TRUE(start(node)->storage.store->mark_restored());
+  }
+  proto::RecoveryPlan plan = signed_plan();
+  ASSERT_TRUE(apply(plan));
+  ASSERT_TRUE(Recovery(chain_.genesis(), config(2)).accept(plan));
+  EXPECT_EQ(start(1)->restored.standing.contradiction, "");
+  EXPECT_NE(start(2)->restored.standing.contradiction, "");
 }
 
 // Node 1 went on alone and was lost before anybody had its block. Who had accepted that waited for it for

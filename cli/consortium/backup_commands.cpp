@@ -1,0 +1,133 @@
+// backup, restore: copy the final chain from a running node, and rebuild a node from it (node/chain/backup.h).
+#include <boost/json.hpp>
+#include <chrono>
+#include <set>
+#include <thread>
+
+#include "cli/read/node_chain.h"
+#include "cli/shell/command.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/shell.h"
+#include "ledger/values/calendar.h"
+#include "node/chain/backup.h"
+#include "node/chain/node_files.h"
+#include "node/finality/member_proof.h"
+
+namespace circula::cli {
+namespace {
+
+// The node caches /v1/voters for a few seconds. Waits until it covers `log_size`.
+Result<std::string> current_voters_file(NodeClient& client, std::uint64_t log_size) {
+  constexpr int kAttemptsMax = 120;
+  constexpr std::chrono::milliseconds kPause{250};
+  for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+    auto voters = client.get_text("/v1/voters");
+    if (!voters || node::backup_log_size(*voters) >= log_size) return voters;
+    std::this_thread::sleep_for(kPause);
+  }
+  return error(Code::E_UNAVAILABLE, "the node did not prove the voters of its latest checkpoint");
+}
+
+Result<node::BackupSource> backup_source(NodeClient& client, const ledger::Genesis& genesis) {
+  const auto chain = NodeChain::open(client);
+  if (!chain) return chain.error();
+  if (chain->genesis().genesis != genesis.bytes())
+    return error(Code::E_CHAIN, "the node at listen.operator belongs to another chain");
+  auto voters = current_voters_file(client, node::size_of_note(chain->final_note()));
+  if (!voters) return voters.error();
+  const auto height = height_at_log_size(client, node::backup_log_size(*voters));
+  if (!height) return height.error();
+  const auto fetch = [&client](std::uint64_t at) {
+    return client.get_text("/v1/chain/" + std::to_string(at));
+  };
+  return node::BackupSource{chain->genesis(), std::move(*voters), *height, fetch};
+}
+
+void report_backup(Shell& shell, std::string_view schema, const std::string& directory,
+                   const node::BackupContents& contents, const std::string& advice) {
+  const std::string time = ledger::format_time_ms(contents.time_ms);
+  shell.answer(schema, {{"directory", directory}, {"blocks", contents.height}, {"time", time}},
+               directory + ": final chain up to block " + std::to_string(contents.height) + " (" + time +
+                   ")\n" + advice);
+  std::set<std::string> owners;
+  for (const ledger::proto::Member& member : contents.members.members()) owners.insert(member.oid());
+  if (std::ssize(owners) < ledger::kRecoveryOfficers)
+    shell.terminal().note(
+        "Only one organisation runs nodes, and a recovery requires two. If all voters are lost,\n"
+        "this backup can be read and audited, but the chain cannot resume from it.");
+}
+
+Result<int> run_backup(Shell& shell, const Arguments& arguments) {
+  const auto config = node::read_config(arguments.text("config"));
+  if (!config) return config.error();
+  const auto genesis = node::load_genesis(config->genesis);
+  if (!genesis) return genesis.error();
+  if (arguments.has("url"))
+    return error(Code::E_USAGE, "a backup is taken at the listen.operator address of --config: omit --url");
+  if (config->listen_operator.port == 0)
+    return error(Code::E_CONFIG, "a backup requires a fixed port: set one and restart the node",
+                 "listen.operator");
+  auto client = NodeClient::make_for(shell, "http://" + config->listen_operator.text());
+  if (!client) return client.error();
+  const auto source = backup_source(*client, *genesis);
+  if (!source) return source.error();
+  const auto contents = node::write_backup(*genesis, *source, arguments.text("DIR"));
+  if (!contents) return contents.error();
+  std::string advice = "Back up separately: the node's keys, its configuration and the genesis file.\n";
+  for (const auto& [height, recovery] : contents->recoveries)
+    advice += "Restoring also requires the recovery file of block " + std::to_string(height) + ".\n";
+  report_backup(shell, "backup", arguments.text("DIR"), *contents, advice);
+  return 0;
+}
+
+Result<int> run_restore(Shell& shell, const Arguments& arguments) {
+  const auto config = node::read_config(arguments.text("config"));
+  if (!config) return config.error();
+  const auto genesis = node::load_genesis(config->genesis);
+  if (!genesis) return genesis.error();
+  std::vector<node::proto::RecoveryPlan> accepted;
+  for (const std::string& path : arguments.list("recovery")) {
+    const auto text = read_text(path);
+    if (!text) return text.error();
+    auto plan = node::read_recovery(*text);
+    if (!plan) return error(plan.error().code, path + ": " + plan.error().detail);
+    accepted.push_back(std::move(*plan));
+  }
+  const auto contents = node::restore_backup(*genesis, *config, arguments.text("DIR"), accepted);
+  if (!contents) return contents.error();
+  std::string advice = "Verified and restored. Node " + std::to_string(config->node_id) +
+                       " can follow the chain and serve reads, but cannot vote.\n";
+  if (ledger::is_voter(contents->members, config->node_id))
+    advice +=
+        "If a majority of the voters is intact, replace this voter: `circula voter replace`.\n"
+        "Otherwise continue with `circula recover plan` (docs/runbook.md).\n";
+  report_backup(shell, "restore", arguments.text("DIR"), *contents, advice);
+  return 0;
+}
+
+constexpr Option kBackupOptions[] = {
+    {"DIR", "", "Directory to create", Take::kValue, true},
+    {"--config", "FILE", "Configuration of a node running on this machine", Take::kValue, true},
+};
+constexpr Option kRestoreOptions[] = {
+    {"DIR", "", "Backup taken from any node of the chain", Take::kValue, true},
+    {"--config", "FILE", "Configuration of the node to restore", Take::kValue, true},
+    {"--recovery", "FILE", "File of each recovery that the backup contains", Take::kList},
+};
+
+const Command kBackupCommands[] = {
+    {"backup", "Copy the final chain from a running node", kBackupOptions, &run_backup,
+     "monday --config D/5/node.toml",
+     "The backup contains every record that was final on the node when the command started, including\n"
+     "prices and balances. It is not encrypted and contains no keys."},
+    {"restore", "Verify a backup and rebuild a node's data from it", kRestoreOptions, &run_restore,
+     "monday --config D/1/node.toml",
+     "Existing data is never overwritten. A restored node cannot vote unless a recovery makes it the\n"
+     "only voter. See docs/runbook.md."},
+};
+
+}  // namespace
+
+std::span<const Command> backup_commands() { return kBackupCommands; }
+
+}  // namespace circula::cli
