@@ -15,7 +15,7 @@
 namespace circula::ledger::testing {
 namespace {
 
-SubjectKey key_of(std::size_t number) { return org_key(std::to_string(number)); }
+SubjectKey org_at(std::size_t number) { return org_key(std::to_string(number)); }
 
 class SubjectTreeTest : public ::testing::Test {
  protected:
@@ -53,8 +53,8 @@ class SubjectTreeTest : public ::testing::Test {
     changes.secret = NodeSecret();
     for (std::size_t number = begin; number < end; ++number) {
       const Subject subject{SubjectKind::kOrg, {}, std::to_string(height), height};
-      changes.subjects[key_of(number)] = subject;
-      values_[key_of(number)] = crypto::sha256(subject.value());
+      changes.subjects[org_at(number)] = subject;
+      values_[org_at(number)] = crypto::sha256(subject.value());
     }
     const auto root = state_->apply(changes);
     ASSERT_TRUE(root) << root.error().detail;
@@ -72,8 +72,8 @@ class SubjectTreeTest : public ::testing::Test {
     EXPECT_EQ(state_->tree().root(), all.root());
     EXPECT_EQ(state_->tree().size(), all.size());
     for (std::size_t number = 0; number < 2 * kSubjects; number += 61) {
-      EXPECT_EQ(state_->find(key_of(number)).value() != nullptr, number < kSubjects);
-      EXPECT_EQ(state_->prove(key_of(number)).value(), all.prove(key_of(number)));
+      EXPECT_EQ(state_->find(org_at(number)).value() != nullptr, number < kSubjects);
+      EXPECT_EQ(state_->prove(org_at(number)).value(), all.prove(org_at(number)));
     }
   }
 
@@ -113,7 +113,7 @@ class SubjectTreeTest : public ::testing::Test {
 TEST_F(SubjectTreeTest, a_start_reads_no_subject_and_a_proof_few) {
   EXPECT_EQ(counted_.subjects, 0U);
   EXPECT_EQ(state_->tree().root(), tree_of_all().root());
-  EXPECT_EQ(state_->prove(key_of(7)).value(), tree_of_all().prove(key_of(7)));
+  EXPECT_EQ(state_->prove(org_at(7)).value(), tree_of_all().prove(org_at(7)));
   EXPECT_GT(counted_.subjects, 0U);
   EXPECT_LT(counted_.subjects, kSubjects / 4);
   expect_the_tree_of_all();
@@ -173,16 +173,16 @@ TEST_F(SubjectTreeTest, reads_all_subjects_when_the_heads_lead_to_another_root) 
 
 // Read at the start, such a state was known for corrupt at once. Now it is when somebody needs the part.
 TEST_F(SubjectTreeTest, subjects_that_are_not_those_of_their_head_are_corrupt) {
-  const auto row = subject_row_key(crypto::sha256(key_of(1)));
+  const auto row = subject_row_key(crypto::sha256(org_at(1)));
   const Bytes value = storage_.get(row).value().value();
   WriteBatch batch;
   batch.remove(row);
   ASSERT_TRUE(storage_.write(batch));
   StateChanges changes;
-  changes.subjects[key_of(1)] = {SubjectKind::kOrg, {}, "x", 1};
+  changes.subjects[org_at(1)] = {SubjectKind::kOrg, {}, "x", 1};
   const std::function<Error()> all[] = {
-      [&] { return state_->apply(changes).error(); }, [&] { return state_->prove(key_of(1)).error(); },
-      [&] { return state_->find(key_of(1)).error(); }, [&] { return read_all_ahead().error(); }};
+      [&] { return state_->apply(changes).error(); }, [&] { return state_->prove(org_at(1)).error(); },
+      [&] { return state_->find(org_at(1)).error(); }, [&] { return read_all_ahead().error(); }};
   for (const auto& need : all) {
     open();
     ASSERT_EQ(counted_.subjects, 0U);
@@ -203,7 +203,7 @@ TEST_F(SubjectTreeTest, subjects_that_are_not_those_of_their_head_are_corrupt) {
 
 TEST_F(SubjectTreeTest, a_read_that_fails_is_the_answer) {
   storage_.fail(error(Code::E_STORAGE_FAILED, "a bad sector"));
-  EXPECT_EQ(state_->prove(key_of(1)).error().code, Code::E_STORAGE_FAILED);
+  EXPECT_EQ(state_->prove(org_at(1)).error().code, Code::E_STORAGE_FAILED);
   storage_.repair();
   expect_the_tree_of_all();
 }
