@@ -2,6 +2,7 @@
 #include "crypto/utf8.h"
 
 #include <google/protobuf/descriptor.h>
+#include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/message.h>
 
 #include <limits>
@@ -299,9 +300,16 @@ Verdict check_field_schema(const FieldDescriptor& field) {
   return std::nullopt;
 }
 
+// FileDescriptor::syntax() does not exist in newer versions of Protobuf.
+bool is_proto3(const google::protobuf::FileDescriptor& file) {
+  google::protobuf::FileDescriptorProto description;
+  file.CopyTo(&description);
+  return description.syntax() == "proto3";
+}
+
 Verdict check_message_schema(const MessageType& type, std::set<const MessageType*>& seen) {
   if (!seen.insert(&type).second) return std::nullopt;
-  if (type.file()->syntax() != google::protobuf::FileDescriptor::SYNTAX_PROTO3) return fault("not proto3");
+  if (!is_proto3(*type.file())) return fault("not proto3");
   if (type.oneof_decl_count() > kOneofsMax) return fault("too many oneofs");
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& field = *type.field(i);

@@ -1,6 +1,7 @@
 #include "ledger/format/canonical.h"
 
 #include <google/protobuf/descriptor.h>
+#include <google/protobuf/descriptor.pb.h>
 #include <gtest/gtest.h>
 
 #include <random>
@@ -232,6 +233,7 @@ TEST(Canonical, a_body_has_the_code_of_the_caller) {
 
 TEST(Canonical, schemas_without_a_canonical_form_are_named) {
   EXPECT_TRUE(check_schema(*Sample::descriptor()));
+  EXPECT_EQ(check_schema(*google::protobuf::FileDescriptorProto::descriptor()).error().detail, "not proto3");
   EXPECT_EQ(check_schema(*sample::WithDouble::descriptor()).error().field, "value");
   EXPECT_EQ(check_schema(*sample::WithMap::descriptor()).error().field, "values");
   EXPECT_EQ(check_schema(*sample::WithUnpacked::descriptor()).error().field, "values");
