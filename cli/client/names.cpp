@@ -6,6 +6,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/typed_text.h"
+#include "crypto/utf8.h"
 #include "ledger/format/json_view.h"
 #include "ledger/format/subject.h"
 #include "ledger/members/successors.h"
@@ -38,6 +39,15 @@ Result<std::string> successor_of(Names& names, const std::string& exchange) {
     if (auto read = ledger::message_from_json(*handed_on, successors); !read) return read.error();
   }
   return ledger::successor_of(successors, exchange, ledger::proto::ORG_KIND_EXCHANGE);
+}
+
+// The only key that differs from `name` in nothing but case, width and spaces.
+template <class Map>
+std::optional<std::string> only_spelling_in(const Map& known, const std::string& name) {
+  const std::string form = one_form(name);
+  const auto matches = [&form](const auto& entry) { return one_form(entry.first) == form; };
+  if (form.empty() || std::ranges::count_if(known, matches) != 1) return std::nullopt;
+  return std::ranges::find_if(known, matches)->first;
 }
 
 }  // namespace
@@ -74,10 +84,14 @@ Result<std::string> Names::oid(const std::string& typed) {
     if (auto good = ledger::check_oid(text); !good) return good.error();
     return text;
   }
-  const std::string name = text.substr(1);
+  std::string name = text.substr(1);
   if (auto loaded = load_aliases(); !loaded) return loaded.error();
   if (const auto found = aliases_.find(name); found != aliases_.end()) return found->second;
   if (auto loaded = load_organisations(); !loaded) return loaded.error();
+  if (!organisations_.contains(name) && !crypto::first_invalid_utf8(name)) {
+    if (const auto alias = only_spelling_in(aliases_, name)) return aliases_.at(*alias);
+    name = only_spelling_in(organisations_, name).value_or(name);
+  }
   if (const auto found = organisations_.find(name); found != organisations_.end()) {
     if (found->second.size() == 1 && from_ == NamesFrom::kLedgerToo) return found->second.front();
     std::string oids;
