@@ -14,12 +14,25 @@ export function referenceForm(text: string): string {
   return form;
 }
 
+/** Letters that gained a capital after Unicode 15.0, and unassigned code points outside the ideographic planes. */
+const versionDependent = /[\u019b\u0264\ua7d3\ua7d5\u{10791}]|(?![\u{20000}-\u{3ffff}])\p{Cn}/u;
+
+function stableForm(text: string): Uint8Array {
+  const found = versionDependent.exec(text)?.[0].codePointAt(0);
+  if (found === undefined) return bytesOf(referenceForm(text));
+  const name = `U+${found.toString(16).toUpperCase().padStart(4, "0")}`;
+  throw new LedgerError(
+    "E_USAGE",
+    `the character ${name} would make the digest depend on the Unicode version: remove or replace it`,
+  );
+}
+
 export function referenceDigest(text: string): DataDigest {
-  return { suite: 1, salted: false, digest: sha256(bytesOf(referenceForm(text))) };
+  return { suite: 1, salted: false, digest: sha256(stableForm(text)) };
 }
 
 /** Of the details of a bank account, under the 32 bytes that payee and settlement bank share. */
 export function accountDigest(details: string, salt: Uint8Array): DataDigest {
   if (salt.length !== 32) throw new LedgerError("E_FORMAT", `a salt has 32 bytes, this one ${salt.length}`);
-  return { suite: 1, salted: true, digest: hmac(sha256, salt, bytesOf(referenceForm(details))) };
+  return { suite: 1, salted: true, digest: hmac(sha256, salt, stableForm(details)) };
 }

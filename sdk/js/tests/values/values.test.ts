@@ -80,6 +80,15 @@ describe("references", () => {
     expect(() => referenceForm(" \u200b")).toThrow("a reference is empty");
   });
 
+  it("have no digest if it would depend on the Unicode version", () => {
+    for (const code of ["019B", "0264", "A7D3", "A7D5", "10791", "50000"]) {
+      const text = `T-${String.fromCodePoint(Number.parseInt(code, 16))}`;
+      expect(() => referenceDigest(text)).toThrow(`U+${code}`);
+      expect(() => accountDigest(text, new Uint8Array(32))).toThrow(`U+${code}`);
+    }
+    expect(() => referenceDigest("\u{2ebf0}\u{3f000}")).not.toThrow();
+  });
+
   it("are known to the ledger by their digests", () => {
     // printf %s T-17 | sha256sum
     expect(toHex(referenceDigest("t-17").digest)).toBe(
