@@ -40,6 +40,15 @@ std::string camt_subject(const StatementSheet& sheet) {
   return ledger::account_key(sheet.account, sheet.owner, sheet.exchange, sheet.currency);
 }
 
+// The ledger keeps a debt as a positive balance. In camt.053 a credit is the owner's money, so a debt is a debit.
+StatementSheet with_owners_signs(StatementSheet sheet) {
+  if (sheet.account != "claw") return sheet;
+  sheet.opening_minor = -sheet.opening_minor;
+  sheet.closing_minor = -sheet.closing_minor;
+  for (SheetLine& line : sheet.lines) line.amount_minor = -line.amount_minor;
+  return sheet;
+}
+
 // An amount has no sign: that it takes away is said beside it.
 void put_amount(pugi::xml_node parent, std::int64_t minor, const std::string& currency) {
   auto amount = parent.append_child("Amt");
@@ -78,8 +87,23 @@ CamtCode camt_code(const SheetLine& line) {
   return {comes ? "RCDT" : "ICDT", "BOOK"};
 }
 
+// The other party of a debt keeps its role when the debt is repaid.
+const char* counterparty_role(const StatementSheet& sheet, const SheetLine& line) {
+  if (sheet.account == "claw") return "Cdtr";
+  if (sheet.account == "due") return "Dbtr";
+  return line.amount_minor < 0 ? "Cdtr" : "Dbtr";
+}
+
+// Importers detect duplicates by this reference, so it is unique across accounts and independent of the period:
+// the account, the log entry, and the line's position within that entry.
+std::string servicer_reference(const std::string& account_id, const SheetLine& line, std::size_t position) {
+  constexpr std::size_t kAccountCharacters = 12;
+  return account_id.substr(0, kAccountCharacters) + "-" + std::to_string(line.entry) + "-" +
+         std::to_string(position);
+}
+
 void put_entry(pugi::xml_node statement, const StatementSheet& sheet, const SheetLine& line,
-               std::size_t number, const NameOf& name_of) {
+               std::size_t number, const std::string& reference, const NameOf& name_of) {
   auto entry = statement.append_child("Ntry");
   put_text(entry, "NtryRef", std::to_string(line.entry) + "-" + std::to_string(number));
   put_amount(entry, line.amount_minor, sheet.currency);
@@ -87,7 +111,7 @@ void put_entry(pugi::xml_node statement, const StatementSheet& sheet, const Shee
   const std::string day = ledger::day_key(static_cast<ledger::Seconds>(line.posted_ms / 1000));
   put_text(entry.append_child("BookgDt"), "Dt", day);
   put_text(entry.append_child("ValDt"), "Dt", day);
-  put_text(entry, "AcctSvcrRef", line.reference);
+  put_text(entry, "AcctSvcrRef", reference);
   auto codes = entry.append_child("BkTxCd");
   const CamtCode code = camt_code(line);
   auto domain = codes.append_child("Domn");
@@ -102,7 +126,7 @@ void put_entry(pugi::xml_node statement, const StatementSheet& sheet, const Shee
   put_text(details.append_child("Refs"), "AcctSvcrRef", line.reference);
   put_amount(details, line.amount_minor, sheet.currency);
   if (!line.party.empty()) {
-    auto side = details.append_child("RltdPties").append_child(line.amount_minor < 0 ? "Cdtr" : "Dbtr");
+    auto side = details.append_child("RltdPties").append_child(counterparty_role(sheet, line));
     put_party(side.append_child("Pty"), name_of, line.party);
   }
   put_text(details.append_child("RmtInf"), "Ustrd", line.what + " " + line.reference);
@@ -124,6 +148,7 @@ void put_sum(pugi::xml_node summary, const char* name, const StatementSheet& she
 void put_statement(pugi::xml_node message, const StatementSheet& sheet, const NameOf& name_of,
                    ledger::Seconds made) {
   const std::string account = camt_subject(sheet);
+  const std::string account_id = short_digest(account);
   auto statement = message.append_child("Stmt");
   put_text(statement, "Id", short_digest(account + " " + period_name(sheet.period)));
   put_text(statement, "CreDtTm", ledger::format_time(made));
@@ -131,7 +156,7 @@ void put_statement(pugi::xml_node message, const StatementSheet& sheet, const Na
   put_text(span, "FrDtTm", ledger::format_time(sheet.period->from));
   put_text(span, "ToDtTm", ledger::format_time(sheet.period->to - 1));
   auto told = statement.append_child("Acct");
-  put_text(told.append_child("Id").append_child("Othr"), "Id", short_digest(account));
+  put_text(told.append_child("Id").append_child("Othr"), "Id", account_id);
   put_text(told, "Ccy", sheet.currency);
   put_text(told, "Nm", cut_text(sheet.account + " " + sheet.owner, kCamtAccountNameMax));
   put_party(told.append_child("Ownr"), name_of, sheet.owner);
@@ -147,8 +172,12 @@ void put_statement(pugi::xml_node message, const StatementSheet& sheet, const Na
   put_sum(summary, "TtlNtries", sheet, 0);
   put_sum(summary, "TtlCdtNtries", sheet, 1);
   put_sum(summary, "TtlDbtNtries", sheet, -1);
-  for (std::size_t at = 0; at < sheet.lines.size(); ++at)
-    put_entry(statement, sheet, sheet.lines[at], at + 1, name_of);
+  std::size_t position = 0;
+  for (std::size_t at = 0; at < sheet.lines.size(); ++at) {
+    const SheetLine& line = sheet.lines[at];
+    position = at > 0 && sheet.lines[at - 1].entry == line.entry ? position + 1 : 1;
+    put_entry(statement, sheet, line, at + 1, servicer_reference(account_id, line, position), name_of);
+  }
 }
 
 }  // namespace
@@ -167,7 +196,7 @@ std::string camt_text(std::span<const StatementSheet> sheets, const NameOf& name
   auto header = message.append_child("GrpHdr");
   put_text(header, "MsgId", short_digest(subjects));
   put_text(header, "CreDtTm", time);
-  for (const StatementSheet& sheet : sheets) put_statement(message, sheet, name_of, made);
+  for (const StatementSheet& sheet : sheets) put_statement(message, with_owners_signs(sheet), name_of, made);
   std::ostringstream out;
   document.save(out, "  ", pugi::format_indent, pugi::encoding_utf8);
   return out.str();

@@ -122,7 +122,26 @@ constexpr std::string_view kRecomputed = " lines computed again: each is what th
 struct StatementAnswer {
   std::vector<ProvenStatement> statements;  // the first currency, and the others
   std::vector<std::size_t> recomputed;      // lines of each, with --recompute
+  HoldsByCurrency holds;                    // for a journal
 };
+
+Result<void> add_journal_holds(Shell& shell, NodeClient& client, const crypto::Policy* policy,
+                               StatementAnswer& answer) {
+  for (const ProvenStatement& statement : answer.statements) {
+    if (statement.sheet.account != "avail") continue;
+    auto holds = statement_holds(client, statement, policy);
+    if (holds) {
+      answer.holds[statement.sheet.currency] = std::move(*holds);
+    } else if (holds.error().code == Code::E_NOT_PARTY) {
+      shell.terminal().note(
+          "you may not read this account's contracts, so its purchases in " + statement.sheet.currency +
+          " remain under \"reserved\"; export as the account's owner to book them as expenses");
+    } else {
+      return holds.error();
+    }
+  }
+  return {};
+}
 
 std::string text_of(const StatementAnswer& answer, const NameOf& name_of, std::size_t width) {
   // The usual currency is not spoken of when it is another one that was used.
@@ -188,7 +207,7 @@ Result<int> show_answer(Shell& shell, NodeClient& client, Names& names, const Ar
   if (!now) return now.error();
   shell.terminal().print(format == StatementFormat::kCamt053 ? camt_text(sheets, name_of, *now)
                          : format == StatementFormat::kCsv   ? csv_text(sheets, name_of, *now)
-                                                             : journal_text(sheets, name_of));
+                                                             : journal_text(sheets, name_of, answer.holds));
   note_result(shell, answer, arguments);
   return 0;
 }
@@ -245,6 +264,10 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
       answer.recomputed.push_back(*lines);
     }
     answer.statements.push_back(std::move(*made));
+  }
+  if (*format == StatementFormat::kHledger) {
+    if (auto added = add_journal_holds(shell, *client, *policy ? &**policy : nullptr, answer); !added)
+      return added.error();
   }
   if (auto written = write_proofs(*client, arguments.text("proof"), answer.statements); !written)
     return written.error();

@@ -4,7 +4,7 @@
 
 #include "cli/shell/quoted_text.h"
 #include "ledger/values/currency.h"
-#include "ledger/values/object_id.h"
+#include "ledger/values/organisation_code.h"
 
 namespace circula::cli {
 namespace {
@@ -16,13 +16,34 @@ std::string reference_cell(const std::string& reference) {
   return reference.empty() || reference.find('-') != std::string::npos ? reference : "record " + reference;
 }
 
+bool is_negative_number(std::string_view cell) {
+  const auto are_digits = [](std::string_view text) {
+    return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
+  };
+  if (!cell.starts_with('-')) return false;
+  cell.remove_prefix(1);
+  const auto point = cell.find('.');
+  return are_digits(cell.substr(0, point)) &&
+         (point == std::string_view::npos || are_digits(cell.substr(point + 1)));
+}
+
+// An import may trim spaces, and East Asian locales may accept the full-width signs.
+bool looks_like_formula(std::string_view cell) {
+  constexpr std::string_view kStarts[] = {"=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠"};
+  if (is_negative_number(cell)) return false;
+  while (cell.starts_with(' ')) cell.remove_prefix(1);
+  return std::ranges::any_of(kStarts, [cell](std::string_view start) { return cell.starts_with(start); });
+}
+
 }  // namespace
 
 std::string csv_row(const std::vector<std::string>& cells) {
   std::string row;
-  for (const std::string& cell : cells) {
-    if (&cell != &cells.front()) row += ',';
-    if (cell.find_first_of(",\"\r\n") == std::string::npos) {
+  for (const std::string& given : cells) {
+    if (&given != &cells.front()) row += ',';
+    const std::string cell = looks_like_formula(given) ? "'" + given : given;
+    // Unquoted, a semicolon or tab starts a new, unguarded cell in importers that split on those as well.
+    if (cell.find_first_of(",;\t\"\r\n") == std::string::npos) {
       row += cell;
       continue;
     }
@@ -36,7 +57,7 @@ std::string csv_row(const std::vector<std::string>& cells) {
 std::string name_and_id(const NameOf& name_of, const std::string& id) {
   const std::string name = id.empty() ? "" : name_of(id);
   if (!name.empty()) return quoted_text(name) + " (" + id + ")";
-  return id.empty() || ledger::parse_object_name(id) ? id : "organisation " + id;
+  return ledger::check_oid(id) ? "organisation " + id : id;
 }
 
 std::string csv_text(std::span<const StatementSheet> sheets, const NameOf& name_of, ledger::Seconds made) {

@@ -5,6 +5,8 @@
 // Spreadsheets compute a cell that begins with = + - or @, turn "1-2" into a date and round organisation codes
 // to 15 digits. So an organisation or object is one cell, its name in quotes and its id behind them,
 // "Harbour Exchange" (91…), and every other text begins with a word of the program's.
+//
+// The web UI writes the same file (explorer/src/ledger/statement_csv.ts).
 #pragma once
 
 #include <span>
@@ -17,7 +19,8 @@
 namespace circula::cli {
 
 inline constexpr std::string_view kCsvBeginning = "\xEF\xBB\xBF";  // a byte-order mark
-// With its line end; cells are quoted where they must be.
+// One row with its line end. Quotes cells where necessary, and prefixes an apostrophe to any cell that a spreadsheet
+// would evaluate as a formula. Negative numbers are left as they are.
 [[nodiscard]] std::string csv_row(const std::vector<std::string>& cells);
 
 // `name_of` gives the names as they are recorded, without quotes; an empty one for what has none. `made`: the ledger time

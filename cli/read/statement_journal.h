@@ -1,15 +1,21 @@
-// Statements as a journal of hledger, one transaction a line. Income is earned against what exchanges and
-// reported deals still owe, and the sales of an account settle that: a book may hold both.
+// Statements as an hledger journal, with one transaction per line. Income is booked against a receivable, which the
+// sales in the account's journal clear. Opening balances are balance assignments. One book can therefore include
+// the journals of income and accounts for any number of consecutive periods.
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 
+#include "cli/read/statement_holds.h"
 #include "cli/read/statement_sheet.h"
 
 namespace circula::cli {
 
-// `name_of` as of csv_text().
-[[nodiscard]] std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& name_of);
+using HoldsByCurrency = std::map<std::string, StatementHolds>;
+
+// `name_of` as of csv_text(). Without the holds of an available account, its purchases remain under "reserved".
+[[nodiscard]] std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& name_of,
+                                       const HoldsByCurrency& holds = {});
 
 }  // namespace circula::cli

@@ -1,13 +1,22 @@
 // Statements as files, read by programs that others wrote.
 #include <gtest/gtest.h>
 
+#include <boost/json.hpp>
 #include <cstdio>
 #include <regex>
+#include <set>
 
 #include "cli/read/statement_camt.h"
 #include "cli/read/statement_csv.h"
 #include "cli/read/statement_journal.h"
+#include "cli/shell/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/key_file.h"
+#include "ledger/proof/trust_policy.h"
+#include "tests/cli/command_run.h"
 #include "tests/ledger/scratch_directory.h"
+#include "tests/node/api_server.h"
+#include "tests/paths.h"
 
 namespace circula::cli::testing {
 namespace {
@@ -109,6 +118,14 @@ TEST_F(StatementFiles, csv_has_a_row_for_each_line_between_opening_and_closing) 
   EXPECT_NE(text.find("\r\n2023-05-31,closing,,2214.50,CNY,"), std::string::npos) << text;
 }
 
+TEST_F(StatementFiles, csv_rows_guard_formulas_and_keep_numbers) {
+  const auto vectors =
+      boost::json::parse(ledger::test::read_text(paths::source("tests/vectors/csv_cells.json")));
+  for (const auto& pair : vectors.at("cells").as_array())
+    EXPECT_EQ(csv_row({"a", std::string(pair.at(0).as_string())}),
+              "a," + std::string(pair.at(1).as_string()) + "\r\n");
+}
+
 TEST_F(StatementFiles, csv_of_a_month_that_is_not_over_closes_today) {
   const StatementSheet may = earned();
   const ledger::Seconds eighth = may.period->from + 7 * 86'400;
@@ -200,13 +217,14 @@ TEST_F(StatementFiles, camt_has_its_elements_in_the_order_of_the_standard) {
                            "<BookgDt>",
                            "<Dt>2023-05-03",
                            "<ValDt>",
-                           "<AcctSvcrRef>ev-1",
+                           "-7-1</AcctSvcrRef>",
                            "<BkTxCd>",
                            "<Cd>PMNT",
                            "<Cd>RCDT",
                            "<SubFmlyCd>BOOK",
                            "<NtryDtls>",
                            "<Refs>",
+                           "<AcctSvcrRef>ev-1",
                            "<RmtInf>",
                            "<Ntry>",
                            "<Amt Ccy=\"CNY\">500.00",
@@ -222,6 +240,109 @@ TEST_F(StatementFiles, camt_has_its_elements_in_the_order_of_the_standard) {
   EXPECT_NE(camt_text(std::vector{held()}, &recorded_name, june - 3 * 86'400).find("<Cd>ITBD"),
             std::string::npos)
       << "the period is not over";
+}
+
+// The first group of each match in the camt.053 file of a sheet.
+std::vector<std::string> camt_matches(const StatementSheet& sheet, const char* pattern) {
+  const std::string text = camt_text(std::vector{sheet}, &recorded_name, sheet.period->to);
+  const std::regex wanted(pattern);
+  return {std::sregex_token_iterator(text.begin(), text.end(), wanted, 1), std::sregex_token_iterator()};
+}
+
+TEST_F(StatementFiles, camt_shows_a_debt_as_a_debit) {
+  using Texts = std::vector<std::string>;
+  StatementSheet debt = sheet_with("claw", {line_of(29'400, "in", "refunds", "refund", "01"),
+                                            line_of(-400, "out", "sales", "sale", "ev-1")});
+  for (SheetLine& line : debt.lines) line.party = kExchange;
+  // Both balances, then each entry and its details.
+  EXPECT_EQ(camt_matches(debt, "<CdtDbtInd>(\\w+)"), (Texts{"DBIT", "DBIT", "DBIT", "DBIT", "CRDT", "CRDT"}));
+  EXPECT_EQ(camt_matches(debt, "<Sum>([^<]+)"), (Texts{"298.00", "4.00", "294.00"}));
+  EXPECT_EQ(camt_matches(debt, "<(Cdtr|Dbtr)>"), (Texts{"Cdtr", "Cdtr"}));
+}
+
+TEST_F(StatementFiles, camt_references_are_unique_and_independent_of_the_period) {
+  constexpr const char* kReference = "</ValDt>\\s*<AcctSvcrRef>([^<]{1,35})<";
+  const SheetLine deposit = line_of(100, "in", "deposits", "deposit", "de-1");
+  StatementSheet sheet = sheet_with("avail", {deposit, deposit, deposit});
+  sheet.lines.back().entry = 8;
+  const auto all = camt_matches(sheet, kReference);
+  ASSERT_EQ(std::set(all.begin(), all.end()).size(), 3U);
+  sheet.lines = {sheet.lines.back()};
+  EXPECT_EQ(camt_matches(sheet, kReference).at(0), all.back());
+  sheet.account = "susp";
+  EXPECT_NE(camt_matches(sheet, kReference).at(0), all.back());
+}
+
+// A buyer deposits 10,000.00 and reserves all of it on one day. On the next day 5,000.00 of the first milestone
+// are settled, of which 200.00 are refunded, the second is released, and the third remains reserved.
+class BuyersJournals : public node::testing::ApiServer {
+ protected:
+  BuyersJournals() {
+    ledger::test::write_text(scratch_ / "policy.txt", ledger::policy_file(chain.genesis()));
+    const auto sale =
+        chain.put_on_sale("provider", "Traffic", 1'000'000, ledger::testing::all_to(chain.oid("provider")));
+    const auto contract = chain.signed_contract(sale, "provider", "buyer", {600'000, 300'000, 100'000});
+    chain.fund("buyer", 1'000'000);
+    chain.must(chain.hold_spec("buyer", contract, 1, 600'000));
+    chain.must(chain.hold_spec("buyer", contract, 2, 300'000));
+    chain.must(chain.hold_spec("buyer", contract, 3, 100'000));
+    first_day_ = ledger::day_key(chain.now_s());
+    chain.set_time_ms(chain.time_ms() + 86'400'000);
+    second_day_ = ledger::day_key(chain.now_s());
+    chain.deliver("provider", contract, 1);
+    chain.must(chain.accept_spec("buyer", contract, 1));
+    const auto event =
+        chain.made_by(chain.exchange_settle_spec("exchange", contract, 1, 500'000, {"provider.cdo"}));
+    chain.must(chain.exchange_refund_spec("provider", event, 20'000));
+    chain.must(chain.release_spec("buyer", contract, 2));
+    backend.finalise();
+  }
+
+  CommandRun journal(const std::string& reader, const std::string& day) {
+    const std::string home = scratch_ / (reader + day);
+    const crypto::SigningKey& key = chain.key(reader);
+    EXPECT_TRUE(
+        cli::write_text(home + "/keys/officer.pub", crypto::to_hex(key.public_key().view()) + " officer\n"));
+    EXPECT_TRUE(crypto::write_key_file(home + "/keys/officer.pem", key, std::nullopt));
+    CommandRun done = run({"statement", "--account", "--org", chain.oid("buyer"), "--exchange",
+                           chain.oid("exchange"), "--from", day, "--to", day, "--format", "hledger", "--home",
+                           home, "--url", server->origin(), "--policy", scratch_ / "policy.txt"});
+    EXPECT_EQ(done.exit, 0) << done.err;
+    return done;
+  }
+  std::string balances(const std::string& book) {
+    ledger::test::write_text(scratch_ / "book.journal", book);
+    const ToolRun done = run_tool("hledger -f " + (scratch_ / "book.journal") + " balance -N -O csv");
+    return std::regex_replace(done.out, std::regex("\"| CNY|exchange \\w+:"), "");
+  }
+
+  ledger::test::ScratchDirectory scratch_;
+  std::string first_day_;
+  std::string second_day_;
+};
+
+TEST_F(BuyersJournals, book_the_expense_alone_and_after_the_previous_period) {
+  if (!has_tool("hledger")) GTEST_SKIP() << "hledger is not installed";
+  const std::string first = journal("buyer", first_day_).out, second = journal("buyer", second_day_).out;
+  const std::string third = journal("buyer", ledger::day_key(chain.now_s() + 86'400)).out;
+  EXPECT_EQ(balances(first + second + third),
+            "account,balance\n"
+            "assets:bank transfers,-10000.00\n"
+            "assets:available,4200.00\n"
+            "assets:reserved,1000.00\n"
+            "expenses:purchases,4800.00\n");
+  EXPECT_EQ(balances(second),
+            "account,balance\n"
+            "assets:available,4200.00\n"
+            "assets:reserved,1000.00\n"
+            "equity:opening balances,-10000.00\n"
+            "expenses:purchases,4800.00\n");
+}
+
+TEST_F(BuyersJournals, warn_a_reader_without_access_to_the_contracts) {
+  const CommandRun done = journal("bank", second_day_);
+  EXPECT_NE(done.err.find("you may not read"), std::string::npos) << done.err;
+  EXPECT_NE(done.out.find(":reserved  -3000.00 CNY"), std::string::npos) << done.out;
 }
 
 }  // namespace
