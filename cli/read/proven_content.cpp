@@ -165,7 +165,10 @@ void add_sheet(StatementSheet sheet, bool is_over, const ProofDetails& details, 
   for (SheetLine& line : sheet.lines) {
     if (const auto time = details.times_ms.find(line.entry); time != details.times_ms.end())
       line.posted_ms = time->second;
+    line.product = details.names.whole_id(line.product);
     lines.push_back(line_json(line));
+    // Only the details distinguish an asset from a product. Without them, display no prefix rather than a wrong one.
+    if (details.names.recorded(line.product).empty()) line.product.erase(0, line.product.find('-') + 1);
   }
   content.text = sheet_text(sheet, details.names.name_of(), width);
   content.csv = csv_text(
@@ -217,7 +220,7 @@ void add_state(const ledger::BundleVerdict& verdict, const ProofDetails& details
   }
 }
 
-// A row for each value, with the way to it. What a spreadsheet would compute begins with a quote.
+// A row for each value, with the way to it.
 void add_rows(const json::value& value, const std::string& name, std::string& csv) {
   if (const auto* object = value.if_object()) {
     for (const auto& [key, item] : *object)
@@ -227,9 +230,7 @@ void add_rows(const json::value& value, const std::string& name, std::string& cs
       add_rows((*array)[at], name + "." + std::to_string(at + 1), csv);
   } else {
     const std::string text = value.is_string() ? std::string(value.get_string()) : json::serialize(value);
-    const bool is_computed =
-        !text.empty() && std::string_view("=+-@\t").find(text.front()) != std::string_view::npos;
-    csv += csv_row({name, is_computed ? quoted_text(text) : text});
+    csv += csv_row({name, text});
   }
 }
 
