@@ -6,6 +6,7 @@
 #include "cli/read/policy_of_then.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
+#include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {
 
@@ -24,7 +25,10 @@ using VerifyText = FileVerdict (*)(std::string_view text, const crypto::Policy& 
 template <class FileVerdict>
 [[nodiscard]] FileVerdict judge(VerifyText<FileVerdict> verify, std::string_view text, ChosenPolicy& policy) {
   FileVerdict verdict = verify(text, policy.policy);
-  if (verdict.fault != ledger::Code::E_TRUST || verdict.contradicts) return verdict;
+  const bool may_be_older = verdict.good()
+                                ? ledger::unlisted_signatures(policy.policy, checkpoint_in(verdict)) > 0
+                                : verdict.fault == ledger::Code::E_TRUST && !verdict.contradicts;
+  if (!may_be_older) return verdict;
   ChosenPolicy of_then = policy_of_then(policy, checkpoint_in(verdict));
   if (!of_then.is_of_then) return verdict;
   policy = std::move(of_then);

@@ -1,6 +1,7 @@
 #include "cli/read/policy_of_then.h"
 
 #include <filesystem>
+#include <limits>
 #include <map>
 
 #include "cli/shell/local_file.h"
@@ -29,7 +30,6 @@ std::map<std::uint64_t, std::string> kept_beside(const std::string& path) {
   return kept;
 }
 
-// Under a policy that lists all who have signed: with another one the rest of the lines would be nobody's.
 std::optional<crypto::AcceptedCheckpoint> accepted_by(const crypto::Policy& policy,
                                                       std::string_view signed_checkpoint) {
   ledger::Verdict verdict;
@@ -50,16 +50,25 @@ std::string kept_policy_path(const std::string& path, std::uint64_t log_size) {
   return path + std::string(kUntil) + std::to_string(log_size);
 }
 
+// Documents print the time of the last cosignature, so ignoring a voter that has left could change their text.
 ChosenPolicy policy_of_then(ChosenPolicy newest, std::string_view signed_checkpoint) {
-  if (accepted_by(newest.policy, signed_checkpoint)) return newest;
-  for (const auto& [until, path] : kept_beside(newest.path)) {
+  ChosenPolicy best = std::move(newest);
+  std::size_t fewest = accepted_by(best.policy, signed_checkpoint)
+                           ? ledger::unlisted_signatures(best.policy, signed_checkpoint)
+                           : std::numeric_limits<std::size_t>::max();
+  if (fewest == 0) return best;
+  for (const auto& [until, path] : kept_beside(best.path)) {
     const auto text = read_text(path, crypto::Policy::kMaxBytes);
     auto policy = text ? crypto::Policy::parse(*text) : crypto::Result<crypto::Policy>(crypto::malformed(""));
     if (!policy) continue;
+    const std::size_t unlisted = ledger::unlisted_signatures(*policy, signed_checkpoint);
+    if (unlisted >= fewest) continue;
     const auto accepted = accepted_by(*policy, signed_checkpoint);
-    if (accepted && accepted->checkpoint.size <= until) return {std::move(*policy), path, true};
+    if (!accepted || accepted->checkpoint.size > until) continue;
+    best = {std::move(*policy), path, true};
+    fewest = unlisted;
   }
-  return newest;
+  return best;
 }
 
 }  // namespace circula::cli

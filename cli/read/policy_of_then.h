@@ -23,9 +23,9 @@ struct ChosenPolicy {
 // The policy of which this is the name, kept until the log had so many entries.
 [[nodiscard]] std::string kept_policy_path(const std::string& path, std::uint64_t log_size);
 
-// Of these voters' policy and those kept beside it the one under which the signed checkpoint is final; the
-// first when there is none. An earlier policy counts for checkpoints of its own time alone: voters that have
-// left may still have their keys.
+// Among `newest` and the policies kept beside it, the one that accepts the checkpoint and lists most of its signers;
+// `newest` if none accepts it. An earlier policy applies only to checkpoints of its own time: voters that have left
+// may still have their keys.
 [[nodiscard]] ChosenPolicy policy_of_then(ChosenPolicy newest, std::string_view signed_checkpoint);
 
 }  // namespace circula::cli

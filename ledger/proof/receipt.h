@@ -7,7 +7,8 @@
 //
 // Invariants of a good receipt
 //  1. its text is the one form of its content (proof_json.h), and every value in it is bound to a signature,
-//     to the signed root, or follows from such values: one changed byte is refused;
+//     to the signed root, or follows from such values: one changed byte is refused, except in a signature line
+//     that the policy ignores (trust_policy.h);
 //  2. nothing is taken from the node that made it but what the proofs bear out.
 // Thread rule: values.
 #pragma once

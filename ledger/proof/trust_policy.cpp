@@ -24,7 +24,7 @@ std::set<LineKey> known_keys(const crypto::Policy& policy, std::string_view orig
 
 std::string_view first_line(std::string_view text) { return text.substr(0, text.find('\n')); }
 
-// Whether nothing in the note can be changed without a signature failing.
+// The note is of the policy's log, and no listed key has two signature lines.
 Result<void> check_note_lines(const crypto::Policy& policy, std::string_view signed_note) {
   const auto note = crypto::Note::parse(signed_note);
   if (!note) return error(Code::E_PROOF, note.error().detail);
@@ -38,10 +38,7 @@ Result<void> check_note_lines(const crypto::Policy& policy, std::string_view sig
   std::set<LineKey> seen;
   for (const crypto::NoteSignature& line : note->signatures) {
     const LineKey key{line.name, line.key_id};
-    if (!known.contains(key)) {
-      return error(Code::E_TRUST,
-                   "a signature line of " + line.name + ", with a key that the policy does not list");
-    }
+    if (!known.contains(key)) continue;
     if (!seen.insert(key).second) return error(Code::E_PROOF, "two signature lines of " + line.name);
   }
   return {};
@@ -109,6 +106,16 @@ Result<std::string> strip_note(const crypto::Policy& policy, std::string_view si
   return note->format();
 }
 
+std::size_t unlisted_signatures(const crypto::Policy& policy, std::string_view signed_note) {
+  const auto note = crypto::Note::parse(signed_note);
+  if (!note) return 0;
+  const std::set<LineKey> known = known_keys(policy, first_line(note->text));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(note->signatures, [&known](const crypto::NoteSignature& line) {
+        return !known.contains({line.name, line.key_id});
+      }));
+}
+
 std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy& policy,
                                                             std::string_view signed_note, Verdict& verdict) {
   if (auto lines = check_note_lines(policy, signed_note); !lines) {
@@ -122,7 +129,10 @@ std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy
     verdict.contradicts = accepted.error().fault == crypto::Fault::kBadSignature;
     return std::nullopt;
   }
-  verdict.add("checkpoint", "signed by a log key of " + std::string(first_line(signed_note)));
+  const std::size_t ignored = unlisted_signatures(policy, signed_note);
+  verdict.add("checkpoint",
+              "signed by a log key of " + std::string(first_line(signed_note)) +
+                  (ignored == 0 ? "" : "; signatures of unlisted keys ignored: " + std::to_string(ignored)));
   if (!accepted) {
     verdict.add("quorum", error(Code::E_TRUST, accepted.error().detail));
     return std::nullopt;

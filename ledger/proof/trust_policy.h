@@ -33,9 +33,10 @@ namespace circula::ledger {
 // The note with the lines of keys that the policy knows, each once, for files without slack. E_TRUST when
 // the rest does not satisfy the policy.
 [[nodiscard]] Result<std::string> strip_note(const crypto::Policy& policy, std::string_view signed_note);
-// The two steps by which every proof file ends in the policy: "checkpoint" (each signature line is by a key
-// that the policy knows, none stands twice, all are good, so nothing in the note can be changed) and
-// "quorum". Nothing when one of them fails.
+// The number of signature lines whose keys the policy does not list; 0 for a malformed note.
+[[nodiscard]] std::size_t unlisted_signatures(const crypto::Policy& policy, std::string_view signed_note);
+// The last two steps of verifying a proof file: "checkpoint" (every signature of a listed key is valid and appears
+// once; others are ignored, as c2sp.org/signed-note requires) and "quorum". Returns nothing if either fails.
 [[nodiscard]] std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy& policy,
                                                                           std::string_view signed_note,
                                                                           Verdict& verdict);

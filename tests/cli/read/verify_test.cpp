@@ -128,6 +128,7 @@ TEST_F(VerifiedFiles, have_the_amounts_of_a_statement) {
   EXPECT_EQ(told.exit, 0) << told.err;
   EXPECT_PRED2(has, told.out, "Income of " + chain.oid("provider"));
   EXPECT_PRED2(has, told.out, "10,000.00 CNY");
+  EXPECT_PRED2(lacks, told.out, "pd-") << "without the details it could be an asset";
   const auto answer = boost::json::parse(verify(scratch_ / "march.bundle.json", {"--json"}).out);
   EXPECT_EQ(answer.at_pointer("/proven/total_minor").as_string(), "1000000");
   EXPECT_EQ(answer.at_pointer("/proven/lines/0/amount_minor").as_string(), "1000000");
@@ -219,7 +220,7 @@ TEST_F(VerifiedFiles, accuse_only_by_what_reads_well) {
     if (!verdict.contradicts) continue;
     ++accusations;
     EXPECT_TRUE(ledger::read_receipt(changed)) << at;
-    EXPECT_EQ(verdict.steps.back().text.find("does not list"), std::string::npos) << at;
+    EXPECT_EQ(verdict.steps.back().text.find("that the policy lists"), std::string::npos) << at;
   }
   EXPECT_GT(accusations, 500U) << "records, effects, signatures and paths";
 }
@@ -245,6 +246,17 @@ TEST_F(VerifiedFiles, of_before_a_change_of_voters_are_judged_by_the_policy_of_t
   // Who has left may still have the keys, and sign what never was.
   std::filesystem::rename(kept_policy_path(policy_, 1'000), kept_policy_path(policy_, 1));
   EXPECT_EQ(verify(file).exit, 7);
+}
+
+TEST_F(VerifiedFiles, prefer_the_policy_that_lists_all_their_signers) {
+  const std::string file = receipt(), earlier = read_text(policy_);
+  crypto::Policy now = ledger::read_policy(earlier).value();
+  now.witnesses.front().key.key = ledger::testing::named_key("another voter").public_key();
+  now.quorum = crypto::Policy::kNoQuorum;
+  write_text(policy_, now.format());
+  EXPECT_EQ(verify(file).exit, 0);
+  write_text(kept_policy_path(policy_, 1'000), earlier);
+  EXPECT_PRED2(has, verify(file).out, "VERIFIED offline with " + policy_ + ".until-1000");
 }
 
 TEST_F(VerifiedFiles, need_a_policy_that_reads_well) {

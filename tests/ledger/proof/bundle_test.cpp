@@ -42,7 +42,7 @@ class Renamed {
   Result<std::string> make(const BundleQuestion& question, std::optional<SubjectKey> key = std::nullopt) {
     auto state = chain.ledger().prove(key ? *key : org_key(chain.oid("buyer")));
     if (!state) return state.error();
-    const std::string note = chain.final_note();
+    const std::string note = chain.final_note({1, 2, 4});  // exactly a quorum, so every line matters
     return make_bundle({*state, chain.ledger().index(), note, policy}, question);
   }
   BundleVerdict ask(const BundleQuestion& question, std::optional<SubjectKey> key = std::nullopt) {

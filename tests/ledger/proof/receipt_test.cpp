@@ -102,9 +102,10 @@ TEST(Receipt, of_an_entry_that_decided_nothing_is_refused) {
   EXPECT_EQ(failed_step(verify_receipt(*made, sample.policy)), "record");
 }
 
+// With exactly a quorum of cosignatures: a spare one with an altered key name would be ignored.
 TEST(Receipt, one_changed_byte_anywhere_is_refused) {
   ReceiptSample sample;
-  const std::string receipt = sample.receipt();
+  const std::string receipt = sample.receipt(1, {1, 2, 4});
   ASSERT_TRUE(verify_receipt(receipt, sample.policy).good());
   for (std::size_t at = 0; at < receipt.size(); ++at) {
     for (const unsigned bit : {static_cast<unsigned>(at % 8), 5U}) {
@@ -117,7 +118,7 @@ TEST(Receipt, one_changed_byte_anywhere_is_refused) {
 
 TEST(Receipt, a_lost_or_added_byte_is_refused) {
   ReceiptSample sample;
-  const std::string receipt = sample.receipt();
+  const std::string receipt = sample.receipt(1, {1, 2, 4});
   for (std::size_t at = 0; at < receipt.size(); at += 3) {
     std::string shorter = receipt;
     shorter.erase(at, 1);
@@ -150,7 +151,7 @@ TEST(Receipt, names_the_step_that_failed) {
   EXPECT_EQ(step(key, crypto::to_hex(sample.chain.key("provider").public_key().view())), "signatures");
   EXPECT_EQ(step("\"subject\": \"org/", "\"subject\": \"key/"), "effects");
   EXPECT_EQ(step("\\nindex ", "\\nindex 1"), "inclusion");
-  EXPECT_EQ(step("/node/2", "/node/7"), "checkpoint");
+  EXPECT_EQ(step("/node/2", "/node/7"), "none") << "an unlisted key, beside a quorum of listed ones";
   EXPECT_EQ(step("exactly these", "about these"), "words");
   EXPECT_EQ(step("It does not show", "It does show"), "words");
 }
@@ -220,10 +221,14 @@ TEST(Receipt, leaves_out_lines_of_keys_that_the_policy_does_not_list) {
   ASSERT_TRUE(made);
   EXPECT_EQ(made->find("witness.example"), std::string::npos);
   EXPECT_TRUE(verify_receipt(*made, sample.policy).good());
-  // Put back by hand it would be a place to change bytes in.
+  // A witness may add its line later.
   const std::string escaped = witness.substr(0, witness.size() - 1) + "\\n\"";
-  EXPECT_EQ(failed_step(verify_receipt(replaced(*made, "\\n\"\n}", "\\n" + escaped + "\n}"), sample.policy)),
-            "checkpoint");
+  const ReceiptVerdict witnessed =
+      verify_receipt(replaced(*made, "\\n\"\n}", "\\n" + escaped + "\n}"), sample.policy);
+  EXPECT_TRUE(witnessed.good());
+  EXPECT_TRUE(std::ranges::any_of(witnessed.steps, [](const auto& step) {
+    return step.text.ends_with("; signatures of unlisted keys ignored: 1");
+  }));
 }
 
 TEST(Receipt, is_made_only_of_a_final_record_and_its_own_envelope) {

@@ -7,8 +7,8 @@ import { contradiction, ProofFault, reading, type Step } from "./verdict.ts";
 export const originOf = (signedNote: string) => signedNote.slice(0, signedNote.indexOf("\n"));
 
 /**
- * "checkpoint": each signature line is by a key that the policy lists, none stands twice, all are good, so nothing in the
- * note can be changed. "quorum": enough have cosigned it.
+ * "checkpoint": every signature of a listed key is valid and appears once; others are ignored, as c2sp.org/signed-note
+ * requires. "quorum": enough listed keys have cosigned.
  */
 export function verifyFinalNote(policy: Policy, signedNote: string, step: Step): AcceptedCheckpoint {
   const accepted = step(
@@ -20,7 +20,11 @@ export function verifyFinalNote(policy: Policy, signedNote: string, step: Step):
       );
       return accept(policy, signedNote);
     },
-    () => `signed by a log key of ${originOf(signedNote)}`,
+    () => {
+      const ignored = unlistedSignatures(policy, signedNote);
+      const remark = ignored === 0 ? "" : `; signatures of unlisted keys ignored: ${ignored}`;
+      return `signed by a log key of ${originOf(signedNote)}${remark}`;
+    },
   );
   return step(
     "quorum",
@@ -47,19 +51,27 @@ function accept(policy: Policy, signedNote: string): AcceptedCheckpoint | ProofF
   }
 }
 
-function checkLines({ logs, witnesses }: Policy, { text, signatures }: Note): void {
-  const origin = originOf(text);
-  const logKeys = logs.map(({ key }) => key).filter(({ name }) => name === origin);
-  if (logKeys.length === 0) {
-    const ours = logs[0]?.key.name ?? "none";
+/** The number of signature lines whose keys the policy does not list. Requires a well-formed note. */
+export function unlistedSignatures(policy: Policy, signedNote: string): number {
+  const note = parseNote(signedNote);
+  return note.signatures.length - listedLines(policy, note).length;
+}
+
+function listedLines({ logs, witnesses }: Policy, { text, signatures }: Note): Note["signatures"] {
+  const listed = [...logs.filter(({ key }) => key.name === originOf(text)), ...witnesses];
+  return signatures.filter(({ name, keyId }) =>
+    listed.some(({ key }) => key.name === name && key.id === keyId),
+  );
+}
+
+function checkLines(policy: Policy, note: Note): void {
+  const origin = originOf(note.text);
+  if (!policy.logs.some(({ key }) => key.name === origin)) {
+    const ours = policy.logs[0]?.key.name ?? "none";
     throw new ProofFault("policy", `it is of the log ${origin}, the policy of ${ours}: another chain`);
   }
-  const known = [...logKeys, ...witnesses.map(({ key }) => key)];
   const seen = new Set<string>();
-  for (const { name, keyId } of signatures) {
-    if (!known.some((key) => key.name === name && key.id === keyId)) {
-      throw new ProofFault("policy", `a signature line of ${name}, with a key that the policy does not list`);
-    }
+  for (const { name, keyId } of listedLines(policy, note)) {
     if (seen.has(`${name} ${keyId}`)) throw contradiction(`two signature lines of ${name}`);
     seen.add(`${name} ${keyId}`);
   }

@@ -2,7 +2,7 @@
 // other: voters that have left may still have their keys.
 import { Fault } from "../crypto/fault.ts";
 import { type Policy, parsePolicy } from "../crypto/policy.ts";
-import { verifyFinalNote } from "./final_note.ts";
+import { unlistedSignatures, verifyFinalNote } from "./final_note.ts";
 import { judge } from "./verdict.ts";
 
 /** policy.txt.until-SIZE, which `circula policy renew` keeps beside the new one. */
@@ -12,16 +12,27 @@ export interface EarlierPolicy {
   readonly logSize: bigint;
 }
 
-/** The earlier policy under which the signed checkpoint is final. */
+/**
+ * The earlier policy that accepts the checkpoint and lists most of its signers: more than `accepting`, if given.
+ * Documents print the time of the last cosignature, and must be reproduced exactly after a voter has left.
+ */
 export function policyOfThen(
   earlier: readonly EarlierPolicy[],
   signedNote: string,
+  accepting?: Policy,
 ): { policy: Policy; logSize: bigint } | undefined {
+  let best: { policy: Policy; logSize: bigint } | undefined;
+  let fewest = accepting ? unlistedSignatures(accepting, signedNote) : Infinity;
   for (const { text, logSize } of earlier.toSorted((a, b) => (a.logSize < b.logSize ? -1 : 1))) {
+    if (fewest === 0) break;
     const policy = policyIn(text);
-    if (policy && isFinal(policy, signedNote, logSize)) return { policy, logSize };
+    if (!policy || !isFinal(policy, signedNote, logSize)) continue;
+    const unlisted = unlistedSignatures(policy, signedNote);
+    if (unlisted >= fewest) continue;
+    best = { policy, logSize };
+    fewest = unlisted;
   }
-  return undefined;
+  return best;
 }
 
 function policyIn(text: string): Policy | undefined {

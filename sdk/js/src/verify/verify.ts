@@ -147,7 +147,8 @@ function byAge<Facts>(
   earlier: readonly EarlierPolicy[],
 ): Judgement<Facts> {
   const verdict = verifyBy(text, newest);
-  const then = verdict.reason === "policy" ? policyOfThen(earlier, note(text)) : undefined;
+  if (earlier.length === 0 || (!verdict.facts && verdict.reason !== "policy")) return { verdict };
+  const then = policyOfThen(earlier, note(text), verdict.facts ? newest : undefined);
   return then ? { verdict: verifyBy(text, then.policy), policyUntil: then.logSize } : { verdict };
 }
 

@@ -208,4 +208,15 @@ describe("the policy of earlier voters", () => {
     expect(of(18n)).toMatchObject({ verified: true, policyUntil: 18n });
     expect(of(17n)).toMatchObject({ verified: false, reason: "policy" });
   });
+
+  it("is preferred to a newer one that ignores one of the signers", () => {
+    const renewed = policy
+      .replace(/witness node-4 .*\n/, "")
+      .replace(/group .*/, "group finality 2 node-1 node-2 node-3");
+    const alone = verify(file, renewed);
+    expect(alone.verified).toBe(true);
+    expect(alone.steps.find(({ name }) => name === "checkpoint")?.text).toMatch(/unlisted keys ignored: 1$/);
+    expect(verify(file, renewed, { earlier: [{ text: policy, logSize: 18n }] }).policyUntil).toBe(18n);
+    expect(verify(file, policy, { earlier: [{ text: renewed, logSize: 18n }] }).policyUntil).toBeUndefined();
+  });
 });
