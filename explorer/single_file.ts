@@ -1,37 +1,49 @@
 import { createHash } from "node:crypto";
 import type { Plugin } from "vite";
 
+/** The name under which Vite must emit the licences of the bundled packages. */
+export const licenceFile = "licences.md";
+
 /**
- * Puts script and style into the page, and a content policy that lets nothing else run and no connection be made: what
- * is dropped on the page cannot leave it.
+ * Inlines the script, the style and the licence notices, and adds a content security policy that forbids other scripts
+ * and all connections, so that dropped files cannot leave the page.
  */
 export function singleFile(): Plugin {
   return {
     name: "single-file",
     apply: "build",
     enforce: "post",
-    generateBundle(_, files) {
-      let script = "";
-      let style = "";
-      for (const [name, file] of Object.entries(files)) {
-        if (file.type === "chunk") script += file.code;
-        else if (name.endsWith(".css")) style += file.source;
-        else continue;
-        delete files[name];
-      }
-      const page = Object.values(files).find(({ fileName }) => fileName.endsWith(".html"));
-      if (page?.type !== "asset") this.error("the page is missing");
-      // Within a script, this would end it.
-      script = script.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
-      const policy = `default-src 'none'; script-src ${hash(script)}; style-src ${hash(style)}; base-uri 'none'; form-action 'none'`;
-      page.source = String(page.source)
-        .replace(/\s*<(script|link)\b[^>]*(src|href)="[^"]*"[^>]*>(<\/script>)?/g, "")
-        .replace(
-          '<meta charset="utf-8">',
-          (charset) => `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
-        )
-        .replace("</head>", () => `  <style>${style}</style>\n  </head>`)
-        .replace("</body>", () => `  <script type="module">${script}</script>\n  </body>`);
+    // Runs after Vite's own plugin has emitted the licences.
+    generateBundle: {
+      order: "post",
+      handler(_, files) {
+        let script = "";
+        let style = "";
+        for (const [name, file] of Object.entries(files)) {
+          if (file.type === "chunk") script += file.code;
+          else if (name.endsWith(".css")) style += file.source;
+          else continue;
+          delete files[name];
+        }
+        const page = Object.values(files).find(({ fileName }) => fileName.endsWith(".html"));
+        if (page?.type !== "asset") this.error("the page is missing");
+        const licences = files[licenceFile];
+        if (licences?.type !== "asset") this.error(`${licenceFile} is missing: set build.license`);
+        delete files[licenceFile];
+        const notices = String(licences.source).replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+        // Within a script, this would end it.
+        script = script.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
+        const policy = `default-src 'none'; script-src ${hash(script)}; style-src ${hash(style)}; base-uri 'none'; form-action 'none'`;
+        page.source = String(page.source)
+          .replace(/\s*<(script|link)\b[^>]*(src|href)="[^"]*"[^>]*>(<\/script>)?/g, "")
+          .replace(
+            '<meta charset="utf-8">',
+            (charset) => `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
+          )
+          .replace("</body>", () => `  <pre id="licences" hidden>\n${notices}</pre>\n  </body>`)
+          .replace("</head>", () => `  <style>${style}</style>\n  </head>`)
+          .replace("</body>", () => `  <script type="module">${script}</script>\n  </body>`);
+      },
     },
   };
 }

@@ -1,5 +1,5 @@
 import { defaultClientConditions, defineConfig } from "vite";
-import { singleFile } from "./single_file.ts";
+import { licenceFile, singleFile } from "./single_file.ts";
 
 // verify.html: one file that opens from a disk.
 export default defineConfig({
@@ -12,6 +12,7 @@ export default defineConfig({
     emptyOutDir: false,
     target: "es2022",
     modulePreload: { polyfill: false },
+    license: { fileName: licenceFile },
     reportCompressedSize: false,
     rolldownOptions: { input: "verify.html" },
   },
