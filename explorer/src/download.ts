@@ -1,14 +1,22 @@
 // Files that the browser makes out of what the page has.
 
+import { isOrganisationCode } from "circula";
+
 /** RFC 4180 in UTF-8, with a byte-order mark, without which some spreadsheets take the text for another encoding. */
 export function csvText(rows: readonly (readonly string[])[]): string {
   return `\ufeff${rows.map((row) => `${row.map(csvCell).join(",")}\r\n`).join("")}`;
 }
 
-// A spreadsheet computes what begins like a formula, and a name from a record may. Numbers stay numbers.
+// Guards formulas and keeps negative numbers, as the command does (tests/vectors/csv_cells.json).
 function csvCell(text: string): string {
-  const harmless = /^[=+\-@\t\r]/.test(text) && !/^-\d+(\.\d+)?$/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
+  const harmless = /^ *[=+\-@\t\r\n＝＋－＠]/.test(text) && !/^-\d+(\.\d+)?$/.test(text) ? `'${text}` : text;
+  return /[",;\t\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
+}
+
+/** Spreadsheets round numbers to 15 digits, so codes and long references must not look like numbers. */
+export function textCell(text: string): string {
+  if (isOrganisationCode(text)) return `organisation ${text}`;
+  return /^\d{16,}$/.test(text) ? `'${text}` : text;
 }
 
 export function downloadText(name: string, type: string, text: string): void {

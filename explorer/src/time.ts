@@ -1,5 +1,6 @@
 // Days and times as the ledger has them, at UTC+8, wherever the reader is.
 
+import { timeTextMs } from "circula";
 import { language, locale } from "./language.ts";
 
 export type Milliseconds = string | number | bigint;
@@ -12,6 +13,16 @@ export function day(ms: Milliseconds): string {
 /** "22 Dec 2026", for tables */
 export function shortDay(ms: Milliseconds): string {
   return said(ms, { day: "numeric", month: language() === "zh" ? "long" : "short", year: "numeric" });
+}
+
+/** "2026-12-22", for CSV files */
+export function isoDay(ms: Milliseconds): string {
+  return isoMoment(ms).slice(0, 10);
+}
+
+/** "2026-12-22T21:40:00+08:00", for deadlines in CSV files */
+export function isoMoment(ms: Milliseconds): string {
+  return timeTextMs(BigInt(ms));
 }
 
 /** "21:40" */

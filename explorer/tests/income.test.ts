@@ -26,9 +26,12 @@ const answers = {
 const demo = (name: string) => readFileSync(new URL(`recorded/income/${name}`, import.meta.url), "utf8");
 const provider = "919900000000000091";
 const department = "91990000000000016Q";
-const beginning = (month: string, index: string) => ({
-  [`/v1/history/income/${provider}/CNY?from=${month}-01&limit=1`]: { rows: [{ index }] },
-});
+const quarterTimes = {
+  rows: (JSON.parse(demo("quarter.bundle.json")).history.leaves as { entry: string }[]).map(({ entry }) => {
+    const month = Number(entry) < 703 ? 10 : Number(entry) < 818 ? 11 : 12;
+    return { index: entry, time_ms: String(Date.parse(`2022-${month}-01T00:00:00+08:00`)) };
+  }),
+};
 
 test("years and quarters are periods too, with the first day and the first one after", () => {
   expect(boundsOf("2026-Q4")).toEqual({ from: "2026-10-01", to: "2027-01-01" });
@@ -99,14 +102,15 @@ describePages("My income", (pages) => {
       ...answers,
       "/v1/policy": demo("policy.txt"),
       [`/v1/proofs/income/${provider}/CNY`]: demo("quarter.bundle.json"),
-      ...beginning("2022-10", "509"),
-      ...beginning("2022-11", "703"),
-      ...beginning("2022-12", "818"),
+      [`/v1/lines/income/${provider}/CNY`]: quarterTimes,
     });
     await page.getByRole("heading", { name: /You earned 271,918\.06\sCNY in Q4\s2022\./ }).waitFor();
     await page.getByText("sales 145,819.81 · guarantees −90,000.00").waitFor();
     // A picture for eyes, and for everybody else what it shows most of.
     await page.getByRole("img", { name: /^Most came from .* 202,666\.59\sCNY/ }).waitFor();
+    expect(await page.locator(".flows p").innerText()).toMatch(
+      /^Net sales in this chart 361,918\.06\sCNY · Guarantees −90,000\.00\sCNY · Total income 271,918\.06\sCNY$/,
+    );
     const rows = page.getByRole("table", { name: "By month" }).getByRole("row");
     expect((await rows.allInnerTexts()).slice(1).map((row) => row.split(/\s+/).at(-1))).toEqual([
       "8,134.05",

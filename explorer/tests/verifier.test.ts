@@ -107,6 +107,21 @@ describe.skipIf(!chromiumPath)(
       await heading(await open([file, policyOfCase]), /^1 of the \d+ proofs in this file do not hold/);
     });
 
+    test("contains the licence notices of its packages", async () => {
+      const html = await readFile(join(folder, "verify.html"), "utf8");
+      for (const name of ["preact", "mustache", "@noble/hashes"])
+        expect(html).toMatch(new RegExp(`## ${name} - [^#]*Copyright[^#]*Permission is hereby granted`));
+    });
+
+    test("does not guess whether an asset or a product was sold", async () => {
+      const recorded = (name: string) => join(import.meta.dirname, "recorded/income", name);
+      const page = await open([recorded("quarter.bundle.json"), recorded("policy.txt")]);
+      expect(await page.locator("td[data-title=Product] .id-whole").first().textContent()).toMatch(
+        /^\w{26}$/,
+      );
+      expect(await page.getByRole("columnheader").first().textContent()).toBe("Sale date");
+    });
+
     test("speaks Chinese", async () => {
       const page = await open([proof("period.bundle.json"), policy], "zh-CN");
       await heading(page, /在2023年5月收入/);

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import { count } from "../amount.ts";
-import { csvText, downloadText } from "../download.ts";
+import { csvText, downloadText, textCell } from "../download.ts";
 import { words } from "./words.ts";
 
 export interface Column<Row> {
@@ -21,6 +21,8 @@ interface Props<Row> {
   readonly total?: readonly ComponentChildren[];
   /** The name of the CSV file without its ending; none without it. */
   readonly file?: string;
+  /** The content of the CSV file, if it has other columns than the table. */
+  readonly csv?: () => string;
   /** What stands in the place of rows when there are none. */
   readonly empty?: string;
   /** How many rows stand there before somebody asks for more. */
@@ -41,6 +43,7 @@ export function Table<Row>({
   rows,
   total,
   file,
+  csv,
   empty,
   atFirst = mostAtFirst,
 }: Props<Row>) {
@@ -48,7 +51,7 @@ export function Table<Row>({
   const [most, setMost] = useState(atFirst);
   const name = useId();
   const shown = rows.slice(0, most);
-  const save = () => downloadText(`${file}.csv`, "text/csv", csvOf(columns, rows));
+  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvOf(columns, rows));
   if (rows.length === 0 && empty) {
     return (
       <figure class="table">
@@ -118,8 +121,12 @@ export function Table<Row>({
 
 function csvOf<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string {
   const saved = columns.filter((column) => column.csv);
+  const cell = ({ csv, figures }: Column<Row>, row: Row) => {
+    const text = csv?.(row) ?? "";
+    return figures ? text : textCell(text);
+  };
   return csvText([
     saved.map(({ title }) => title),
-    ...rows.map((row) => saved.map(({ csv }) => csv?.(row) ?? "")),
+    ...rows.map((row) => saved.map((column) => cell(column, row))),
   ]);
 }

@@ -1,3 +1,4 @@
+import { fromHex, objectText } from "circula";
 import { Id } from "../components/Id.tsx";
 import { Quoted } from "../components/Quoted.tsx";
 
@@ -5,6 +6,14 @@ import { Quoted } from "../components/Quoted.tsx";
 export interface KnownNames {
   /** Of an organisation by its code, of an asset or a product by the hex of its id. */
   nameOf(id: string): string | undefined;
+  /** "as-…" or "pd-…" for the hex of an id. */
+  idOf?(hex: string): string | undefined;
+}
+
+/** The id of a sold asset or product. It has no prefix if the names do not show which of the two it is. */
+export function soldId(hex: string, names: KnownNames): string {
+  const id = fromHex(hex);
+  return names.idOf?.(hex) ?? (id?.length === 16 ? objectText("product", id).slice("pd-".length) : "");
 }
 
 interface Props {

@@ -28,18 +28,37 @@ export interface Period {
 }
 
 /** `subject` is a key such as "right/as-7k2m…/H". Undefined when there is none. */
-export async function historyOf<Fields = object>(
+export function historyOf<Fields = object>(
   subject: string,
   signal: AbortSignal,
   period?: Period,
 ): Promise<History<Fields> | undefined> {
-  const rows: HistoryRow<Fields>[] = [];
+  return allRows<HistoryRow<Fields>>("history", subject, signal, period);
+}
+
+/** The posting times of an income or an account by log entry, as the node reports them. */
+export async function postingTimes(
+  subject: string,
+  signal: AbortSignal,
+  period: Period,
+): Promise<Map<bigint, bigint>> {
+  const found = await allRows<Pick<HistoryRow, "index" | "time_ms">>("lines", subject, signal, period);
+  return new Map(found?.rows.map(({ index, time_ms }) => [BigInt(index), BigInt(time_ms)]));
+}
+
+async function allRows<Row>(
+  route: "history" | "lines",
+  subject: string,
+  signal: AbortSignal,
+  period?: Period,
+): Promise<{ subject: string; rows: Row[] } | undefined> {
+  const rows: Row[] = [];
   let key = subject;
   const query = new URLSearchParams({ limit: String(rowsAtOnce), ...period });
-  let next: string | undefined = `/v1/history/${subject}?${query}`;
+  let next: string | undefined = `/v1/${route}/${subject}?${query}`;
   try {
     while (next) {
-      const page: History<Fields> & { next?: string } = await ask(next, { signal });
+      const page: { subject: string; rows: Row[]; next?: string } = await ask(next, { signal });
       rows.push(...page.rows);
       key = page.subject;
       next = page.next;

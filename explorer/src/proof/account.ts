@@ -7,6 +7,8 @@ export interface AccountMove {
   /** In hex: the payout, contract, event or close that it is about. */
   readonly reference: string;
   readonly amountMinor: bigint;
+  /** The amounts of its lines. */
+  readonly linesMinor: readonly bigint[];
 }
 
 export interface ProvenAccount {
@@ -24,6 +26,7 @@ export function accountIn(statement: AccountStatement): ProvenAccount {
     cause,
     reference: toHex(reference),
     amountMinor: lines.reduce((sum, { amount_minor }) => sum + amount_minor, 0n),
+    linesMinor: lines.map(({ amount_minor }) => amount_minor),
   }));
   return { exchange, period, openingMinor, closingMinor, moves };
 }

@@ -30,6 +30,8 @@ export interface ProvenIncome {
   readonly currency: string;
   /** Of posting, the second moment not in it; absent for all time. */
   readonly period?: { readonly fromMs: bigint; readonly toMs: bigint } | undefined;
+  readonly openingMinor: bigint;
+  readonly closingMinor: bigint;
   readonly amountMinor: bigint;
   readonly lines: readonly Line[];
 }
@@ -105,7 +107,14 @@ function statementIn(facts: BundleFacts): Pick<Proven, "income" | "account"> | u
 
 function incomeIn(statement: IncomeStatement): ProvenIncome {
   const { currency, period, openingMinor, closingMinor } = statement;
-  return { currency, period, amountMinor: closingMinor - openingMinor, lines: linesOf(statement) };
+  return {
+    currency,
+    period,
+    openingMinor,
+    closingMinor,
+    amountMinor: closingMinor - openingMinor,
+    lines: linesOf(statement),
+  };
 }
 
 function viewOf({ type, fields }: Content, withDefaults: boolean): JsonObject | undefined {

@@ -38,7 +38,6 @@ export interface SharedPart {
   readonly path: string;
   /** In hex. */
   readonly product: string;
-  readonly productText: string;
   /** "ag-…" */
   readonly agreement: string;
   readonly version: number;
@@ -79,7 +78,6 @@ export function saleIn(effects: readonly RecordEffect[], subjects: Subjects): Pr
       return {
         path,
         product: toHex(node.product),
-        productText: objectText("product", node.product),
         agreement: objectText("agreement", node.agreement),
         version: node.version,
         grossMinor: node.gross_minor,

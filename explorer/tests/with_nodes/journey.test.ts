@@ -1,4 +1,5 @@
 // What people come for, on pages that real nodes serve, in the market that `circula demo` invents.
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
@@ -199,6 +200,43 @@ describe.skipIf(!program || !chromiumPath)(
           await visit(regulator, address);
       },
     );
+
+    function someBuyer(): string {
+      const { lines } = JSON.parse(demo.run("vendor-b", "statement", "--income", "--year", "2023", "--json"));
+      return lines.findLast(({ went, payer }: Record<string, string>) => went === "account" && payer).payer;
+    }
+
+    test.each([
+      ["vendor-b", "en-GB", "--income"],
+      ["provider", "zh-CN", "--income"],
+      ["vendor-b", "zh-CN", "--account --exchange @exchange-a"],
+      ["auditor", "en-GB", "--account --org BUYER"],
+      ["exchange-a", "en-GB", "--account --exchange @exchange-a --kind bank"],
+    ])("page and command give %s the same statement: %s %s", async (member, locale, options) => {
+      const words = options.replace("BUYER", someBuyer).split(" ");
+      const command = (...more: string[]) =>
+        demo.run(member, "statement", ...words, "--year", "2023", "--currency", "CNY", "-q", ...more);
+      const { kind, org, exchange, lines, lines_minor, closing_minor } = JSON.parse(command("--json"));
+      expect(lines.length).toBeGreaterThan(1);
+      const page = await open(demo.run(member, "page").trim(), locale);
+      await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
+      const address = kind ? `#/account/${kind}/${org}/${exchange}/CNY/2023` : "#/income/2023";
+      await page.goto(new URL(address, page.url()).href);
+      const table = page.locator("figure.table").filter({ hasText: /Posting date|入账日期/ });
+      await page.locator(".proof-matches").first().waitFor();
+
+      const saving = page.waitForEvent("download");
+      await table.getByRole("button", { name: /CSV/ }).click();
+      expect(await readFile(await (await saving).path(), "utf8")).toBe(command("--format", "csv"));
+
+      const total = await table.locator("tfoot td").last().innerText();
+      expect(BigInt(total.replace(/[,.]/g, ""))).toBe(BigInt(kind ? closing_minor : lines_minor));
+      const format = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "Asia/Shanghai" });
+      const dates = await table.locator("tbody td:first-child").allInnerTexts();
+      expect(dates.map((date) => date.replace(/\s/g, " "))).toEqual(
+        dates.map((_, at) => format.format(new Date(lines[at].posted))),
+      );
+    });
 
     test("behind each part of the market's value an auditor finds the sales that it adds up", async () => {
       const page = await signIn("auditor", "en-GB", "market");

@@ -1,16 +1,18 @@
-import { plainAmount } from "circula";
 import { figure } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { shortDay } from "../../time.ts";
-import { type KnownNames, Named } from "../Named.tsx";
+import { type KnownNames, Named, soldId } from "../Named.tsx";
+import { type Balances, type CsvLine, statementCsv } from "../statement_csv.ts";
 import { wordFor } from "../words.ts";
-import type { Line } from "./lines.ts";
-import { words } from "./words.ts";
+import { causeOf, type Line, sumOf } from "./lines.ts";
+import { englishKinds, words } from "./words.ts";
 
 interface Props {
   readonly lines: readonly Line[];
   readonly currency: string;
   readonly names: KnownNames;
+  /** Absent if the lines are a selection from the statement. */
+  readonly balances?: Balances | undefined;
   /** The name of the CSV file without its ending. */
   readonly file: string;
   /** The address of the sale behind a line, where there are pages for it. */
@@ -18,16 +20,24 @@ interface Props {
 }
 
 /** Income line by line, with its total. */
-export function IncomeTable({ lines, currency, names, file, saleAt }: Props) {
+export function IncomeTable({ lines, currency, names, balances, file, saleAt }: Props) {
   const say = words();
-  const sum = lines.reduce((all, { amountMinor }) => all + amountMinor, 0n);
+  const posted: Column<Line> = {
+    title: say.posted,
+    show: ({ postedMs }) => (postedMs ? shortDay(postedMs) : "—"),
+  };
+  const shown = [
+    ...(lines.some(({ postedMs }) => postedMs) ? [posted] : []),
+    ...columns(currency, names, saleAt),
+  ];
   return (
     <Table
       caption={say.lines}
-      columns={columns(currency, names, saleAt)}
+      columns={shown}
       rows={lines}
-      total={[say.total, "", "", "", figure(sum, currency)]}
+      total={[say.total, ...shown.slice(2).map(() => ""), figure(sumOf(lines), currency)]}
       file={file}
+      csv={() => statementCsv(lines.map(csvLine), currency, names, balances)}
       empty={say.none}
     />
   );
@@ -35,21 +45,18 @@ export function IncomeTable({ lines, currency, names, file, saleAt }: Props) {
 
 function columns(currency: string, names: KnownNames, saleAt: Props["saleAt"]): Column<Line>[] {
   const say = words();
-  const nameOf = (id: string, text: string) => names.nameOf(id) ?? text;
   return [
-    { title: say.date, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => new Date(Number(ms)).toISOString() },
+    { title: say.sold, show: ({ soldMs }) => shortDay(soldMs) },
     {
       title: say.product,
-      show: ({ product, productText }) =>
-        product ? <Named id={product} text={productText} names={names} /> : "—",
-      csv: ({ product, productText }) => nameOf(product, productText),
+      show: ({ product }) =>
+        product ? <Named id={product} text={soldId(product, names)} names={names} /> : "—",
     },
     {
       title: say.party,
       show: ({ party }) => (party ? <Named id={party} names={names} /> : "—"),
-      csv: ({ party }) => nameOf(party, party),
     },
-    { title: say.what, show: lineText, csv: lineText },
+    { title: say.what, show: lineText },
     {
       title: say.amount(currency),
       figures: true,
@@ -57,15 +64,21 @@ function columns(currency: string, names: KnownNames, saleAt: Props["saleAt"]): 
         const amount = figure(amountMinor, currency);
         return sale && saleAt ? <a href={saleAt(sale)}>{amount}</a> : amount;
       },
-      csv: ({ amountMinor }) => plainAmount(amountMinor, currency),
     },
   ];
 }
 
 /** "refund: share" */
-function lineText({ kind, isRefund, isGuarantee, amountMinor }: Line): string {
+function lineText(line: Line): string {
   const say = words();
-  const what = wordFor(say.kinds, kind === "top_up" && amountMinor < 0n ? "given" : kind);
-  if (isGuarantee) return say.guarantee(what);
-  return isRefund ? say.refund(what) : what;
+  const what = wordFor(say.kinds, kindOf(line));
+  if (line.isGuarantee) return say.guarantee(what);
+  return line.isRefund ? say.refund(what) : what;
+}
+
+const kindOf = ({ kind, amountMinor }: Line) => (kind === "top_up" && amountMinor < 0n ? "given" : kind);
+
+function csvLine(line: Line): CsvLine {
+  const group = line.place === "account" ? "paid" : line.place;
+  return { ...line, what: wordFor(englishKinds, kindOf(line)), kind: causeOf(line), group };
 }

@@ -1,9 +1,26 @@
 import { inBothLanguages } from "../../language.ts";
 
+/** CSV files use these in either language. */
+export const englishKinds = {
+  tax: "tax",
+  fixed: "fixed amount",
+  percent: "percentage",
+  tiered: "percentage by tiers",
+  royalty: "royalty",
+  recoup: "investment recouped",
+  overflow: "above the cap of another party",
+  advance: "advance repaid",
+  withhold: "withheld from another party",
+  share: "share",
+  top_up: "topped up by a guarantor",
+  given: "paid as guarantor",
+};
+
 export const words = inBothLanguages(
   {
     lines: "Every line",
-    date: "Date",
+    posted: "Posting date",
+    sold: "Sale date",
     what: "What",
     party: "Counterparty",
     product: "Product",
@@ -12,20 +29,7 @@ export const words = inBothLanguages(
     none: "Nothing was booked.",
     refund: (what: string) => `refund: ${what}`,
     guarantee: (what: string) => `guarantee: ${what}`,
-    kinds: {
-      tax: "tax",
-      fixed: "fixed amount",
-      percent: "percentage",
-      tiered: "percentage by tiers",
-      royalty: "royalty",
-      recoup: "investment recouped",
-      overflow: "above the cap of another party",
-      advance: "advance repaid",
-      withhold: "withheld from another party",
-      share: "share",
-      top_up: "topped up by a guarantor",
-      given: "paid as guarantor",
-    },
+    kinds: englishKinds,
     places: {
       account: "paid at the exchange",
       reported: "reported: paid elsewhere",
@@ -34,7 +38,8 @@ export const words = inBothLanguages(
   },
   {
     lines: "全部明细",
-    date: "日期",
+    posted: "入账日期",
+    sold: "交易日期",
     what: "项目",
     party: "对方",
     product: "产品",

@@ -55,18 +55,24 @@ function Shown({ id, period, found }: Props & { found: Statement }) {
           </a>
         ))}
       </nav>
-      <Movements found={found} oid={id.oid} currency={id.currency} period={period} />
+      <Movements found={found} id={id} period={period} />
     </>
   );
 }
 
-function agreesWithStatement({ movements, closingMinor }: Statement) {
+function agreesWithStatement({ movements, openingMinor, closingMinor }: Statement) {
   return ({ account }: Proven): Agreement => {
-    if (account && account.moves.length > movements.length) return "newer";
-    const areSame = account?.moves.every(
-      ({ reference, amountMinor }, at) =>
-        movements[at]?.reference === reference && movements[at]?.amountMinor === amountMinor,
+    if (!account) return "other";
+    const lines = account.moves.flatMap(({ reference, linesMinor }) =>
+      linesMinor.map((amountMinor) => ({ reference, amountMinor })),
     );
-    return areSame && account?.closingMinor === closingMinor ? "same" : "other";
+    if (lines.length > movements.length) return "newer";
+    const areSame = movements.every(
+      ({ reference, amountMinor }, at) =>
+        lines[at]?.reference === reference && lines[at]?.amountMinor === amountMinor,
+    );
+    return areSame && account.openingMinor === openingMinor && account.closingMinor === closingMinor
+      ? "same"
+      : "other";
   };
 }

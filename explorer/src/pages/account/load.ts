@@ -2,6 +2,8 @@
 import type { Answer, Shape } from "circula";
 import { ask } from "../../api.ts";
 import { type HistoryRow, historyOf } from "../../ledger/history.ts";
+import { askNames } from "../../ledger/known_names.ts";
+import type { KnownNames } from "../../ledger/Named.tsx";
 import { boundsOf } from "../income/periods.ts";
 
 type Posted = Shape<"Posted">;
@@ -15,13 +17,18 @@ export interface AccountId {
   readonly currency: string;
 }
 
+/** One line of a log entry. */
 export interface Movement {
+  readonly entry: bigint;
   readonly timeMs: string;
+  /** The ledger's cause, "deposit_corrected" or "other". */
   readonly cause: string;
   /** In hex: the payout, contract, event or close that it is about. */
   readonly reference: string;
   /** The subject on the other side. */
   readonly counter: string;
+  /** The owner of that subject if it is an account, or empty. */
+  readonly party: string;
   readonly amountMinor: bigint;
   readonly balanceMinor: bigint;
 }
@@ -31,6 +38,7 @@ export interface Statement {
   readonly movements: readonly Movement[];
   readonly openingMinor: bigint;
   readonly closingMinor: bigint;
+  readonly names: KnownNames;
   readonly nowMs: string;
   /** Whether the period has ended. */
   readonly isOver: boolean;
@@ -45,26 +53,43 @@ export async function readStatement(id: AccountId, period: string, signal: Abort
     historyOf<Posted>(subject, signal, { from, to }),
     ask<{ rows: HistoryRow<Posted>[] }>(`/v1/history/${subject}?${before}`, { signal }),
   ]);
-  const movements = (history?.rows ?? []).map(movementOf);
+  const movements = (history?.rows ?? []).flatMap((row) => movementsOf(row, id.kind));
   const openingMinor = BigInt(earlier.rows[0]?.fields.balance_minor ?? 0);
   return {
     subject,
     movements,
     openingMinor,
     closingMinor: movements.at(-1)?.balanceMinor ?? openingMinor,
+    names: await askNames([id.exchange, ...movements.map(({ party }) => party)], []),
     nowMs: clock.ledger_time_ms,
     isOver: Date.parse(`${to}T00:00:00+08:00`) <= Number(clock.ledger_time_ms),
   };
 }
 
-function movementOf({ time_ms, fields }: HistoryRow<Posted>): Movement {
-  const { cause = "", reference = "", lines = [], balance_minor = "0" } = fields;
-  return {
-    timeMs: time_ms,
-    cause,
-    reference,
-    counter: lines[0]?.counter ?? "",
-    amountMinor: lines.reduce((sum, { amount_minor = "0" }) => sum + BigInt(amount_minor), 0n),
-    balanceMinor: BigInt(balance_minor),
-  };
+export function movementsOf(
+  { index, time_ms, fields }: HistoryRow<Posted>,
+  kind: AccountId["kind"],
+): Movement[] {
+  const { cause = "other", reference = "", lines = [], balance_minor = "0" } = fields;
+  const isDebt = kind === "claw" || kind === "due";
+  let balanceMinor = lines.reduce(
+    (rest, { amount_minor = "0" }) => rest - BigInt(amount_minor),
+    BigInt(balance_minor),
+  );
+  return lines.map(({ amount_minor = "0", counter = "" }) => {
+    const amountMinor = BigInt(amount_minor);
+    balanceMinor += amountMinor;
+    // Reversing a deposit reduces a balance and increases a debt.
+    const isCorrection = cause === "funds_in" && (isDebt ? amountMinor > 0n : amountMinor < 0n);
+    return {
+      entry: BigInt(index),
+      timeMs: time_ms,
+      cause: isCorrection ? "deposit_corrected" : cause,
+      reference,
+      counter,
+      party: counter.startsWith("account/") ? (counter.split(/[/@]/)[2] ?? "") : "",
+      amountMinor,
+      balanceMinor,
+    };
+  });
 }

@@ -3,6 +3,22 @@ import { inBothLanguages } from "../../language.ts";
 
 type Part = ComponentChildren;
 
+/** CSV files use these in either language. */
+export const englishCauses = {
+  funds_in: "deposit",
+  deposit_corrected: "deposit corrected",
+  settle: "sale",
+  refund: "refund",
+  period_close: "guarantee",
+  hold: "reserved for a contract",
+  hold_voided: "reservation released",
+  hold_expired: "reservation expired",
+  payout: "payout ordered",
+  payout_paid: "payout paid",
+  payout_returned: "payout returned",
+  other: "other",
+};
+
 export const words = inBothLanguages(
   {
     title: "Account",
@@ -22,24 +38,13 @@ export const words = inBothLanguages(
     periods: "Other periods",
     before: (day: string, amount: string) => `Before ${day} it was ${amount}. Since then:`,
     nothing: "Nothing came or went.",
-    day: "Day",
+    day: "Posting date",
     what: "What",
     about: "About",
     amount: (currency: string) => `Amount, ${currency}`,
-    balance: (currency: string) => `Then there, ${currency}`,
-    left: "At the end",
-    causes: {
-      funds_in: "deposit",
-      settle: "sale",
-      refund: "refund",
-      period_close: "guarantee",
-      hold: "reserved for a contract",
-      hold_voided: "reservation released",
-      hold_expired: "reservation expired",
-      payout: "payout ordered",
-      payout_paid: "payout",
-      payout_returned: "payout returned by the bank",
-    },
+    balance: (currency: string) => `Balance, ${currency}`,
+    left: "Closing balance",
+    causes: englishCauses,
   },
   {
     title: "账户",
@@ -56,14 +61,15 @@ export const words = inBothLanguages(
     periods: "其他期间",
     before: (day, amount) => `${day}之前为 ${amount}，此后：`,
     nothing: "没有变动。",
-    day: "日期",
+    day: "入账日期",
     what: "事项",
     about: "相关内容",
     amount: (currency) => `金额（${currency}）`,
     balance: (currency) => `余额（${currency}）`,
-    left: "期末",
+    left: "期末余额",
     causes: {
       funds_in: "入金",
+      deposit_corrected: "入金更正",
       settle: "销售",
       refund: "退款",
       period_close: "保底",
@@ -73,6 +79,7 @@ export const words = inBothLanguages(
       payout: "申请出金",
       payout_paid: "出金",
       payout_returned: "出金退回",
+      other: "其他",
     },
   },
 );

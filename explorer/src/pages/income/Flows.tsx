@@ -1,8 +1,9 @@
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { money } from "../../amount.ts";
 import type { Line } from "../../ledger/income/lines.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
-import { flowsOf } from "./flows.ts";
+import { chartTotals, flowsOf } from "./flows.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -25,10 +26,16 @@ export function Flows({ lines, currency, names }: Props) {
       );
   }, [isNeeded]);
   if (!isNeeded || !Picture) return null;
+  const totals = chartTotals(lines, flows);
+  const omitted = (["guarantees", "otherRefunds"] as const).filter((part) => totals[part] !== 0n);
+  const parts = (["charted", ...omitted, "income"] as const).map(
+    (part) => `${words().chartTotals[part]} ${money(totals[part], currency)}`,
+  );
   return (
     <figure class="flows">
       <figcaption>{words().flows}</figcaption>
       <Picture flows={flows} currency={currency} names={names} />
+      {omitted.length > 0 && <p class="quiet">{parts.join(" · ")}</p>}
     </figure>
   );
 }

@@ -82,7 +82,7 @@ interface ShownProps {
 
 function Shown({ statement, oid, who, currency, choice, query, again }: ShownProps) {
   const say = words();
-  const { period, isOpen, file, checked, isAnswer, months, names } = statement;
+  const { period, isOpen, file, checked, isAnswer, lines, nowMs, months, names } = statement;
   const { proven } = checked;
   const trust = () => void trustThisNode().then(again);
   const note = <ProofNote proof={stateOf(file, checked, isAnswer)} trust={trust} />;
@@ -106,7 +106,8 @@ function Shown({ statement, oid, who, currency, choice, query, again }: ShownPro
       </>
     );
   }
-  const { lines = [], amountMinor = 0n } = proven.income ?? {};
+  const { amountMinor = 0n } = proven.income ?? {};
+  const balances = proven.income && { ...proven.income, nowMs };
   const sentence = isOpen ? say.soFar : say.earned;
   const address = (chosen: Choice) => linesOf(period, chosen, query);
   const { org } = query;
@@ -151,7 +152,7 @@ function Shown({ statement, oid, who, currency, choice, query, again }: ShownPro
         </>
       )}
       <Accounts oid={oid} currency={currency} period={period} isOpen={isOpen} />
-      {lines.length > 0 && <IncomeTable {...table} lines={lines} />}
+      {lines.length > 0 && <IncomeTable {...table} lines={lines} balances={balances} />}
     </>
   );
 }

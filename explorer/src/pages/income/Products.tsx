@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { count, figure } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import type { Line } from "../../ledger/income/lines.ts";
-import { type KnownNames, Named } from "../../ledger/Named.tsx";
+import { type KnownNames, Named, soldId } from "../../ledger/Named.tsx";
 import type { Choice } from "./choice.tsx";
 import { words } from "./words.ts";
 
@@ -59,7 +59,7 @@ export function Products({ lines, currency, names, address }: ProductsProps) {
     <Table
       caption={say.products}
       columns={columns}
-      rows={productsOf(lines)}
+      rows={productsOf(lines, names)}
       total={[say.total, "", "", figure(sum, currency)]}
       file="income-by-product"
     />
@@ -67,13 +67,13 @@ export function Products({ lines, currency, names, address }: ProductsProps) {
 }
 
 /** What came most of first. */
-function productsOf(lines: readonly Line[]): Product[] {
+function productsOf(lines: readonly Line[], names: KnownNames): Product[] {
   const ids = [...new Set(lines.map(({ product }) => product))];
   const products = ids.map((id) => {
     const own = lines.filter((line) => line.product === id);
     return {
       id,
-      text: own[0]?.productText ?? "",
+      text: soldId(id, names),
       sales: new Set(own.map(({ sale }) => sale).filter(Boolean)).size,
       buyers: [...new Set(own.flatMap(({ sale, party }) => (sale ? [party] : [])))],
       amountMinor: own.reduce((sum, { amountMinor }) => sum + amountMinor, 0n),

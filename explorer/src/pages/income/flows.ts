@@ -1,6 +1,6 @@
 // From whom income came and by which product, for a picture of it: what sales brought, less their refunds.
 
-import type { Line } from "../../ledger/income/lines.ts";
+import { type Line, sumOf } from "../../ledger/income/lines.ts";
 
 /** Each end of a flow: its id, or "" for all the small ones together. */
 export interface Flow {
@@ -25,6 +25,14 @@ export function flowsOf(lines: readonly Line[]): Flow[] {
   }
   const coming = [...flows.values()].filter(({ amountMinor }) => amountMinor > 0n);
   return coming.length > 1 ? coming.sort((a, b) => compare(b.amountMinor, a.amountMinor)) : [];
+}
+
+/** How the chart adds up to the income. It shows neither guarantees nor flows whose refunds exceed their sales. */
+export function chartTotals(lines: readonly Line[], flows: readonly Flow[]) {
+  const charted = flows.reduce((sum, { amountMinor }) => sum + amountMinor, 0n);
+  const guarantees = sumOf(lines.filter(({ isGuarantee }) => isGuarantee));
+  const income = sumOf(lines);
+  return { charted, guarantees, otherRefunds: income - charted - guarantees, income };
 }
 
 function largest(lines: readonly Line[], end: "party" | "product"): Set<string> {

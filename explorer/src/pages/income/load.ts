@@ -1,9 +1,11 @@
 import { ask, askForText } from "../../api.ts";
+import { postingTimes } from "../../ledger/history.ts";
+import { type Line, sumOf } from "../../ledger/income/lines.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
 import { checkProof } from "../../proof/check.ts";
 import type { Checked, Proven } from "../../proof/checked.ts";
-import { boundsOf, monthAfter, monthOf, monthsOf } from "./periods.ts";
+import { boundsOf, momentsOf, monthAfter, monthOf, monthsOf } from "./periods.ts";
 
 export interface Statement {
   readonly period: string;
@@ -13,6 +15,9 @@ export interface Statement {
   readonly checked: Checked;
   /** Whether the proof is of this income and period: a good one of something else is no answer. */
   readonly isAnswer: boolean;
+  /** The proven lines, with the posting times that the node reports. */
+  readonly lines: readonly Line[];
+  readonly nowMs: string;
   /** Of a longer period. */
   readonly months: readonly Month[];
   readonly names: KnownNames;
@@ -36,19 +41,20 @@ interface Asked {
 export async function loadIncome(wanted: string | undefined, asked: Asked): Promise<Statement> {
   const { ledger_time_ms } = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal: asked.signal });
   const present = monthOf(ledger_time_ms);
-  const statement = await loadPeriod(wanted ?? present, present, asked);
+  const statement = await loadPeriod(wanted ?? present, ledger_time_ms, asked);
   const { proven } = statement.checked;
   const isEmpty = proven?.version !== "0" && proven?.income?.lines.length === 0;
-  return wanted || !isEmpty ? statement : loadPeriod(monthAfter(present, -1), present, asked);
+  return wanted || !isEmpty ? statement : loadPeriod(monthAfter(present, -1), ledger_time_ms, asked);
 }
 
-async function loadPeriod(period: string, present: string, asked: Asked): Promise<Statement> {
+async function loadPeriod(period: string, nowMs: string, asked: Asked): Promise<Statement> {
+  const present = monthOf(nowMs);
   const { oid, currency, signal } = asked;
   const { from, to } = boundsOf(period);
   const subject = `income/${encodeURIComponent(oid)}/${encodeURIComponent(currency)}`;
   const file = await askForText(`/v1/proofs/${subject}?${new URLSearchParams({ from, to })}`, { signal });
   const checked = await checkProof(file);
-  const lines = checked.proven?.income?.lines ?? [];
+  const lines = await dated(checked.proven?.income?.lines ?? [], subject, period, signal);
   const months = monthsOf(period).filter((month) => month <= present);
   return {
     period,
@@ -56,9 +62,11 @@ async function loadPeriod(period: string, present: string, asked: Asked): Promis
     file,
     checked,
     isAnswer: answers(checked.proven, `income/${oid}/${currency}`, period),
-    months: months.length > 1 && lines.length > 0 ? await byMonth(months, lines, subject, signal) : [],
+    lines,
+    nowMs,
+    months: months.length > 1 ? byMonth(months, lines) : [],
     names: await askNames(
-      lines.map(({ party }) => party),
+      lines.flatMap(({ party, exchange }) => [exchange, party]),
       lines.map(({ product }) => product),
     ),
   };
@@ -68,31 +76,35 @@ async function loadPeriod(period: string, present: string, asked: Asked): Promis
 export function answers(proven: Proven | undefined, subject: string, period: string): boolean {
   if (proven?.subject !== subject) return false;
   if (proven.version === "0") return true;
-  const { from, to } = boundsOf(period);
+  const asked = momentsOf(period);
   const { fromMs, toMs } = (proven.income ?? proven.account)?.period ?? {};
-  return fromMs === startOf(from) && toMs === startOf(to);
+  return fromMs === asked.fromMs && toMs === asked.toMs;
 }
 
-const startOf = (day: string) => BigInt(Date.parse(`${day}T00:00:00+08:00`));
-
-/** The proof has the order of what was booked. Where a month begins in it is what the node says. */
-async function byMonth(
-  months: readonly string[],
-  lines: NonNullable<Proven["income"]>["lines"],
+/** The proof places every line within the period, so a time outside it is discarded. */
+async function dated(
+  lines: readonly Line[],
   subject: string,
+  period: string,
   signal: AbortSignal,
-): Promise<Month[]> {
-  const firstEntryOf = async (month: string) => {
-    const history = `/v1/history/${subject}?from=${month}-01&limit=1`;
-    const { rows } = await ask<{ rows: { index: string }[] }>(history, { signal });
-    return rows[0] && BigInt(rows[0].index);
-  };
-  const firsts = await Promise.all(months.map(firstEntryOf));
-  return months.map((month, at) => {
-    const [first, next] = [firsts[at], firsts[at + 1]];
-    const own = lines.filter(
-      ({ entry }) => first !== undefined && entry >= first && (next === undefined || entry < next),
-    );
-    return { month, amountMinor: own.reduce((sum, { amountMinor }) => sum + amountMinor, 0n) };
+): Promise<Line[]> {
+  if (lines.length === 0) return [];
+  const times = await postingTimes(subject, signal, boundsOf(period));
+  const { fromMs, toMs } = momentsOf(period);
+  return lines.map((line) => {
+    const postedMs = times.get(line.entry);
+    return postedMs && fromMs <= postedMs && postedMs < toMs ? { ...line, postedMs } : line;
+  });
+}
+
+/** Empty unless every line has a posting time, since the months would not add up to the total. */
+function byMonth(months: readonly string[], lines: readonly Line[]): Month[] {
+  if (lines.length === 0 || lines.some(({ postedMs }) => !postedMs)) return [];
+  return months.map((month) => {
+    const { fromMs, toMs } = momentsOf(month);
+    return {
+      month,
+      amountMinor: sumOf(lines.filter(({ postedMs = 0n }) => fromMs <= postedMs && postedMs < toMs)),
+    };
   });
 }

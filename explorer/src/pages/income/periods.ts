@@ -28,6 +28,13 @@ export function boundsOf(period: string): { from: string; to: string } {
   return { from: `${months[0]}-01`, to: `${monthAfter(months.at(-1) ?? period)}-01` };
 }
 
+/** The same as moments. */
+export function momentsOf(period: string): { fromMs: bigint; toMs: bigint } {
+  const { from, to } = boundsOf(period);
+  const startOf = (day: string) => BigInt(Date.parse(day) - offsetMs);
+  return { fromMs: startOf(from), toMs: startOf(to) };
+}
+
 /** The month so many months later. */
 export function monthAfter(month: string, count = 1): string {
   const date = new Date(`${month}-01T00:00:00Z`);

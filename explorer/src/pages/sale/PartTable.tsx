@@ -5,7 +5,7 @@ import { Id } from "../../components/Id.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
-import { type KnownNames, Named } from "../../ledger/Named.tsx";
+import { type KnownNames, Named, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { SharedLine, SharedPart } from "../../proof/sale.ts";
 import { words } from "./words.ts";
@@ -31,7 +31,7 @@ export function PartTable({ part, oid, currency, names }: Props) {
   const named = (id: string) => <Named id={id} names={names} />;
   const title = names.nameOf(part.product);
   // Nothing in the heading of a table can be opened, so a long name stands there as it is.
-  const product = title === undefined ? part.productText : <Quoted text={title} most={Infinity} />;
+  const product = title === undefined ? soldId(part.product, names) : <Quoted text={title} most={Infinity} />;
   const nameOf = (id: string) => names.nameOf(id) ?? id;
   const what = ({ line }: Row, party: (id: string) => ComponentChildren): ComponentChildren => {
     if (!line) return part.path === "0" ? say.price : say.royaltyIncome;

@@ -7,7 +7,7 @@ import { Facts } from "../../components/Facts.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { ProofNote } from "../../components/Proof.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
-import { Named } from "../../ledger/Named.tsx";
+import { Named, soldId } from "../../ledger/Named.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { trustThisNode } from "../../proof/check.ts";
 import type { ProvenSale, SharedPart } from "../../proof/sale.ts";
@@ -82,7 +82,10 @@ function Shown({ of: loaded, oid, isOwn, again }: ShownProps) {
       </Sentence>
       <Facts
         rows={[
-          [say.product, parts[0]?.path === "0" && opened("title", parts[0].product, parts[0].productText)],
+          [
+            say.product,
+            parts[0]?.path === "0" && opened("title", parts[0].product, soldId(parts[0].product, names)),
+          ],
           [say.buyer, opened("organisation", settled.buyer)],
           [say.seller, opened("organisation", settled.seller)],
           [say.deal, mayReadDeal && <a href={to("deal", deal)}>{deal.slice(0, 9)}</a>],
