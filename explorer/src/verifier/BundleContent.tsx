@@ -67,7 +67,13 @@ function Income({ statement, facts, beside }: Props & { statement: IncomeStateme
         ))}
       </ul>
       <p>{say.complete(count(lines.length))}</p>
-      <IncomeTable lines={lines} currency={currency} names={beside.names} file={`income-${owner}`} />
+      <IncomeTable
+        lines={lines}
+        currency={currency}
+        names={beside.names}
+        balances={{ ...statement, nowMs: facts.block.time_ms }}
+        file={`income-${owner}`}
+      />
     </>
   );
 }

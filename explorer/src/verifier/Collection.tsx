@@ -4,7 +4,7 @@ import { count } from "../amount.ts";
 import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
-import { shortDay } from "../time.ts";
+import { isoDay, shortDay } from "../time.ts";
 import type { Given } from "./given.ts";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
@@ -74,7 +74,7 @@ function Parts({ of: parts, names, open }: PartsProps) {
     {
       title: say.proofOf,
       show: ({ facts }) => (facts ? shortDay(facts.block.time_ms) : "—"),
-      csv: ({ facts }) => (facts ? shortDay(facts.block.time_ms) : ""),
+      csv: ({ facts }) => (facts ? isoDay(facts.block.time_ms) : ""),
     },
     {
       title: say.result,

@@ -2,7 +2,7 @@ import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import type { CaseRecord, Deal } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -29,7 +29,7 @@ export function Deals({ of: { deals, nameOf }, file }: { of: CaseRecord; file: s
     {
       title: say.on,
       show: (deal) => <a href={to("deal", deal.id)}>{signedOn(deal)}</a>,
-      csv: signedOn,
+      csv: ({ fields }) => isoDay(Number(fields.signed_at_s) * 1000),
     },
     {
       title: say.amount,

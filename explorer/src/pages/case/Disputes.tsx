@@ -2,7 +2,7 @@ import { Organisation, TitleName } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { wordFor } from "../../ledger/words.ts";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import type { CaseRecord, Objection, Order } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -30,6 +30,7 @@ export function Disputes({ of: { objections, orders, nameOf }, file }: { of: Cas
 }
 
 const dayOf = (seconds: string) => (seconds === "0" ? "—" : shortDay(Number(seconds) * 1000));
+const csvDay = (seconds: string) => (seconds === "0" ? "" : isoDay(Number(seconds) * 1000));
 const lastDay = (seconds: string) => shortDay(Number(seconds) * 1000 - 1);
 
 function objectionColumns(nameOf: CaseRecord["nameOf"]): Column<Objection>[] {
@@ -52,7 +53,7 @@ function objectionColumns(nameOf: CaseRecord["nameOf"]): Column<Objection>[] {
     {
       title: say.decideBy,
       show: ({ fields }) => lastDay(fields.decide_by_s),
-      csv: ({ fields }) => lastDay(fields.decide_by_s),
+      csv: ({ fields }) => isoDay(Number(fields.decide_by_s) * 1000 - 1),
     },
     {
       title: say.outcome,
@@ -92,12 +93,12 @@ function orderColumns(nameOf: CaseRecord["nameOf"]): Column<Order>[] {
     {
       title: say.since,
       show: ({ fields }) => dayOf(fields.from_s),
-      csv: ({ fields }) => dayOf(fields.from_s),
+      csv: ({ fields }) => csvDay(fields.from_s),
     },
     {
       title: say.lifted,
       show: ({ fields }) => dayOf(fields.lifted_at_s),
-      csv: ({ fields }) => dayOf(fields.lifted_at_s),
+      csv: ({ fields }) => csvDay(fields.lifted_at_s),
     },
   ];
 }

@@ -1,6 +1,6 @@
 import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import { type CaseEvent, eventsOf } from "./events.ts";
 import type { CaseRecord } from "./load.ts";
 import { words } from "./words.ts";
@@ -9,7 +9,7 @@ import { words } from "./words.ts";
 export function Events({ of: record, file }: { of: CaseRecord; file: string }) {
   const say = words();
   const columns: Column<CaseEvent>[] = [
-    { title: say.day, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => shortDay(ms) },
+    { title: say.day, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => isoDay(ms) },
     {
       title: say.happening,
       show: ({ happening }) => say.happenings[happening],

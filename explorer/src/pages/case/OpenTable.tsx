@@ -6,7 +6,7 @@ import { Actors } from "../../ledger/deal/NextStep.tsx";
 import { isLate } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { shortDay } from "../../time.ts";
+import { isoMoment, shortDay } from "../../time.ts";
 import type { OpenCase, OpenCases } from "./open.ts";
 import { words } from "./words.ts";
 
@@ -41,7 +41,7 @@ export function OpenTable({ of: { cases, nowMs }, ...rest }: Props) {
     {
       title: say.deadline,
       show: (one) => (isLate(one.next, nowMs) ? <Late until={lastDay(one)} /> : lastDay(one)),
-      csv: ({ next: { untilMs = 0 } }) => new Date(untilMs).toISOString(),
+      csv: ({ next: { untilMs } }) => (untilMs ? isoMoment(untilMs) : ""),
     },
   ];
   if (cases.length === 0) return null;

@@ -7,7 +7,7 @@ import { type Contract, type Milestone, milestoneAt, nextOfMilestone } from "../
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
 import type { Calendar } from "../../ledger/deal/working_days.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { lastMoment } from "../../time.ts";
+import { isoMoment, lastMoment } from "../../time.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -35,7 +35,11 @@ export function Milestones({ contract, nowMs, calendar, reader }: Props) {
   const dueOf = ({ milestone: { due_s } }: Row) => (due_s === "0" ? "—" : lastMoment(Number(due_s) * 1000));
   const columns: Column<Row>[] = [
     { title: say.number, show: ({ n }) => say.nth(n), csv: ({ n }) => String(n) },
-    { title: say.dueBy, show: dueOf, csv: dueOf },
+    {
+      title: say.dueBy,
+      show: dueOf,
+      csv: ({ milestone: { due_s } }) => (due_s === "0" ? "" : isoMoment(Number(due_s) * 1000)),
+    },
     {
       title: say.state,
       show: (row) => <State of={row.milestone} currency={currency} />,

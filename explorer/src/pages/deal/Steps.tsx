@@ -5,7 +5,7 @@ import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { type Step, stepsOf } from "../../ledger/deal/steps.ts";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
 import type { Deal } from "./load.ts";
 import { words } from "./words.ts";
@@ -48,7 +48,7 @@ export function Steps({ deal }: { deal: Deal }) {
       ),
       csv: what,
     },
-    { title: say.day, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => new Date(ms).toISOString() },
+    { title: say.day, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => isoDay(ms) },
     {
       title: say.by,
       show: (row) => {

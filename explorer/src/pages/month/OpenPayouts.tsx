@@ -4,7 +4,7 @@ import { figure } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
 import { Organisation } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
 import type { Books, OpenPayout } from "./load.ts";
 import { words } from "./words.ts";
@@ -24,7 +24,7 @@ export function OpenPayouts({ books }: { books: Books }) {
     {
       title: say.ordered,
       show: (payout) => shortDay(orderedMs(payout)),
-      csv: (payout) => new Date(orderedMs(payout)).toISOString(),
+      csv: (payout) => isoDay(orderedMs(payout)),
     },
     {
       title: say.state,

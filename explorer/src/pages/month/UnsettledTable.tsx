@@ -7,7 +7,7 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { nextOfMilestone } from "../../ledger/deal/contract.ts";
 import { isLate } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
-import { lastMoment, shortDay } from "../../time.ts";
+import { isoDay, lastMoment, shortDay } from "../../time.ts";
 import type { Unsettled } from "./before.ts";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
@@ -47,7 +47,7 @@ export function UnsettledTable({ books }: { books: Books }) {
     {
       title: say.accepted,
       show: (one) => shortDay(acceptedMs(one)),
-      csv: (one) => new Date(acceptedMs(one)).toISOString(),
+      csv: (one) => isoDay(acceptedMs(one)),
     },
     { title: say.toSettle, show: settleBy },
     {

@@ -3,7 +3,7 @@ import type { NodeMember } from "../../api_types.ts";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { wordFor } from "../../ledger/words.ts";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import { words } from "./words.ts";
 
 export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
@@ -46,7 +46,7 @@ function details(nodes: readonly NodeMember[]): Column<NodeMember>[] {
   const certificate: Column<NodeMember> = {
     title: say.certificate,
     show: ({ certificate_ends_ms: ends }) => (ends ? shortDay(ends) : "—"),
-    csv: ({ certificate_ends_ms: ends }) => (ends ? shortDay(ends) : ""),
+    csv: ({ certificate_ends_ms: ends }) => (ends ? isoDay(ends) : ""),
   };
   const hasCertificates = nodes.some(({ certificate_ends_ms }) => certificate_ends_ms);
   return [

@@ -4,7 +4,7 @@ import { Id } from "../../components/Id.tsx";
 import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { wordFor } from "../../ledger/words.ts";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import type { Agreement, Contract, Decision, OrganisationRecord } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -82,11 +82,11 @@ function agreementColumns(): Column<Agreement>[] {
   const say = words();
   return [
     { title: say.product, show: ({ product }) => <TitleName id={product} />, csv: ({ product }) => product },
-    { title: say.from, show: ({ fromMs }) => shortDay(fromMs), csv: ({ fromMs }) => shortDay(fromMs) },
+    { title: say.from, show: ({ fromMs }) => shortDay(fromMs), csv: ({ fromMs }) => isoDay(fromMs) },
     {
       title: say.to,
       show: ({ toMs }) => (toMs ? shortDay(toMs - 1) : "—"),
-      csv: ({ toMs }) => (toMs ? shortDay(toMs - 1) : ""),
+      csv: ({ toMs }) => (toMs ? isoDay(toMs - 1) : ""),
     },
     { title: say.agreement, show: ({ id }) => <Id value={id} />, csv: ({ id }) => id },
   ];

@@ -5,7 +5,7 @@ import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { isLate } from "../../ledger/deal/next.ts";
 import { words as actWords } from "../../ledger/deal/words.ts";
-import { lastMoment } from "../../time.ts";
+import { isoMoment, lastMoment } from "../../time.ts";
 import { addressOf, type Task } from "./gather.ts";
 import { actName, words } from "./words.ts";
 
@@ -49,7 +49,7 @@ export function TaskTable({ caption, tasks, nowMs, file }: Props) {
         const until = lastMoment(next.untilMs);
         return isLate(next, nowMs) ? <Late until={until} /> : until;
       },
-      csv: ({ next }) => (next.untilMs === undefined ? "" : new Date(next.untilMs).toISOString()),
+      csv: ({ next }) => (next.untilMs === undefined ? "" : isoMoment(next.untilMs)),
     },
     {
       title: say.otherwise,

@@ -2,7 +2,7 @@ import { to } from "../../address.ts";
 import { Id } from "../../components/Id.tsx";
 import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import type { OtherTitle } from "./others.ts";
 import type { Register } from "./register.ts";
 import { words } from "./words.ts";
@@ -41,7 +41,7 @@ function columns(): Column<OtherTitle>[] {
     {
       title: say.until,
       show: (title) => shortDay(untilMs(title)),
-      csv: (title) => new Date(untilMs(title)).toISOString(),
+      csv: (title) => isoDay(untilMs(title)),
     },
   ];
 }
