@@ -7,6 +7,7 @@
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/followed_names.h"
+#include "node/http/header_fields.h"
 #include "node/views/market_view.h"
 
 namespace circula::node::api {
@@ -35,16 +36,12 @@ bool has_header(const Response& response, std::string_view name) {
   return false;
 }
 
-std::string_view etag_of(const Response& response) {
-  for (const auto& header : response.headers) {
-    if (header.first == "ETag") return header.second;
-  }
-  return {};
-}
-
 void add_conventions(Response& response, const Backend& backend, const std::string& if_none_match) {
-  const std::string_view etag = etag_of(response);
-  if (response.status == 200 && !etag.empty() && etag == if_none_match) {
+  for (auto& [name, tag] : response.headers) {
+    if (name != "ETag") continue;
+    // Another chain may be served at this address later, with the same paths.
+    tag.insert(1, crypto::to_hex(backend.genesis().chain_id().view()) + "-");
+    if (response.status != 200 || !matches_entity_tag(if_none_match, tag)) continue;
     response.status = 304;
     response.body.clear();
   }

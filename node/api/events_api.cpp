@@ -7,6 +7,7 @@
 #include "node/api/context.h"
 #include "node/api/parameters.h"
 #include "node/api/views.h"
+#include "node/http/header_fields.h"
 
 namespace circula::node::api {
 namespace {
@@ -152,7 +153,7 @@ class EventStream : public std::enable_shared_from_this<EventStream> {
 };
 
 bool wants_stream(const Request& request) {
-  return request.header("accept").find("text/event-stream") != std::string_view::npos;
+  return lists_as_acceptable(request.header("accept"), "text/event-stream");
 }
 
 bool waits_for_entries(const Request& request) {

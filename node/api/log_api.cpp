@@ -213,7 +213,7 @@ Answer genesis(const Context& context) {
   std::string text = context.options.genesis_file;
   if (text.empty()) text = ledger::write_genesis_file({genesis.bytes(), {}});
   Response response = Response::json(200, std::move(text));
-  keep_for_ever(response, crypto::to_hex(genesis.chain_id().view()), Keep::kPublic);
+  keep_for_ever(response, "genesis", Keep::kPublic);
   return response;
 }
 

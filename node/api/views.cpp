@@ -97,8 +97,8 @@ Response json_answer(const json::object& object, std::uint16_t status) {
 
 void keep_for_ever(Response& response, std::string_view tag, Keep keep) {
   response.headers.emplace_back("ETag", "\"" + std::string(tag) + "\"");
-  response.headers.emplace_back(
-      "Cache-Control", keep == Keep::kPublic ? "public, max-age=31536000, immutable" : "private, no-cache");
+  response.headers.emplace_back("Cache-Control",
+                                keep == Keep::kPublic ? "public, no-cache" : "private, no-cache");
 }
 
 void put_outcome(json::object& object, Code code) {

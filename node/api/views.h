@@ -20,8 +20,8 @@ namespace circula::node::api {
 void put_time(boost::json::object& object, std::string_view name, std::uint64_t time_ms);
 
 [[nodiscard]] Response json_answer(const boost::json::object& object, std::uint16_t status = 200);
-// Says that this answer will be the same for ever. `tag` is the content's name. A private one is asked for
-// again by its tag: who asks may have changed, or may no longer read it.
+// Makes a response cacheable; `tag` identifies its content within the chain. Caches must revalidate, because the
+// address may serve another chain later and a caller may lose access.
 enum class Keep : std::uint8_t { kPublic, kPrivate };
 void keep_for_ever(Response& response, std::string_view tag, Keep keep);
 

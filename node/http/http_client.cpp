@@ -102,6 +102,8 @@ struct HttpClient::State {
   enum class Failure : std::uint8_t { kNone, kConnect, kClosedEarly, kBroken, kNotHttp, kTooLarge };
   struct Exchange {
     std::string bytes;  // of the request
+    bool is_head = false;
+    bool is_stream = false;
     std::unique_ptr<ResponseParser> parser;
     bool any_answer = false;
     Failure failure = Failure::kNone;
@@ -122,7 +124,7 @@ struct HttpClient::State {
   [[nodiscard]] ledger::Error failed(const Exchange& exchange) const;
   [[nodiscard]] ledger::Error timed_out(std::chrono::milliseconds timeout) const;
   [[nodiscard]] static HttpReply reply_of(ResponseParser& parser);
-  [[nodiscard]] std::unique_ptr<ResponseParser> make_parser(bool is_head) const;
+  [[nodiscard]] std::unique_ptr<ResponseParser> make_parser(const Exchange& exchange) const;
 };
 
 void HttpClient::State::prepare_tls() {
@@ -254,12 +256,13 @@ std::string HttpClient::State::request_bytes(std::string_view method, std::strin
   return bytes.append("\r\n").append(body);
 }
 
-std::unique_ptr<ResponseParser> HttpClient::State::make_parser(bool is_head) const {
+std::unique_ptr<ResponseParser> HttpClient::State::make_parser(const Exchange& exchange) const {
   auto parser = std::make_unique<ResponseParser>();
   parser->eager(true);
-  parser->skip(is_head);
+  parser->skip(exchange.is_head);
   parser->header_limit(kHeaderBytesMax);
   parser->body_limit(options.body_bytes_max);
+  if (exchange.is_stream) parser->body_limit(boost::none);  // lines are consumed as they arrive
   return parser;
 }
 
@@ -279,6 +282,7 @@ ledger::Error HttpClient::State::timed_out(std::chrono::milliseconds timeout) co
 // Sends and receives; connects first when there is no connection, and again when a kept one was closed.
 ledger::Result<void> HttpClient::State::begin(Exchange& exchange, std::chrono::milliseconds timeout,
                                               bool header_only) {
+  exchange.parser = make_parser(exchange);
   for (;;) {
     const bool kept = stream != nullptr;
     exchange.failure = Failure::kNone;
@@ -292,6 +296,11 @@ ledger::Result<void> HttpClient::State::begin(Exchange& exchange, std::chrono::m
     const auto both = [](State* state, Exchange* what, bool only) -> asio::awaitable<void> {
       co_await state->send(*what);
       co_await state->receive(*what, only);
+      // Any number of 1xx responses may precede the final one (RFC 9110, 15.2).
+      while (what->failure == Failure::kNone && what->parser->get().result_int() / 100 == 1) {
+        what->parser = state->make_parser(*what);
+        co_await state->receive(*what, only);
+      }
     };
     if (!run(both(this, &exchange, header_only), timeout)) return timed_out(timeout);
     if (exchange.failure == Failure::kNone) return {};
@@ -345,7 +354,7 @@ ledger::Result<HttpReply> HttpClient::request(std::string_view method, std::stri
                                               const HttpHeaders& headers, std::chrono::milliseconds timeout) {
   State::Exchange exchange;
   exchange.bytes = state_->request_bytes(method, target, content_type, body, headers);
-  exchange.parser = state_->make_parser(method == "HEAD");
+  exchange.is_head = method == "HEAD";
   if (auto done = state_->begin(exchange, timeout, false); done.has_error()) return done.error();
   const bool keep = exchange.parser->get().keep_alive();
   HttpReply reply = State::reply_of(*exchange.parser);
@@ -357,8 +366,7 @@ ledger::Result<HttpReply> HttpClient::stream(std::string_view target, const Http
                                              const std::function<bool(std::string_view line)>& on_line) {
   State::Exchange exchange;
   exchange.bytes = state_->request_bytes("GET", target, "", "", headers);
-  exchange.parser = state_->make_parser(false);
-  exchange.parser->body_limit(boost::none);  // a stream has no end; lines are taken out as they come
+  exchange.is_stream = true;
   const auto timeout = state_->options.timeout;
   if (auto done = state_->begin(exchange, timeout, true); done.has_error()) return done.error();
   ResponseParser& parser = *exchange.parser;

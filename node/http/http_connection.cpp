@@ -298,7 +298,8 @@ asio::awaitable<Arrival> HttpServer::State::read_request(HttpConnectionPtr conne
         connection->deadline = SteadyTime::max();
         co_return Arrival::kComplete;
       }
-      if (parser.is_header_done() && !had_header && parser.get()[http::field::expect] == "100-continue") {
+      if (parser.is_header_done() && !had_header &&
+          boost::beast::iequals(parser.get()[http::field::expect], "100-continue")) {
         const bool told = co_await write_all(connection, "HTTP/1.1 100 Continue\r\n\r\n");
         if (!told) co_return Arrival::kClosed;
         begin_window(*connection);

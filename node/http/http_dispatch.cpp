@@ -45,6 +45,25 @@ std::optional<ledger::Error> unknown_query(const Route& route, const Request& re
   return std::nullopt;
 }
 
+// Reduces an absolute-form target to its path and query. Its authority replaces the Host header, which is still
+// required (RFC 9112, 3.2.2).
+ledger::Result<std::string> to_origin_form(const std::string& target, Request& request) {
+  constexpr std::string_view kSeparator = "://";
+  const std::size_t separator = target.find(kSeparator);
+  if (separator == std::string::npos) return target;
+  const std::string scheme = lower_case(target.substr(0, separator));
+  if (scheme != "http" && scheme != "https") return target;
+  const std::size_t begin = separator + kSeparator.size();
+  const std::size_t end = std::min(target.find_first_of("/?", begin), target.size());
+  const std::string authority = target.substr(begin, end - begin);
+  if (authority.empty() || authority.find('@') != std::string::npos)
+    return ledger::error(Code::E_REQUEST,
+                         "an absolute request target must have the form http://HOST:PORT/PATH");
+  if (request.headers.contains("host")) request.headers["host"] = authority;
+  const std::string rest = target.substr(end);
+  return rest.starts_with('/') ? rest : "/" + rest;
+}
+
 }  // namespace
 
 void HttpServer::State::collect_hosts() {
@@ -142,7 +161,9 @@ ledger::Result<void> HttpServer::State::check_session(const Route& route, Reques
 ledger::Result<const Route*> HttpServer::State::resolve(const HttpConnection& connection,
                                                         const ArrivedRequest& arrived, Request& request,
                                                         std::string& allow) const {
-  const std::string_view target = arrived.target;
+  const auto origin_form = to_origin_form(arrived.target, request);
+  if (!origin_form) return origin_form.error();
+  const std::string_view target = *origin_form;
   const std::size_t mark = std::min(target.find('?'), target.size());
   request.path = target.substr(0, mark);
   const auto checked_host = check_host(connection, request);
@@ -187,7 +208,6 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
   }
   out.answer = Response::problem(route.error(), out.request.trace);
   if (route.error().code == Code::E_HTTP_METHOD) out.answer.headers.emplace_back("Allow", allow);
-  if (route.error().code == Code::E_SESSION) out.answer.headers.emplace_back("WWW-Authenticate", "Bearer");
   return out;
 }
 

@@ -86,6 +86,7 @@ Response Response::problem(const ledger::Error& error, std::string_view trace) {
       row.http_status, "application/problem+json", boost::json::serialize(problem), {}, nullptr};
   // One second: what is retryable at all is a matter of an election or of a queue that drains.
   if (row.retryable && row.http_status >= 429) response.headers.emplace_back("Retry-After", "1");
+  if (row.http_status == 401) response.headers.emplace_back("WWW-Authenticate", "Bearer");
   return response;
 }
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "node/http/header_fields.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -36,21 +36,9 @@ std::string_view type_of(std::string_view path) {
 
 // Who names no type, or any, is shown the first page; for the others a client must know what it gets.
 bool wants_page(const Request& request) {
-  const std::string accepted = lower_case(request.header("accept"));
-  if (accepted.find("text/html") != std::string::npos) return true;
+  const std::string_view accepted = request.header("accept");
+  if (lists_as_acceptable(accepted, "text/html")) return true;
   return request.path == "/" && (accepted.empty() || accepted == "*/*");
-}
-
-// Of Accept-Encoding: "gzip, br;q=0.8" (RFC 9110, 12.5.3). One with a weight of nothing is refused.
-bool accepts_encoding(const Request& request, std::string_view encoding) {
-  std::istringstream offered(lower_case(request.header("accept-encoding")));
-  for (std::string one; std::getline(offered, one, ',');) {
-    std::erase(one, ' ');
-    const std::string weight = one.substr(std::min(one.find(';'), one.size()));
-    if (one.substr(0, one.size() - weight.size()) == encoding)
-      return !weight.starts_with(";q=0") || weight.find_first_of("123456789") != std::string::npos;
-  }
-  return false;
 }
 
 struct Encoding {
@@ -62,7 +50,7 @@ std::optional<Response> answer_file(const PageFiles& files, const std::string& p
   Response response{200, std::string(type_of(path)), {}, {{"Vary", "Accept-Encoding"}}, nullptr};
   std::optional<std::string> body;
   for (const Encoding& encoding : kEncodings) {
-    if (body || !accepts_encoding(request, encoding.name)) continue;
+    if (body || !lists_as_acceptable(request.header("accept-encoding"), encoding.name)) continue;
     body = files(path + std::string(encoding.suffix));
     if (body) response.headers.emplace_back("Content-Encoding", encoding.name);
   }
@@ -76,8 +64,7 @@ std::optional<Response> answer_file(const PageFiles& files, const std::string& p
   const std::string tag = "\"" + crypto::to_hex(crypto::sha256(response.body)) + "\"";
   response.headers.emplace_back("Cache-Control", "no-cache");
   response.headers.emplace_back("ETag", tag);
-  // Also in a list, and weakened by a proxy that has compressed it.
-  if (request.header("if-none-match").find(tag) != std::string_view::npos) {
+  if (matches_entity_tag(request.header("if-none-match"), tag)) {
     response.status = 304;
     response.body.clear();
   }
@@ -99,7 +86,9 @@ std::optional<Response> answer_page(const PageFiles& files, const Request& reque
   if (request.path.starts_with(kApi)) return std::nullopt;
   if (request.path.find('.') != std::string::npos) return answer_file(files, request.path.substr(1), request);
   if (!wants_page(request)) return std::nullopt;
-  return answer_file(files, std::string(kIndex), request);
+  auto page = answer_file(files, std::string(kIndex), request);
+  if (page) page->headers.emplace_back("Vary", "Accept");
+  return page;
 }
 
 }  // namespace circula::node

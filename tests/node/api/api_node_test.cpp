@@ -329,5 +329,11 @@ TEST_F(OpenApiDocument, stands_in_the_sdk_as_it_is_served) {
       << paths::binary("node_test") << " --gtest_filter='OpenApiDocument.*'";
 }
 
+TEST_F(ApiNode, a_401_from_a_handler_names_the_authentication_scheme) {
+  const Reply refused = open_session("exchange", "http://other.example");
+  EXPECT_EQ(refused.status, 401);
+  EXPECT_EQ(refused.headers.at("www-authenticate"), "Bearer");
+}
+
 }  // namespace
 }  // namespace circula::node

@@ -39,5 +39,15 @@ TEST_F(HttpServerTest, a_client_gives_up_after_its_timeout_and_can_go_on) {
   EXPECT_EQ(http.get("/echo/x").value().status, 200);
 }
 
+TEST_F(HttpServerTest, a_client_skips_interim_responses) {
+  start();
+  HttpClient http = client();
+  const std::string body(100'000, 'x');  // more than one read, so the server sends 100 Continue
+  const HttpReply reply = http.post("/echo", "text/plain", body, {{"Expect", "100-continue"}}).value();
+  EXPECT_EQ(reply.status, 200);
+  EXPECT_TRUE(reply.body.ends_with(body));
+  EXPECT_TRUE(http.get("/echo/next").value().body.starts_with("GET /echo/next"));
+}
+
 }  // namespace
 }  // namespace circula::node

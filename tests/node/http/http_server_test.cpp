@@ -276,5 +276,18 @@ TEST_F(HttpServerTest, stops_while_answers_are_due_and_ignores_them_afterwards) 
   for (Respond& respond : later.take()) respond(Response::text(200, "too late"));
 }
 
+TEST_F(HttpServerTest, an_absolute_form_target_overrides_the_host_header) {
+  start();
+  const auto send = [this](const std::string& target, const std::string& host) {
+    return raw("GET " + target + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n");
+  };
+  EXPECT_TRUE(send(server->origin() + "/echo/a?q=1", "other.example").ends_with("GET /echo/a id=a ?q=1 "));
+  EXPECT_TRUE(send("/echo/a?q=http://b", "localhost").ends_with("?q=http://b "));
+  EXPECT_TRUE(send("HTTP://localhost", "localhost").starts_with("HTTP/1.1 404 "));
+  EXPECT_TRUE(send("http://other.example/echo/a", "localhost").starts_with("HTTP/1.1 421 "));
+  for (const char* malformed : {"http://user@localhost/echo/a", "http:///echo/a", "ftp://localhost/echo/a"})
+    EXPECT_TRUE(send(malformed, "localhost").starts_with("HTTP/1.1 400 ")) << malformed;
+}
+
 }  // namespace
 }  // namespace circula::node

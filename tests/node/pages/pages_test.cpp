@@ -68,7 +68,10 @@ TEST_F(PagesTest, leaves_the_routes_and_their_errors_to_clients_of_the_api) {
     EXPECT_EQ(got.status, 404);
     EXPECT_EQ(got.headers.at("content-type"), "application/problem+json");
   }
-  EXPECT_EQ(get("/", {{"Accept", "application/json"}}).status, 404);
+  for (const char* refused :
+       {"application/json", "text/html;q=0", "*/*, text/html; level=1; Q=0.00", "text/htmlx"})
+    EXPECT_EQ(get("/", {{"Accept", refused}}).status, 404) << refused;
+  EXPECT_EQ(get("/", {{"Accept", "application/json, TEXT/HTML;q=0.001"}}).status, 200);
   EXPECT_EQ(client().post("/titles", "text/plain", "").value().status, 404);
   EXPECT_EQ(
       operator_client().request("GET", "/", "", "", {{"Accept", "text/html"}}, kPatience).value().status,
@@ -85,13 +88,14 @@ TEST_F(PagesTest, lets_browsers_keep_what_has_its_hash_in_its_name_and_ask_again
   const HttpReply same = get("/", {{"If-None-Match", "\"other\", W/" + tag}});
   EXPECT_EQ(same.status, 304);
   EXPECT_EQ(same.body, "");
+  EXPECT_EQ(get("/", {{"If-None-Match", "*"}}).status, 304);
   EXPECT_EQ(get("/", {{"If-None-Match", "\"other\""}}).status, 200);
 }
 
 TEST_F(PagesTest, compresses_as_the_client_accepts_it) {
   const auto encoded = [this](const std::string& path, const std::string& accepted) {
     const HttpReply got = get(path, {{"Accept", "text/html"}, {"Accept-Encoding", accepted}});
-    EXPECT_EQ(got.headers.at("vary"), "Accept-Encoding");
+    EXPECT_EQ(got.headers.at("vary"), path == "/" ? "Accept-Encoding, Accept" : "Accept-Encoding");
     return (got.headers.contains("content-encoding") ? got.headers.at("content-encoding") : "") + ": " +
            got.body;
   };
