@@ -257,7 +257,7 @@ class Daemon final : public Backend {
   std::unique_ptr<Unverified> unverified_;
   std::unique_ptr<Worker> disk_, promises_, state_writer_, execution_, replica_thread_, history_;
   std::unique_ptr<Worker> watch_;    // it touches no disk
-  std::unique_ptr<Worker> answers_;  // clients' large ones are built here, and hold nobody up
+  std::unique_ptr<Worker> answers_;  // builds the responses to submissions, and wakes waiting reads
 
   // Of the history thread.
   struct PastQuestion {

@@ -65,6 +65,13 @@ void catch_up(const Context& context, Reads reads,
   });
 }
 
+Handler responding_with(Answering answer) {
+  return [answer = std::move(answer)](const Request& request, const Respond& respond) {
+    Answer given = answer(request);
+    respond(given ? std::move(*given) : Response::problem(given.error(), request.trace));
+  };
+}
+
 }  // namespace
 
 Handler later(ContextPtr context, Handler handler, Reads reads) {
@@ -91,13 +98,20 @@ Handler later(ContextPtr context, Handler handler, Reads reads) {
 }
 
 Handler at_once(ContextPtr context, Answering answer, Reads reads) {
-  return later(
-      std::move(context),
-      [answer = std::move(answer)](const Request& request, const Respond& respond) {
-        Answer given = answer(request);
-        respond(given ? std::move(*given) : Response::problem(given.error(), request.trace));
-      },
-      reads);
+  return later(std::move(context), responding_with(std::move(answer)), reads);
+}
+
+Handler queued(const ContextPtr& context, ReadQueue queue, Handler handler, Reads reads) {
+  const auto enqueue = [context, queue, handler = std::move(handler)](const Request& request,
+                                                                      const Respond& respond) {
+    context->read_queues.post(queue, request, respond,
+                              [handler, request, respond] { handler(request, respond); });
+  };
+  return later(context, enqueue, reads);
+}
+
+Handler queued(const ContextPtr& context, ReadQueue queue, Answering answer, Reads reads) {
+  return queued(context, queue, responding_with(std::move(answer)), reads);
 }
 
 void answer_followed(Context& context, AnsweringFromRows answer, const Request& request,
@@ -169,7 +183,10 @@ Api::Api(Backend& backend, ApiOptions options) {
 }
 
 // Questions that are under way keep the context, and must not end the thread from which they are answered.
-Api::~Api() { context_->followed.stop(); }
+Api::~Api() {
+  context_->read_queues.stop();
+  context_->followed.stop();
+}
 
 namespace {
 

@@ -7,8 +7,9 @@
 //  3. what is called final stands below the newest final checkpoint of this node;
 //  4. every answer carries Ledger-Seq, and no-store unless it can never change again.
 //
-// Thread rule: routes run on any network thread and never wait; the backend's callbacks may come from any
-// other. Crash rule: keeps nothing; sessions end with the process.
+// Thread rule: routes start on any network thread and never wait. Reads continue on a queue (read_queues.h), also
+// after a callback of the backend, whose threads serve submissions.
+// Crash rule: keeps nothing; sessions end with the process.
 #pragma once
 
 #include <cstdint>

@@ -9,6 +9,7 @@
 
 #include "crypto/policy.h"
 #include "node/api/api.h"
+#include "node/api/read_queues.h"
 #include "node/http/route_table.h"
 #include "node/http/session.h"
 #include "node/views/follower.h"
@@ -30,6 +31,7 @@ struct Context {
   std::atomic<unsigned> dry_runs{0};  // that the node has not answered yet
   FollowedNames* names = nullptr;     // one of the views that are followed
   views::Follower followed;
+  ReadQueues read_queues;
 };
 // Shared by the handlers and by the callbacks that they gave to the backend, which may come after the server
 // has stopped.
@@ -38,12 +40,17 @@ using ContextPtr = std::shared_ptr<Context>;
 // What an answer is made of: all that this node has executed, or what the newest final checkpoint covers.
 enum class Reads : std::uint8_t { kExecuted, kFinal };
 
-// A handler that knows its answer at once; an error becomes a problem.
+// A handler that runs on the network thread, for a small, fixed amount of work. An error becomes a problem.
 using Answer = ledger::Result<Response>;
 using Answering = std::function<Answer(const Request&)>;
 [[nodiscard]] Handler at_once(ContextPtr context, Answering answer, Reads reads = Reads::kExecuted);
 // A handler that answers through Respond, with the conventions of every answer put around it.
 [[nodiscard]] Handler later(ContextPtr context, Handler handler, Reads reads = Reads::kExecuted);
+// As at_once() and later(), but on a read queue.
+[[nodiscard]] Handler queued(const ContextPtr& context, ReadQueue queue, Answering answer,
+                             Reads reads = Reads::kExecuted);
+[[nodiscard]] Handler queued(const ContextPtr& context, ReadQueue queue, Handler handler,
+                             Reads reads = Reads::kExecuted);
 
 // Answers from the rows of the node's views, when they have all that is final. That runs on their thread.
 using AnsweringFromRows = std::function<Answer(const Request&, const ledger::WriteBehind& rows)>;

@@ -98,17 +98,17 @@ Response batch_answer(const Cursor& cursor, Batch batch) {
 
 // Answers with the next events, or at the deadline without any.
 void poll(const ContextPtr& context, Cursor cursor, std::chrono::steady_clock::time_point deadline,
-          const Respond& respond, const std::string& trace) {
+          const Request& request, const Respond& respond) {
   auto batch = take(context->backend, cursor);
-  if (!batch) return respond(Response::problem(batch.error(), trace));
+  if (!batch) return respond(Response::problem(batch.error(), request.trace));
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now());
   if (!batch->events.empty() || left.count() <= 0 || cursor.next < batch->final_size) {
     return respond(batch_answer(cursor, std::move(*batch)));
   }
-  context->backend.wait_for_entries(batch->final_size, left,
-                                    [context, cursor, deadline, respond, trace](std::uint64_t) {
-                                      poll(context, cursor, deadline, respond, trace);
-                                    });
+  context->backend.wait_for_entries(batch->final_size, left, [=](std::uint64_t) {
+    context->read_queues.post(ReadQueue::kEvents, request, respond,
+                              [=] { poll(context, cursor, deadline, request, respond); });
+  });
 }
 
 std::string stream_text(const json::array& events) {
@@ -125,7 +125,8 @@ std::string stream_text(const json::array& events) {
 // One client's stream: asked for the next piece, it waits for entries as often as it takes.
 class EventStream : public std::enable_shared_from_this<EventStream> {
  public:
-  EventStream(ContextPtr context, Cursor cursor) : context_(std::move(context)), cursor_(cursor) {
+  EventStream(ContextPtr context, Request request, Cursor cursor)
+      : context_(std::move(context)), request_(std::move(request)), cursor_(cursor) {
     cursor_.limit = std::min(cursor_.limit, kStreamedAtOnce);
     cursor_.scanned_max = kScannedForStreamMax;
   }
@@ -136,6 +137,13 @@ class EventStream : public std::enable_shared_from_this<EventStream> {
       begun_ = true;
       if (cursor_.next > 0) return deliver("id: " + std::to_string(cursor_.next - 1) + "\n\n");
     }
+    const auto end_stream = [deliver](const Response&) { deliver(std::nullopt); };
+    context_->read_queues.post(ReadQueue::kEvents, request_, end_stream,
+                               [self = shared_from_this(), deliver] { self->read_batch(deliver); });
+  }
+
+ private:
+  void read_batch(const Deliver& deliver) {
     auto batch = take(context_->backend, cursor_);
     if (!batch) return deliver(std::nullopt);
     if (!batch->events.empty()) return deliver(stream_text(batch->events));
@@ -146,8 +154,8 @@ class EventStream : public std::enable_shared_from_this<EventStream> {
     });
   }
 
- private:
   ContextPtr context_;
+  Request request_;
   Cursor cursor_;
   bool begun_ = false;
 };
@@ -166,14 +174,25 @@ void events(const ContextPtr& context, const Request& request, const Respond& re
   auto wait = timeout_parameter(request, "wait_ms", 0);
   if (!wait) return respond(Response::problem(wait.error(), request.trace));
   if (!wants_stream(request)) {
-    return poll(context, *cursor, std::chrono::steady_clock::now() + *wait, respond, request.trace);
+    return poll(context, *cursor, std::chrono::steady_clock::now() + *wait, request, respond);
   }
   Response response{200, "text/event-stream", {}, {}, nullptr};
-  // Owned by the source alone; the callback of a wait only asks whether it is still there.
-  const auto stream = std::make_shared<EventStream>(context, *cursor);
+  // Owned by the source and its queued read; the callback of a wait only asks whether it is still there.
+  const auto stream = std::make_shared<EventStream>(context, request, *cursor);
   response.stream = [stream](const Deliver& deliver) { stream->next(deliver); };
   response.headers.emplace_back("X-Accel-Buffering", "no");  // nginx would wait until it has a page full
   respond(std::move(response));
+}
+
+Handler events_handler(const ContextPtr& context) {
+  const Handler handler = [context](const Request& r, const Respond& respond) {
+    events(context, r, respond);
+  };
+  const Handler subscription = queued(context, ReadQueue::kEvents, handler, Reads::kFinal);
+  const Handler scan = queued(context, ReadQueue::kScan, handler, Reads::kFinal);
+  return [subscription, scan](const Request& request, const Respond& respond) {
+    (waits_for_entries(request) ? subscription : scan)(request, respond);
+  };
 }
 
 }  // namespace
@@ -183,9 +202,7 @@ Routes event_routes(const ContextPtr& context) {
            "/v1/events",
            Visibility::public_,
            {"listEvents", "Entries of the final log as they come: long poll, or text/event-stream", "Events"},
-           later(
-               context, [context](const Request& r, const Respond& respond) { events(context, r, respond); },
-               Reads::kFinal),
+           events_handler(context),
            {{"after", "index of the last entry seen; absent: from the first; latest: from now on"},
             {"limit", "how many", "Limit"},
             {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},

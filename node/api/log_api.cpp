@@ -226,8 +226,9 @@ Routes log_routes(const ContextPtr& context) {
        "/v1/blocks/{height}",
        Visibility::public_,
        {"getBlock", "A block without its bodies; latest is the newest", "Block", {200, 304}},
-       at_once(
-           context, [context](const Request& r) { return show_block(*context, r); }, Reads::kFinal),
+       queued(
+           context, ReadQueue::kScan, [context](const Request& r) { return show_block(*context, r); },
+           Reads::kFinal),
        {},
        {},
        not_found},
@@ -235,8 +236,9 @@ Routes log_routes(const ContextPtr& context) {
        "/v1/blocks/{height}/stored",
        Visibility::regulator,
        {"getStoredBlock", "A block with its bodies, as it is stored", "application/octet-stream"},
-       at_once(
-           context, [context](const Request& r) { return stored_for_reader(*context, r); }, Reads::kFinal),
+       queued(
+           context, ReadQueue::kScan, [context](const Request& r) { return stored_for_reader(*context, r); },
+           Reads::kFinal),
        {},
        {},
        {Code::E_NOT_FOUND, Code::E_NOT_PARTY}},
@@ -244,7 +246,8 @@ Routes log_routes(const ContextPtr& context) {
        "/v1/chain/{height}",
        Visibility::operator_,
        {"getChainBlock", "A block with its bodies, for the node's operator", "application/octet-stream"},
-       at_once(context, [context](const Request& r) { return stored_bytes(context->backend, r); }),
+       queued(context, ReadQueue::kScan,
+              [context](const Request& r) { return stored_bytes(context->backend, r); }),
        {},
        {},
        not_found},
@@ -252,15 +255,17 @@ Routes log_routes(const ContextPtr& context) {
        "/v1/entries",
        Visibility::public_,
        {"listEntries", "Entries of the final log: digests", "Entries"},
-       at_once(
-           context, [context](const Request& r) { return list_entries(*context, r); }, Reads::kFinal),
+       queued(
+           context, ReadQueue::kScan, [context](const Request& r) { return list_entries(*context, r); },
+           Reads::kFinal),
        {{"first", "index of the first, default 0", "Decimal"}, {"limit", "how many", "Limit"}}},
       {Method::get,
        "/v1/entries/{index}",
        Visibility::public_,
        {"getEntry", "One entry", "Entry", {200, 304}},
-       at_once(
-           context, [context](const Request& r) { return show_entry(*context, r); }, Reads::kFinal),
+       queued(
+           context, ReadQueue::kLookup, [context](const Request& r) { return show_entry(*context, r); },
+           Reads::kFinal),
        {},
        {},
        not_found},
@@ -268,8 +273,9 @@ Routes log_routes(const ContextPtr& context) {
        "/v1/entries/{index}/proof",
        Visibility::public_,
        {"getEntryProof", "Its inclusion, c2sp.org/tlog-proof", "text/plain"},
-       at_once(
-           context, [context](const Request& r) { return prove_entry(*context, r); }, Reads::kFinal),
+       queued(
+           context, ReadQueue::kScan, [context](const Request& r) { return prove_entry(*context, r); },
+           Reads::kFinal),
        {},
        {},
        {Code::E_NOT_FOUND, Code::E_FINALITY_STALLED}},
@@ -290,7 +296,7 @@ Routes log_routes(const ContextPtr& context) {
        "/tile/{tile*}",
        Visibility::public_,
        {"getTile", "The log as tiles, c2sp.org/tlog-tiles", "application/octet-stream", {200, 304}},
-       at_once(context, [context](const Request& r) { return tile(*context, r); }),
+       queued(context, ReadQueue::kScan, [context](const Request& r) { return tile(*context, r); }),
        {},
        {},
        not_found},

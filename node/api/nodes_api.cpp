@@ -91,7 +91,8 @@ Routes nodes_routes(const ContextPtr& context) {
             "Whether records are ordered, which nodes count for that, and for who supervises or runs them "
             "why not",
             "Nodes"},
-           at_once(context, [context](const Request& request) { return nodes(*context, request); })}};
+           queued(context, ReadQueue::kLookup,
+                  [context](const Request& request) { return nodes(*context, request); })}};
 }
 
 }  // namespace circula::node::api

@@ -38,7 +38,8 @@ Answer receipt_of(const Context& context, const Caller& caller, std::uint64_t in
 struct ReceiptWait {
   ContextPtr context;
   std::function<Answer(std::uint64_t final_size)> answer;
-  std::function<void(Answer)> give;
+  Request request;
+  Respond respond;
   std::uint64_t index;
   std::chrono::steady_clock::time_point until;
 };
@@ -49,9 +50,11 @@ void wait_for_receipt(const ReceiptWait& wait, std::uint64_t final_size) {
   const auto left =
       std::chrono::ceil<std::chrono::milliseconds>(wait.until - std::chrono::steady_clock::now());
   if (now || now.error().code != Code::E_FINALITY_STALLED || left.count() <= 0)
-    return wait.give(std::move(now));
-  wait.context->backend.wait_for_entries(std::max(final_size, wait.index), left,
-                                         [wait](std::uint64_t size) { wait_for_receipt(wait, size); });
+    return wait.respond(now ? std::move(*now) : Response::problem(now.error(), wait.request.trace));
+  wait.context->backend.wait_for_entries(std::max(final_size, wait.index), left, [wait](std::uint64_t size) {
+    wait.context->read_queues.post(ReadQueue::kLookup, wait.request, wait.respond,
+                                   [wait, size] { wait_for_receipt(wait, size); });
+  });
 }
 
 void receipt(const ContextPtr& context, const Request& request, const Respond& respond) {
@@ -74,11 +77,9 @@ void receipt(const ContextPtr& context, const Request& request, const Respond& r
     if (size <= index) return error(Code::E_FINALITY_STALLED, "the record is ordered and not final yet");
     return receipt_of(*context, caller, index, body);
   };
-  const auto give = [respond, refuse](Answer given) {
-    given ? respond(std::move(*given)) : refuse(given.error());
-  };
-  wait_for_receipt({context, answer, give, record.index, std::chrono::steady_clock::now() + *wait},
-                   backend.final_checkpoint().size);
+  wait_for_receipt(
+      {context, answer, request, respond, record.index, std::chrono::steady_clock::now() + *wait},
+      backend.final_checkpoint().size);
 }
 
 // Which of the five questions the query asks (ledger/proof/bundle.h).
@@ -113,6 +114,17 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
   return ledger::BundleQuestion(ledger::AskState{});
 }
 
+Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question) {
+  const auto* past = std::get_if<ledger::AskHeight>(&question);
+  if (past != nullptr && past->height > state.answer.height)
+    return error(Code::E_UNAVAILABLE,
+                 "block " + std::to_string(past->height) + " is not final on this node yet");
+  auto text = ledger::make_bundle(
+      {state.answer, context.backend.index(), state.checkpoint.note, context.policy()}, question);
+  if (!text) return until_new_voters_sign(text.error());
+  return Response::json(200, std::move(*text));
+}
+
 void bundle(const ContextPtr& context, std::string_view kind, const Request& request,
             const Respond& respond) {
   Backend& backend = context->backend;
@@ -125,20 +137,16 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   if (!timeout) return refuse(timeout.error());
   auto key = readable_key(backend, kind, request);
   if (!key) return refuse(key.error());
-  backend.proven(
-      *key, *timeout,
-      [context, respond, refuse, question = *question](const ledger::Result<ProvenState>& state) {
-        if (!state) return refuse(state.error());
-        const auto* past = std::get_if<ledger::AskHeight>(&question);
-        if (past != nullptr && past->height > state->answer.height) {
-          return refuse(error(Code::E_UNAVAILABLE,
-                              "block " + std::to_string(past->height) + " is not final on this node yet"));
-        }
-        auto text = ledger::make_bundle(
-            {state->answer, context->backend.index(), state->checkpoint.note, context->policy()}, question);
-        if (!text) return refuse(until_new_voters_sign(text.error()));
-        respond(Response::json(200, std::move(*text)));
-      });
+  const ReadQueue queue =
+      std::holds_alternative<ledger::AskState>(*question) ? ReadQueue::kLookup : ReadQueue::kScan;
+  const auto build = [context, respond, refuse, question = *question](const ProvenState& state) {
+    Answer built = bundle_of(*context, state, question);
+    built ? respond(std::move(*built)) : refuse(built.error());
+  };
+  backend.proven(*key, *timeout, [=](const ledger::Result<ProvenState>& state) {
+    if (!state) return refuse(state.error());
+    context->read_queues.post(queue, request, respond, [build, state] { build(*state); });
+  });
 }
 
 }  // namespace
@@ -149,7 +157,8 @@ Routes proof_routes(const ContextPtr& context) {
        "/v1/records/{id}/receipt",
        Visibility::party,
        {"getReceipt", "The receipt of a record, a file to keep", "Receipt"},
-       later(context, [context](const Request& r, const Respond& respond) { receipt(context, r, respond); }),
+       queued(context, ReadQueue::kLookup,
+              [context](const Request& r, const Respond& respond) { receipt(context, r, respond); }),
        {{"wait_ms", "how long to wait for finality, default 0", "Patience"}},
        {},
        {Code::E_NOT_PARTY, Code::E_NOT_FOUND, Code::E_FINALITY_STALLED}},
@@ -157,23 +166,23 @@ Routes proof_routes(const ContextPtr& context) {
        "/v1/policy",
        Visibility::public_,
        {"getPolicy", "The trust policy of this chain, c2sp.org/tlog-policy", "text/plain"},
-       at_once(context,
-               [context](const Request&) -> Answer {
-                 return Response::text(200,
-                                       ledger::policy_file(context->backend.genesis(), context->voters()));
-               })},
+       queued(context, ReadQueue::kLookup,
+              [context](const Request&) -> Answer {
+                return Response::text(200,
+                                      ledger::policy_file(context->backend.genesis(), context->voters()));
+              })},
   };
   routes.push_back(
       {Method::get,
        "/v1/voters",
        Visibility::public_,
        {"getVoters", "Who votes, proven from genesis: what a trust policy is renewed by", "Voters"},
-       at_once(context,
-               [context](const Request&) -> Answer {
-                 auto file = context->backend.voters_file();
-                 if (!file) return file.error();
-                 return Response::json(200, std::move(*file));
-               }),
+       queued(context, ReadQueue::kScan,
+              [context](const Request&) -> Answer {
+                auto file = context->backend.voters_file();
+                if (!file) return file.error();
+                return Response::json(200, std::move(*file));
+              }),
        {},
        {},
        {Code::E_UNAVAILABLE}});
@@ -188,8 +197,10 @@ Routes proof_routes(const ContextPtr& context) {
          visibility,
          {"get" + openapi::camel_case(name) + "Proof",
           "A bundle that proves a subject of kind " + name + ", its history or its absence", "Bundle"},
-         later(context, [context, name](const Request& r,
-                                        const Respond& respond) { bundle(context, name, r, respond); }),
+         queued(context, ReadQueue::kLookup,
+                [context, name](const Request& r, const Respond& respond) {
+                  bundle(context, name, r, respond);
+                }),
          {{"history", "1: with every leaf of its history", "YesOrNo"},
           {"from", "begin of a period of posting time, with to"},
           {"to", "end of the period, not in it"},

@@ -110,7 +110,8 @@ Routes record_routes(const ContextPtr& context) {
        "/v1/records/{id}",
        Visibility::party,
        {"getRecord", "A record with its outcome and effects, or an envelope", "RecordOrEnvelope", {200, 304}},
-       at_once(context, [context](const Request& request) { return show(*context, request); }),
+       queued(context, ReadQueue::kLookup,
+              [context](const Request& request) { return show(*context, request); }),
        {},
        {},
        {Code::E_NOT_PARTY, Code::E_NOT_FOUND}},
@@ -118,7 +119,8 @@ Routes record_routes(const ContextPtr& context) {
        "/v1/records/{id}/status",
        Visibility::public_,
        {"getRecordStatus", "How far a record or envelope is", "RecordStatus"},
-       later(context, [context](const Request& r, const Respond& respond) { status(context, r, respond); })},
+       queued(context, ReadQueue::kLookup,
+              [context](const Request& r, const Respond& respond) { status(context, r, respond); })},
   };
 }
 

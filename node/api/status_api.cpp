@@ -231,7 +231,7 @@ Routes status_routes(const ContextPtr& context) {
        "/v1/errors",
        Visibility::public_,
        {"listOutcomes", "Every outcome code", "Outcomes"},
-       at_once(context, [](const Request&) { return list_errors(); })},
+       queued(context, ReadQueue::kLookup, [](const Request&) { return list_errors(); })},
       {Method::get,
        "/errors/{name}",
        Visibility::public_,
@@ -254,12 +254,13 @@ Routes status_routes(const ContextPtr& context) {
        "/v1/evidence",
        Visibility::operator_,
        {"listEvidence", "What this node holds against members", "HeldEvidence"},
-       answer(list_evidence)},
+       queued(context, ReadQueue::kScan, [context](const Request&) { return list_evidence(*context); })},
       {Method::get,
        "/v1/evidence/{id}",
        Visibility::operator_,
        {"getEvidence", "One piece of it, as a file that anybody can verify", "Evidence"},
-       at_once(context, [context](const Request& request) { return show_evidence(*context, request); }),
+       queued(context, ReadQueue::kScan,
+              [context](const Request& request) { return show_evidence(*context, request); }),
        {},
        {},
        {Code::E_NOT_FOUND, Code::E_UNAVAILABLE, Code::E_PROOF}},
@@ -272,12 +273,14 @@ Routes status_routes(const ContextPtr& context) {
        "/metrics",
        Visibility::operator_,
        {"getMetrics", "Prometheus text", "text/plain"},
-       at_once(
-           context,
-           [context](const Request&) -> Answer {
-             return Response{
-                 200, "text/plain; version=0.0.4; charset=utf-8", context->backend.metrics(), {}, nullptr};
-           })},
+       at_once(context,
+               [context](const Request&) -> Answer {
+                 return Response{200,
+                                 "text/plain; version=0.0.4; charset=utf-8",
+                                 context->backend.metrics() + context->read_queues.metrics(),
+                                 {},
+                                 nullptr};
+               })},
   };
 }
 

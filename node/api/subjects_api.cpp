@@ -303,6 +303,17 @@ Answer list(const Context& context, const Request& request, const std::string& p
   return json_answer(answer);
 }
 
+Handler public_list_handler(const ContextPtr& context) {
+  const Answering answer = [context](const Request& r) { return list(*context, r, "/v1/subjects", false); };
+  const Handler directory = queued(context, ReadQueue::kDirectory, answer);
+  const Handler scan = queued(context, ReadQueue::kScan, answer);
+  return [directory, scan](const Request& request, const Respond& respond) {
+    const auto kind = ledger::find_kind(request.query_value("prefix").value_or(""));
+    const bool is_directory = kind == ledger::SubjectKind::kOrg || kind == ledger::SubjectKind::kKey;
+    (is_directory ? directory : scan)(request, respond);
+  };
+}
+
 const std::vector<QueryParameter>& history_query() {
   static const std::vector<QueryParameter> query = {
       {"from", "first point of the period: a log size, height:N, a date or a time"},
@@ -325,24 +336,23 @@ std::vector<QueryParameter> list_query(const std::string& kind) {
 
 Routes subject_routes(const ContextPtr& context) {
   Routes routes;
-  routes.push_back(
-      {Method::get,
-       "/v1/subjects",
-       Visibility::public_,
-       {"listSubjects", "Keys of public subjects, in order", "Subjects"},
-       at_once(context, [context](const Request& r) { return list(*context, r, "/v1/subjects", false); }),
-       list_query("a public kind"),
-       {},
-       {Code::E_CURSOR}});
-  routes.push_back(
-      {Method::get,
-       "/v1/state",
-       Visibility::regulator,
-       {"listState", "Keys of subjects of every kind, in order", "Subjects"},
-       at_once(context, [context](const Request& r) { return list(*context, r, "/v1/state", true); }),
-       list_query("a kind"),
-       {},
-       {Code::E_CURSOR}});
+  routes.push_back({Method::get,
+                    "/v1/subjects",
+                    Visibility::public_,
+                    {"listSubjects", "Keys of public subjects, in order", "Subjects"},
+                    public_list_handler(context),
+                    list_query("a public kind"),
+                    {},
+                    {Code::E_CURSOR}});
+  routes.push_back({Method::get,
+                    "/v1/state",
+                    Visibility::regulator,
+                    {"listState", "Keys of subjects of every kind, in order", "Subjects"},
+                    queued(context, ReadQueue::kScan,
+                           [context](const Request& r) { return list(*context, r, "/v1/state", true); }),
+                    list_query("a kind"),
+                    {},
+                    {Code::E_CURSOR}});
   for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
     const std::string name(kind.prefix), title = openapi::camel_case(name);
     const Visibility visibility = visibility_of(kind.kind);
@@ -353,7 +363,8 @@ Routes subject_routes(const ContextPtr& context) {
          "/v1/subjects/" + name + "/{id*}",
          visibility,
          {"get" + title, "The present value of a subject of kind " + name, openapi::subject_schema(name)},
-         at_once(context, [context, name](const Request& r) { return show(*context, name, r); }),
+         queued(context, ReadQueue::kLookup,
+                [context, name](const Request& r) { return show(*context, name, r); }),
          {},
          {},
          errors});
@@ -368,7 +379,7 @@ Routes subject_routes(const ContextPtr& context) {
                         std::string(form.path) + name + "/{id*}",
                         visibility,
                         std::move(operation),
-                        at_once(context, answer, Reads::kFinal),
+                        queued(context, ReadQueue::kScan, answer, Reads::kFinal),
                         history_query(),
                         {},
                         errors});

@@ -89,6 +89,8 @@ json::object answer_content(const Route& route) {
 std::set<Code> codes_of(const Route& route) {
   std::set<Code> codes(route.errors.begin(), route.errors.end());
   codes.insert({Code::E_REQUEST, Code::E_EXPECTED_HOST, Code::E_UNAVAILABLE});
+  if (route.method == Method::get && !route.is_probe)
+    codes.insert({Code::E_QUOTA, Code::E_STORAGE_CORRUPT, Code::E_STORAGE_FAILED});
   if (route.visibility.value == Visibility::party || route.visibility.value == Visibility::regulator)
     codes.insert({Code::E_SESSION, Code::E_NOT_PARTY});
   return codes;

@@ -37,6 +37,8 @@ class FakeBackend final : public Backend {
   std::vector<unsigned> cosigners;  // of the next checkpoints; empty: who votes
   bool holds_dry_runs = false;      // instead of answering them
   void drop_dry_runs();
+  std::atomic<bool> blocks_asset_lists{false};  // notify after clearing it
+  mutable std::atomic<unsigned> asset_lists_begun{0};
   // Executes a block and makes a final checkpoint over it.
   ledger::ExecutedBlock run(const std::vector<ledger::EnvelopePtr>& bodies);
   void order_pool();
@@ -79,6 +81,10 @@ class FakeBackend final : public Backend {
   }
   [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
                                                           std::size_t limit) const override {
+    if (prefix == "asset/") {
+      ++asset_lists_begun;
+      blocks_asset_lists.wait(true);
+    }
     return chain_.ledger().subjects(prefix, after, limit);
   }
   void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,

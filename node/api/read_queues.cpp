@@ -1,0 +1,85 @@
+#include "node/api/read_queues.h"
+
+#include <prometheus/counter.h>
+#include <prometheus/gauge.h>
+#include <prometheus/registry.h>
+#include <prometheus/text_serializer.h>
+
+#include <algorithm>
+
+#include "node/http/http_server.h"
+#include "node/runtime/event_log.h"
+
+namespace circula::node::api {
+namespace {
+
+struct ReadQueueRow {
+  const char* name;
+  unsigned threads_min, threads_max;  // between them, half of the cores
+  std::size_t capacity;
+};
+
+// In the order of ReadQueue. A full queue drains within seconds, and every stream connection has a place.
+constexpr ReadQueueRow kReadQueueRows[] = {
+    {"lookup", 2, 4, 512},
+    {"directory", 1, 1, 128},
+    {"scan", 1, 4, 64},
+    {"events", 1, 1, HttpLimits{}.streams + HttpLimits{}.operator_streams},
+};
+
+}  // namespace
+
+ReadQueues::ReadQueues() {
+  const unsigned threads = std::thread::hardware_concurrency() / 2;
+  for (const ReadQueueRow& row : kReadQueueRows)
+    queues_.emplace_back(std::string("read-") + row.name,
+                         std::clamp(threads, row.threads_min, row.threads_max), row.capacity);
+}
+
+void ReadQueues::post(ReadQueue queue, const Request& request, const std::function<void(Response)>& respond,
+                      std::function<void()> read) {
+  const auto number = static_cast<std::size_t>(queue);
+  FairQueue::Task task;
+  task.run = [read = std::move(read), respond, path = request.path, trace = request.trace] {
+    try {
+      read();
+    } catch (const std::exception& thrown) {
+      log_event(LogLevel::kError, "handler_threw", {{"route", path}, {"what", thrown.what()}});
+      respond(Response::problem(
+          ledger::error(ledger::Code::E_UNAVAILABLE, "the read failed; see the node's log"), trace));
+    }
+  };
+  task.reject = [number, respond, trace = request.trace] {
+    const ReadQueueRow& row = kReadQueueRows[number];
+    const std::string detail = std::string("the ") + row.name + " queue of this node is full (" +
+                               std::to_string(row.capacity) + " reads); retry, or use another node";
+    respond(Response::problem(ledger::error(ledger::Code::E_QUOTA, detail), trace));
+  };
+  queues_[number].post(request.caller ? std::string(request.caller->text()) : request.remote,
+                       std::move(task));
+}
+
+void ReadQueues::stop() {
+  for (FairQueue& queue : queues_) queue.stop();
+}
+
+std::string ReadQueues::metrics() const {
+  prometheus::Registry registry;
+  auto& waiting = prometheus::BuildGauge()
+                      .Name("circula_reads_waiting")
+                      .Help("Reads waiting in a queue.")
+                      .Register(registry);
+  auto& rejected = prometheus::BuildCounter()
+                       .Name("circula_reads_rejected_total")
+                       .Help("Reads rejected with 429 because their queue was full.")
+                       .Register(registry);
+  for (std::size_t number = 0; number < queues_.size(); ++number) {
+    const prometheus::Labels labels{{"queue", kReadQueueRows[number].name}};
+    const FairQueue::Counters counters = queues_[number].counters();
+    waiting.Add(labels).Set(static_cast<double>(counters.waiting));
+    rejected.Add(labels).Increment(static_cast<double>(counters.rejected));
+  }
+  return prometheus::TextSerializer().Serialize(registry.Collect());
+}
+
+}  // namespace circula::node::api

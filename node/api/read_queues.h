@@ -1,0 +1,35 @@
+// The queues on which reads run (docs/api.md, "Read queues"). Each has its own threads, so a scan delays neither the
+// network threads nor the small reads that precede a submission.
+//
+// Thread rule: as FairQueue.
+#pragma once
+
+#include <deque>
+
+#include "node/http/http_message.h"
+#include "node/runtime/fair_queue.h"
+
+namespace circula::node::api {
+
+enum class ReadQueue : std::uint8_t {
+  kLookup,     // one subject, record, receipt or entry
+  kDirectory,  // the lists of organisations and keys, which clients need to draft a record
+  kScan,       // all other lists, histories and blocks
+  kEvents,     // event streams and long polls
+};
+
+class ReadQueues {
+ public:
+  ReadQueues();
+
+  // Runs `read`, or responds with E_QUOTA if the queue is full and with E_UNAVAILABLE if `read` throws.
+  void post(ReadQueue queue, const Request& request, const std::function<void(Response)>& respond,
+            std::function<void()> read);
+  void stop();
+  [[nodiscard]] std::string metrics() const;  // Prometheus text format
+
+ private:
+  std::deque<FairQueue> queues_;  // indexed by ReadQueue
+};
+
+}  // namespace circula::node::api
