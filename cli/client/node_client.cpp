@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 #include <map>
+#include <thread>
 
 #include "crypto/encoding.h"
 #include "ledger/values/text.h"
@@ -11,6 +12,8 @@
 namespace circula::cli {
 namespace {
 
+constexpr std::uint16_t kTooManyRequests = 429;
+constexpr std::uint16_t kStorageError = 500;
 constexpr std::uint16_t kUnavailable = 503;  // also with a full disk
 constexpr std::size_t kPagesMax = 100'000;   // of 1,000 items; a list that never ends is a node's fault
 
@@ -43,6 +46,24 @@ std::string own_node_hint(const Shell& shell, const Home& home, const std::strin
     return "\nThe node of this home has a certificate: name it by `" +
            shell.next_command({"context", "set", "--node", "https://NAME:PORT"}) + "`";
   return "\nIf the node of this home does not run, `" + shell.next_command({"node", "run"}) + "` starts it";
+}
+
+bool another_node_may_serve(std::string_view method, std::uint16_t status) {
+  return status == kUnavailable ||
+         (method == "GET" && (status == kTooManyRequests || status == kStorageError));
+}
+
+// Repeats a read after 429, as Retry-After specifies. A longer delay than a user would wait for is an error.
+Result<node::HttpReply> read_with_retries(const std::function<Result<node::HttpReply>()>& read) {
+  constexpr int kAttemptsMax = 10;
+  constexpr std::uint64_t kDelayMaxSeconds = 5;
+  for (int attempt = 1;; ++attempt) {
+    auto reply = read();
+    if (!reply || reply->status != kTooManyRequests || attempt == kAttemptsMax) return reply;
+    const auto seconds = crypto::u64_from_decimal(reply->headers["retry-after"]);
+    if (!seconds || *seconds > kDelayMaxSeconds) return reply;
+    std::this_thread::sleep_for(std::chrono::seconds(*seconds));
+  }
 }
 
 }  // namespace
@@ -104,7 +125,7 @@ Result<node::HttpReply> NodeClient::ask_once(std::string_view method, const std:
             : http_->post(target, body.starts_with('{') ? "application/json" : "application/octet-stream",
                           body, headers);
     const bool may_help =
-        reply ? reply->status != kUnavailable
+        reply ? !another_node_may_serve(method, reply->status)
               : reply.error().code != Code::E_CONNECT && reply.error().code != Code::E_TIMEOUT;
     if (may_help || (reply && urls_.size() == 1)) return reply;
     last = std::move(reply);
@@ -182,7 +203,7 @@ Result<node::HttpReply> NodeClient::ask(std::string_view method, const std::stri
 }
 
 Result<std::string> NodeClient::get_text(const std::string& target) {
-  auto reply = ask("GET", target, {});
+  auto reply = read_with_retries([&] { return ask("GET", target, {}); });
   if (!reply) return reply.error();
   if (reply->status != 200) return error_of_problem(reply->status, reply->body);
   return std::move(reply->body);
@@ -220,7 +241,7 @@ Result<boost::json::array> NodeClient::get_all(const std::string& target, std::s
 }
 
 Result<boost::json::object> get_object(node::HttpClient& client, const std::string& target) {
-  auto reply = client.get(target);
+  auto reply = read_with_retries([&] { return client.get(target); });
   if (!reply) return reply.error();
   if (reply->status == 404) return error(Code::E_NOT_FOUND, target);
   boost::system::error_code failed;

@@ -42,7 +42,11 @@ class Client : public ::testing::Test {
     routes.push_back(
         {node::Method::get, "/v1/clock", Visibility::public_, "",
          [this](const Request& request, const Respond& respond) {
-           ++asked_;
+           if (++asked_ <= rejections_) {
+             Response rejected = Response::problem(error(rejection_, ""), request.trace);
+             rejected.headers = {{"Retry-After", "0"}};
+             return respond(std::move(rejected));
+           }
            if ((refuses_first_ && asked_ == 1) || (refuses_second_ && asked_ == 2))
              return respond(Response::problem(error(Code::E_UNAVAILABLE, "not now"), request.trace));
            if (!known_key_.empty() && !request.headers.contains("authorization"))
@@ -77,6 +81,8 @@ class Client : public ::testing::Test {
   std::string known_key_;
   bool refuses_first_ = false;
   bool refuses_second_ = false;
+  std::atomic<int> rejections_ = 0;
+  std::atomic<Code> rejection_ = Code::E_QUOTA;
   std::atomic<int> asked_ = 0;
   std::unique_ptr<node::HttpServer> server_;
 };
@@ -100,6 +106,20 @@ TEST_F(Client, asks_the_next_node_when_one_cannot_help_now) {
   EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
   asked_ = 0;
   EXPECT_EQ(ask(server_->origin()).error().code, Code::E_UNAVAILABLE) << "there is no other";
+}
+
+TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {
+  rejections_ = 9;
+  EXPECT_TRUE(ask(server_->origin()));
+  asked_ = 0;
+  rejections_ = 10;
+  EXPECT_EQ(ask(server_->origin()).error().code, Code::E_QUOTA);
+}
+
+TEST_F(Client, reads_from_the_next_node_after_a_storage_error) {
+  rejections_ = 1;
+  rejection_ = Code::E_STORAGE_CORRUPT;
+  EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
 }
 
 }  // namespace
