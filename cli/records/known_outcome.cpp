@@ -55,22 +55,30 @@ std::string digest_in(const boost::json::object& payout) {
   return text_at(object_at(payout, "account"), "digest");
 }
 
+// An overloaded or damaged node may fail a read and still accept the record.
+bool leaves_the_check_open(const Error& failure) {
+  return failure.code == Code::E_QUOTA || failure.code == Code::E_UNAVAILABLE ||
+         failure.code == Code::E_STORAGE_CORRUPT || failure.code == Code::E_STORAGE_FAILED;
+}
+
 // A payout like this one that is on its way or paid.
-std::optional<boost::json::object> find_same_payout(NodeClient& client, const boost::json::object& order,
-                                                    const std::string& own_id) {
+Result<std::optional<boost::json::object>> find_same_payout(NodeClient& client,
+                                                            const boost::json::object& order,
+                                                            const std::string& own_id) {
   const auto clock = client.get("/v1/clock");
-  if (!clock) return std::nullopt;
+  if (!clock) return clock.error();
   const auto ids = payouts_of_today(client, order, number_at(*clock, "ledger_time_ms"));
-  if (!ids) return std::nullopt;  // without an account, or without a node that tells, none is known
+  if (!ids) return ids.error();
   for (const std::string& id : *ids) {
     if (id == own_id) continue;
     auto payout = client.get("/v1/subjects/payout/" + id);
+    if (!payout && leaves_the_check_open(payout.error())) return payout.error();
     if (!payout) continue;
     const boost::json::object& fields = object_at(*payout, "fields");
     if (digest_in(fields) == digest_in(order) && text_at(fields, "status") != "returned")
-      return std::move(*payout);
+      return std::optional(std::move(*payout));
   }
-  return std::nullopt;
+  return std::optional<boost::json::object>();
 }
 
 }  // namespace
@@ -101,12 +109,17 @@ Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
     if (order.empty() || order.contains("reference")) continue;  // with a name of its own it counts once
     const std::string own_id = crypto::to_hex(ids[at].view().first(ledger::ObjectId::kSize));
     const auto same = find_same_payout(client, order, own_id);
-    if (!same) continue;
-    const boost::json::object& fields = object_at(*same, "fields");
-    return error(Code::E_USAGE,
-                 "nothing was sent: the same payout was ordered at " + text_at(fields, "ordered_at") +
-                     ", and its money is " + (text_at(fields, "status") == "paid" ? "paid" : "on its way") +
-                     " (`circula show " + short_id(text_at(*same, "id")) + "`); --again orders a second one");
+    if (!same && leaves_the_check_open(same.error())) {
+      return error(same.error().code, "nothing was sent: the check for a duplicate payout failed (" +
+                                          same.error().detail + "); retry, or skip the check with --again");
+    }
+    if (!same || !*same) continue;  // also without an account, or offline
+    const boost::json::object& fields = object_at(**same, "fields");
+    return error(Code::E_USAGE, "nothing was sent: the same payout was ordered at " +
+                                    text_at(fields, "ordered_at") + ", and its money is " +
+                                    (text_at(fields, "status") == "paid" ? "paid" : "on its way") +
+                                    " (`circula show " + short_id(text_at(**same, "id")) +
+                                    "`); --again orders a second one");
   }
   return {};
 }

@@ -30,7 +30,17 @@ class Paying : public ::testing::Test {
     chain_.fund("buyer", 90'000'000);
     node::HttpOptions http;
     http.authenticate = [this](std::string_view token) { return api_.authenticate(token); };
-    server_ = node::HttpServer::start(std::move(http), api_.routes().value()).value();
+    std::vector<node::Route> routes = api_.routes().value().routes();
+    for (node::Route& route : routes) {
+      if (!route.pattern.starts_with("/v1/history/")) continue;
+      route.handler = [this, served = route.handler](const node::Request& request,
+                                                     const node::Respond& respond) {
+        if (!history_fails_) return served(request, respond);
+        respond(node::Response::problem(ledger::error(ledger::Code::E_UNAVAILABLE, ""), request.trace));
+      };
+    }
+    server_ =
+        node::HttpServer::start(std::move(http), node::RouteTable::make(std::move(routes)).value()).value();
     boost::json::object aliases;
     for (const char* name : {"exchange", "bank", "buyer", "provider", "vendor-b"})
       aliases[name] = chain_.oid(name);
@@ -77,6 +87,7 @@ class Paying : public ::testing::Test {
                        {},
                        [this] { return chain_.time_ms(); },
                        [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }}};
+  std::atomic<bool> history_fails_ = false;
   std::unique_ptr<node::HttpServer> server_;
   ledger::test::ScratchDirectory scratch_;
 };
@@ -122,6 +133,13 @@ TEST_F(Paying, is_not_done_twice_within_a_day) {
   chain_.fund("buyer", 1);  // a block of that time
   backend_.finalise();
   EXPECT_EQ(as("buyer", line).exit, 0) << "a day later it is another one";
+}
+
+TEST_F(Paying, is_not_sent_when_the_duplicate_check_fails) {
+  history_fails_ = true;
+  EXPECT_EQ(as("buyer", order("--amount 9000.00")).exit, 6);
+  EXPECT_EQ(chain_.available("buyer"), 90'000'000);
+  EXPECT_EQ(as("buyer", order("--amount 9000.00 --again")).exit, 0);
 }
 
 TEST_F(Paying, can_be_repeated_when_the_money_came_back) {
