@@ -24,19 +24,21 @@ int exit_code_of(const ledger::Error& failure) { return ledger::outcome_row(fail
 
 }  // namespace
 
-Daemon::Daemon(const NodeConfig& config, std::string version, Beginning beginning)
+Daemon::Daemon(const NodeConfig& config, std::string version, Beginning beginning, StorageDamage& damage)
     : config_(config),
       version_(std::move(version)),
       skips_ahead_(beginning.skips_ahead),
       on_far_behind_(std::move(beginning.on_far_behind)),
+      on_state_damaged_(std::move(beginning.on_state_damaged)),
+      damage_(damage),
       verify_(crypto::verify_batch) {
   if (config.verifies_in_batches)
     verify_ = [this](std::span<const crypto::VerifyJob> jobs) { return batch_verifier_.verify(jobs); };
 }
 
 Result<std::unique_ptr<Daemon>> Daemon::start(const NodeConfig& config, std::string version,
-                                              Beginning beginning) {
-  std::unique_ptr<Daemon> daemon(new Daemon(config, std::move(version), std::move(beginning)));
+                                              Beginning beginning, StorageDamage& damage) {
+  std::unique_ptr<Daemon> daemon(new Daemon(config, std::move(version), std::move(beginning), damage));
   if (auto opened = daemon->open(); !opened) return opened.error();
   return daemon;
 }
@@ -75,6 +77,7 @@ Result<void> Daemon::open() {
                                            },
                                            skips_ahead_, told_to_stop});
   if (!started) return started.error();
+  rebuild_at_ms_ = 0;  // start_storage() has repaired any damage that it met
   if (skips_ahead_) may_skip_from_ms_ = mono_ms() + kSkipIntervalMs;
   storage_ = std::move(started->storage);
   if (auto known = check_identity(started->restored.members); !known) return known;
@@ -87,10 +90,16 @@ Result<void> Daemon::open() {
 
 Result<std::unique_ptr<ledger::Storage>> Daemon::open_storage(const std::string& name,
                                                               ledger::StoreOptions options) {
-  options.on_failure = [this, name, mends = options.notes_corruption](const ledger::Error& failure) {
+  const ledger::Instance store = options.instance;
+  options.on_read_failure = [this, store](const ledger::Error& failure) { on_read_failure(store, failure); };
+  options.on_failure = [this, name, store, mends = options.notes_corruption](const ledger::Error& failure) {
+    if (failure.code == Code::E_STORAGE_CORRUPT) damage_.report(store, failure);
     end_process(mends ? exit_code_of_state(failure) : exit_code_of(failure), name + "/: " + failure.detail);
   };
   auto opened = ledger::open_store(std::move(options));
+  // A crash may leave past/ and ahead/ incomplete, which is not damage.
+  if (!opened && opened.error().code == Code::E_STORAGE_CORRUPT && (name == "state" || name == "index"))
+    damage_.report(store, opened.error());
   if (!opened) return opened.error();
   for (const ledger::TornTail& torn : (*opened)->torn_tails()) {
     log_event(LogLevel::kWarn, "torn_tail_cut",
@@ -184,7 +193,12 @@ Result<void> Daemon::start_transport() {
   execution_ = std::make_unique<Worker>(
       "execution", [this] { flush_if_due(); }, std::chrono::milliseconds(250));
   watch_ = std::make_unique<Worker>(
-      "watch", [this] { end_if_stuck(); }, std::chrono::milliseconds(100));
+      "watch",
+      [this] {
+        end_if_stuck();
+        rebuild_if_due();
+      },
+      std::chrono::milliseconds(100));
   // Frames may come before there is a transport to answer with; they wait.
   replica_thread_ = std::make_unique<Worker>(
       "replica",
@@ -198,6 +212,7 @@ Result<void> Daemon::start_transport() {
   transport_ = std::move(*transport);
   started_ = true;  // whom to connect comes with the replica's first effects
   execution_->post([this] { read_ahead(); });
+  start_scrub();
   return {};
 }
 
@@ -213,6 +228,7 @@ void Daemon::stop() {
   if (transport_) transport_->stop();
   if (replica_thread_) replica_thread_->stop();
   for (const auto& verifier : verifiers_) verifier->stop();
+  if (scrub_thread_) scrub_thread_->stop();
   if (history_) history_->stop();
   if (disk_) disk_->stop();
   if (promises_) {

@@ -6,6 +6,7 @@
 //   execution thread  Ledger: blocks, then questions about the state
 //   state thread      state/ and index/: writes what execution has set aside
 //   verifiers         signatures, a worker a core
+//   scrub thread      chain/ and meta/: looks for damage
 //   network threads   peer transport and HTTP
 //
 // While the replica thread has nothing to do, the disk, promise and transport threads and the verifiers stand in for it
@@ -29,6 +30,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "node/api/backend.h"
+#include "node/chain/chain_scrub.h"
 #include "node/chain/config.h"
 #include "node/chain/invite.h"
 #include "node/chain/node_files.h"
@@ -58,11 +60,13 @@ class Daemon final : public Backend {
     // Called once, on the replica's thread, when that would be worth it: whoever owns the daemon stops it and
     // starts another one that does. Not for some time after one that did.
     std::function<void()> on_far_behind = {};
+    // Called once after a read has met damage in state/ or index/. The next daemon rebuilds them.
+    std::function<void()> on_state_damaged = {};
   };
-  // Opens everything, recovers and starts to take part. `version` is the program's.
+  // Opens everything, recovers and starts to take part. `version` is the program's. `damage` outlives the daemon.
   [[nodiscard]] static ledger::Result<std::unique_ptr<Daemon>> start(const NodeConfig& config,
-                                                                     std::string version,
-                                                                     Beginning beginning);
+                                                                     std::string version, Beginning beginning,
+                                                                     StorageDamage& damage);
   ~Daemon() override;
 
   // Hands leadership over, finishes what is under way, flushes.
@@ -86,6 +90,7 @@ class Daemon final : public Backend {
   [[nodiscard]] std::string metrics() const override;
   [[nodiscard]] bool alive() const override;
   [[nodiscard]] std::optional<std::string> not_ready() const override;
+  [[nodiscard]] bool is_state_damaged() const override { return rebuild_at_ms_ != 0; }
   [[nodiscard]] std::uint64_t lacks_before() const override { return lacks_before_; }
   void submit(Bytes envelope, WaitFor wait, std::chrono::milliseconds timeout,
               std::function<void(EnvelopeStatus)> done) override;
@@ -112,7 +117,7 @@ class Daemon final : public Backend {
     std::uint64_t records = 0;
   };
 
-  Daemon(const NodeConfig& config, std::string version, Beginning beginning);
+  Daemon(const NodeConfig& config, std::string version, Beginning beginning, StorageDamage& damage);
 
   // daemon.cpp: starting and stopping.
   [[nodiscard]] ledger::Result<void> open();
@@ -153,6 +158,11 @@ class Daemon final : public Backend {
   void watch_health(std::uint64_t now_ms);
   void look_at_links();
 
+  // daemon_damage.cpp: finding storage damage, and reacting to it.
+  void on_read_failure(ledger::Instance store, const ledger::Error& failure);
+  void rebuild_if_due();
+  void start_scrub();
+
   // daemon_effects.cpp: the replica thread and what it hands out.
   void step();  // after each batch of events: ticks, effects
   void carry_out(ReplicaEffects effects);
@@ -179,7 +189,10 @@ class Daemon final : public Backend {
   const std::string version_;
   const bool skips_ahead_;
   std::uint64_t may_skip_from_ms_ = 0;
-  std::function<void()> on_far_behind_;  // of the replica thread; none: it does not skip (any more)
+  std::function<void()> on_far_behind_;     // of the replica thread; none: it does not skip (any more)
+  std::function<void()> on_state_damaged_;  // of the watching thread
+  StorageDamage& damage_;
+  std::atomic<std::uint64_t> rebuild_at_ms_{0};  // 0: no read of state/ or index/ has failed
   std::optional<ledger::Genesis> genesis_;
   std::optional<NodeKeys> keys_;
   crypto::BatchVerifier batch_verifier_;
@@ -258,6 +271,8 @@ class Daemon final : public Backend {
   std::unique_ptr<Worker> disk_, promises_, state_writer_, execution_, replica_thread_, history_;
   std::unique_ptr<Worker> watch_;    // it touches no disk
   std::unique_ptr<Worker> answers_;  // builds the responses to submissions, and wakes waiting reads
+  std::optional<ChainScrub> scrub_;
+  std::unique_ptr<Worker> scrub_thread_;
 
   // Of the history thread.
   struct PastQuestion {

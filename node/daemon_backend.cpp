@@ -52,8 +52,13 @@ std::vector<Rejection> Daemon::rejections() const {
 }
 
 ledger::Result<std::optional<Bytes>> Daemon::stored_block(std::uint64_t height) const {
-  if (height > status().committed_height) return std::optional<Bytes>();
-  return store_->stored(height);
+  const NodeStatus now = status();
+  if (height > now.committed_height) return std::optional<Bytes>();
+  const bool must_exist = height > 0 && height <= now.executed_height && lacks_before_ == 0;
+  auto stored = store_->stored(height);
+  if (!stored || *stored || !must_exist) return stored;
+  damage_.report(ledger::Instance::kChain, missing_block(height));
+  return missing_block(height);
 }
 
 bool Daemon::alive() const { return last_step_ms_.load(std::memory_order_relaxed) + kAliveMs >= mono_ms(); }
@@ -117,6 +122,10 @@ std::string Daemon::metrics() const {
     for (const auto& [code, count] : rejected_by_code_)
       refused.Add({{"code", code}}).Set(static_cast<double>(count));
   }
+  if (scrub_)
+    gauge("circula_scrub_height", "Last block that the scrub has verified.",
+          static_cast<double>(scrub_->height()));
+  damage_.add_metrics(registry);
   add_health_metrics(now, health(), registry);
   return prometheus::TextSerializer().Serialize(registry.Collect());
 }

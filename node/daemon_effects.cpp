@@ -295,6 +295,8 @@ void Daemon::verify_waiting(std::size_t verifier) {
                                                        ? EnvelopeVerdict::kForged
                                                        : judge_executed(*ledger_, *envelope, time_ms));
     }
+    // After a failed read, a registered key would pass for unknown and a spent id for new.
+    if (is_state_damaged()) continue;
     replica_thread_->dispatch([this, verdicts = std::move(verdicts)] {
       for (const auto& [hash, verdict] : verdicts) replica_->on_verified(hash, verdict);
     });

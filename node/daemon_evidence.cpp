@@ -69,7 +69,12 @@ std::vector<HeldEvidence> Daemon::evidence() const {
   for (const auto& file : std::filesystem::directory_iterator(evidence_directory(), failed)) {
     if (file.path().extension() != kExtension) continue;
     const std::string id = file.path().stem().string();
-    if (const auto one = read_evidence(id)) held.push_back({id, one->kind(), one->signer(), one->reason()});
+    const auto one = read_evidence(id);
+    if (one) {
+      held.push_back({id, one->kind(), one->signer(), one->reason()});
+    } else if (one.error().code == Code::E_STORAGE_CORRUPT) {
+      log_event(LogLevel::kError, "storage_error", {{"reason", file.path().string() + " does not parse"}});
+    }
   }
   std::ranges::sort(held, {}, &HeldEvidence::id);
   return held;

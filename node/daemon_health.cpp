@@ -42,6 +42,8 @@ void Daemon::watch_health(std::uint64_t now_ms) {
   own.disk_low = reserve_->free_bytes() / 2 < config_.resume_bytes;
   own.disk_full_ms = full_in_ms ? wall_ms() + *full_in_ms : 0;
   own.certificate_ends_ms = certificate_ends_ms_;
+  own.chain_damaged = damage_.is_chain_damaged();
+  own.store_rebuilt = damage_.was_store_rebuilt();
   replica_->set_condition(own);
 
   look_at_links();

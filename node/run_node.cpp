@@ -84,8 +84,9 @@ int fail(const ledger::Error& problem) {
   return ledger::outcome_row(problem.code).exit_code;
 }
 
-// Raised by the daemon for itself: stop, and start by skipping ahead.
-constexpr int kFarBehind = SIGUSR1;
+// Raised by the daemon for itself: stop, and start again within this process.
+constexpr int kRestartSignal = SIGUSR1;
+enum class Restart : std::uint8_t { kNo, kToSkipAhead, kToRebuild };
 
 // How often the files of the certificate are looked at.
 constexpr timespec kLookAgain{60, 0};
@@ -104,7 +105,7 @@ struct Signals {
 };
 
 // Answers with the signal that ends the node, and meanwhile reloads.
-int wait_for_end(const Signals& signals, const std::atomic<bool>& far_behind, Reload& files,
+int wait_for_end(const Signals& signals, const std::atomic<Restart>& restart, Reload& files,
                  const Reload::Users& users) {
   for (;;) {
     const int number = sigtimedwait(&signals.awaited, nullptr, &kLookAgain);
@@ -112,7 +113,7 @@ int wait_for_end(const Signals& signals, const std::atomic<bool>& far_behind, Re
       if (errno == EAGAIN) files.certificate(users);
     } else if (number == SIGHUP && !(signals.ends_with_terminal && !has_terminal())) {
       files.everything(users);
-    } else if (number != kFarBehind || far_behind) {
+    } else if (number != kRestartSignal || restart != Restart::kNo) {
       return number;
     }
   }
@@ -124,15 +125,21 @@ struct Program {
   const PageFiles& pages;
 };
 
-// Until a signal; returns that, or the error that kept it from starting.
-Result<int> serve(Reload& files, const Program& program, const Signals& signals, bool skips_ahead) {
+// Until a signal; returns whether to start again, or the error that kept it from starting.
+Result<Restart> serve(Reload& files, const Program& program, const Signals& signals, StorageDamage& damage,
+                      bool skips_ahead) {
   const NodeConfig& config = files.config();
-  std::atomic<bool> far_behind = false;  // read after the signal, or it was somebody else's
-  auto daemon = Daemon::start(config, program.version, {skips_ahead, [&far_behind] {
-                                                          far_behind = true;
-                                                          (void)kill(getpid(), kFarBehind);
-                                                        }});
-  if (!daemon) return told_to_stop() ? Result<int>(SIGTERM) : daemon.error();
+  std::atomic<Restart> restart = Restart::kNo;  // read after the signal, or it was somebody else's
+  const auto restarting = [&restart](Restart purpose) {
+    return [&restart, purpose] {
+      restart = purpose;
+      (void)kill(getpid(), kRestartSignal);
+    };
+  };
+  auto daemon = Daemon::start(
+      config, program.version,
+      {skips_ahead, restarting(Restart::kToSkipAhead), restarting(Restart::kToRebuild)}, damage);
+  if (!daemon) return told_to_stop() ? Result<Restart>(Restart::kNo) : daemon.error();
 
   api::ApiOptions options;
   options.version = program.version;
@@ -140,6 +147,9 @@ Result<int> serve(Reload& files, const Program& program, const Signals& signals,
   options.now_ms = [] { return wall_ms(); };
   options.random = [](std::span<std::uint8_t> out) { crypto::random_bytes(out); };
   options.views_directory = (config.data_dir / "views").string();
+  options.on_views_damaged = [&damage](const ledger::Error& failure) {
+    damage.report(ledger::Instance::kViews, failure);
+  };
   api::Api interface(**daemon, std::move(options));
   auto server = serve_http(config, interface, program.pages);
   if (!server) return server.error();
@@ -155,7 +165,7 @@ Result<int> serve(Reload& files, const Program& program, const Signals& signals,
             {{"http", (*server)->origin()}, {"chain", (*daemon)->genesis().fingerprint()}});
 
   const int signal_number =
-      wait_for_end(signals, far_behind, files,
+      wait_for_end(signals, restart, files,
                    {[&](const HttpTls& tls) {
                       auto renewed = (*server)->renew_certificate(tls);
                       if (renewed) (*daemon)->set_certificate_end(certificate_end_ms(tls.certificate_chain));
@@ -165,7 +175,7 @@ Result<int> serve(Reload& files, const Program& program, const Signals& signals,
   log_event(LogLevel::kInfo, "node_stopping", {{"signal", signal_number}});
   (*server)->stop();
   (*daemon)->stop();
-  return signal_number;
+  return signal_number == kRestartSignal ? restart.load() : Restart::kNo;
 }
 
 }  // namespace
@@ -179,7 +189,7 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   };
   Signals signals{{}, !is_ignored(SIGHUP) && has_terminal()};  // `nohup` ignores it
   sigemptyset(&signals.awaited);
-  sigaddset(&signals.awaited, kFarBehind);
+  sigaddset(&signals.awaited, kRestartSignal);
   sigaddset(&signals.awaited, SIGHUP);
   for (const int number : {SIGTERM, SIGINT}) {
     // As scripts want it: a blocked signal would come all the same.
@@ -205,8 +215,10 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   // Protobuf would write a line of its own for every malformed text that a peer sends.
   google::protobuf::SetLogHandler(nullptr);
   Reload files(config_file, config);
-  auto ended = serve(files, {version, pages}, signals, false);
-  while (ended && *ended == kFarBehind) ended = serve(files, {version, pages}, signals, true);
+  StorageDamage damage(config.data_dir / "damage");
+  auto ended = serve(files, {version, pages}, signals, damage, false);
+  while (ended && *ended != Restart::kNo)
+    ended = serve(files, {version, pages}, signals, damage, *ended == Restart::kToSkipAhead);
   return ended ? 0 : fail(ended.error());
 }
 

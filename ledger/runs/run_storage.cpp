@@ -67,7 +67,7 @@ struct RunStorage::Core {
     std::optional<Bytes> value;
     for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
       const auto found = (*run)->find(key, value);
-      if (!found) return directory.noted(found.error());
+      if (!found) return directory.read_failed(found.error());
       if (*found) break;
     }
     return value;
@@ -77,11 +77,11 @@ struct RunStorage::Core {
                                   const RowVisitor& visit) const {
     if (latch.tripped()) return latch.cause();
     auto rows = runs::MergedRows::start(runs, range, direction);
-    if (!rows) return directory.noted(rows.error());
+    if (!rows) return directory.read_failed(rows.error());
     while (!rows->at_end()) {
       const runs::Change& row = rows->row();
       if (row.value && !visit(row.key, *row.value)) break;
-      if (auto stepped = rows->step(); !stepped) return directory.noted(stepped.error());
+      if (auto stepped = rows->step(); !stepped) return directory.read_failed(stepped.error());
     }
     return {};
   }

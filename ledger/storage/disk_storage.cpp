@@ -26,8 +26,12 @@ Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
   DiskCalls& disk = *options.disk;
   auto lock = DirectoryLock::take(disk, options.directory);
   if (!lock) return lock;
-  if (auto claimed = claim_directory(disk, options.directory, options.versions); !claimed)
-    return claimed.error();
+  if (auto claimed = claim_directory(disk, options.directory, options.versions); !claimed) {
+    const bool can_be_rebuilt = options.notes_corruption && claimed.error().code == Code::E_FORMAT_VERSION &&
+                                !file_exists(disk, options.directory + "/VERSION");
+    return can_be_rebuilt ? error(Code::E_STORAGE_CORRUPT, options.directory + " has no VERSION file")
+                          : claimed.error();
+  }
   if (file_exists(disk, options.directory + kCorruptFile)) {
     return error(Code::E_STORAGE_CORRUPT,
                  options.directory + " was found corrupt while it was open; see the file CORRUPT in it");
@@ -39,6 +43,12 @@ Error StoreDirectory::noted(Error met) const {
   if (options_.notes_corruption && met.code == Code::E_STORAGE_CORRUPT && !is_noted_.exchange(true))
     (void)write_file_durably(*options_.disk, options_.directory + kCorruptFile, crypto::as_bytes(met.detail));
   return met;
+}
+
+Error StoreDirectory::read_failed(Error met) const {
+  Error failure = noted(std::move(met));
+  if (options_.on_read_failure) options_.on_read_failure(failure);
+  return failure;
 }
 
 }  // namespace circula::ledger

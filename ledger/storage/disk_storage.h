@@ -34,6 +34,8 @@ struct StoreOptions {
   // LevelDB's write buffer, or a step of a merge of runs. 0: the instance's own; tests make it small.
   std::size_t work_bytes = 0;
   bool wants_runs = false;  // see ledger/runs/open_store.h
+  // Called on the reading thread, before get() or scan() returns the error.
+  FailureListener on_read_failure = {};
 };
 
 // Of the files in it; 0 when it is not there.
@@ -58,6 +60,8 @@ class StoreDirectory {
   [[nodiscard]] const StoreOptions& options() const { return options_; }
   // For the next start; when that cannot be written, it meets the corruption again. From any thread.
   [[nodiscard]] Error noted(Error met) const;
+  // As noted(), and calls on_read_failure.
+  [[nodiscard]] Error read_failed(Error met) const;
 
  private:
   const StoreOptions options_;

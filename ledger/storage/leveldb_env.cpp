@@ -217,6 +217,8 @@ Status LevelDbEnv::NewRandomAccessFile(const std::string& path, leveldb::RandomA
   *file = nullptr;
   if (latch_.tripped()) return refused(latch_);
   const int descriptor = disk_.open(path, O_RDONLY);
+  // Get() would pass NotFound on, as if the key did not exist.
+  if (descriptor < 0 && errno == ENOENT) return Status::Corruption(path, "the table is missing");
   if (descriptor < 0) return read_status(path);
   *file = new RandomAccessFile(disk_, path, descriptor);
   return Status::OK();

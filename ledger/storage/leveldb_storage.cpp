@@ -140,9 +140,9 @@ Result<std::optional<Bytes>> LevelDbStorage::Core::get(ByteView key, const level
   std::string stored;
   const leveldb::Status status = db->Get(read_options(at), slice(key), &stored);
   if (status.IsNotFound()) return std::optional<Bytes>{};
-  if (!status.ok()) return directory.noted(to_error(status));
+  if (!status.ok()) return directory.read_failed(to_error(status));
   auto value = unsealed(key, crypto::as_bytes(stored));
-  if (!value) return directory.noted(value.error());
+  if (!value) return directory.read_failed(value.error());
   return std::optional<Bytes>(std::move(*value));
 }
 
@@ -167,15 +167,17 @@ Result<void> LevelDbStorage::Core::scan(const KeyRange& range, Direction directi
   while (row->Valid()) {
     // LevelDB's iterator steps over a block that it cannot read and goes on behind it: without this look at
     // the status a row behind the hole would be taken for the next one.
-    if (const leveldb::Status status = row->status(); !status.ok()) return directory.noted(to_error(status));
+    if (const leveldb::Status status = row->status(); !status.ok())
+      return directory.read_failed(to_error(status));
     const ByteView key = bytes(row->key());
     if (!range.contains(key)) break;
     const auto value = unsealed(key, bytes(row->value()));
-    if (!value) return directory.noted(value.error());
+    if (!value) return directory.read_failed(value.error());
     if (!visit(key, *value)) return {};
     direction == Direction::kForward ? row->Next() : row->Prev();
   }
-  if (const leveldb::Status status = row->status(); !status.ok()) return directory.noted(to_error(status));
+  if (const leveldb::Status status = row->status(); !status.ok())
+    return directory.read_failed(to_error(status));
   return {};
 }
 

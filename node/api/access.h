@@ -31,7 +31,7 @@
 
 namespace circula::node::api {
 
-// The executed fields of a subject, if there is one.
+// The executed fields of a subject, if there is one. For failed reads see api.h, invariant 5.
 template <class Fields>
 [[nodiscard]] std::optional<Fields> read(const Backend& backend, const ledger::SubjectKey& key) {
   const auto subject = backend.subject(key);

@@ -65,6 +65,10 @@ void catch_up(const Context& context, Reads reads,
   });
 }
 
+ledger::Error rebuilding_error() {
+  return ledger::error(Code::E_UNAVAILABLE, "this node is rebuilding a damaged store");
+}
+
 Handler responding_with(Answering answer) {
   return [answer = std::move(answer)](const Request& request, const Respond& respond) {
     Answer given = answer(request);
@@ -78,10 +82,13 @@ Handler later(ContextPtr context, Handler handler, Reads reads) {
   return
       [context = std::move(context), handler = std::move(handler), reads](Request request, Respond respond) {
         const std::string if_none_match(request.header("if-none-match"));
-        const Respond complete([context, respond = std::move(respond), if_none_match](Response response) {
-          add_conventions(response, context->backend, if_none_match);
-          respond(std::move(response));
-        });
+        const Respond complete(
+            [context, respond = std::move(respond), if_none_match, trace = request.trace](Response response) {
+              if (context->backend.is_state_damaged())
+                response = Response::problem(rebuilding_error(), trace);
+              add_conventions(response, context->backend, if_none_match);
+              respond(std::move(response));
+            });
         if (request.header("ledger-min-seq") == kLatest) {
           catch_up(*context, reads, [handler, complete, request](const ledger::Result<void>& caught_up) {
             if (caught_up) return handler(request, complete);
@@ -116,11 +123,12 @@ Handler queued(const ContextPtr& context, ReadQueue queue, Answering answer, Rea
 
 void answer_followed(Context& context, AnsweringFromRows answer, const Request& request,
                      const Respond& respond) {
-  context.followed.ask(
-      [answer = std::move(answer), request, respond](const ledger::Result<const ledger::WriteBehind*>& rows) {
-        Answer given = rows ? answer(request, **rows) : rows.error();
-        respond(given ? std::move(*given) : Response::problem(given.error(), request.trace));
-      });
+  context.followed.ask([&context, answer = std::move(answer), request,
+                        respond](const ledger::Result<const ledger::WriteBehind*>& rows) {
+    Answer given = rows ? answer(request, **rows) : rows.error();
+    if (context.followed.has_failed()) given = rebuilding_error();
+    respond(given ? std::move(*given) : Response::problem(given.error(), request.trace));
+  });
 }
 
 Handler when_followed(const ContextPtr& context, AnsweringFromRows answer) {
@@ -137,7 +145,7 @@ views::FollowedLedger followed_ledger(const Backend& backend) {
   return {[&backend]() -> const ledger::LogIndex& { return backend.index(); },
           [&backend](const ledger::SubjectKey& key) { return backend.subject(key); },
           [&backend]() -> std::optional<std::uint64_t> {
-            if (backend.lacks_before() != 0) return std::nullopt;
+            if (backend.lacks_before() != 0 || backend.is_state_damaged()) return std::nullopt;
             // A node that is behind may know to be final what it has not executed.
             return std::min(backend.final_checkpoint().size, backend.status().log_size);
           }};
@@ -160,7 +168,8 @@ Context::Context(Backend& node, ApiOptions its_options, SessionTable::Seams seam
     : backend(node),
       options(std::move(its_options)),
       sessions(node.genesis().chain_id(), std::move(seams)),
-      followed(followed_ledger(node), views_of(node, names), options.views_directory) {}
+      followed(followed_ledger(node), views_of(node, names), options.views_directory,
+               options.on_views_damaged) {}
 
 ledger::proto::Configuration Context::voters() const {
   ledger::proto::Configuration configuration;
@@ -221,8 +230,10 @@ ledger::Result<RouteTable> Api::routes() const {
   return RouteTable::make(std::move(all));
 }
 
-std::optional<crypto::PublicKey> Api::authenticate(std::string_view token) const {
-  return context_->sessions.authenticate(token);
+ledger::Result<std::optional<crypto::PublicKey>> Api::authenticate(std::string_view token) const {
+  auto key = context_->sessions.authenticate(token);
+  if (context_->backend.is_state_damaged()) return rebuilding_error();
+  return key;
 }
 
 }  // namespace circula::node::api

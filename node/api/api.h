@@ -5,7 +5,9 @@
 //  1. a handler that answers with something of a record or subject has asked AccessRules for this caller;
 //  2. a caller who may not read is told the same whether or not the object exists;
 //  3. what is called final stands below the newest final checkpoint of this node;
-//  4. every answer carries Ledger-Seq, and no-store unless it can never change again.
+//  4. every answer carries Ledger-Seq, and no-store unless it can never change again;
+//  5. no response is built from a failed read of state/ or index/. Helpers may treat such a read as an absent row,
+//     because every response is checked against Backend::is_state_damaged() after it is built.
 //
 // Thread rule: routes start on any network thread and never wait. Reads continue on a queue (read_queues.h), also
 // after a callback of the backend, whose threads serve submissions.
@@ -33,6 +35,7 @@ struct ApiOptions {
   std::function<std::uint64_t()> now_ms;  // wall clock, for sessions
   std::function<void(std::span<std::uint8_t>)> random;
   std::string views_directory = {};  // for what the node keeps for its readers; empty: in memory
+  std::function<void(const ledger::Error&)> on_views_damaged = {};
 };
 
 class Api {
@@ -43,7 +46,7 @@ class Api {
 
   [[nodiscard]] ledger::Result<RouteTable> routes() const;
   // For HttpOptions::authenticate.
-  [[nodiscard]] std::optional<crypto::PublicKey> authenticate(std::string_view token) const;
+  [[nodiscard]] ledger::Result<std::optional<crypto::PublicKey>> authenticate(std::string_view token) const;
 
  private:
   std::shared_ptr<Context> context_;  // shared with the handlers of every table

@@ -38,6 +38,8 @@ class Backend {
   [[nodiscard]] virtual std::string metrics() const = 0;  // Prometheus text format
   [[nodiscard]] virtual bool alive() const = 0;
   [[nodiscard]] virtual std::optional<std::string> not_ready() const = 0;  // why, or ready
+  // Whether a read of state/ or index/ has failed. True before that read returns, and until they are rebuilt.
+  [[nodiscard]] virtual bool is_state_damaged() const = 0;
   // What happened before this block is being filled in; 0: nothing is missing.
   [[nodiscard]] virtual std::uint64_t lacks_before() const = 0;
 

@@ -145,7 +145,7 @@ class EventStream : public std::enable_shared_from_this<EventStream> {
  private:
   void read_batch(const Deliver& deliver) {
     auto batch = take(context_->backend, cursor_);
-    if (!batch) return deliver(std::nullopt);
+    if (!batch || context_->backend.is_state_damaged()) return deliver(std::nullopt);
     if (!batch->events.empty()) return deliver(stream_text(batch->events));
     // Below the end only entries of other types were met: go on at once.
     const std::uint64_t known = cursor_.next < batch->final_size ? cursor_.next : batch->final_size;

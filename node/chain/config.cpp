@@ -37,6 +37,8 @@ constexpr ConfigKey kKeys[] = {
      "An invited node begins with a snapshot when the chain has so many blocks; any node skips ahead to one "
      "when it lacks a hundred times as many entries."},
     {"storage.resume_bytes", "integer", "402653184", "Free bytes from which it writes again."},
+    {"storage.scrub_rate", "integer", "1048576",
+     "Bytes per second at which old blocks are checked for damage; 0 disables the check."},
     {"log.level", "string", "info", "debug, info, warn or error."},
     {"log.format", "string", "json", "json: a JSON object a line; text: for a terminal."},
 };
@@ -72,6 +74,7 @@ class ConfigReader {
       fault("it must be at least storage.reserve_bytes, " + std::to_string(config_.reserve_bytes),
             "storage.resume_bytes");
     config_.snapshot_blocks_min = count_of("storage.snapshot_blocks", config_.snapshot_blocks_min);
+    config_.scrub_bytes_per_second = count_of("storage.scrub_rate", config_.scrub_bytes_per_second);
     config_.log_level =
         log_level(one_of("log.level", {"info", "debug", "warn", "error"})).value_or(LogLevel::kInfo);
     config_.log_format =

@@ -39,6 +39,7 @@ struct NodeConfig {
   std::optional<PublicOrigin> http_origin;  // of the proxy in front, if there is one
   std::vector<PeerConfig> peers;
   std::uint64_t snapshot_blocks_min = 1'000;
+  std::uint64_t scrub_bytes_per_second = 1024ULL * 1024;
   std::uint64_t reserve_bytes = 256ULL * 1024 * 1024;
   std::uint64_t resume_bytes = 384ULL * 1024 * 1024;
   bool verifies_in_batches = false;

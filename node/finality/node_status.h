@@ -48,6 +48,8 @@ struct Condition {
   std::uint64_t disk_full_ms = 0;         // when that will be, at the pace of late; 0: not in sight
   std::uint64_t certificate_ends_ms = 0;  // of its HTTP API; 0: it has none
   std::uint64_t executed_height = 0;
+  bool chain_damaged = false;  // chain/ or meta/ (node/health/storage_damage.h)
+  bool store_rebuilt = false;  // state/, index/ or views/ was damaged recently
 };
 
 struct NodeStatus {

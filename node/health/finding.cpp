@@ -80,6 +80,7 @@ class Judge {
       look_at_progress(peer);
       look_at_certificate(peer);
       look_at_disk(peer);
+      look_at_stores(peer);
     }
     std::ranges::stable_sort(found_, {}, &Finding::kind);
     return std::move(found_);
@@ -170,6 +171,16 @@ class Judge {
     }
   }
 
+  void look_at_stores(const Peer& peer) {
+    if (!peer.condition) return;
+    if (peer.condition->chain_damaged)
+      add(peer, FindingKind::kChainDamaged, "'s copy of the chain is damaged",
+          "check its disk and " + replace(), votes(peer) ? replacement(peer) : "");
+    if (peer.condition->store_rebuilt)
+      add(peer, FindingKind::kStoreRebuilt, " had to rebuild a damaged store in the last 24 hours",
+          "check its disk; the log event storage_damaged has the details");
+  }
+
   const NodeStatus& status_;
   const Expectation& expected_;
   const bool can_replace_;
@@ -223,6 +234,10 @@ std::string_view word_of(FindingKind kind) {
       return "behind";
     case FindingKind::kCertificateEnded:
       return "certificate_ended";
+    case FindingKind::kChainDamaged:
+      return "chain_damaged";
+    case FindingKind::kStoreRebuilt:
+      return "store_rebuilt";
     case FindingKind::kDiskLow:
       return "disk_low";
     case FindingKind::kDiskFullSoon:

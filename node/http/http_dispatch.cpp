@@ -150,7 +150,11 @@ ledger::Result<const Route*> HttpServer::State::find_route(const HttpConnection&
 
 ledger::Result<void> HttpServer::State::check_session(const Route& route, Request& request) const {
   const auto token = request.bearer_token();
-  if (token && options.authenticate) request.caller = options.authenticate(*token);
+  if (token && options.authenticate) {
+    const auto caller = options.authenticate(*token);
+    if (!caller) return caller.error();
+    request.caller = *caller;
+  }
   const Visibility visibility = route.visibility.value;
   const bool needed = visibility == Visibility::party || visibility == Visibility::regulator;
   if (!needed || request.caller) return {};

@@ -8,8 +8,17 @@
 #include <cctype>
 
 #include "ledger/values/text.h"
+#include "node/runtime/event_log.h"
 
 namespace circula::node {
+namespace {
+
+// The details of these errors contain file paths and row keys.
+bool is_storage_error(ledger::Code code) {
+  return code == ledger::Code::E_STORAGE_CORRUPT || code == ledger::Code::E_STORAGE_FAILED;
+}
+
+}  // namespace
 
 std::string lower_case(std::string_view text) {
   std::string lower(text);
@@ -77,6 +86,10 @@ Response Response::problem(const ledger::Error& error, std::string_view trace) {
   problem["status"] = row.http_status;
   // It may quote the request, and JSON with a byte that is no UTF-8 is no JSON.
   problem["detail"] = error.detail.empty() ? std::string(row.cause) : ledger::shown_text(error.detail);
+  if (is_storage_error(error.code)) {
+    log_event(LogLevel::kError, "storage_error", {{"trace", trace}, {"reason", error.detail}});
+    problem["detail"] = "this node cannot read its storage; use another node. Its log has the details";
+  }
   problem["remedy"] = row.remedy;
   problem["code"] = row.name;
   problem["retryable"] = row.retryable;

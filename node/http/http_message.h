@@ -61,7 +61,7 @@ struct Response {
   [[nodiscard]] static Response json(std::uint16_t status, std::string text);
   [[nodiscard]] static Response text(std::uint16_t status, std::string text);
   [[nodiscard]] static Response bytes(crypto::ByteView body);
-  // RFC 9457 out of the outcome table; `trace` of the request.
+  // RFC 9457 out of the outcome table; `trace` of the request. Details of storage errors go to the log instead.
   [[nodiscard]] static Response problem(const ledger::Error& error, std::string_view trace);
 };
 

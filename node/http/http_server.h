@@ -84,7 +84,7 @@ struct HttpOptions {
   std::size_t threads = 2;
   HttpLimits limits;
   // Whose session a bearer token is. Any network thread.
-  std::function<std::optional<crypto::PublicKey>(std::string_view token)> authenticate;
+  std::function<ledger::Result<std::optional<crypto::PublicKey>>(std::string_view token)> authenticate;
   // Of a GET that no route of the public listener takes: a page for a browser, or nothing. Any network thread.
   std::function<std::optional<Response>(const Request&)> page = {};
 };

@@ -24,6 +24,8 @@ proto::PeerMessage Replica::condition_message() const {
   said.set_disk_low(own.disk_low);
   said.set_disk_full_ms(own.disk_full_ms);
   said.set_certificate_ends_ms(own.certificate_ends_ms);
+  said.set_chain_damaged(own.chain_damaged);
+  said.set_store_rebuilt(own.store_rebuilt);
   return message;
 }
 
@@ -36,7 +38,9 @@ void Replica::on_condition(NodeNumber from, const proto::Condition& message) {
                              .disk_low = message.disk_low(),
                              .disk_full_ms = message.disk_full_ms(),
                              .certificate_ends_ms = message.certificate_ends_ms(),
-                             .executed_height = message.executed_height()};
+                             .executed_height = message.executed_height(),
+                             .chain_damaged = message.chain_damaged(),
+                             .store_rebuilt = message.store_rebuilt()};
   view.clock_ahead_ms = static_cast<std::int64_t>(message.wall_ms() - wall_.now_ms());
 }
 

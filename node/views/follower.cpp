@@ -32,10 +32,12 @@ const Bytes& cursor_key() {
 
 }  // namespace
 
-Follower::Follower(FollowedLedger ledger, std::vector<std::unique_ptr<View>> views, std::string directory)
+Follower::Follower(FollowedLedger ledger, std::vector<std::unique_ptr<View>> views, std::string directory,
+                   ledger::FailureListener on_damage)
     : ledger_(std::move(ledger)),
       views_(std::move(views)),
       directory_(std::move(directory)),
+      on_damage_(std::move(on_damage)),
       worker_(
           "views", [this] { go_on(); }, kEvery) {}
 
@@ -63,14 +65,23 @@ void Follower::go_on() {
   if (is_behind_) worker_.post([] {});
 }
 
+void Follower::on_store_failure(const ledger::Error& failure) {
+  if (failure.code != Code::E_DISK_FULL) {
+    is_damaged_ = true;
+    if (on_damage_) on_damage_(failure);
+  }
+  has_failed_ = true;
+}
+
 Result<const ledger::WriteBehind*> Follower::follow() {
+  if (has_failed_.exchange(false)) store_.reset();
   const auto end = ledger_.final_size();
   if (!end) return error(Code::E_UNAVAILABLE, "this node lacks earlier entries, which are being filled in");
   if (!is_behind_) {
     if (auto read = read_on(*end); !read) {
       log_event(LogLevel::kWarn, "views_fail", {{"reason", read.error().detail}});
       store_.reset();  // it is opened again, and what was not written is read again
-      return read.error();
+      return error(Code::E_UNAVAILABLE, "this node cannot update its views; its log has the details");
     }
   }
   if (is_behind_) return error(Code::E_UNAVAILABLE, "this node still reads its ledger for such answers");
@@ -96,7 +107,10 @@ Result<void> Follower::read_on(std::uint64_t end) {
 }
 
 Result<void> Follower::open(std::uint64_t end) {
-  auto opened = ViewStore::open(directory_);
+  const auto on_failure = [this](const ledger::Error& failure) { on_store_failure(failure); };
+  auto opened = is_damaged_.exchange(false)
+                    ? ViewStore::make_again(directory_, "the store is damaged", on_failure)
+                    : ViewStore::open(directory_, on_failure);
   if (!opened) return opened.error();
   store_ = std::move(*opened);
   flushed_ = Clock::now();
@@ -107,7 +121,7 @@ Result<void> Follower::open(std::uint64_t end) {
   if (!fits) return fits.error();
   if (*fits) return {};
   store_.reset();
-  auto made = ViewStore::make_again(directory_, "the views or the chain are others");
+  auto made = ViewStore::make_again(directory_, "the views or the chain are others", on_failure);
   if (!made) return made.error();
   store_ = std::move(*made);
   return begin(end);
@@ -225,6 +239,8 @@ Result<void> Follower::note(const SubjectKey& key, bool is_new) {
 }
 
 Result<void> Follower::flush() {
+  // A view may have taken a failed read for an absent subject. Unwritten rows are derived again.
+  if (!ledger_.final_size()) return {};
   flushed_ = Clock::now();
   return store_->rows().flush();
 }

@@ -40,20 +40,25 @@ namespace circula::node::views {
 struct FollowedLedger {
   std::function<const ledger::LogIndex&()> index;
   std::function<ledger::Result<std::optional<ledger::Subject>>(const ledger::SubjectKey&)> subject;
-  // Entries below it are final, and executed here. None while earlier ones are missing.
+  // Entries below it are final, and executed here. None while earlier ones are missing, and after a failed read
+  // of the ledger.
   std::function<std::optional<std::uint64_t>()> final_size;
 };
 
 class Follower {
  public:
   // With an empty directory the rows are kept in memory. REQUIRES: the ledger outlives this, or stop().
-  Follower(FollowedLedger ledger, std::vector<std::unique_ptr<View>> views, std::string directory);
+  Follower(FollowedLedger ledger, std::vector<std::unique_ptr<View>> views, std::string directory,
+           ledger::FailureListener on_damage = {});
   ~Follower();
 
   // Calls back once, with the rows when they have all that is final now. E_UNAVAILABLE: it is still reading;
   // E_QUOTA: too many wait.
   using Answer = std::function<void(const ledger::Result<const ledger::WriteBehind*>& rows)>;
   void ask(Answer answer);
+
+  // Whether the store has failed and is about to be opened again or rebuilt.
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
 
   // Answers who has asked, and writes what is not on the disk yet.
   void stop();
@@ -68,6 +73,7 @@ class Follower {
 
   [[nodiscard]] ledger::Result<const ledger::WriteBehind*> follow();
   void go_on();
+  void on_store_failure(const ledger::Error& failure);
   [[nodiscard]] ledger::Result<void> read_on(std::uint64_t end);
   [[nodiscard]] ledger::Result<void> open(std::uint64_t end);
   [[nodiscard]] ledger::Result<void> begin(std::uint64_t end);
@@ -82,6 +88,8 @@ class Follower {
   const FollowedLedger ledger_;
   const std::vector<std::unique_ptr<View>> views_;
   const std::string directory_;
+  const ledger::FailureListener on_damage_;
+  std::atomic<bool> has_failed_{false}, is_damaged_{false};
   std::unique_ptr<ViewStore> store_;  // none: not opened yet, or closed after a fault
   Cursor cursor_;
   bool is_behind_ = false;  // there was more to read than one turn takes

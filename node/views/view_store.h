@@ -8,17 +8,20 @@
 #include <memory>
 #include <string>
 
+#include "ledger/storage/failure_latch.h"
 #include "ledger/storage/write_behind.h"
 
 namespace circula::node::views {
 
 class ViewStore {
  public:
-  // An empty directory: the rows are kept in memory.
-  [[nodiscard]] static ledger::Result<std::unique_ptr<ViewStore>> open(const std::string& directory);
+  // An empty directory: the rows are kept in memory. `on_failure` is called, on any thread, when a read, write or
+  // merge fails.
+  [[nodiscard]] static ledger::Result<std::unique_ptr<ViewStore>> open(
+      const std::string& directory, const ledger::FailureListener& on_failure);
   // Without any row.
-  [[nodiscard]] static ledger::Result<std::unique_ptr<ViewStore>> make_again(const std::string& directory,
-                                                                             const std::string& reason);
+  [[nodiscard]] static ledger::Result<std::unique_ptr<ViewStore>> make_again(
+      const std::string& directory, const std::string& reason, const ledger::FailureListener& on_failure);
 
   [[nodiscard]] ledger::WriteBehind& rows() { return rows_; }
 

@@ -123,7 +123,7 @@ std::vector<HttpCase> routing_cases() {
        always(get("/v1/status", "Host: localhost\r\nHost: evil.example\r\nConnection: close\r\n"))},
       {"a foreign page", kWrongHost, "E_EXPECTED_HOST",
        always(get("/v1/status", kClose + "Origin: https://evil.example\r\n"))},
-      {"a whole URL", kBad, request, always(get("http://localhost/v1/status"))},
+      {"a URL with a user", kBad, request, always(get("http://user@localhost/v1/status"))},
       {"an unknown parameter", kBad, request,
        [](Draw& draw) { return get("/v1/status?" + token(draw) + "=1"); }},
       {"a parameter twice", kBad, request, always(get("/v1/events?limit=1&limit=2"))},

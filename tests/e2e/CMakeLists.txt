@@ -35,6 +35,7 @@ circula_story(reverse_proxy python3 reverse_proxy.py 600)
 circula_story(backup python3 backup.py 600)
 circula_story(reload python3 reload.py 300)
 circula_story(node_resources python3 node_resources.py 300)
+circula_story(storage_damage python3 storage_damage.py 300)
 circula_story(api_answers /usr/bin/python3 api_answers.py 300)  # Debian's own has Debian's packages
 
 add_test(NAME e2e.demo COMMAND circula demo --once)

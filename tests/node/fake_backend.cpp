@@ -106,6 +106,7 @@ ledger::Result<std::string> FakeBackend::voters_file() const {
 ledger::Result<std::optional<Bytes>> FakeBackend::stored_block(std::uint64_t height) const {
   const std::lock_guard lock(mutex_);
   ++blocks_read_;
+  if (fails_reads) return ledger::error(Code::E_STORAGE_CORRUPT, "/srv/ledger/chain/1.ldb");
   if (height == 0 || height > chain_.blocks().size()) return std::optional<Bytes>();
   return std::optional(ledger::encode_block(chain_.blocks()[height - 1]));
 }

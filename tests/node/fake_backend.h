@@ -37,6 +37,8 @@ class FakeBackend final : public Backend {
   std::vector<unsigned> cosigners;  // of the next checkpoints; empty: who votes
   bool holds_dry_runs = false;      // instead of answering them
   void drop_dry_runs();
+  std::atomic<bool> fails_reads{false};  // of subjects and blocks
+  mutable std::atomic<bool> state_damaged{false};
   std::atomic<bool> blocks_asset_lists{false};  // notify after clearing it
   mutable std::atomic<unsigned> asset_lists_begun{0};
   // Executes a block and makes a final checkpoint over it.
@@ -67,6 +69,7 @@ class FakeBackend final : public Backend {
   [[nodiscard]] std::string metrics() const override { return "circula_blocks_total 3\n"; }
   [[nodiscard]] bool alive() const override { return is_alive; }
   [[nodiscard]] std::optional<std::string> not_ready() const override { return why_not_ready; }
+  [[nodiscard]] bool is_state_damaged() const override { return state_damaged; }
   [[nodiscard]] std::uint64_t lacks_before() const override { return history_lacks_before; }
   void submit(Bytes envelope, WaitFor wait, std::chrono::milliseconds timeout,
               std::function<void(EnvelopeStatus)> done) override;
@@ -77,7 +80,9 @@ class FakeBackend final : public Backend {
                std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override {
-    return chain_.ledger().subject(key);
+    if (!fails_reads) return chain_.ledger().subject(key);
+    state_damaged = true;
+    return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "/srv/ledger/state/1.run");
   }
   [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
                                                           std::size_t limit) const override {

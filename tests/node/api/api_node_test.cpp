@@ -140,7 +140,7 @@ TEST_F(ApiNode, the_operator_sees_refusals_peers_and_metrics) {
   EXPECT_EQ(get_as_operator("/v1/peers").json().at("peers").at(1), json::parse(R"({
       "node_id": 2, "role": "learner", "up": true, "program": null, "rules": 1, "messages": 1, "acknowledged_height": "0",
       "cosigned_height": "0", "failures": "0", "address": "127.0.0.1:7402"})"));
-  EXPECT_EQ(get_as_operator("/metrics").body, "circula_blocks_total 3\n");
+  EXPECT_TRUE(get_as_operator("/metrics").body.starts_with("circula_blocks_total 3\n"));
 }
 
 TEST_F(ApiNode, a_session_is_one_keys_and_ends) {

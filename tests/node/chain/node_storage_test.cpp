@@ -267,5 +267,14 @@ TEST_F(NodeStorageTest, makes_a_state_again_that_was_found_corrupt_while_the_nod
   EXPECT_TRUE(fs::exists(scratch_.path() / "quarantine-state" / "state"));
 }
 
+TEST_F(NodeStorageTest, only_a_derived_store_is_rebuilt_when_its_version_file_is_missing) {
+  (void)start();
+  fs::remove(scratch_ / "state/VERSION");
+  (void)start();
+  EXPECT_TRUE(fs::exists(scratch_ / "state/VERSION"));
+  fs::remove(scratch_ / "chain/VERSION");
+  EXPECT_EQ(try_to_start({{}, disk_, {}}).error().code, ledger::Code::E_FORMAT_VERSION);
+}
+
 }  // namespace
 }  // namespace circula::node

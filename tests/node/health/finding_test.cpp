@@ -52,6 +52,14 @@ TEST_F(Findings, a_voter_whose_disk_forgot_is_named_with_the_command_that_replac
   EXPECT_EQ(health().margin.text, "the next failure of a voter stops the chain; mend first: node 2");
 }
 
+TEST_F(Findings, a_damaged_chain_requires_replacement_and_a_rebuilt_store_does_not) {
+  node(1).condition->store_rebuilt = true;
+  node(2).condition->chain_damaged = true;
+  ASSERT_EQ(found(), "chain_damaged 2, store_rebuilt 1");
+  EXPECT_EQ(health().findings.front().command, "circula voter replace 2 NEW.invite.json");
+  EXPECT_EQ(health().findings.back().command, "");
+}
+
 TEST_F(Findings, a_guest_that_sees_only_its_host_raises_no_alarm_about_the_others) {
   node(2).up = false;
   node(3).up = false;

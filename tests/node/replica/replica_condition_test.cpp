@@ -28,6 +28,20 @@ TEST_F(ReplicaCondition, is_told_to_all_every_second_and_when_a_channel_comes_up
   EXPECT_EQ(H::count(node.take(), 3, says_disk_is_low), 1U);
 }
 
+TEST_F(ReplicaCondition, includes_storage_damage) {
+  node.replica->set_condition({.chain_damaged = true, .store_rebuilt = true});
+  node.tick(1'000);
+  const auto reports_damage = [](const proto::PeerMessage& sent) {
+    return sent.condition().chain_damaged() && sent.condition().store_rebuilt();
+  };
+  EXPECT_EQ(H::count(node.take(), 2, reports_damage), 1U);
+  proto::PeerMessage message;
+  message.mutable_condition()->set_chain_damaged(true);
+  node.receive(3, message);
+  EXPECT_TRUE(shown(3).condition.value().chain_damaged);
+  EXPECT_FALSE(shown(3).condition.value().store_rebuilt);
+}
+
 TEST_F(ReplicaCondition, is_shown_until_the_node_is_back) {
   EXPECT_FALSE(shown(3).condition) << "it has said nothing, as a program before 0.2";
   proto::PeerMessage message;

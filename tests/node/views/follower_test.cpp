@@ -55,7 +55,9 @@ class FollowedViews : public ::testing::Test {
                          if (backend->lacks_before() != 0) return std::nullopt;
                          return backend->final_checkpoint().size;
                        }},
-                      std::move(views), scratch / "views");
+                      std::move(views), scratch / "views",
+                      [this](const ledger::Error&) { ++damage_reports; });
+    if (earlier_read) follower.ask(earlier_read);
     std::promise<Versions> answer;
     follower.ask([&](const ledger::Result<const ledger::WriteBehind*>& rows) {
       Versions found;
@@ -92,6 +94,8 @@ class FollowedViews : public ::testing::Test {
   std::unique_ptr<testing::FakeBackend> backend = std::make_unique<testing::FakeBackend>(*chain);
   int told = 0;
   std::uint64_t newest_ms = 0;
+  Follower::Answer earlier_read;
+  int damage_reports = 0;
   ledger::Code why{};
   std::chrono::milliseconds first_takes{0};
 };
@@ -148,6 +152,28 @@ TEST_F(FollowedViews, a_node_that_lacks_earlier_entries_waits_for_them) {
   EXPECT_EQ(why, ledger::Code::E_UNAVAILABLE);
   backend->history_lacks_before = 0;
   EXPECT_EQ(follow().size(), 16U);
+}
+
+TEST_F(FollowedViews, damage_that_only_a_reader_meets_is_reported_and_repaired) {
+  const Versions all = follow();
+  earlier_read = [&](const ledger::Result<const ledger::WriteBehind*>& rows) {
+    for (const auto& file : std::filesystem::directory_iterator(scratch / "views")) {
+      if (file.path().extension() == ".run")
+        ledger::test::write_text(file.path(), std::string(file.file_size(), 'x'));
+    }
+    EXPECT_FALSE(rows.value()->get(crypto::as_bytes("t" + all.begin()->first)));
+  };
+  EXPECT_EQ(follow(), all);
+  EXPECT_EQ(damage_reports, 1);
+}
+
+TEST_F(FollowedViews, pending_rows_are_discarded_when_the_ledger_becomes_unreadable) {
+  earlier_read = [&](const auto&) { backend->history_lacks_before = 1; };
+  (void)follow();
+  earlier_read = nullptr;
+  backend->history_lacks_before = 0;
+  (void)follow();
+  EXPECT_EQ(told, 16);
 }
 
 }  // namespace
