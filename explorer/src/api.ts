@@ -1,5 +1,6 @@
 // Asks the node that served the pages.
 
+import { fetchWithRetries } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { sessionToken } from "./session.ts";
 
@@ -49,9 +50,11 @@ async function send(path: string, { method = "GET", json, signal }: Request): Pr
   const timeout = AbortSignal.timeout(answerTimeoutMs);
   let response: Response;
   try {
-    response = await fetch(path, {
+    response = await fetchWithRetries(path, {
       method,
       headers,
+      // Up to 0.2.0, nodes marked responses as immutable; those may belong to a former chain at this address.
+      cache: "no-cache",
       body: json === undefined ? null : JSON.stringify(json),
       signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
     });

@@ -1,5 +1,6 @@
 export type * from "./client/answers.ts";
 export { ask, askText, type LedgerNode, NodeProblem } from "./client/node.ts";
+export { fetchWithRetries } from "./client/retry.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";

@@ -1,8 +1,9 @@
-// Asks a node by its HTTP API. Each function sends one request and none is sent again: what to do after a failure is for
-// the caller, who knows whether the question may be asked twice.
+// Asks a node by its HTTP API. Only a read that was rejected with 429 is repeated. After any other failure the caller
+// decides whether to send the request again.
 import type { Code } from "../values/problem.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { Problem } from "./answers.ts";
+import { fetchWithRetries } from "./retry.ts";
 
 export interface LedgerNode {
   /** As it was opened: "http://127.0.0.1:8401". */
@@ -58,7 +59,7 @@ export async function askText(
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
   if (body) headers.set("Content-Type", isBytes ? "application/octet-stream" : "application/json");
   const response = await reached(node, () =>
-    fetch(new URL(path, node.url), {
+    fetchWithRetries(new URL(path, node.url), {
       method: method ?? "GET",
       headers,
       body: isBytes ? new Uint8Array(body) : body ? JSON.stringify(body) : null,
