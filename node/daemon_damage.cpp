@@ -10,8 +10,11 @@ constexpr std::uint64_t kRebuildDelayMs = 100;  // lets the failed request recei
 }  // namespace
 
 void Daemon::on_read_failure(ledger::Instance store, const ledger::Error& failure) {
-  if (store == ledger::Instance::kChain || store == ledger::Instance::kMeta)
-    return damage_.report(store, failure);
+  if (store == ledger::Instance::kChain || store == ledger::Instance::kMeta) {
+    // Running out of file descriptors is not damage.
+    if (failure.code != ledger::Code::E_UNAVAILABLE) damage_.report(store, failure);
+    return;
+  }
   // An I/O error does not mark the store as corrupt, so a restart would not rebuild it.
   if (failure.code != ledger::Code::E_STORAGE_CORRUPT)
     end_process(exit_code_of_state(failure), failure.detail);

@@ -66,7 +66,7 @@ void Follower::go_on() {
 }
 
 void Follower::on_store_failure(const ledger::Error& failure) {
-  if (failure.code != Code::E_DISK_FULL) {
+  if (failure.code != Code::E_DISK_FULL && failure.code != Code::E_UNAVAILABLE) {
     is_damaged_ = true;
     if (on_damage_) on_damage_(failure);
   }
