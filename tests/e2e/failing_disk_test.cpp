@@ -11,6 +11,7 @@
 #include "tests/e2e/circula_process.h"
 #include "tests/e2e/node_processes.h"
 #include "tests/ledger/scratch_directory.h"
+#include "tests/patience.h"
 
 namespace circula::e2e {
 namespace {
