@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "ledger/block_run.h"
+#include "ledger/chain_context.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
@@ -12,22 +13,6 @@
 
 namespace circula::ledger {
 namespace {
-
-template <class Fields>
-Result<Fields> read_config(BlockState& state, std::string_view name) {
-  const SubjectPtr subject = state.subject(config_key(name));
-  Fields fields;
-  if (!subject || !fields.ParseFromString(subject->fields)) {
-    return error(Code::E_STORAGE_CORRUPT, "state/ has no config/" + std::string(name));
-  }
-  return fields;
-}
-
-// What a decision of the members has made; none has yet, when it is not there.
-template <class Fields>
-Result<Fields> read_if_there(BlockState& state, std::string_view name) {
-  return state.subject(config_key(name)) ? read_config<Fields>(state, name) : Result<Fields>(Fields());
-}
 
 Result<Members> members_in(BlockState& state) {
   auto now = read_config<proto::Configuration>(state, "voters");
@@ -174,24 +159,6 @@ Result<void> Ledger::execute_genesis() try {
   return fault.error;
 }
 
-Result<ChainContext> Ledger::chain_context(BlockState& state, const Rules& rules) const {
-  auto chain = read_config<proto::ChainState>(state, "chain");
-  if (!chain) return chain.error();
-  auto parameters = read_config<proto::Parameters>(state, "parameters");
-  if (!parameters) return parameters.error();
-  auto codes = read_if_there<proto::AddedCodes>(state, "codes");
-  if (!codes) return codes.error();
-  auto stops = read_if_there<proto::Stops>(state, "stops");
-  if (!stops) return stops.error();
-  return ChainContext{.rules = rules,
-                      .chain_id = genesis_.chain_id(),
-                      .chain = std::move(*chain),
-                      .parameters = std::move(*parameters),
-                      .genesis = genesis_.message(),
-                      .codes = CodeBook(rules.number(), std::move(*codes)),
-                      .stops = std::move(*stops)};
-}
-
 Result<Members> Ledger::members() const try {
   BlockState state(*state_);
   return members_in(state);
@@ -216,7 +183,7 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
     rules = *found;
   }
   BlockState block_state(*state_);
-  auto chain = chain_context(block_state, *rules);
+  auto chain = read_chain_context(block_state, genesis_, *rules);
   if (!chain) return chain.error();
   chain->time_ms = header.time_ms;
   if (rules->blinds_effects()) {
@@ -331,7 +298,7 @@ Result<void> Ledger::write_aside() {
 
 Result<std::vector<DryRun>> Ledger::dry_run(const Envelope& envelope, std::uint64_t time_ms) try {
   BlockState block_state(*state_);
-  auto chain = chain_context(block_state, *rules_);
+  auto chain = read_chain_context(block_state, genesis_, *rules_);
   if (!chain) return chain.error();
   chain->time_ms = std::max(time_ms, position().time_ms);
   block_state.changes().secret = NodeSecret();  // so that nobody foresees what the true one will give

@@ -153,7 +153,6 @@ class Ledger {
   [[nodiscard]] Result<const Rules*> find_rules(const proto::Configuration& configuration) const;
   [[nodiscard]] Result<void> check_consistency() const;
   [[nodiscard]] Result<void> execute_genesis();
-  [[nodiscard]] Result<ChainContext> chain_context(BlockState& state, const Rules& rules) const;
   void publish(const WriteBatch& rows, const StateChanges& changes, const Position& position);
 
   Genesis genesis_;

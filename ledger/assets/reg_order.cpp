@@ -18,35 +18,40 @@ using Ids = google::protobuf::RepeatedPtrField<std::string>;
 
 enum class Reach : std::uint8_t { kItself, kProducts };
 
-Result<void> check_orders(Execution& execution, const Ids& orders, Reach reach, const std::string& what,
-                          const std::string& field) {
+std::optional<Freeze> freeze_among(Execution& execution, const Ids& orders, Reach reach,
+                                   const std::string& target) {
   for (const std::string& id : orders) {
     const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
     assert(order && "an order stands on its own subject");
     if (reach == Reach::kItself || order->freeze().with_products())
-      return frozen_error(what, id, order->regulator(), field);
+      return Freeze{target, id, order->regulator(), reach == Reach::kProducts};
   }
-  return {};
+  return std::nullopt;
 }
 
-Result<void> check_data(Execution& execution, const std::string& data, Reach reach, const std::string& what,
-                        const std::string& field) {
-  if (data.empty()) return {};
+std::optional<Freeze> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
+                                     const std::string& target) {
+  if (data.empty()) return std::nullopt;
   const auto state = execution.read<proto::DataState>(data_key(Digest::from(crypto::as_bytes(data))));
-  return state ? check_orders(execution, state->reg_orders(), reach, what, field) : Result<void>();
+  return state ? freeze_among(execution, state->reg_orders(), reach, target) : std::nullopt;
 }
 
-Result<void> check_target(Execution& execution, const ShortId& id, Reach reach, const std::string& field) {
+std::optional<Freeze> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
   const auto registered = read_registered(execution, id);
-  if (!registered) return {};
+  if (!registered) return std::nullopt;
   const proto::TitleState title = title_of(execution, *registered);
-  const std::string what =
+  const std::string target =
       object_text(registered->asset() == nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id);
-  if (auto good = check_orders(execution, title.reg_orders(), reach, what, field); !good) return good;
+  if (auto found = freeze_among(execution, title.reg_orders(), reach, target)) return found;
   for (const std::string& data : {title.data(), title.grouped()}) {
-    if (auto good = check_data(execution, data, reach, what, field); !good) return good;
+    if (auto found = freeze_of_data(execution, data, reach, target)) return found;
   }
-  return {};
+  return std::nullopt;
+}
+
+Result<void> refuse_if_frozen(const std::optional<Freeze>& found, const std::string& field) {
+  if (!found) return {};
+  return frozen_error(found->target, found->reg_order, found->regulator, field);
 }
 
 // --- Whom it lies with
@@ -230,11 +235,12 @@ const Family kRegOrderFamily = {
     "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}};
 
 Result<void> check_not_frozen(Execution& execution, const ShortId& subject, const std::string& field) {
-  return has_titles(execution) ? check_target(execution, subject, Reach::kItself, field) : Result<void>();
+  if (!has_titles(execution)) return {};
+  return refuse_if_frozen(freeze_of_title(execution, subject, Reach::kItself), field);
 }
 
 Result<void> check_data_not_frozen(Execution& execution, const std::string& data, const std::string& field) {
-  return check_data(execution, data, Reach::kItself, "the data", field);
+  return refuse_if_frozen(freeze_of_data(execution, data, Reach::kItself, "the data"), field);
 }
 
 Result<void> check_sold_not_frozen(Execution& execution, const std::string& subject,
@@ -248,14 +254,18 @@ Result<void> check_sold_not_frozen(Execution& execution, const std::string& subj
 
 Result<void> check_version_not_frozen(Execution& execution, const ShortId& product, std::uint32_t version,
                                       const std::string& field) {
-  if (!has_titles(execution)) return {};
-  if (auto good = check_target(execution, product, Reach::kItself, field); !good) return good;
-  const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
-  if (!made) return {};
+  return refuse_if_frozen(find_freeze(execution, product, version), field);
+}
+
+std::optional<Freeze> find_freeze(Execution& execution, const ShortId& subject, std::uint32_t version) {
+  if (!has_titles(execution)) return std::nullopt;
+  if (auto found = freeze_of_title(execution, subject, Reach::kItself)) return found;
+  const auto made = execution.read<proto::ProductVersionState>(product_key(subject, version));
+  if (!made) return std::nullopt;
   for (const std::string& ancestor : made->ancestors()) {
-    if (auto good = check_target(execution, short_id(ancestor), Reach::kProducts, field); !good) return good;
+    if (auto found = freeze_of_title(execution, short_id(ancestor), Reach::kProducts)) return found;
   }
-  return {};
+  return std::nullopt;
 }
 
 }  // namespace circula::ledger

@@ -32,4 +32,14 @@ inline constexpr std::uint16_t kEffectRegOrder = 3301;
 [[nodiscard]] Result<void> check_version_not_frozen(Execution& execution, const ShortId& product,
                                                     std::uint32_t version, const std::string& field);
 
+struct Freeze {
+  std::string target;     // the frozen title: "as-…" or "pd-…"
+  std::string reg_order;  // 16 bytes
+  std::string regulator;
+  bool inherited = false;  // the target is a source of the product
+};
+// The freeze order that check_version_not_frozen() reports. An asset has version 0.
+[[nodiscard]] std::optional<Freeze> find_freeze(Execution& execution, const ShortId& subject,
+                                                std::uint32_t version);
+
 }  // namespace circula::ledger

@@ -25,13 +25,19 @@ std::string name_of(Usages usages) {
   return names;
 }
 
+Result<SubjectPtr> read_shared(const SubjectReader& read, const SubjectKey& key) {
+  auto subject = read(key);
+  if (!subject) return subject.error();
+  return *subject ? std::make_shared<const Subject>(std::move(**subject)) : SubjectPtr();
+}
+
 }  // namespace
 
 SubjectPtr BlockState::subject(const SubjectKey& key) {
   if (const auto changed = changes_.subjects.find(key); changed != changes_.subjects.end())
     return {SubjectPtr(), &changed->second};
   if (const auto kept = kept_.find(key); kept != kept_.end()) return kept->second;
-  auto stored = state_.find(key);
+  auto stored = state_ != nullptr ? state_->find(key) : read_shared(read_, key);
   if (!stored) throw StorageFault{stored.error()};
   if (*stored && kept_.size() < kKeptMax) kept_.emplace(key, *stored);
   return std::move(*stored);
@@ -39,7 +45,8 @@ SubjectPtr BlockState::subject(const SubjectKey& key) {
 
 bool BlockState::is_spent(const SpentId& id) {
   if (changes_.spent.contains(id)) return true;
-  auto spent = state_.is_spent(id);
+  assert(state_ != nullptr);
+  auto spent = state_->is_spent(id);
   if (!spent) throw StorageFault{spent.error()};
   return *spent;
 }

@@ -11,6 +11,7 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cassert>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -45,10 +46,12 @@ struct ChainContext {
   std::uint64_t time_ms = 0;  // of the block, while a due entry has its own time
 };
 
-// A read that failed. Only Ledger catches it.
+// A read that failed. Only Ledger and find_restrictions() catch it.
 struct StorageFault {
   Error error;
 };
+
+using SubjectReader = std::function<Result<std::optional<Subject>>(const SubjectKey&)>;
 
 // The state with the changes of the block so far. Reading throws StorageFault.
 class BlockState {
@@ -56,7 +59,9 @@ class BlockState {
   // Subjects that are read once a block and not once a record: the organisations and keys of whoever is busy.
   static constexpr std::size_t kKeptMax = 1024;
 
-  explicit BlockState(State& state) : state_(state) {}
+  explicit BlockState(State& state) : state_(&state) {}
+  // For running a rule's checks outside the execution thread. is_spent() must not be called.
+  explicit BlockState(SubjectReader read) : read_(std::move(read)) {}
 
   // One that the block has changed is only lent: the next commit() of an entry may change it.
   [[nodiscard]] SubjectPtr subject(const SubjectKey& key);
@@ -69,9 +74,10 @@ class BlockState {
   }
 
  private:
-  State& state_;
+  State* state_ = nullptr;
   StateChanges changes_;
   boost::unordered_flat_map<SubjectKey, SubjectPtr, SeededHash> kept_;  // as they were before the block
+  SubjectReader read_;                                                  // used if state_ is null
 };
 
 // A signature that counts for the record: its key, whose it is and what it may do.
