@@ -82,14 +82,20 @@ void receipt(const ContextPtr& context, const Request& request, const Respond& r
       backend.final_checkpoint().size);
 }
 
-// Which of the five questions the query asks (ledger/proof/bundle.h).
+// Which of the questions the query asks (ledger/proof/bundle.h).
 ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
   const auto has = [&request](const std::string& name) { return request.query.contains(name); };
   const int asked = (has("history") ? 1 : 0) + (has("from") || has("to") ? 1 : 0) + (has("before") ? 1 : 0) +
-                    (has("height") ? 1 : 0);
+                    (has("height") ? 1 : 0) + (has("history_to") ? 1 : 0);
   if (asked > 1 || has("from") != has("to")) {
-    return error(Code::E_REQUEST,
-                 "ask one of: history=1, from= with to=, before=, height=, or nothing for the value");
+    return error(
+        Code::E_REQUEST,
+        "ask one of: history=1, history_to=, from= with to=, before=, height=, or nothing for the value");
+  }
+  if (has("history_to")) {
+    auto height = number_parameter(request, "history_to", 0, UINT64_MAX);
+    if (!height) return height.error();
+    return ledger::BundleQuestion(ledger::AskHistoryTo{*height});
   }
   if (has("height")) {
     auto height = number_parameter(request, "height", 0, UINT64_MAX);
@@ -202,6 +208,7 @@ Routes proof_routes(const ContextPtr& context) {
                   bundle(context, name, r, respond);
                 }),
          {{"history", "1: with every leaf of its history", "YesOrNo"},
+          {"history_to", "every leaf up to and including this block", "Decimal"},
           {"from", "begin of a period of posting time, with to"},
           {"to", "end of the period, not in it"},
           {"before", "what stood before a time"},

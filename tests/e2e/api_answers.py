@@ -109,7 +109,7 @@ def read_subjects(caller):
         for client in "public", "merchant":
             caller.call(f"get{name}", client=client, id=ids[0])
         caller.call(f"get{name}", id="none")
-    for query in "?before=2026-05-01", "?height=3", "?from=2026-04-01&to=2026-05-01":
+    for query in "?before=2026-05-01", "?height=3", "?history_to=3", "?from=2026-04-01&to=2026-05-01":
         caller.call("getOrgProof", query, id=ids_of(caller, "org")[0])
 
 
@@ -120,6 +120,7 @@ def search(caller):
         caller.call("search", "?q=" + quote(words))
     caller.call("listRelated", f"?to={found['subject']}&limit=1")
     caller.call("listRelated", f"?to={found['subject']}&open=1")
+    caller.call("listRestrictions", f"?of={found['subject']}")
     for figure in "institutions&limit=1", "certified&of=35", "sales":
         caller.call("listMarketLines", f"?figure={figure}", client="regulator")
 

@@ -113,6 +113,7 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/market", {"/v1/market", kEverybody}},
         {"GET /v1/market/lines", {"/v1/market/lines?figure=sales", kEverybody}},
         {"GET /v1/related", {"/v1/related?to=config/voters", kEverybody}},
+        {"GET /v1/restrictions", {"/v1/restrictions?of=asset/" + std::string(32, 'a'), kNotThere}},
         {"GET /v1/state", {"/v1/state?prefix=event/", kRegulator}},
         {"GET /v1/policy", {"/v1/policy", kEverybody}},
         {"GET /v1/voters", {"/v1/voters", kEverybody}},
