@@ -68,6 +68,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes submission_routes(const ContextPtr& context);
 [[nodiscard]] Routes subject_routes(const ContextPtr& context);
 [[nodiscard]] Routes related_routes(const ContextPtr& context);
+[[nodiscard]] Routes restriction_routes(const ContextPtr& context);
 [[nodiscard]] Routes market_routes(const ContextPtr& context);
 [[nodiscard]] Routes search_routes(const ContextPtr& context);
 [[nodiscard]] Routes proof_routes(const ContextPtr& context);
