@@ -91,7 +91,7 @@ std::string steps_text(const WordedBody& terms, std::string_view name, const std
 
 RecordWords register_words(const WordedBody& agreement, const WordedBody&) {
   const std::string currency = agreement.code("currency");
-  const std::string from = agreement.time("effective_from"), to = agreement.time("effective_to");
+  const std::string from = agreement.time("effective_from"), to = agreement.last_valid("effective_to");
   const WordedBody terms = agreement.below("terms");
   std::string says = "From " + (from.empty() ? "now" : from) + " on" + (to.empty() ? "" : " until " + to) +
                      ", the income of " + agreement.object("product") +
@@ -107,8 +107,8 @@ RecordWords register_words(const WordedBody& agreement, const WordedBody&) {
 }
 
 RecordWords end_words(const WordedBody& end, const WordedBody&) {
-  const std::string at = end.time("effective_to");
-  return {"The agreement " + end.object("agreement") + " ends " + (at.empty() ? "now" : "at " + at) +
+  const std::string at = end.last_valid("effective_to");
+  return {"The agreement " + end.object("agreement") + " ends " + (at.empty() ? "now" : "after " + at) +
               ": nothing can be sold by it any more",
           ""};
 }

@@ -163,7 +163,7 @@ constexpr Field kAssetFields[] = {
 constexpr Field kNoticeFields[] = {kAsset};
 constexpr Field kIssueFields[] = {
     kAsset,
-    {"--valid-to", "DATE", "Its end: a time, or the moment at which a day begins", "valid_to", Form::kTime,
+    {"--valid-to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "valid_to", Form::kTime,
      kNeeded},
     {"--holders", "@ORG=PPM", "Who holds all three rights, in ppm summing to 1,000,000", "", Form::kTexts},
     {"--holding", "@ORG=PPM", "Who holds right H", "holding", Form::kShares},

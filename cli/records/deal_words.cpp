@@ -15,8 +15,10 @@ std::string and_told(const std::string& first, const std::string& next) {
 RecordWords list_words(const WordedBody& offer, const WordedBody&) {
   const std::string price =
       offer.minor("price_minor") == 0 ? "for nothing" : "for " + offer.amount("price_minor");
+  const std::string until = offer.last_valid("to");
   return {"Version " + offer.code("product_version") + " of " + offer.object("product") + " is offered at " +
-              offer.organisation("exchange") + " " + price + " a unit; " + offer.object("agreement") +
+              offer.organisation("exchange") + " " + price + " a unit" +
+              (until.empty() ? "" : " until " + until) + "; " + offer.object("agreement") +
               " says who shares the income",
           ""};
 }
@@ -35,7 +37,7 @@ RecordWords place_order_words(const WordedBody& order, const WordedBody&) {
   const WordedBody listing = order.told("listing/" + text_at(order.fields(), "listing"));
   return {"The buyer orders " + order.code("quantity") + " of " + order.object("listing") + " for " +
               order.amount("total_minor", text_at(listing.fields(), "currency")) +
-              " in all; the seller may accept that until " + order.time("open_until"),
+              " in all; the seller may accept that until " + order.last_valid("open_until"),
           listing.has("product")
               ? and_told("it offers " + listing.object("product") + " at " + listing.organisation("exchange"),
                          others_of_product_told(order, text_at(listing.fields(), "product"),
@@ -61,11 +63,11 @@ std::string schedule_text(const WordedBody& contract, const std::string& currenc
   std::string text;
   for (std::size_t at = 0; at < array_at(contract.fields(), "milestones").size(); ++at) {
     const WordedBody milestone = contract.item("milestones", at);
-    const std::string due = milestone.time("due");
+    const std::string due = milestone.last_valid("due");
     text += (text.empty() ? "" : ", ") +
             (currency.empty() ? std::to_string(milestone.minor("amount_minor")) + " minor units"
                               : amount_text(milestone.minor("amount_minor"), code_text(currency))) +
-            (due.empty() ? "" : " for what is delivered before " + due);
+            (due.empty() ? "" : " for what is delivered by " + due);
   }
   return text;
 }
@@ -77,7 +79,7 @@ RecordWords sign_words(const WordedBody& sign, const WordedBody&) {
   return {"The order " + sign.object("order") + " becomes a contract about " +
               sign.amount("total_minor", currency) + ": " + schedule_text(sign, currency) +
               ". The buyer may use the data (" + licence.listed("acts") + ") for " +
-              licence.listed("purposes") + " until " + licence.time("to") +
+              licence.listed("purposes") + " until " + licence.last_valid("to") +
               ". A delivery counts as accepted after " + sign.code("acceptance_days") + " days; " +
               sign.organisation("forum") + " rules on disputes",
           sides_told(order)};
@@ -90,7 +92,7 @@ RecordWords lend_words(const WordedBody& grant, const WordedBody&) {
   const std::uint64_t royalty_ppm = number_at(grant.fields(), "royalty_ppm");
   return {grant.organisation("licensee") + " may use " +
               grant.object(grant.has("grant") ? "grant" : "subject") + " (" + terms.listed("acts") +
-              ") for " + terms.listed("purposes") + " until " + terms.time("to") +
+              ") for " + terms.listed("purposes") + " until " + terms.last_valid("to") +
               (exclusivity == "exclusive" ? ", and nobody else may"
                : exclusivity == "sole"    ? ", and no other licensee may"
                                           : "") +

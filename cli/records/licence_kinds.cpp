@@ -29,7 +29,7 @@ constexpr Field kGrantFields[] = {
     {"--acts", "ACTS", "view, query, download, process, train, derive, redistribute, operate", "terms.acts",
      Form::kEnums, kNeeded},
     {"--purposes", "CODES", "Such as research", "terms.purposes", Form::kCodes, kNeeded},
-    {"--to", "TIME", "It ends then, with the title at the latest", "terms.to", Form::kTime, kNeeded},
+    {"--to", "TIME", "Exclusive end, no later than the title's", "terms.to", Form::kTime, kNeeded},
     {"--from", "TIME", "It begins then (at once)", "terms.from", Form::kTime},
     {"--territory", "CODES", "Regions of GB/T 2260; without, the whole country", "terms.territory",
      Form::kCodes},

@@ -81,12 +81,13 @@ constexpr Field kMemberFields[] = {kMember};
 constexpr Field kKeyAddFields[] = {
     {"NAME", "", "A key of the home", "", Form::kText, kNeeded},
     {"--not-before", "TIME", "Valid from", "not_before_s", Form::kSeconds},
-    {"--not-after", "TIME", "Valid until", "not_after_s", Form::kSeconds},
+    {"--not-after", "TIME", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "not_after_s",
+     Form::kSeconds},
 };
 constexpr Field kRotateFields[] = {
     {"NAME", "", "The new key, of the home", "", Form::kText, kNeeded},
     {"--replaces", "HEX", "The old public key", "replaces", Form::kText, kNeeded},
-    {"--overlap-until", "TIME", "The old key stays valid until then", "overlap_until_s", Form::kSeconds},
+    {"--overlap-until", "TIME", "Keep the old key valid before this time", "overlap_until_s", Form::kSeconds},
 };
 constexpr Field kKeyRevokeFields[] = {
     {"HEX", "", "The public key", "public_key", Form::kText, kNeeded},

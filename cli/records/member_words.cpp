@@ -28,14 +28,14 @@ RecordWords exit_words(const WordedBody& leaving, const WordedBody&) {
 }
 
 RecordWords add_key_words(const WordedBody& added, const WordedBody&) {
-  const std::string until = added.time("not_after");
+  const std::string until = added.last_valid("not_after");
   return {"Whoever has the key " + added.key("public_key") + " may sign as " + added.code("usage") +
               " for the author's organisation" + (until.empty() ? "" : ", until " + until),
           ""};
 }
 
 RecordWords rotate_key_words(const WordedBody& rotated, const WordedBody&) {
-  const std::string until = rotated.time("overlap_until");
+  const std::string until = rotated.last_valid("overlap_until");
   return {"The key " + rotated.key("public_key") + " takes the place of " + rotated.key("replaces") +
               (until.empty() ? "" : ", which still signs until " + until),
           ""};

@@ -132,7 +132,7 @@ RecordWords place_words(const WordedBody& place, const WordedBody&) {
   const std::string currency = text_at(deal.fields(), "currency");
   RecordWords words{place.amount("amount_minor", currency) + " of the buyer are held for milestone " +
                         place.code("milestone") + " of " + place.object("contract") + " until " +
-                        place.time("expires"),
+                        place.last_valid("expires"),
                     ""};
   if (!deal.has("buyer")) return words;
   words.told = "the buyer is " + deal.organisation("buyer");
@@ -185,7 +185,7 @@ RecordWords refund_words(const WordedBody& refund, const WordedBody&) {
 
 RecordWords close_words(const WordedBody& close, const WordedBody&) {
   return {"The guarantees of " + close.object("agreement") + " are settled for the days from " +
-              close.time("from") + " on and before " + close.time("to") +
+              close.time("from") + " through " + close.last_valid("to") +
               ": who guaranteed more than was earned pays the rest",
           ""};
 }

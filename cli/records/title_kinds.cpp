@@ -162,7 +162,9 @@ constexpr Field kChangeFields[] = {
     {"--industry", "CODE", "GB/T 4754"},
     {"--update", "RHYTHM", "once, day, week, month, stream"},
 };
-constexpr Field kRenewFields[] = {kTitle, {"--to", "DATE", "Its new end", "to", Form::kTime, kNeeded}};
+constexpr Field kRenewFields[] = {
+    kTitle,
+    {"--to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "to", Form::kTime, kNeeded}};
 constexpr Field kDeregisterFields[] = {kTitle, kWhy};
 constexpr Field kWithdrawFields[] = {kRequest};
 constexpr Field kAcceptFields[] = {kTitle};
@@ -181,7 +183,8 @@ constexpr Field kGroupFields[] = {kAssetTitle,
 constexpr Field kAdoptFields[] = {
     {"--applicant", "@ORG", "Whose voucher it is", "applicant", Form::kOrganisation, kNeeded},
     {"--national-no", "NUMBER", "Of the national register", "national_no", Form::kText, kNeeded},
-    {"--valid-to", "DATE", "Its end", "valid_to", Form::kTime, kNeeded},
+    {"--valid-to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "valid_to", Form::kTime,
+     kNeeded},
     {"--extract", "FILE", "What the register showed: its digest goes to the ledger", "extract", Form::kFile,
      kNeeded},
     {"--holding", "@ORG=PPM", "Who holds right H"},

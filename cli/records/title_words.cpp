@@ -78,7 +78,7 @@ std::string longest_told(const WordedBody& issue) {
 RecordWords issue_words(const WordedBody& given, const WordedBody&) {
   const WordedBody issue = given.has("issue") ? given.below("issue") : given;  // of version 2
   const std::string told = given.has("issue") ? "" : longest_told(issue);
-  std::string says = issue.object("subject") + " is certified until " + issue.time("valid_to") + ". ";
+  std::string says = issue.object("subject") + " is certified until " + issue.last_valid("valid_to") + ". ";
   const std::string holding = issue.holders("holding"), use = issue.holders("use"),
                     operation = issue.holders("operation");
   if (use.empty() || operation.empty() || holding.empty()) {
@@ -101,9 +101,9 @@ RecordWords revoke_words(const WordedBody& revoke, const WordedBody&) {
 }
 
 RecordWords renew_words(const WordedBody& renew, const WordedBody&) {
-  return {
-      "The registrar is asked to let the title to " + renew.object("subject") + " end on " + renew.time("to"),
-      ""};
+  return {"The registrar is asked to let the title to " + renew.object("subject") + " run until " +
+              renew.last_valid("to"),
+          ""};
 }
 
 RecordWords deregister_words(const WordedBody& deregister, const WordedBody&) {
@@ -224,7 +224,7 @@ std::string title_told(const WordedBody& body, const std::string& title) {
   if (state.has("lapsed") && state.fields().at("lapsed") == boost::json::value(true))
     text += " no more: it has lapsed";
   else if (!holders.empty())
-    text += " until " + subject.time("valid_to");
+    text += " until " + subject.last_valid("valid_to");
   if (const std::string others = others_told(body, title); !others.empty()) text += ". " + others;
   for (const boost::json::value& order : array_at(state.fields(), "reg_orders")) {
     if (order.is_string())

@@ -81,7 +81,7 @@ constexpr Field kSignFields[] = {
     {"ORDER", "", "or-…, accepted", "order", Form::kObject, kNeeded},
     {"--acts", "ACTS", "view, query, download, process, train, derive, redistribute, operate", "licence.acts",
      Form::kEnums, kNeeded},
-    {"--to", "TIME", "The licence ends then", "licence.to", Form::kTime, kNeeded},
+    {"--to", "TIME", "Exclusive end of the licence", "licence.to", Form::kTime, kNeeded},
     kSchedule,
     {"--acceptance-days", "N", "1 to 90: then a delivery counts as accepted", "acceptance_days",
      Form::kNumber, kNeeded},

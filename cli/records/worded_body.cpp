@@ -4,6 +4,7 @@
 
 #include "cli/client/node_client.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/end_text.h"
 #include "cli/shell/quoted_text.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/object_id.h"
@@ -100,6 +101,11 @@ std::string WordedBody::time(std::string_view name) const {
   constexpr std::string_view kMidnight = "T00:00:00+08:00";
   const std::string text = text_at(fields_, name);
   return text.ends_with(kMidnight) ? text.substr(0, text.size() - kMidnight.size()) : text;
+}
+
+std::string WordedBody::last_valid(std::string_view name) const {
+  const auto end = ledger::parse_time(text_at(fields_, name));
+  return end ? last_valid_text(*end) : std::string();
 }
 
 std::string WordedBody::holders(std::string_view name) const {

@@ -48,7 +48,8 @@ class WordedBody {
   [[nodiscard]] std::string paper(std::string_view name) const;  // a text of which only the digest is there
   [[nodiscard]] std::string time(
       std::string_view name) const;  // "2089-06-01", with the time of day if it matters
-  [[nodiscard]] std::string holders(std::string_view name) const;  // "@a 70%, @b 30%"
+  [[nodiscard]] std::string last_valid(std::string_view name) const;  // of an exclusive end (end_text.h)
+  [[nodiscard]] std::string holders(std::string_view name) const;     // "@a 70%, @b 30%"
   [[nodiscard]] std::int64_t minor(std::string_view name) const;
   // In the currency that the body names.
   [[nodiscard]] std::string amount(std::string_view name) const;

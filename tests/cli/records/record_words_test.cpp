@@ -96,7 +96,7 @@ TEST(RecordWords, say_who_gives_what_to_whom) {
   EXPECT_EQ(
       words(19, with(R"({"place": {"contract": "CT", "milestone": 1, "amount_minor": 600000,
                           "expires": "2089-06-01"}})")),
-      "6,000.00 CNY (600000 minor units) of the buyer are held for milestone 1 of ct-000000 until 2089-06-01 "
+      "6,000.00 CNY (600000 minor units) of the buyer are held for milestone 1 of ct-000000 until 2089-05-31 "
       "| the buyer is @buyer, with an account at @exchange: 9,000.00 CNY are available there, 3,000.00 CNY "
       "remain");
   EXPECT_EQ(
@@ -110,7 +110,7 @@ TEST(RecordWords, say_who_gives_what_to_whom) {
                           "holding": [{"oid": "BUYER", "ppm": 999999}, {"oid": "SELLER", "ppm": 1}],
                           "use": [{"oid": "BUYER", "ppm": 999999}, {"oid": "SELLER", "ppm": 1}],
                           "operation": [{"oid": "BUYER", "ppm": 999999}, {"oid": "SELLER", "ppm": 1}]}})")),
-      "\"Bus GPS\" (as-000000) is certified until 2030-01-01. All three rights are held by @buyer 99.9999%, "
+      "\"Bus GPS\" (as-000000) is certified until 2029-12-31. All three rights are held by @buyer 99.9999%, "
       "@seller 0.0001%");
   EXPECT_EQ(
       words(15, with(R"({"price": {"listing": "LS", "price_minor": 1200000}})")),

@@ -19,6 +19,18 @@ export function timeTextMs(milliseconds: bigint): string {
   return `${local.slice(0, local.endsWith(".000Z") ? 19 : 23)}+08:00`;
 }
 
+export const isMidnight = (ms: bigint) => timeTextMs(ms).endsWith("T00:00:00+08:00");
+
+/** The last valid day of an exclusive end: 2028-01-01T00:00:00+08:00 becomes "2027-12-31". Other times stay exact. */
+export function lastValidText(endS: bigint): string {
+  return isMidnight(endS * 1000n) ? timeText(endS - 1n).slice(0, 10) : timeText(endS);
+}
+
+/** For use beside any label: the same end becomes "2027-12-31 24:00". */
+export function endInstantText(endS: bigint): string {
+  return lastValidText(endS) + (isMidnight(endS * 1000n) ? " 24:00" : "");
+}
+
 /** Seconds since 1970 of an RFC 3339 time to the second, or of a date, which means its first second at UTC+8. */
 export function parseTime(text: string): bigint {
   const isDate = /^\d{4}-\d{2}-\d{2}$/.test(text);

@@ -82,6 +82,26 @@ describe("the sentence of a record", () => {
     expect(recordSentence(record, { names })).toContain("for 1000000 minor units in all");
   });
 
+  const end = BigInt(Date.parse("2028-01-01T00:00:00+08:00") / 1000);
+  it.each([
+    ["Certify", { issue: { valid_to_s: end } }],
+    ["Listing", { list: { to_s: end } }],
+    ["Order", { place: { open_until_s: end } }],
+    ["Hold", { place: { expires_s: end } }],
+    ["Key", { add: { not_after_s: end } }],
+    ["Key", { rotate: { overlap_until_s: end } }],
+    ["Contract", { sign: { licence: { to_s: end }, milestones: [{ due_s: end }] } }],
+    ["PeriodClose", { to_s: end }],
+  ])("shows the last valid day of %s", (name, fields) => {
+    const type = recordTypes.find(({ body }) => body.name === name)?.body as MessageType<object>;
+    const record = readRecord(buildRecord(type, fields, { author: publicKey(new Uint8Array(32)) }));
+    for (const language of ["en", "zh"] as const) {
+      const text = recordSentence(record, { language });
+      expect(text).toContain("2027-12-31");
+      expect(text).not.toMatch(/2028|before|之前/);
+    }
+  });
+
   it("shows what nobody sees", () => {
     const order = { payee: "a\u202eb\u200bc   d\\" };
     expect(sentenceOf(Payout, { order })).toMatch(/^"a\\u\{202E\}b\\u\{200B\}c\\\{3 blanks\}d\\\\" is paid/);

@@ -1,8 +1,10 @@
 // The fields of a record's body as sentences call them. Whatever is not a code, an id, a number or a date stands in quotes,
 // so that a record cannot write a sentence of ours.
+
 import { currencyDecimals } from "../../generated/values.ts";
 import { amountText } from "../../values/amount.ts";
 import { isOrganisationCode } from "../../values/organisation_code.ts";
+import { lastValidText, parseTime } from "../../values/time.ts";
 import { isJsonObject, type Json, type JsonObject } from "../../wire/json_text.ts";
 import type { Phrases } from "./language.ts";
 import { codeText, quotedText } from "./quoted.ts";
@@ -104,6 +106,12 @@ export class Body {
   /** A day, with the time of day only if it is not its beginning. */
   time(name: string): string {
     return this.text(name).replace(/T00:00:00\+08:00$/, "");
+  }
+
+  /** The last valid day of an exclusive end. */
+  lastValid(name: string): string {
+    const end = this.text(name);
+    return end && lastValidText(parseTime(end));
   }
 
   holders(name: string): string {

@@ -73,7 +73,7 @@ function stepsText(terms: Body, name: string, currency: string): string {
 function registered(agreement: Body): string {
   const currency = agreement.text("currency");
   const terms = agreement.below("terms");
-  const to = agreement.time("effective_to");
+  const to = agreement.lastValid("effective_to");
   const royalties = terms.has("royalty_steps")
     ? [`What it earns as a royalty goes to: ${stepsText(terms, "royalty_steps", currency)}`]
     : [];
@@ -95,7 +95,7 @@ function registered(agreement: Body): string {
 export const agreementSentences: Sentences = {
   "26.register": registered,
   "26.end": (end) => {
-    const at = end.time("effective_to");
-    return `The agreement ${end.object("agreement")} ends ${at ? `at ${at}` : "now"}: nothing can be sold by it any more`;
+    const at = end.lastValid("effective_to");
+    return `The agreement ${end.object("agreement")} ends ${at ? `after ${at}` : "now"}: nothing can be sold by it any more`;
   },
 };

@@ -6,8 +6,8 @@ function schedule(contract: Body): string {
   return contract
     .items("milestones")
     .map((milestone) => {
-      const due = milestone.time("due");
-      return `${milestone.units("amount_minor")}${due && ` for what is delivered before ${due}`}`;
+      const due = milestone.lastValid("due");
+      return `${milestone.units("amount_minor")}${due && ` for what is delivered by ${due}`}`;
     })
     .join(", ");
 }
@@ -24,7 +24,7 @@ function granted(grant: Body): string {
     : "";
   return (
     `${grant.organisation("licensee")} may use ${grant.object(grant.has("grant") ? "grant" : "subject")} ` +
-    `(${terms.terms("acts")}) for ${terms.listed("purposes")} until ${terms.time("to")}` +
+    `(${terms.terms("acts")}) for ${terms.listed("purposes")} until ${terms.lastValid("to")}` +
     `${exclusivities[terms.text("exclusivity")] ?? ""}${royalty}`
   );
 }
@@ -35,21 +35,21 @@ export const dealSentences: Sentences = {
     `The licence ${revoke.object("grant")} ends at once, with all that was passed on from it (${revoke.quoted("reason")})`,
   "15.list": (offer) =>
     `Version ${offer.code("product_version")} of ${offer.object("product")} is offered at ${offer.organisation("exchange")} ` +
-    `for ${offer.minor("price_minor") === 0n ? "nothing" : offer.amount("price_minor")} a unit; ` +
-    `${offer.object("agreement")} says who shares the income`,
+    `for ${offer.minor("price_minor") === 0n ? "nothing" : offer.amount("price_minor")} a unit` +
+    `${offer.has("to") ? ` until ${offer.lastValid("to")}` : ""}; ${offer.object("agreement")} says who shares the income`,
   "15.price": (price) =>
     `A unit of ${price.object("listing")} costs ${price.units("price_minor")} from now on; orders that were placed keep ` +
     "their price",
   "16.place": (order) =>
     `The buyer orders ${order.code("quantity")} of ${order.object("listing")} for ${order.units("total_minor")} in all; the ` +
-    `seller may accept that until ${order.time("open_until")}`,
+    `seller may accept that until ${order.lastValid("open_until")}`,
   "16.accept": (accept) =>
     `The seller accepts the order ${accept.object("order")}, at the price that it names`,
   "17.sign": (sign) => {
     const licence = sign.below("licence");
     return (
       `The order ${sign.object("order")} becomes a contract about ${sign.units("total_minor")}: ${schedule(sign)}. The buyer ` +
-      `may use the data (${licence.terms("acts")}) for ${licence.listed("purposes")} until ${licence.time("to")}. A delivery ` +
+      `may use the data (${licence.terms("acts")}) for ${licence.listed("purposes")} until ${licence.lastValid("to")}. A delivery ` +
       `counts as accepted after ${sign.code("acceptance_days")} days; ${sign.organisation("forum")} rules on disputes`
     );
   },

@@ -5,8 +5,7 @@ import type { Sentences } from "../sentence.ts";
 const because = (body: Body) => (body.has("reason") ? `, because ${body.quoted("reason")}` : "");
 
 /** `words` before a time; empty without one. */
-function until(body: Body, name: string, words: string): string {
-  const time = body.time(name);
+function clause(time: string, words: string): string {
   return time && words + time;
 }
 
@@ -19,13 +18,13 @@ export const memberSentences: Sentences = {
   "1.exit": (org) => `${org.organisation("oid")} leaves the ledger for good, and can sign nothing more`,
   "2.add": (key) =>
     `Whoever has the key ${key.key("public_key")} may sign as ${key.term("usage")} for the author's organisation` +
-    until(key, "not_after", ", until "),
+    clause(key.lastValid("not_after"), ", until "),
   "2.rotate": (key) =>
     `The key ${key.key("public_key")} takes the place of ${key.key("replaces")}` +
-    until(key, "overlap_until", ", which still signs until "),
+    clause(key.lastValid("overlap_until"), ", which still signs until "),
   "2.revoke": (key) =>
     `The key ${key.key("public_key")} never signs again${because(key)}` +
-    until(key, "compromised_since", "; others may have had it since "),
+    clause(key.time("compromised_since"), "; others may have had it since "),
   "2.recover": (key) =>
     `Whoever has the key ${key.key("public_key")} becomes an officer of ${key.organisation("oid")}, which has lost its own ` +
     "officers' keys",

@@ -19,7 +19,7 @@ export const moneySentences: Sentences = {
     "and is owed it",
   "19.place": (hold) =>
     `${hold.units("amount_minor")} of the buyer are held for milestone ${hold.code("milestone")} of ` +
-    `${hold.object("contract")} until ${hold.time("expires")}`,
+    `${hold.object("contract")} until ${hold.lastValid("expires")}`,
   "19.release": (hold) =>
     `The money held for milestone ${hold.code("milestone")} of ${hold.object("contract")} is the buyer's again`,
   "23": (settle) =>
@@ -29,8 +29,8 @@ export const moneySentences: Sentences = {
     `${refund.units("amount_minor")} of the income ${refund.object("event")} are given back to the buyer ` +
     `(${refund.term("reason")}); whoever had a share of them returns it`,
   "28": (close) =>
-    `The guarantees of ${close.object("agreement")} are settled for the days from ${close.time("from")} on and before ` +
-    `${close.time("to")}: who guaranteed more than was earned pays the rest`,
+    `The guarantees of ${close.object("agreement")} are settled for the days from ${close.time("from")} through ` +
+    `${close.lastValid("to")}: who guaranteed more than was earned pays the rest`,
   "29.order": (order) =>
     `${order.organisation("payee")} is paid ${order.amount("amount_minor")} out of its account at ` +
     `${order.organisation("exchange")}, to the bank account ${order.paper("account")}` +

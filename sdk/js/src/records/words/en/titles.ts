@@ -17,7 +17,7 @@ function issued(given: Body): string {
     right: `${letter} (${right})`,
     holders: issue.holders(right),
   }));
-  const says = `${issue.object("subject")} is certified until ${issue.time("valid_to")}. `;
+  const says = `${issue.object("subject")} is certified until ${issue.lastValid("valid_to")}. `;
   const held = tables.filter(({ holders }) => holders);
   if (held.length < tables.length) {
     const rights = held.map(({ right, holders }) => `The right ${right} is held by ${holders}. `);
@@ -38,7 +38,7 @@ function stopped(freeze: Body): string {
 
 export const titleSentences: Sentences = {
   "7.renew": (renew) =>
-    `The registrar is asked to let the title to ${renew.object("subject")} end on ${renew.time("to")}`,
+    `The registrar is asked to let the title to ${renew.object("subject")} run until ${renew.lastValid("to")}`,
   "7.deregister": (title) =>
     `The title to ${title.object("subject")} is given up for good, when the registrar has signed`,
   "8.answer": (answer) =>

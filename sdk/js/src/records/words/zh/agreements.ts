@@ -70,7 +70,7 @@ function stepsText(terms: Body, name: string, currency: string): string {
 function registered(agreement: Body): string {
   const currency = agreement.text("currency");
   const terms = agreement.below("terms");
-  const [from, to] = [agreement.time("effective_from"), agreement.time("effective_to")];
+  const [from, to] = [agreement.time("effective_from"), agreement.lastValid("effective_to")];
   const royalties = terms.has("royalty_steps")
     ? [`作为许可使用费所得的部分依次归：${stepsText(terms, "royalty_steps", currency)}`]
     : [];
@@ -92,7 +92,7 @@ function registered(agreement: Body): string {
 export const agreementSentences: Sentences = {
   "26.register": registered,
   "26.end": (end) => {
-    const at = end.time("effective_to");
-    return `协议 ${end.object("agreement")} ${at ? `于 ${at}` : "立即"}终止：此后不能再按它销售`;
+    const at = end.lastValid("effective_to");
+    return `协议 ${end.object("agreement")} ${at ? `于 ${at} 之后` : "立即"}终止：此后不能再按它销售`;
   },
 };

@@ -6,8 +6,8 @@ function schedule(contract: Body): string {
   return contract
     .items("milestones")
     .map((milestone) => {
-      const due = milestone.time("due");
-      return milestone.units("amount_minor") + (due && `（${due} 之前交付的部分）`);
+      const due = milestone.lastValid("due");
+      return milestone.units("amount_minor") + (due && `（最迟于 ${due} 交付的部分）`);
     })
     .join("，");
 }
@@ -18,7 +18,7 @@ const exclusivities: { readonly [word: string]: string } = {
 };
 
 const licensed = (terms: Body) =>
-  `（${terms.terms("acts")}），用途：${terms.listed("purposes")}，至 ${terms.time("to")} 为止`;
+  `（${terms.terms("acts")}），用途：${terms.listed("purposes")}，至 ${terms.lastValid("to")} 为止`;
 
 function granted(grant: Body): string {
   const terms = grant.below("terms");
@@ -37,13 +37,13 @@ export const dealSentences: Sentences = {
     `许可 ${revoke.object("grant")} 立即终止，由其转授的许可一并终止（${revoke.quoted("reason")}）`,
   "15.list": (offer) =>
     `${offer.object("product")} 第 ${offer.code("product_version")} 版在 ${offer.organisation("exchange")} 挂牌，` +
-    `${offer.minor("price_minor") === 0n ? "免费" : `每单位 ${offer.amount("price_minor")}`}；收益按 ` +
-    `${offer.object("agreement")} 分配`,
+    `${offer.minor("price_minor") === 0n ? "免费" : `每单位 ${offer.amount("price_minor")}`}` +
+    `${offer.has("to") ? `，有效期至 ${offer.lastValid("to")}` : ""}；收益按 ${offer.object("agreement")} 分配`,
   "15.price": (price) =>
     `${price.object("listing")} 的单价从现在起为 ${price.units("price_minor")}；已下订单的价格不变`,
   "16.place": (order) =>
-    `买方订购 ${order.object("listing")}，数量 ${order.code("quantity")}，总价 ${order.units("total_minor")}；卖方可在 ` +
-    `${order.time("open_until")} 之前接受`,
+    `买方订购 ${order.object("listing")}，数量 ${order.code("quantity")}，总价 ${order.units("total_minor")}；卖方最迟可于 ` +
+    `${order.lastValid("open_until")} 接受`,
   "16.accept": (accept) => `卖方按订单所列价格接受订单 ${accept.object("order")}`,
   "17.sign": (sign) =>
     `订单 ${sign.object("order")} 成为合同，金额 ${sign.units("total_minor")}：${schedule(sign)}。买方可以使用数据` +

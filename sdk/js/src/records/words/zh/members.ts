@@ -12,18 +12,15 @@ export const memberSentences: Sentences = {
   "1.reinstate": (org) => `${org.organisation("oid")} 不再被暂停`,
   "1.exit": (org) => `${org.organisation("oid")} 永久退出账本，不能再签署任何记录`,
   "2.add": (key) => {
-    const until = key.time("not_after");
+    const until = key.lastValid("not_after");
     return (
       `持有密钥 ${key.key("public_key")} 的人可以作为${key.term("usage")}代表作者所在的机构签署` +
       (until && `，至 ${until} 为止`)
     );
   },
   "2.rotate": (key) => {
-    const until = key.time("overlap_until");
-    return (
-      `密钥 ${key.key("public_key")} 取代 ${key.key("replaces")}` +
-      (until && `，后者在 ${until} 之前仍可签署`)
-    );
+    const until = key.lastValid("overlap_until");
+    return `密钥 ${key.key("public_key")} 取代 ${key.key("replaces")}${until && `，后者仍可签署至 ${until}`}`;
   },
   "2.revoke": (key) => {
     const since = key.time("compromised_since");

@@ -18,7 +18,7 @@ export const moneySentences: Sentences = {
     `，原因：${body.quoted("reason")}。误记的款项将被收回；其中已用掉的部分由银行垫付，并由相关机构偿还银行`,
   "19.place": (hold) =>
     `为 ${hold.object("contract")} 第 ${hold.code("milestone")} 期预留买方的 ${hold.units("amount_minor")}，至 ` +
-    `${hold.time("expires")} 为止`,
+    `${hold.lastValid("expires")} 为止`,
   "19.release": (hold) =>
     `为 ${hold.object("contract")} 第 ${hold.code("milestone")} 期预留的款项重新归买方所有`,
   "23": (settle) =>
@@ -28,7 +28,7 @@ export const moneySentences: Sentences = {
     `收益 ${refund.object("event")} 中的 ${refund.units("amount_minor")} 退还买方（${refund.term("reason")}）；` +
     "分得其中份额的各方须退回",
   "28": (close) =>
-    `结算 ${close.object("agreement")} 自 ${close.time("from")} 起、${close.time("to")} 之前的保底：` +
+    `结算 ${close.object("agreement")} 自 ${close.time("from")} 至 ${close.lastValid("to")} 的保底：` +
     "保底高于实际收益的，由担保方补足",
   "29.order": (order) =>
     `${order.organisation("payee")} 从其在 ${order.organisation("exchange")} 的账户提取 ${order.amount("amount_minor")}，付至` +

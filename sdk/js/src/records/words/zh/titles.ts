@@ -18,7 +18,7 @@ function issued(given: Body): string {
   const held = Object.entries(rights)
     .map(([right, name]) => ({ name, holders: issue.holders(right) }))
     .filter(({ holders }) => holders);
-  const says = `${issue.object("subject")} 的登记凭证有效期至 ${issue.time("valid_to")}。`;
+  const says = `${issue.object("subject")} 的登记凭证有效期至 ${issue.lastValid("valid_to")}。`;
   const isWhole = held.length === Object.keys(rights).length;
   if (isWhole && new Set(held.map(({ holders }) => holders)).size === 1) {
     return `${says}三项权利均由 ${held[0]?.holders} 持有`;
@@ -36,7 +36,7 @@ function stopped(freeze: Body): string {
 }
 
 export const titleSentences: Sentences = {
-  "7.renew": (renew) => `请登记机构将 ${renew.object("subject")} 的登记有效期改为至 ${renew.time("to")}`,
+  "7.renew": (renew) => `请登记机构将 ${renew.object("subject")} 的登记有效期改为至 ${renew.lastValid("to")}`,
   "7.deregister": (title) => `${title.object("subject")} 的登记将永久注销，经登记机构签署后生效`,
   "8.answer": (answer) =>
     answer.flag("refused")
