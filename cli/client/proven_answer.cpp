@@ -25,6 +25,8 @@ std::string proof_query(const ledger::BundleQuestion& question) {
     return "?before=" + time_value(before->before_ms);
   if (const auto* height = std::get_if<ledger::AskHeight>(&question))
     return "?height=" + std::to_string(height->height);
+  if (const auto* up_to = std::get_if<ledger::AskHistoryTo>(&question))
+    return "?history_to=" + std::to_string(up_to->height);
   return {};
 }
 

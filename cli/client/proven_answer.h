@@ -27,7 +27,7 @@ struct ProvenAnswer {
 // None when nothing names a policy: then an answer is shown as the node gave it, and says so.
 [[nodiscard]] Result<std::optional<crypto::Policy>> policy_if_named(Shell& shell);
 
-// The question as the API takes it, "?history=1". REQUIRES one that nodes answer: no AskHistoryTo.
+// The question as the API takes it, "?history=1".
 [[nodiscard]] std::string proof_query(const ledger::BundleQuestion& question);
 
 // E_PROOF and E_TRUST when the node's bundle does not prove an answer to this question.

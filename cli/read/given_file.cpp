@@ -102,7 +102,7 @@ ledger::Result<ProofRow> recognise(const std::string& path, std::string_view beg
   if (head.starts_with(crypto::TlogProof::kFirstLine))
     return ProofRow{{}, ProofKind::kLogProof, "a tlog-proof", crypto::TlogProof::kMaxBytes};
   if (is_checkpoint(head)) return ProofRow{{}, ProofKind::kCheckpoint, "a checkpoint", crypto::kMaxNoteBytes};
-  if (head.starts_with('<') && head.find(kDocumentForm) != std::string_view::npos)
+  if (head.starts_with('<') && has_known_document_version(head))
     return ProofRow{{}, ProofKind::kDocument, "a document", kDocumentBytesMax};
   if (head.starts_with('<') && head.find("\"circula-document-") != std::string_view::npos)
     return other_file(path, "a document of a form that this program does not know",

@@ -14,16 +14,18 @@ namespace {
 
 // The second of which an answer with --as-of speaks: the last one before its bound, or that at which the
 // block of a height was posted.
-Result<ledger::Seconds> moment_of(NodeClient& client, const PointBound& bound) {
+Result<ledger::Seconds> requested_moment(NodeClient& client, const Arguments& arguments) {
+  const auto bound = as_of_option(arguments);
+  if (!bound) return bound.error();
   constexpr std::string_view kHeight = "height:";
-  if (bound.text.starts_with(kHeight)) {
-    auto block = client.get("/v1/blocks/" + bound.text.substr(kHeight.size()));
+  if (bound->text.starts_with(kHeight)) {
+    auto block = client.get("/v1/blocks/" + bound->text.substr(kHeight.size()));
     if (!block) return block.error();
     return static_cast<ledger::Seconds>(number_at(*block, "time_ms") / 1000);
   }
-  auto time = ledger::parse_time(bound.text);
+  auto time = ledger::parse_time(bound->text);
   if (!time) return time.error();
-  return *time - (bound.and_at ? 0 : 1);
+  return *time - (bound->and_at ? 0 : 1);
 }
 
 boost::json::array holders_list(Names& names, const ledger::HolderShares& shares) {
@@ -70,14 +72,32 @@ Result<std::optional<Certificate>> certificate_of(NodeClient& client, Names& nam
     certificate.at = static_cast<ledger::Seconds>(names.time_ms() / 1000);
   }
   if (arguments.has("as-of")) {
-    auto bound = as_of_option(arguments);
-    auto moment = bound ? moment_of(client, *bound) : Result<ledger::Seconds>(bound.error());
+    const auto moment = requested_moment(client, arguments);
     if (!moment) return moment.error();
     certificate.at = std::min(certificate.at, *moment);
   }
   // Then there was none yet.
   if (certificate.at < certificate.state.issued_at_s()) return std::optional<Certificate>{};
   return std::optional(std::move(certificate));
+}
+
+Result<ledger::Seconds> as_of_time(NodeClient& client, Names& names, const Arguments& arguments) {
+  const auto now = static_cast<ledger::Seconds>(names.time_ms() / 1000);
+  if (!arguments.has("as-of")) return now;
+  const auto moment = requested_moment(client, arguments);
+  if (!moment) return moment.error();
+  return std::min(now, *moment);
+}
+
+Result<std::string> as_of_text(Names& names, const Arguments& arguments) {
+  if (!arguments.has("as-of")) return std::string();
+  const auto bound = as_of_option(arguments);
+  if (!bound) return bound.error();
+  const std::string requested = (bound->and_at ? "" : "the end of ") + arguments.text("as-of");
+  const auto now = static_cast<ledger::Seconds>(names.time_ms() / 1000);
+  if (const auto time = ledger::parse_time(bound->text); time && *time > now)
+    return "  as of " + ledger::format_time(now) + " (the ledger has not reached " + requested + ")";
+  return "  as of " + requested;
 }
 
 Result<HeldRight> held_right(Names& names, const boost::json::array& rows,

@@ -21,6 +21,12 @@ namespace circula::cli {
                                                                 const Arguments& arguments,
                                                                 const std::optional<crypto::Policy>& policy);
 
+// The last second that --as-of includes, but no later than ledger time, which is also the default.
+[[nodiscard]] Result<ledger::Seconds> as_of_time(NodeClient& client, Names& names,
+                                                 const Arguments& arguments);
+// The heading's suffix for --as-of; empty without the option. Never claims a time that the ledger has not reached.
+[[nodiscard]] Result<std::string> as_of_text(Names& names, const Arguments& arguments);
+
 // A right's chain of title with its holders.
 struct HeldRight {
   boost::json::object json;  // "holders", "lines"

@@ -10,8 +10,8 @@
 #include "cli/read/asked_events.h"
 #include "cli/read/documents/asked_document.h"
 #include "cli/read/held_rights.h"
+#include "cli/read/title_restriction.h"
 #include "cli/records/record_words.h"
-#include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
 
@@ -36,14 +36,6 @@ struct HistoryReader {
   }
 };
 
-// "  as of 2023-05-01, until 2023-05-02T00:00:00+08:00": the moment that a day means.
-Result<std::string> as_of_text(const Arguments& arguments) {
-  if (!arguments.has("as-of")) return std::string();
-  auto bound = as_of_option(arguments);
-  if (!bound) return bound.error();
-  return "  as of " + arguments.text("as-of") + (bound->and_at ? "" : ", until " + bound->text);
-}
-
 std::string standing_text(const std::optional<Certificate>& certificate, Names& names) {
   return certificate ? certificate->text(names_for_people(names)) + "\n" : "No certificate has been given.\n";
 }
@@ -55,7 +47,7 @@ Result<void> answer_right(const HistoryReader& reader, const std::string& path, 
   if (!history) return history.error();
   auto right = held_right(reader.names, events.rows, *history, *certificate);
   if (!right) return right.error();
-  auto as_of = as_of_text(reader.arguments);
+  auto as_of = as_of_text(reader.names, reader.arguments);
   if (!as_of) return as_of.error();
   boost::json::object answer{
       {"subject", path}, {"as_of", reader.arguments.text("as-of")}, {"proven_by", events.proven_by}};
@@ -96,7 +88,7 @@ Result<void> add_rights(const HistoryReader& reader, const std::string& path, co
 
 Result<void> answer_events(const HistoryReader& reader, const std::string& path, AskedEvents events) {
   const ledger::ObjectKindOf kind_of = kind_of_sold(reader.client);
-  auto as_of = as_of_text(reader.arguments);
+  auto as_of = as_of_text(reader.names, reader.arguments);
   if (!as_of) return as_of.error();
   std::string text = path + *as_of + "\n";
   std::string currency = currency_in(path);
@@ -128,6 +120,9 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
     if (auto added = add_rights(reader, path, events, answer, text); !added) return added.error();
     if (!reader.arguments.has("as-of"))
       text += title_rows(reader.names, path.substr(path.find('/') + 1), reader.shell.terminal().width());
+    const auto restriction = add_restriction(reader.client, reader.names, path, answer);
+    if (!restriction) return restriction.error();
+    text += *restriction;
   }
   answer["rows"] = std::move(events.rows);
   reader.shell.answer("history", answer, text + events.proof);

@@ -5,6 +5,7 @@
 #include <cctype>
 
 #include "cli/client/node_client.h"
+#include "cli/read/dated_proof.h"
 #include "cli/read/statement_csv.h"
 #include "cli/read/statement_sheet.h"
 #include "cli/shell/quoted_text.h"
@@ -109,21 +110,17 @@ json::array title_json(const std::vector<ledger::TitleLine>& lines, const ProofD
 
 // When that was of which a bundle speaks: the bound that it was asked for, else its block's time.
 std::string moment_of(const ledger::Bundle& bundle) {
-  if (const auto* period = std::get_if<ledger::AskPeriod>(&bundle.question))
-    return ledger::format_time_ms(std::min(period->to_ms, bundle.block.entry.time_ms));
-  if (const auto* before = std::get_if<ledger::AskBefore>(&bundle.question))
-    return ledger::format_time_ms(std::min(before->before_ms, bundle.block.entry.time_ms));
-  if (const auto* height = std::get_if<ledger::AskHeight>(&bundle.question))
-    return "height:" + std::to_string(height->height);
-  if (const auto* up_to = std::get_if<ledger::AskHistoryTo>(&bundle.question))
-    return "height:" + std::to_string(up_to->height);
-  return ledger::format_time_ms(bundle.block.entry.time_ms);
+  const Cutoff cutoff = cutoff_of(bundle);
+  if (cutoff.height) return "height:" + std::to_string(*cutoff.height);
+  return ledger::format_time_ms(cutoff.before_ms.value_or(bundle.block.entry.time_ms));
 }
 
 // An older proof would hide that the certificate was revoked since.
 std::string standing_text(const Certificate* certificate, const ledger::Bundle& bundle,
                           const NameOf& name_of) {
   if (certificate == nullptr) return "Whether the certificate still stands is not proven here.\n";
+  if (cutoff_of(bundle).is_dated())
+    return "Status at " + ledger::format_time(certificate->at) + ": " + certificate->text(name_of) + "\n";
   const auto block_s = static_cast<ledger::Seconds>(bundle.block.entry.time_ms / 1000);
   return certificate->text(name_of) +
          (certificate->is_in_force() && certificate->at < block_s
@@ -136,8 +133,9 @@ void add_holders(const ledger::BundleVerdict& verdict, const ProofDetails& detai
                  const ledger::HolderShares& holders, ProvenContent& content) {
   const NameOf name_of = details.names.name_of();
   const Certificate* certificate = details.certificate_of(object_in(verdict.bundle->subject));
-  content.text += (certificate == nullptr || certificate->is_in_force() ? "Holders\n" : "Last holders\n") +
-                  holders_text(holders, name_of) + standing_text(certificate, *verdict.bundle, name_of);
+  const bool has_ended = certificate != nullptr && has_ended_by(*certificate, cutoff_of(*verdict.bundle));
+  content.text += (has_ended ? "Last holders\n" : "Holders\n") + holders_text(holders, name_of) +
+                  standing_text(certificate, *verdict.bundle, name_of);
   if (certificate != nullptr) content.json["certificate"] = certificate->json();
   content.json["holders"] = shares_json(holders, details);
 }
@@ -204,6 +202,23 @@ void add_events(const ledger::BundleVerdict& verdict, const ProofDetails& detail
     events.push_back(std::move(event));
   }
   content.json["events"] = std::move(events);
+}
+
+void add_right(const ledger::BundleVerdict& verdict, const ProofDetails& details, std::size_t width,
+               ProvenContent& content) {
+  const auto proven = proven_holders(verdict);
+  if (proven && !proven->changes.empty()) {
+    content.text += title_text(
+        proven->changes, [&details](std::uint64_t entry) { return details.time_of(entry); },
+        details.names.name_of());
+    content.json["lines"] = title_json(proven->changes, details);
+  } else if (!std::holds_alternative<ledger::AskState>(verdict.bundle->question)) {
+    add_events(verdict, details, width, content);
+  }
+  if (proven && proven->holders) return add_holders(verdict, details, *proven->holders, content);
+  content.text +=
+      "This file does not prove the holders at that time: it omits the earlier changes.\n"
+      "For a dated extract, run `circula history ID --as-of DATE -o FILE.html`.\n";
 }
 
 void add_state(const ledger::BundleVerdict& verdict, const ProofDetails& details, std::size_t width,
@@ -312,22 +327,20 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
   ProvenContent content;
   content.json["subject"] = bundle.subject;
   const std::string about = subject_text(bundle.subject, details.names.name_of());
-  const std::string as_of = moment_of(bundle);
-  content.json["as_of"] = as_of;
+  const Cutoff cutoff = cutoff_of(bundle);
+  const std::string as_of = cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : moment_of(bundle);
+  content.json["as_of"] = moment_of(bundle);
   if (!bundle.value) {
     content.text = as_sentence(about) + ": there is none as of " + as_of + ".\n";
     return with_rows(std::move(content));
   }
   content.text = as_sentence(about) + ", as of " + as_of + "\n";
-  ledger::proto::RightState right;
+  if (cutoff.unreached) content.text += "The requested date is later than this proof and is not proven.\n";
+  if (verdict.facts->value->kind == SubjectKind::kRight) {
+    add_right(verdict, details, width, content);
+    return with_rows(std::move(content));
+  }
   if (std::holds_alternative<ledger::AskState>(bundle.question)) {
-    if (verdict.facts->value->kind == SubjectKind::kRight &&
-        right.ParseFromString(verdict.facts->value->fields)) {
-      ledger::HolderShares holders;
-      for (const ledger::proto::Holder& holder : right.holders()) holders[holder.oid()] = holder.ppm();
-      add_holders(verdict, details, holders, content);
-      return with_rows(std::move(content));
-    }
     add_state(verdict, details, width, content);
     return with_rows(std::move(content));
   }
@@ -337,17 +350,6 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
       content.text += "The period was not over: this is how it stood at " + as_of + ".\n";
     content.json["period_is_over"] = verdict.facts->settled;
     return content;
-  }
-  if (verdict.facts->value->kind == SubjectKind::kRight) {
-    const auto lines = ledger::chain_of_title(verdict.facts->answer);
-    if (lines && !lines->empty()) {
-      content.text += title_text(
-          *lines, [&details](std::uint64_t entry) { return details.time_of(entry); },
-          details.names.name_of());
-      content.json["lines"] = title_json(*lines, details);
-      add_holders(verdict, details, lines->back().after, content);
-      return with_rows(std::move(content));
-    }
   }
   add_events(verdict, details, width, content);
   return with_rows(std::move(content));

@@ -13,6 +13,7 @@
 #include "cli/read/page_command.h"
 #include "cli/read/proof_details.h"
 #include "cli/read/statement_command.h"
+#include "cli/read/title_restriction.h"
 #include "cli/records/record_words.h"
 #include "cli/shell/command.h"
 #include "cli/shell/local_file.h"
@@ -72,7 +73,9 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (whole.starts_with("as-") || whole.starts_with("pd-"))
     text += title_rows(names, whole.substr(0, whole.find('/')), shell.terminal().width());
   if (text_at(*object, "kind") == "org") text += frozen_rows(names, whole, shell.terminal().width());
-  shell.answer("object", *object, text);
+  const auto restriction = add_restriction(reading->client, names, text_at(*object, "subject"), *object);
+  if (!restriction) return restriction.error();
+  shell.answer("object", *object, text + *restriction);
   return 0;
 }
 
@@ -172,8 +175,8 @@ constexpr Option kProofOptions[] = {
     {"--history", "", "With every leaf of the history: nothing is missing", Take::kFlag},
     {"--from", "TIME", "With --to: the leaves posted in this period"},
     {"--to", "TIME", "The end of the period"},
-    {"--before", "TIME", "What stood before then"},
-    {"--height", "N", "What stood at this height"},
+    {"--before", "TIME", "Prove the last event before this time"},
+    {"--height", "N", "Prove the last event up to this block"},
     {"-o,--output", "FILE", "The bundle; without it, stdout"},
 };
 constexpr Option kStatementOptions[] = {
@@ -207,7 +210,7 @@ const Command kQueryCommands[] = {
      &find, "weather 2023"},
     {"history", "Everything that happened to an object; of a right its chain of title", kHistoryOptions,
      &history, "as-7k2m4q --right O --as-of 2023-05-01",
-     "With -o FILE.html it is a page to print and hand in, with its proof inside."},
+     "-o FILE.html writes a printable document that contains its proof; with --as-of, a dated extract."},
     {"proof", "A file that shows it without trusting the node", kProofOptions, &proof,
      "as-7k2m4q --right O --history -o title.bundle.json"},
     {"statement", "Income or an account in a period: opening, lines, closing", kStatementOptions, &statement,

@@ -6,8 +6,10 @@
 #include <cctype>
 #include <vector>
 
+#include "cli/read/documents/document_text.h"
 #include "cli/read/statement_sheet.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/end_text.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/format/subject.h"
@@ -169,6 +171,10 @@ WordsFor field_words(std::string currency, NameOf name_of) {
       return FieldWords{name == kPpm ? "share" : without(kPpm.size() + 1), share_text(*ppm)};
     const auto* text = value.if_string();
     if (text == nullptr) return std::nullopt;
+    if (is_exclusive_end(name) && text->ends_with("+08:00")) {
+      if (const auto end = ledger::parse_time(std::string_view(*text)))
+        return FieldWords{std::string(name), end_instant_text(*end)};
+    }
     if (name.ends_with(kMinor) && ledger::currency_decimals(currency)) {
       const bool is_negative = text->starts_with('-');
       const auto amount = crypto::u64_from_decimal(std::string_view(*text).substr(is_negative ? 1 : 0));

@@ -8,8 +8,10 @@
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/subject_words.h"
+#include "cli/read/title_restriction.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/command.h"
+#include "cli/shell/end_text.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
@@ -29,7 +31,8 @@ struct Asked {
   Names& names;
   const Arguments& arguments;
   const std::optional<crypto::Policy>& policy;
-  std::string id;  // "as-…", whole
+  std::string id;      // "as-…", whole
+  ledger::Seconds at;  // --as-of, or ledger time
 };
 
 // Ids have 16 bytes, also when the node makes them up.
@@ -106,9 +109,9 @@ std::string headline(const std::vector<HeldLetter>& held, const std::optional<Ce
   if (held.empty()) return "This title has no right.";
   std::string text = holders_words(held.front().holders, name_of);
   if (title && title->lapsed())
-    return text + " no more: it LAPSED at " + ledger::format_time(title->ends_s()) + ".";
+    return text + " no more: it LAPSED after " + last_valid_text(title->ends_s()) + ".";
   if (!certificate->is_in_force()) return text + " no more: see the certificate below.";
-  text += ", until " + ledger::format_date(ledger::day_of(certificate->state.valid_to_s() - 1)) + ".";
+  text += ", until " + last_valid_text(certificate->state.valid_to_s()) + ".";
   const bool differ =
       std::ranges::any_of(held, [&](const HeldLetter& one) { return one.holders != held.front().holders; });
   return text + (differ ? " Others hold some of its rights, see below." : "");
@@ -202,7 +205,7 @@ std::string licence_words(const Asked& asked, const boost::json::object& grant) 
   };
   const std::uint64_t royalty_ppm = number_at(grant, "royalty_ppm");
   return "licensed to " + asked.names.described(text_at(grant, "licensee")) + " until " +
-         text_at(terms, "to") + ": " + listed("acts") + ", for " + listed("purposes") +
+         last_valid_text(signed_at(terms, "to_s")) + ": " + listed("acts") + ", for " + listed("purposes") +
          (text_at(terms, "exclusivity") == "none" ? "" : "; to nobody else") +
          (royalty_ppm == 0 ? "" : "; for " + share_text(royalty_ppm) + " of what is made of it");
 }
@@ -211,7 +214,7 @@ std::string licence_words(const Asked& asked, const boost::json::object& grant) 
 std::string open_words(const Asked& asked, const ledger::proto::TitleState& title) {
   std::string text;
   const auto is_late = [&](const boost::json::object& state, std::string_view due_s) {
-    return static_cast<std::int64_t>(asked.names.time_ms() / 1000) >= signed_at(state, due_s);
+    return asked.at >= signed_at(state, due_s);
   };
   const auto each = [&](const auto& ids, ObjectKind kind, const std::string& subject, const auto& say) {
     for (const std::string& id : ids) {
@@ -226,16 +229,18 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
   });
   each(title.objections(), ObjectKind::kObjection, "objection", [&](const boost::json::object& objection) {
     return asked.names.described(text_at(objection, "objector")) + " objects (" +
-           text_at(objection, "ground") + "); to be decided by " + text_at(objection, "decide_by") +
+           text_at(objection, "ground") + "); to be decided by " +
+           last_valid_text(signed_at(objection, "decide_by_s")) +
            (is_late(objection, "decide_by_s") ? ", which is OVERDUE: a regulator decides" : "");
   });
   each(title.title_requests(), ObjectKind::kTitleRequest, "title_request",
        [&](const boost::json::object& request) {
          return "agreed, and waits for " + asked.names.described(text_at(request, "registrar")) + " until " +
-                text_at(request, "answer_by") + (is_late(request, "answer_by_s") ? ", which is OVERDUE" : "");
+                last_valid_text(signed_at(request, "answer_by_s")) +
+                (is_late(request, "answer_by_s") ? ", which is OVERDUE" : "");
        });
   for (const ledger::proto::LentRight& lent : title.lent()) {
-    if (lent.to_s() <= static_cast<std::int64_t>(asked.names.time_ms() / 1000)) continue;
+    if (lent.to_s() <= asked.at) continue;
     const std::string name = ledger::object_text(ObjectKind::kGrant, ledger::short_id(lent.grant()));
     const auto grant = asked.names.fields("grant/" + name);
     if (grant) text += "  " + name + "  " + licence_words(asked, *grant) + "\n";
@@ -250,11 +255,10 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
 
 // The registrar's clocks of an application.
 std::string clocks_words(const Asked& asked, const ledger::proto::TitleState& title) {
-  const auto now = static_cast<ledger::Seconds>(asked.names.time_ms() / 1000);
-  const bool is_accepted = title.accepted_at_s() != 0 || now >= title.accept_by_s();
+  const bool is_accepted = title.accepted_at_s() != 0 || asked.at >= title.accept_by_s();
   const ledger::Seconds due = is_accepted ? title.examine_by_s() : title.accept_by_s();
   return std::string("The registrar ") + (is_accepted ? "examines" : "accepts") + " it by " +
-         ledger::format_time(due) + (now >= due ? ", which is OVERDUE" : "") + ".\n";
+         last_valid_text(due) + (asked.at >= due ? ", which is OVERDUE" : "") + ".\n";
 }
 
 Result<std::string> whole_id(Names& names, const std::string& typed) {
@@ -287,7 +291,12 @@ Result<int> show_title(const Asked& asked) {
   }
   const NameOf name_of = names_for_people(asked.names);
   boost::json::object answer{{"title", asked.id}};
-  std::string text = name_of(asked.id) + "\n" + headline(held, *certificate, *title, name_of) + "\n";
+  const auto as_of = as_of_text(asked.names, asked.arguments);
+  if (!as_of) return as_of.error();
+  const auto restriction = add_restriction(asked.client, asked.names, path, answer);
+  if (!restriction) return restriction.error();
+  std::string text =
+      name_of(asked.id) + *as_of + "\n" + *restriction + headline(held, *certificate, *title, name_of) + "\n";
   if (*title) {
     auto others = others_words(asked, *subject, **title, answer);
     if (!others) return others.error();
@@ -330,7 +339,9 @@ Result<int> title(Shell& shell, const Arguments& arguments) {
   if (!id) return id.error();
   auto policy = policy_if_named(shell);
   if (!policy) return policy.error();
-  return show_title({shell, *client, names, arguments, *policy, *id});
+  const auto at = as_of_time(*client, names, arguments);
+  if (!at) return at.error();
+  return show_title({shell, *client, names, arguments, *policy, *id, *at});
 }
 
 constexpr Option kTitleOptions[] = {

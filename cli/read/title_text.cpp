@@ -1,5 +1,7 @@
 #include "cli/read/title_text.h"
 
+#include "cli/shell/end_text.h"
+
 namespace circula::cli {
 namespace {
 
@@ -52,8 +54,8 @@ std::string Certificate::text(const NameOf& name_of) const {
   const std::string by = "Certificate " + number + " of " + name_of(state.registrar()) + " ";
   const std::string nothing_moves = ": nobody can transfer or sell anything by it any more.";
   if (is_revoked()) return by + "was REVOKED at " + ledger::format_time(state.revoked_at_s()) + nothing_moves;
-  const std::string end = ledger::format_time(state.valid_to_s());
-  return by + (is_in_force() ? "is in force until " + end + "." : "ENDED at " + end + nothing_moves);
+  const std::string end = last_valid_text(state.valid_to_s());
+  return by + (is_in_force() ? "is in force until " + end + "." : "ENDED after " + end + nothing_moves);
 }
 
 boost::json::object Certificate::json() const {

@@ -368,8 +368,9 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
   boost::json::array contents;
   for (const ledger::BundleVerdict& one : all) {
     const ledger::Bundle& bundle = *one.bundle;
-    if (bundle.subject.starts_with("org/") || std::holds_alternative<ledger::AskPeriod>(bundle.question))
-      continue;
+    const auto* period = std::get_if<ledger::AskPeriod>(&bundle.question);
+    const bool is_timestamp = period != nullptr && period->to_ms == period->from_ms + 1;
+    if (bundle.subject.starts_with("org/") || is_timestamp) continue;
     ProvenContent content = proven_content(one, details, shell.terminal().width());
     finding.content.text += content.text + "\n";
     contents.emplace_back(std::move(content.json));

@@ -5,6 +5,8 @@
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/read/documents/document.h"
+#include "cli/shell/time_option.h"
+#include "crypto/encoding.h"
 
 namespace circula::cli {
 namespace {
@@ -14,6 +16,22 @@ Result<int> print_document(Shell& shell, NodeClient& client, std::vector<std::st
   if (!page) return page.error();
   shell.terminal().print(*page);
   return 0;
+}
+
+// The holders at a date follow from every event before it, so a dated history starts with the first event.
+Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
+  if (!arguments.has("as-of")) return ledger::BundleQuestion(ledger::AskHistory());
+  const auto bound = as_of_option(arguments);
+  if (!bound) return bound.error();
+  constexpr std::string_view kHeight = "height:";
+  if (bound->text.starts_with(kHeight))
+    return ledger::BundleQuestion(
+        ledger::AskHistoryTo{crypto::u64_from_decimal(bound->text.substr(kHeight.size())).value()});
+  const auto time = ledger::parse_time(bound->text);
+  if (!time || *time <= 0)
+    return error(Code::E_USAGE,
+                 "--as-of " + arguments.text("as-of") + " is too early; use a date from 1970 on");
+  return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound->and_at ? 1 : 0)});
 }
 
 // Asks for one proof after the other.
@@ -67,17 +85,20 @@ bool wants_document(Shell& shell, const Arguments& arguments) {
 
 Result<int> history_document(Shell& shell, NodeClient& client, Names& names, const std::string& path,
                              const Arguments& arguments) {
-  for (const char* part : {"as-of", "from", "to"}) {
+  for (const char* part : {"from", "to"}) {
     if (arguments.has(part))
-      return error(Code::E_USAGE, "a document has the whole history: leave out --" + std::string(part));
+      return error(Code::E_USAGE, "a document cannot use --" + std::string(part) +
+                                      "; use --as-of for the history up to a date");
   }
+  const auto question = history_question(arguments);
+  if (!question) return question.error();
   Proofs proofs(shell, client, names);
   const bool is_object = path.starts_with("asset/") || path.starts_with("product/");
   if (is_object) {
-    if (auto added = proofs.add_rights(path.substr(path.find('/') + 1), ledger::AskHistory{}); !added)
+    if (auto added = proofs.add_rights(path.substr(path.find('/') + 1), *question); !added)
       return added.error();
   }
-  if (auto added = proofs.add_existing(path, ledger::AskHistory{}); !added) return added.error();
+  if (auto added = proofs.add_existing(path, *question); !added) return added.error();
   return print_document(shell, client, proofs.take());
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/read/dated_proof.h"
 #include "cli/read/documents/audit_sheet.h"
 #include "cli/read/documents/document_text.h"
 #include "cli/read/documents/sheet.h"
@@ -14,7 +15,7 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-1 ";
+constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-";
 constexpr std::string_view kProof = "proof ", kDetails = "details ", kCheckpoint = "checkpoint ",
                            kReport = "report ";
 constexpr std::size_t kProofsMax = 100;
@@ -57,6 +58,16 @@ Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside&
   json::object values =
       part_values(std::move(*sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
   values["height"] = std::to_string(block.height);
+  if (beside.version == 1) return values;
+  const Cutoff cutoff = cutoff_of(*verdict.bundle);
+  if (cutoff.before_ms) {
+    const std::string as_of = cutoff_text(*cutoff.before_ms);
+    values["as_of"] = as_of;
+    values["date"] = as_of.substr(0, 10);
+  } else if (cutoff.height) {
+    values["as_of"] = word(beside.language, "cutoffs", "block") + " " + std::to_string(*cutoff.height);
+    values["date"] = values.at("as_of");
+  }
   return values;
 }
 
@@ -103,14 +114,29 @@ VerifiedParts verify_audit(const DocumentParts& parts, const ChosenPolicy& polic
   return verified;
 }
 
+// Statements stay at version 1, which release 0.2.0 can verify.
+bool fits_version_1(const ProofVerdict& proof) {
+  const auto* verdict = std::get_if<ledger::BundleVerdict>(&proof);
+  if (verdict == nullptr) return false;
+  const ledger::Bundle& bundle = *verdict->bundle;
+  return is_statement(bundle) && (bundle.value || !cutoff_of(bundle).unreached);
+}
+
 }  // namespace
+
+bool has_known_document_version(std::string_view head) {
+  return head.find("circula-document-1") != std::string_view::npos ||
+         head.find("circula-document-2") != std::string_view::npos;
+}
 
 std::optional<DocumentParts> read_document(std::string_view page) {
   const auto begin = page.rfind(kPartsBegin);
   if (begin == std::string_view::npos) return std::nullopt;
   std::string_view rest = page.substr(begin + kPartsBegin.size());
+  if (!rest.starts_with("1 ") && !rest.starts_with("2 ")) return std::nullopt;
   DocumentParts parts;
-  parts.language = take_line(rest) == "zh" ? Language::kChinese : Language::kEnglish;
+  parts.version = rest.front() == '1' ? 1U : 2U;
+  parts.language = take_line(rest).substr(2) == "zh" ? Language::kChinese : Language::kEnglish;
   while (parts.proofs.size() < kProofsMax) {
     auto proof = take_part(rest, kProof);
     if (!proof) break;
@@ -157,7 +183,9 @@ VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& polic
 
 Result<std::string> document_page(const DocumentParts& parts, const VerifiedParts& verified) {
   json::array sheets, proofs;
-  const Beside beside{verified.details, parts.language};
+  const unsigned version =
+      parts.version.value_or(std::ranges::all_of(verified.proofs, fits_version_1) ? 1U : 2U);
+  const Beside beside{verified.details, parts.language, version};
   for (const ProofVerdict& verdict : verified.proofs) {
     auto sheet = std::visit([&beside](const auto& proof) { return part_of(proof, beside); }, verdict);
     if (!sheet) return sheet.error();
@@ -172,6 +200,7 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
   const json::object& first = sheets.front().get_object();
   json::object values{{"title", first.at("title")},
                       {"date", first.at("date")},
+                      {"version", std::to_string(version)},
                       {"style", document_file("style.css")},
                       {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
   add_language(values, parts.language);

@@ -18,7 +18,6 @@
 
 namespace circula::cli {
 
-inline constexpr std::string_view kDocumentForm = "circula-document-1";
 inline constexpr std::size_t kDocumentBytesMax = std::size_t{128} * 1024 * 1024;
 
 // What is inside a document.
@@ -29,6 +28,8 @@ struct DocumentParts {
   // Of an audit, in place of proofs: the checkpoint that it ended at, and its report, which nothing proves.
   std::string checkpoint;
   std::string report;
+  // Of a document that was read. A new one gets the oldest version that displays its proofs correctly.
+  std::optional<unsigned> version = {};
 };
 
 using ProofVerdict = std::variant<ledger::ReceiptVerdict, ledger::BundleVerdict>;
@@ -41,6 +42,7 @@ struct VerifiedParts {
   std::string policy;       // the path of the one that the first was judged by
 };
 
+[[nodiscard]] bool has_known_document_version(std::string_view head);
 [[nodiscard]] std::optional<DocumentParts> read_document(std::string_view page);
 [[nodiscard]] VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& policy);
 // REQUIRES a good verdict. E_PROOF when nobody could read what a proof shows.

@@ -63,6 +63,10 @@ bool is_coded(std::string_view field) {
   return std::ranges::count(all_words().at("coded").as_array(), json::value(field)) != 0;
 }
 
+bool is_exclusive_end(std::string_view field) {
+  return std::ranges::count(all_words().at("ends").as_array(), json::value(field)) != 0;
+}
+
 std::string enum_name(int value, const google::protobuf::EnumDescriptor* type) {
   const auto* known = type->FindValueByNumber(value);
   return known == nullptr ? std::to_string(value) : ledger::enum_text(*known);

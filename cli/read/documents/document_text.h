@@ -31,6 +31,9 @@ namespace circula::cli {
 // Whether the field of this name has always one of the ledger's own words.
 [[nodiscard]] bool is_coded(std::string_view field);
 
+// Whether a time field of this name is the first instant after a validity period or deadline.
+[[nodiscard]] bool is_exclusive_end(std::string_view field);
+
 // "share" of INCOME_KIND_SHARE
 [[nodiscard]] std::string enum_name(int value, const google::protobuf::EnumDescriptor* type);
 

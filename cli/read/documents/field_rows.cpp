@@ -5,6 +5,7 @@
 #include "cli/read/documents/document_text.h"
 #include "cli/read/subject_words.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/end_text.h"
 #include "crypto/encoding.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
@@ -22,7 +23,13 @@ class Rows {
   void add(const json::object& view, const std::string& before) {
     for (const auto& [name, value] : view) {
       if (is_beside_its_text(name, view)) continue;
-      add(std::string(name), value, before, "");
+      const std::string field(name);
+      if (beside_.version > 1 && is_exclusive_end(field) && view.contains(field + "_s")) {
+        rows_.push_back(json::object{{"field", before + field_word(field)},
+                                     {"text", end_instant_text(signed_at(view, field + "_s"))}});
+      } else {
+        add(field, value, before, "");
+      }
     }
   }
   [[nodiscard]] json::array take() { return std::move(rows_); }

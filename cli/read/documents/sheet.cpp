@@ -1,5 +1,6 @@
 #include "cli/read/documents/sheet.h"
 
+#include "cli/read/dated_proof.h"
 #include "cli/read/documents/document_text.h"
 #include "cli/read/documents/field_rows.h"
 #include "cli/read/proven_content.h"
@@ -46,11 +47,6 @@ json::object effect_values(crypto::ByteView effect, const std::string& currency,
       {"rows", field_rows(object_at(view, "fields"), currency_named(view, currency), beside)}};
 }
 
-bool asks_for_lines(const ledger::Bundle& bundle) {
-  return std::holds_alternative<ledger::AskPeriod>(bundle.question) ||
-         std::holds_alternative<ledger::AskHistory>(bundle.question);
-}
-
 // Whoever signed, or the key where nobody proves whose it is.
 json::array signer_list(const ledger::proto::Record& record, const KnownNames& names) {
   std::vector<std::string> keys{record.author()};
@@ -67,6 +63,13 @@ json::array signer_list(const ledger::proto::Record& record, const KnownNames& n
 }
 
 }  // namespace
+
+bool is_statement(const ledger::Bundle& bundle) {
+  const SubjectKind kind = ledger::kind_of(bundle.subject);
+  return (kind == SubjectKind::kIncome || kind == SubjectKind::kAccount) &&
+         (std::holds_alternative<ledger::AskPeriod>(bundle.question) ||
+          std::holds_alternative<ledger::AskHistory>(bundle.question));
+}
 
 std::vector<ledger::StatementRow> statement_rows(const ledger::BundleFacts& facts) {
   std::vector<ledger::StatementRow> rows;
@@ -104,21 +107,23 @@ json::object subject_values(const ledger::BundleVerdict& verdict, const Beside& 
 
 Result<Sheet> sheet_for(const ledger::BundleVerdict& verdict, const Beside& beside) {
   const ledger::Bundle& bundle = *verdict.bundle;
-  const auto as = [](std::string_view kind, Result<json::object> values) -> Result<Sheet> {
+  const auto as = [&](std::string_view kind, Result<json::object> values) -> Result<Sheet> {
     if (!values) return values.error();
+    if (beside.version > 1) (*values)["open"] = cutoff_of(bundle).unreached;
     return Sheet{kind, std::move(*values)};
   };
   const bool is_state = std::holds_alternative<ledger::AskState>(bundle.question);
   switch (ledger::kind_of(bundle.subject)) {
     case SubjectKind::kIncome:
-      if (asks_for_lines(bundle)) return as("income", income_values(verdict, beside));
+      if (is_statement(bundle)) return as("income", income_values(verdict, beside));
       break;
     case SubjectKind::kAccount:
-      if (asks_for_lines(bundle)) return as("account", account_values(verdict, beside));
+      if (is_statement(bundle)) return as("account", account_values(verdict, beside));
       break;
     case SubjectKind::kRight:
       if (bundle.value && (is_state || std::holds_alternative<ledger::AskHistory>(bundle.question)))
         return as("right", right_values(verdict, beside));
+      if (bundle.value && beside.version > 1) return as("extract", right_values(verdict, beside));
       break;
     case SubjectKind::kCertificate:
       if (bundle.value && is_state) return as("certificate", certificate_values(verdict, beside));

@@ -25,7 +25,11 @@ struct Sheet {
 struct Beside {
   const ProofDetails& details;
   Language language;
+  unsigned version;  // of the document format
 };
+
+// Whether the bundle lists the lines of an income or an account.
+[[nodiscard]] bool is_statement(const ledger::Bundle& bundle);
 
 // E_PROOF when no ledger can have written what was proven.
 [[nodiscard]] Result<Sheet> sheet_for(const ledger::BundleVerdict& verdict, const Beside& beside);

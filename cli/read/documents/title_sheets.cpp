@@ -1,8 +1,9 @@
 // Who holds a right, and whether a certificate stands.
+#include "cli/read/dated_proof.h"
 #include "cli/read/documents/document_text.h"
 #include "cli/read/documents/sheet.h"
 #include "cli/read/subject_words.h"
-#include "ledger/assets/rights.pb.h"
+#include "cli/shell/end_text.h"
 #include "ledger/proof/title.h"
 #include "ledger/values/object_id.h"
 
@@ -25,11 +26,12 @@ json::array holder_list(const ledger::HolderShares& shares, const KnownNames& na
 std::string day_of_seconds(ledger::Seconds time) { return ledger::format_time(time).substr(0, 10); }
 
 // Whether it stood when its own proof was made.
-json::object standing(const Certificate& certificate, const KnownNames& names) {
+json::object standing(const Certificate& certificate, const Beside& beside) {
+  const ledger::Seconds end = certificate.state.valid_to_s();
   return json::object{{"number", certificate.number},
-                      {"registrar", named(certificate.state.registrar(), names)},
+                      {"registrar", named(certificate.state.registrar(), beside.details.names)},
                       {"issued", day_of_seconds(certificate.state.issued_at_s())},
-                      {"until", day_of_seconds(certificate.state.valid_to_s())},
+                      {"until", beside.version == 1 ? day_of_seconds(end) : last_valid_text(end)},
                       {"in_force", certificate.is_in_force()},
                       {"revoked", certificate.is_revoked()},
                       {"revoked_on", day_of_seconds(certificate.state.revoked_at_s())},
@@ -58,22 +60,21 @@ Result<json::object> right_values(const ledger::BundleVerdict& verdict, const Be
   const std::string object = object_in(subject);
   json::object values{{"object", named(object, beside.details.names)},
                       {"right", word(beside.language, "rights", subject.substr(subject.size() - 1))}};
-  ledger::HolderShares holders;
-  json::array changes;
-  if (std::holds_alternative<ledger::AskHistory>(verdict.bundle->question)) {
-    const auto lines = ledger::chain_of_title(verdict.facts->answer);
-    if (!lines) return lines.error();
-    if (!lines->empty()) holders = lines->back().after;
-    changes = change_list(*lines, beside);
-  } else {
-    ledger::proto::RightState state;
-    (void)state.ParseFromString(verdict.facts->value->fields);
-    for (const ledger::proto::Holder& holder : state.holders()) holders[holder.oid()] = holder.ppm();
-  }
+  const auto proven = proven_holders(verdict);
+  if (!proven) return proven.error();
+  json::array changes = change_list(proven->changes, beside);
+  const Cutoff cutoff = cutoff_of(*verdict.bundle);
+  if (cutoff.height)
+    values["block"] = std::to_string(*cutoff.height);
+  else
+    values["time"] =
+        cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : minute_text(verdict.bundle->block.entry.time_ms);
+  values["unproven"] = !proven->holders;
+  values["held"] = proven->holders && !proven->holders->empty();
   const Certificate* certificate = beside.details.certificate_of(object);
-  values["over"] = certificate != nullptr && !certificate->is_in_force();
-  if (certificate != nullptr) values["certificate"] = standing(*certificate, beside.details.names);
-  values["holders"] = holder_list(holders, beside.details.names);
+  values["over"] = certificate != nullptr && has_ended_by(*certificate, cutoff);
+  if (certificate != nullptr) values["certificate"] = standing(*certificate, beside);
+  values["holders"] = holder_list(proven->holders.value_or(ledger::HolderShares()), beside.details.names);
   values["has_changes"] = !changes.empty();
   values["changes"] = std::move(changes);
   return values;
@@ -84,7 +85,7 @@ json::object certificate_values(const ledger::BundleVerdict& verdict, const Besi
   Certificate certificate{subject.substr(subject.find('/') + 1), {}, 0};
   (void)certificate.state.ParseFromString(verdict.facts->value->fields);
   certificate.at = static_cast<ledger::Seconds>(verdict.bundle->block.entry.time_ms / 1000);
-  json::object values = standing(certificate, beside.details.names);
+  json::object values = standing(certificate, beside);
   const auto id = ledger::short_id(certificate.state.asset());
   values["object"] = named(ledger::object_text(ledger::ObjectKind::kProduct, id), beside.details.names);
   return values;

@@ -10,11 +10,11 @@ const generated = join(root, "js/src/generated");
 /** @param {string} name */
 const read = (name) => readFileSync(join(root, "documents", name), "utf8");
 
-const kinds = ["page", "income", "account", "right", "certificate", "subject", "record", "audit"];
+const kinds = ["page", "income", "account", "right", "extract", "certificate", "subject", "record", "audit"];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`${kind}.html`)]));
 
-/** @type {{ coded: string[], en: Record<string, object>, zh: Record<string, object> }} */
-const { coded, en, zh } = JSON.parse(read("words.json"));
+/** @type {{ coded: string[], ends: string[], en: Record<string, object>, zh: Record<string, object> }} */
+const { coded, ends, en, zh } = JSON.parse(read("words.json"));
 const shared = ["rights", "subjects", "terms"];
 /** @param {(list: string) => boolean} isWanted */
 const lists = (isWanted) =>
@@ -44,6 +44,7 @@ export const style = ${JSON.stringify(read("style.css"))};
 
 export const words = {
   coded: ${written(coded)},
+  ends: ${written(ends)},
   en: { ...ledgerTerms.en, ...${written(enWords)} },
   zh: { ...ledgerTerms.zh, ...${written(zhWords)} },
 } as const;

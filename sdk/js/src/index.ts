@@ -3,6 +3,7 @@ export { ask, askText, type LedgerNode, NodeProblem } from "./client/node.ts";
 export { fetchWithRetries } from "./client/retry.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
+export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders } from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";
 export {
   type AccountStatement,
@@ -103,9 +104,10 @@ export { checkOrganisationCode, isOrganisationCode } from "./values/organisation
 export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
-export { fieldWord, termWord } from "./values/words.ts";
+export { fieldWord, isExclusiveEnd, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export type { DocumentFacts } from "./verify/document_file.ts";
+export { makeDocument } from "./verify/make_document.ts";
 export { type Finding, type Verification, type VerifyOptions, verify } from "./verify/verify.ts";
 export type { VotersFacts } from "./verify/voters_file.ts";
 export { isJsonObject, type Json, type JsonObject, parseJson, writeJson } from "./wire/json_text.ts";

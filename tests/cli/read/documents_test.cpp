@@ -27,7 +27,11 @@ using ledger::test::write_text;
 const std::string kVectors = "tests/vectors/documents/";
 
 bool says(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
-bool is_renewed() { return std::getenv("CIRCULA_RENEW") != nullptr; }
+
+// Only vectors of version 2 can be renewed. Those of version 1 are released.
+void keep_vector(const std::string& name, const std::string& page) {
+  if (std::getenv("CIRCULA_RENEW") != nullptr) write_text(paths::source(kVectors + name + ".v2.html"), page);
+}
 
 // The page that the proofs inside another one give; empty when they do not hold.
 std::string made_again(const std::string& page, const ChosenPolicy& policy) {
@@ -125,7 +129,7 @@ TEST_F(Documents, of_a_later_form_are_for_a_later_program) {
   std::string page = income();
   for (auto at = page.find("circula-document-1"); at != std::string::npos;
        at = page.find("circula-document-1"))
-    page.replace(at, 18, "circula-document-2");
+    page.replace(at, 18, "circula-document-3");
   const CommandRun told = verify(page);
   EXPECT_EQ(told.exit, 7);
   EXPECT_PRED2(says, told.out, "a later program may verify it");
@@ -155,18 +159,14 @@ TEST_F(Documents, keep_text_that_pretends_to_be_theirs) {
   const std::string chinese = income({"--lang", "zh"});
   EXPECT_PRED2(says, chinese, "<html lang=\"zh\">");
   EXPECT_EQ(verify(chinese).exit, 0);
-  if (is_renewed()) {
-    write_text(paths::source(kVectors + "income.en.html"), page);
-    write_text(paths::source(kVectors + "income.zh.html"), chinese);
-    write_text(paths::source(kVectors + "policy.txt"), read_text(policy_));
-  }
 }
 
 TEST_F(Documents, say_so_when_nothing_was_earned) {
   const std::string page = income({"--month", "2023-04"});
   EXPECT_PRED2(says, page, "earned <b>0.00 CNY</b> from <time>2023-04-01</time> to <time>2023-04-30</time>");
   EXPECT_EQ(verify(page).exit, 0);
-  if (is_renewed()) write_text(paths::source(kVectors + "nothing.en.html"), page);
+  EXPECT_PRED2(says, page, "was not over");
+  keep_vector("nothing.en", page);
 }
 
 TEST_F(Documents, are_made_of_whatever_somebody_asks_for) {
@@ -206,10 +206,119 @@ TEST_F(Documents, are_made_of_whatever_somebody_asks_for) {
     if (one.name == "record") {
       EXPECT_PRED2(says, chinese, "<dt>更新，机构资料，名称</dt><dd><q>Provider &amp; Sons</q>");
     }
-    if (!is_renewed()) continue;
-    write_text(paths::source(kVectors + one.name + ".en.html"), page);
-    write_text(paths::source(kVectors + one.name + ".zh.html"), chinese);
+    EXPECT_PRED2(says, page, one.name == "account" ? "circula-document-1" : "circula-document-2");
   }
+}
+
+// The provider holds a title that is valid through 2023. It transfers 30% of right O in the last second of 10 June, and
+// 20% in the first second of 11 June. The ledger ends on 31 July.
+class DatedProofs : public Documents {
+ protected:
+  void SetUp() override {
+    using namespace ledger::testing;
+    asset_ = registered(chain, "provider", asset_body("Clinics"));
+    id_ = ledger::object_text(ledger::ObjectKind::kAsset, asset_);
+    chain.must(chain.notice_spec(asset_));
+    go_to("2023-05-01");
+    const NamedShares all{{"provider", 1'000'000}};
+    auto issue = issue_body(chain, asset_, all, all, all);
+    issue.mutable_issue()->set_valid_to_s(ledger::parse_time("2024-01-01").value());
+    chain.must(spec("registrar", kCertify, issue));
+    transfer("2023-06-10T23:59:59+08:00", "vendor-b", 300'000);
+    june_height_ = std::to_string(chain.ledger().position().height);
+    transfer("2023-06-11", "buyer", 200'000);
+    go_to("2023-07-31T12:00:00+08:00");
+    chain.fund("buyer", 1);
+    backend.finalise();
+  }
+  void go_to(std::string_view time) {
+    chain.set_time_ms(ledger::ledger_ms(ledger::parse_time(time).value()));
+  }
+  void transfer(std::string_view time, const std::string& to, std::uint32_t ppm) {
+    using namespace ledger::testing;
+    go_to(time);
+    chain.must(with_registrar(
+        chain, spec("provider.cdo", kRights, transfer_body(chain, asset_, "provider", {{to, ppm}}, ppm),
+                    {to + ".cdo"})));
+  }
+  std::string extract(const std::string& as_of, const std::string& language = "en") {
+    return page_of({"history", id_, "--right", "O", "--as-of", as_of, "--lang", language});
+  }
+  // The shares that `verify` reports, ascending.
+  std::vector<std::int64_t> shares_in(const std::string& file) {
+    const auto answer = boost::json::parse(verify(file, {"--json"}).out);
+    std::vector<std::int64_t> shares;
+    for (const auto& holder : answer.at_pointer("/proven/holders").as_array())
+      shares.push_back(holder.at("ppm").as_int64());
+    std::ranges::sort(shares);
+    return shares;
+  }
+  std::string output_of(std::vector<std::string> words) {
+    words.insert(words.end(), {"--home", scratch_ / "home", "--url", server->origin(), "--policy", policy_});
+    return run(words).out;
+  }
+
+  const std::vector<std::int64_t> june_{300'000, 700'000}, july_{200'000, 300'000, 500'000};
+  ledger::ShortId asset_{};
+  std::string id_, june_height_;
+};
+
+TEST_F(DatedProofs, show_their_date_and_its_holders) {
+  const std::string page = extract("2023-06-10");
+  EXPECT_PRED2(says, page,
+               "As of <time>2023-06-10 24:00</time>, the right to operate <q>Clinics</q> was held by");
+  EXPECT_FALSE(says(page, "<q>buyer</q>"));
+  EXPECT_PRED2(says, verify(page).out, "as of 2023-06-10 24:00");
+  EXPECT_EQ(shares_in(page), june_);
+  EXPECT_EQ(shares_in(extract("2023-06-10T23:59:59+08:00")), june_);
+  EXPECT_EQ(shares_in(extract("2023-06-11T00:00:00+08:00")), july_);
+  EXPECT_EQ(shares_in(extract(june_height_)), june_);
+  EXPECT_PRED2(says, extract("2023-04-30"), "had no holders yet");
+  keep_vector("june.en", page);
+  keep_vector("height.zh", extract(june_height_, "zh"));
+  keep_vector("early.en", extract("2023-04-30T10:00:00+08:00"));
+}
+
+TEST_F(DatedProofs, never_claim_a_date_after_their_block) {
+  const std::string page = extract("2023-12-24");
+  EXPECT_PRED2(says, page, "As of <time>2023-07-31 12:00</time>");
+  EXPECT_FALSE(says(page, "2023-12-24"));
+  EXPECT_PRED2(says, verify(page).out, "later than this proof and is not proven");
+  EXPECT_PRED2(says, output_of({"title", id_, "--as-of", "2023-12-24"}),
+               "has not reached the end of 2023-12-24");
+  keep_vector("future.en", page);
+
+  std::string absence = output_of({"proof", "asset/" + std::string(32, '0'), "--height", "1"});
+  const std::string asked = R"("height": "1")";
+  absence.replace(absence.find(asked), asked.size(), R"("height": "999")");
+  EXPECT_PRED2(says, verify(absence).out, "there is none as of 2023-07-31T12:00:00+08:00");
+}
+
+TEST_F(DatedProofs, of_one_event_show_holders_only_if_nothing_changed_later) {
+  const std::string june = output_of({"proof", id_, "--right", "O", "--before", "2023-06-11"});
+  EXPECT_PRED2(says, verify(june).out, "does not prove the holders");
+  ASSERT_EQ(verify(june, {"-o", scratch_ / "partial.html"}).exit, 0);
+  keep_vector("partial.en", read_text(scratch_ / "partial.html"));
+  EXPECT_EQ(shares_in(output_of({"proof", id_, "--right", "O", "--before", "2023-07-01"})), july_);
+}
+
+TEST_F(DatedProofs, judge_the_certificate_at_their_date) {
+  go_to("2024-02-01");
+  chain.fund("buyer", 1);
+  backend.finalise();
+  EXPECT_PRED2(says, extract("2023-12-31"), "was held by");
+  EXPECT_PRED2(says, extract("2024-01-01"), "was last held by");
+  keep_vector("last-day.en", extract("2023-12-31"));
+}
+
+TEST_F(DatedProofs, and_all_other_views_show_the_last_valid_day) {
+  const std::string page = page_of({"history", id_});
+  for (const std::string& text : {page, verify(page).out, output_of({"title", id_}), output_of({"show", id_}),
+                                  output_of({"history", id_})}) {
+    EXPECT_PRED2(says, text, "in force until 2023-12-31");
+    EXPECT_FALSE(says(text, "2024-01-01")) << text;
+  }
+  keep_vector("asset.en", page);
 }
 
 TEST(AuditDocuments, tell_the_checkpoint_from_what_the_auditor_says) {
@@ -227,10 +336,6 @@ TEST(AuditDocuments, tell_the_checkpoint_from_what_the_auditor_says) {
   const CommandRun told = run({"verify", file, "--policy", policy, "--home", scratch / "none"});
   EXPECT_EQ(told.exit, 0) << told.out;
   EXPECT_PRED2(says, told.out, "It does not show that the report is true");
-  if (is_renewed()) {
-    write_text(paths::source(kVectors + "audit.en.html"), page);
-    write_text(paths::source(kVectors + "audit.policy.txt"), read_text(policy));
-  }
 }
 
 TEST_F(Documents, are_not_made_of_what_is_not_there) {
@@ -254,8 +359,7 @@ TEST(DocumentVectors, are_what_this_program_makes) {
     const ChosenPolicy policy{ledger::read_policy(read_text(policy_file)).value(), policy_file};
     const std::string page = read_text(file.path().string());
     const std::string made = made_again(page, policy);
-    if (is_renewed() && !made.empty()) write_text(file.path().string(), made);
-    EXPECT_TRUE(made == page) << file.path() << ": if the change is meant, run this with CIRCULA_RENEW=1";
+    EXPECT_TRUE(made == page) << file.path();
   }
   EXPECT_GT(pages, 8U);
 }

@@ -299,7 +299,7 @@ TEST_F(VerifiedFiles, history_and_show_tell_rights_as_they_are) {
   }
   // A day that is named counts whole, and the answer says when it ends.
   const CommandRun before = ask({"history", id, "--right", "O", "--as-of", day_before});
-  EXPECT_PRED2(has, before.out, "as of " + day_before + ", until ");
+  EXPECT_PRED2(has, before.out, "as of the end of " + day_before);
   EXPECT_PRED2(has, before.out, " is in force until ");
 }
 
@@ -310,7 +310,7 @@ TEST_F(VerifiedFiles, history_says_that_a_certificate_has_ended) {
   (void)receipt();  // a block of that time
   const CommandRun told = ask({"history", id, "--right", "O"});
   EXPECT_EQ(told.exit, 0) << told.err;
-  EXPECT_PRED2(has, told.out, " ENDED at " + ledger::format_time(state->valid_to_s()));
+  EXPECT_PRED2(has, told.out, " ENDED after " + ledger::format_time(state->valid_to_s()));
   EXPECT_PRED2(has, told.out, "last holders");
 }
 

@@ -66,6 +66,9 @@ export class Names {
     const key = contentAs(KeyState, content);
     if (key) this.#owners.set(id, key.oid);
     const certificate = contentAs(CertificateState, content);
-    if (certificate) this.#certificates.set(id, { ...certificate, number: id, atMs: block.time_ms });
+    // An older proof must not hide a later revocation.
+    const isNewest = block.time_ms >= (this.#certificates.get(id)?.atMs ?? 0n);
+    if (certificate && isNewest)
+      this.#certificates.set(id, { ...certificate, number: id, atMs: block.time_ms });
   }
 }

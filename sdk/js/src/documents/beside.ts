@@ -1,10 +1,12 @@
 // What the proofs in a document show beside the answer: what organisations and objects are called, whose keys are whose,
 // whether certificates stand, and when events were posted.
+
 import { toHex } from "../crypto/bytes.ts";
 import { AssetState, CertificateState, KeyState, OrgState, ProductState } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { objectText } from "../values/object_id.ts";
+import type { DocumentVersion } from "./parts.ts";
 import type { Values } from "./texts.ts";
 import { visibleText } from "./visible_text.ts";
 
@@ -15,12 +17,17 @@ export interface Certificate extends CertificateState {
 }
 
 export class Beside {
+  readonly version: DocumentVersion;
   readonly timesMs = new Map<bigint, bigint>();
   readonly #organisations = new Map<string, string>();
   /** By the id without its prefix, which says whether it is an asset's or a product's. */
   readonly #objects = new Map<string, { readonly id: string; readonly title: string }>();
   readonly #keys = new Map<string, string>();
   readonly #certificates = new Map<string, Certificate>();
+
+  constructor(version: DocumentVersion) {
+    this.version = version;
+  }
 
   /** Of several proofs about the same the last counts. */
   add(facts: BundleFacts): void {

@@ -1,5 +1,6 @@
 // A document for people: one HTML page, with the proofs of all that it says inside. The whole file follows from its proofs
 // and its language, so whoever has it makes it again, and compares every character (docs/proofs.md).
+import { cutoffOf } from "../content/dated.ts";
 import { statementOf } from "../content/statement.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";
 import type { AcceptedCheckpoint } from "../crypto/policy.ts";
@@ -11,10 +12,10 @@ import { accountValues } from "./account_sheet.ts";
 import { auditValues } from "./audit_sheet.ts";
 import type { Beside } from "./beside.ts";
 import { incomeValues } from "./income_sheet.ts";
-import type { DocumentParts } from "./parts.ts";
+import type { DocumentParts, DocumentVersion } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { subjectValues } from "./subject_sheet.ts";
-import { dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
+import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
 import { certificateValues, rightValues } from "./title_sheets.ts";
 
 /** What one of its proofs shows; that of an audit shows the checkpoint alone. */
@@ -22,7 +23,7 @@ export type DocumentProof = BundleFacts | ReceiptFacts | CheckpointFacts;
 
 /** `proven` is what the proofs of the parts show, in their order. E_PROOF when no ledger can have written that. */
 export function documentPage(
-  { language, proofs, report, details }: DocumentParts,
+  { version, language, proofs, report, details }: DocumentParts,
   proven: readonly DocumentProof[],
   beside: Beside,
 ): string {
@@ -40,12 +41,18 @@ export function documentPage(
     ...inLanguage(language),
     title: sheets[0]?.title,
     date: sheets[0]?.date,
+    version: String(version),
     style,
     sheets,
     proofs: isAudit ? [] : proofs.map(base64),
     ...(isAudit && { audit: { checkpoint: base64(proofs[0] ?? ""), report: base64(report) } }),
     details: base64(details),
   });
+}
+
+/** Statements stay at version 1, which release 0.2.0 can verify. */
+export function versionFor(proven: readonly BundleFacts[]): DocumentVersion {
+  return proven.every((facts) => statementOf(facts) && (facts.value || !cutoffOf(facts).unreached)) ? 1 : 2;
 }
 
 /** The name of a template, and what it is filled in with. */
@@ -74,7 +81,22 @@ function sheet(
 function bundleSheet(facts: BundleFacts, beside: Beside, language: DocumentLanguage) {
   const { block, checkpoint } = facts;
   const [kind, values] = templateOf(facts, beside, language);
-  return { ...sheet(kind, values, block.time_ms, checkpoint, language), height: String(block.height) };
+  const { beforeMs, height, unreached } = beside.version === 1 ? {} : cutoffOf(facts);
+  const filledIn = sheet(
+    kind,
+    unreached ? { ...values, open: true } : values,
+    block.time_ms,
+    checkpoint,
+    language,
+  );
+  if (beforeMs !== undefined) {
+    filledIn.as_of = cutoffText(beforeMs);
+    filledIn.date = filledIn.as_of.slice(0, 10);
+  } else if (height !== undefined) {
+    filledIn.as_of = `${word(language, "cutoffs", "block")} ${height}`;
+    filledIn.date = filledIn.as_of;
+  }
+  return { ...filledIn, height: String(block.height) };
 }
 
 /** By the clocks of the voters. */
@@ -90,8 +112,8 @@ function templateOf(facts: BundleFacts, beside: Beside, language: DocumentLangua
   if (statement?.of === "income") return ["income", incomeValues(facts, statement, beside, language)];
   if (statement?.of === "account") return ["account", accountValues(facts, statement, beside, language)];
   const isWhole = question.ask === "value" || question.ask === "history";
-  if (subject.startsWith("right/") && value && isWhole)
-    return ["right", rightValues(facts, beside, language)];
+  if (subject.startsWith("right/") && value && (isWhole || beside.version > 1))
+    return [isWhole ? "right" : "extract", rightValues(facts, beside, language)];
   const certificate =
     subject.startsWith("certificate/") && question.ask === "value" && certificateValues(facts, beside);
   return certificate ? ["certificate", certificate] : ["subject", subjectValues(facts, beside, language)];

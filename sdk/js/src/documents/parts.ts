@@ -2,7 +2,10 @@
 import { fromBase64, textOf } from "../crypto/bytes.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 
+export type DocumentVersion = 1 | 2;
+
 export interface DocumentParts {
+  readonly version: DocumentVersion;
   readonly language: DocumentLanguage;
   /** Receipts and bundles, each as a file has it; of an audit the checkpoint at which it ended. */
   readonly proofs: readonly string[];
@@ -12,14 +15,16 @@ export interface DocumentParts {
   readonly details: string;
 }
 
-const proofsMax = 100;
-const partsBegin = '<template id="proofs">\ncircula-document-1 ';
+export const proofsMax = 100;
+const partsBegin = '<template id="proofs">\ncircula-document-';
 
 /** Undefined when there is no proof inside that can be read. */
 export function readDocument(page: string): DocumentParts | undefined {
   const begin = page.lastIndexOf(partsBegin);
   if (begin < 0) return undefined;
-  const [language, ...lines] = page.slice(begin + partsBegin.length).split("\n");
+  const [head = "", ...lines] = page.slice(begin + partsBegin.length).split("\n");
+  if (!/^[12] /.test(head)) return undefined;
+  const version = head.startsWith("1") ? 1 : 2;
   const last = lines.findIndex((line) => line.startsWith("details "));
   const parts = lines.slice(0, last + 1).map((line) => {
     const [word = "", base64 = ""] = line.split(" ", 2);
@@ -29,10 +34,10 @@ export function readDocument(page: string): DocumentParts | undefined {
   const texts = parts.flatMap(({ text }) => (text === undefined ? [] : [text]));
   const details = texts.pop();
   if (details === undefined || texts.length + 1 < parts.length || texts.length > proofsMax) return undefined;
-  const spoken = language === "zh" ? "zh" : "en";
+  const spoken = head.slice(2) === "zh" ? "zh" : "en";
   const order = parts.map(({ word }) => word).join(" ");
-  if (/^(proof )+details$/.test(order)) return { language: spoken, proofs: texts, details };
+  if (/^(proof )+details$/.test(order)) return { version, language: spoken, proofs: texts, details };
   const [checkpoint = "", report = ""] = texts;
   if (order !== "checkpoint report details") return undefined;
-  return { language: spoken, proofs: [checkpoint], report, details };
+  return { version, language: spoken, proofs: [checkpoint], report, details };
 }

@@ -6,7 +6,8 @@ import { amountText } from "../values/amount.ts";
 import { parseObjectId } from "../values/object_id.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
 import { LedgerError } from "../values/problem.ts";
-import { type DocumentLanguage, fieldWord, wordOr } from "../values/words.ts";
+import { endInstantText } from "../values/time.ts";
+import { type DocumentLanguage, fieldWord, isExclusiveEnd, wordOr } from "../values/words.ts";
 import { isJsonObject, type Json, type JsonObject } from "../wire/json_text.ts";
 import { toView } from "../wire/view.ts";
 import type { Beside } from "./beside.ts";
@@ -36,12 +37,13 @@ export function rowsOf(
 ): Values[] {
   const comma = language === "zh" ? "，" : ", ";
   const inObject = (object: JsonObject, before: string): Values[] =>
-    Object.entries(object).flatMap(([name, value]) =>
+    Object.entries(object).flatMap(([name, value]) => {
       // "created_at" has the time of "created_at_ms".
-      /_m?s$/.test(name) && Object.hasOwn(object, name.replace(/_m?s$/, ""))
-        ? []
-        : inValue(name, value, before),
-    );
+      if (/_m?s$/.test(name) && Object.hasOwn(object, name.replace(/_m?s$/, ""))) return [];
+      const endS = beside.version > 1 && isExclusiveEnd(name) && object[`${name}_s`];
+      if (typeof endS !== "string") return inValue(name, value, before);
+      return [{ field: before + fieldWord(language, name), text: endInstantText(BigInt(endS)) }];
+    });
   const inValue = (name: string, value: Json | undefined, before: string, place = ""): Values[] => {
     if (Array.isArray(value)) return value.flatMap((one, at) => inValue(name, one, before, ` ${at + 1}`));
     if (isJsonObject(value)) return inObject(value, before + fieldWord(language, name) + place + comma);

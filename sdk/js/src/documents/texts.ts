@@ -2,7 +2,7 @@
 import mustache from "mustache";
 import { style, templates } from "../generated/documents.ts";
 import { amountText } from "../values/amount.ts";
-import { timeText, timeTextMs } from "../values/time.ts";
+import { endInstantText, isMidnight, timeText, timeTextMs } from "../values/time.ts";
 
 export type Template = keyof typeof templates;
 /** Texts, true and false, lists and objects. */
@@ -40,6 +40,13 @@ export const dayText = (ms: bigint) => timeTextMs(ms).slice(0, 10);
 export const dayOfSeconds = (seconds: bigint) => timeText(seconds).slice(0, 10);
 /** "2023-05-01 18:40" */
 export const minuteText = (ms: bigint) => timeTextMs(ms).slice(0, 16).replace("T", " ");
+
+/** "2023-06-10 24:00" for midnight; otherwise the last millisecond included. */
+export function cutoffText(beforeMs: bigint): string {
+  return isMidnight(beforeMs)
+    ? endInstantText(beforeMs / 1000n)
+    : timeTextMs(beforeMs > 0n ? beforeMs - 1n : 0n);
+}
 
 /** Days; or moments, when one of them begins within a day. The second one is not in the period. */
 export function periodValues(fromMs: bigint, toMs: bigint): Values {

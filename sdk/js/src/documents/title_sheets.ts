@@ -1,29 +1,31 @@
 // Who holds a right, and whether a certificate stands.
-import { chainOfTitle, type TitleChange } from "../content/title.ts";
-import { CertificateState, type Holder, RightState } from "../generated/messages.ts";
+import { cutoffOf, hasEndedBy, provenHolders } from "../content/dated.ts";
+import type { TitleChange } from "../content/title.ts";
+import { CertificateState, type Holder } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { objectText } from "../values/object_id.ts";
+import { lastValidText } from "../values/time.ts";
 import { type DocumentLanguage, word } from "../values/words.ts";
 import { type Beside, type Certificate, isInForce, isRevoked } from "./beside.ts";
 import { objectOf } from "./subject_sheet.ts";
-import { dayOfSeconds, dayText, minuteText, shareText, type Values } from "./texts.ts";
+import { cutoffText, dayOfSeconds, dayText, minuteText, shareText, type Values } from "./texts.ts";
 
-export function rightValues(
-  { subject, question, value, events }: BundleFacts,
-  beside: Beside,
-  language: DocumentLanguage,
-): Values {
+export function rightValues(facts: BundleFacts, beside: Beside, language: DocumentLanguage): Values {
+  const { subject, block } = facts;
   const object = objectOf(subject);
-  const changes = question.ask === "history" ? chainOfTitle(events) : [];
-  const state = value && contentAs(RightState, value.content);
-  const holders = question.ask === "history" ? changes.at(-1)?.after : state?.holders;
+  const { holders, changes } = provenHolders(facts);
+  const cutoff = cutoffOf(facts);
+  const time = cutoff.beforeMs === undefined ? minuteText(block.time_ms) : cutoffText(cutoff.beforeMs);
   const certificate = beside.certificateOf(object);
   return {
     object: beside.named(object),
     right: word(language, "rights", subject.slice(-1)),
     holders: holderList(holders ?? [], beside),
-    over: certificate !== undefined && !isInForce(certificate),
+    over: certificate !== undefined && hasEndedBy(certificate, certificate.atS * 1000n, cutoff),
+    ...(cutoff.height === undefined ? { time } : { block: String(cutoff.height) }),
+    unproven: !holders,
+    held: holders !== undefined && holders.length > 0,
     ...(certificate && { certificate: standing(certificate, beside) }),
     has_changes: changes.length > 0,
     changes: changes.map((change) => changeValues(change, beside, language)),
@@ -74,7 +76,7 @@ function standing(certificate: Certificate, beside: Beside): Values {
     number,
     registrar: beside.named(registrar),
     issued: dayOfSeconds(issued_at_s),
-    until: dayOfSeconds(valid_to_s),
+    until: beside.version === 1 ? dayOfSeconds(valid_to_s) : lastValidText(valid_to_s),
     in_force: isInForce(certificate),
     revoked: isRevoked(certificate),
     revoked_on: dayOfSeconds(revoked_at_s),

@@ -30,7 +30,7 @@ const proofs: Readonly<Record<string, ProofRow>> = {
   "circula-voters-1": { kind: "voters", name: "a list of voters", bytesMax: 64 * mebibyte },
 };
 const logProof: ProofRow = { kind: "tlog-proof", name: "a tlog-proof", bytesMax: tlogProofBytesMax };
-const documentFormat = "circula-document-1";
+const documentFormat = /circula-document-[12]/;
 const document: ProofRow = { kind: "document", name: "a document", bytesMax: 128 * mebibyte };
 const checkpoint: ProofRow = { kind: "checkpoint", name: "a checkpoint", bytesMax: noteBytesMax };
 
@@ -73,7 +73,7 @@ function recognise(head: string): ProofRow | Exclude<GivenFile, { kind: ProofKin
   const proof = proofs[format];
   if (proof) return proof;
   if (head.startsWith(tlogProofFirstLine)) return logProof;
-  if (head.startsWith("<") && head.includes(documentFormat)) return document;
+  if (head.startsWith("<") && documentFormat.test(head)) return document;
   // A signed note with a tree's size in its second line.
   if (/^[^\n]*\n\d+\n/.test(head) && head.includes("\n\n\xe2\x80\x94 ")) return checkpoint;
   if (head === "") return { reason: "other", advice: "The file is empty: ask for it again." };

@@ -23,3 +23,8 @@ export function fieldWord(language: DocumentLanguage, name: string): string {
 export function termWord(language: DocumentLanguage, name: string): string {
   return wordOr(language, "terms", name, name.replaceAll("_", " "));
 }
+
+/** Whether a time field of this name, such as "valid_to", is the first instant after a validity period or deadline. */
+export function isExclusiveEnd(name: string): boolean {
+  return words.ends.some((end) => end === name);
+}

@@ -30,7 +30,7 @@ export function verifyDocument(
   const text = page.replaceAll("\r\n", "\n");
   const parts = readDocument(text);
   if (!parts) return refused([], "form", "there is no proof inside it that can be read", "damaged");
-  const beside = new Beside();
+  const beside = new Beside(parts.version);
   const found = parts.proofs.map(verifyProof);
   const bad = found.find(({ facts }) => !facts);
   if (bad) {

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { changesIn } from "../../src/documents/changes.ts";
+import { readDocument } from "../../src/documents/parts.ts";
 import { visibleText } from "../../src/documents/visible_text.ts";
-import { verify } from "../../src/index.ts";
+import { makeDocument, verify } from "../../src/index.ts";
 
 const vector = (name: string) =>
   readFileSync(new URL(`../../../../tests/vectors/documents/${name}`, import.meta.url), "utf8");
@@ -19,6 +20,37 @@ test.each([...pages, "nothing.en.html"])(
     expect(found).toMatchObject({ kind: "document", verified: true, contradicts: false });
   },
 );
+
+const version2 = [
+  "asset.en",
+  "early.en",
+  "future.en",
+  "height.zh",
+  "june.en",
+  "last-day.en",
+  "nothing.en",
+  "partial.en",
+];
+
+test.each([...version2.map((name) => `${name}.v2.html`), "income.en.html"])(
+  "%s is verified and rendered as the command line does",
+  (name) => {
+    const page = vector(name);
+    expect(verify(page, policy).verified).toBe(true);
+    const { proofs = [], details = "", language = "en" } = readDocument(page) ?? {};
+    expect(makeDocument(proofs, details, policy, language)).toBe(page);
+  },
+);
+
+test("a dated proof cannot be moved past a change of holders", () => {
+  const [proof = ""] = readDocument(vector("june.en.v2.html"))?.proofs ?? [];
+  const ms = (day: string) => `"to_ms": "${Date.parse(`${day}T00:00:00+08:00`)}"`;
+  const moved = proof
+    .replace(ms("2023-06-11"), ms("2023-06-10"))
+    .replace("before 2023-06-11", "before 2023-06-10");
+  expect(verify(moved, policy).steps.at(-1)).toMatchObject({ name: "range", ok: false });
+  expect(() => makeDocument([moved], "", policy, "en")).toThrow("not a verified bundle");
+});
 
 test("of an audit the checkpoint is proven, and the report is what the page says", () => {
   const page = vector("audit.en.html");

@@ -1,0 +1,38 @@
+#include "cli/read/title_restriction.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/read/subject_words.h"
+#include "cli/shell/quoted_text.h"
+
+namespace circula::cli {
+
+Result<std::string> add_restriction(NodeClient& client, Names& names, const std::string& path,
+                                    boost::json::object& answer) {
+  const bool can_be_sold =
+      path.starts_with("asset/") || path.starts_with("product/") || path.starts_with("listing/");
+  if (!can_be_sold || std::ranges::count(path, '/') != 1) return std::string();
+  const auto response = client.get("/v1/restrictions?of=" + path);
+  if (!response && response.error().code == Code::E_NO_ROUTE)
+    return std::string("Inherited restrictions are unknown: this node is older than version 0.3.0.\n");
+  if (!response) return response.error();
+  const boost::json::array& found = array_at(*response, "restrictions");
+  if (found.empty()) return std::string();
+  const boost::json::object& restriction = object_in(found.front());
+  answer["restriction"] = restriction;
+  const std::string ending = ". It cannot be sold (reported by the node, unverified).\n";
+  const boost::json::object& freeze = object_at(restriction, "freeze");
+  if (freeze.empty())
+    return "Currently BLOCKED, " + code_text(text_at(restriction, "code")) + ": " +
+           quoted_text(text_at(restriction, "detail")) + ending;
+  const NameOf name_of = names_for_people(names);
+  const auto* inherited = freeze.if_contains("inherited");
+  const std::string source = inherited != nullptr && *inherited == boost::json::value(true)
+                                 ? " through its source " + name_of(text_at(freeze, "target"))
+                                 : "";
+  return "Currently FROZEN" + source + " by order " + code_text(text_at(freeze, "reg_order")) + " of " +
+         name_of(text_at(freeze, "regulator")) + ending;
+}
+
+}  // namespace circula::cli

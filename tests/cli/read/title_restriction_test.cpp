@@ -1,0 +1,115 @@
+// Inherited restrictions, from the ledger's checks through the API to the commands.
+#include <gtest/gtest.h>
+
+#include "ledger/restrictions.h"
+#include "ledger/values/calendar.h"
+#include "tests/cli/command_run.h"
+#include "tests/ledger/scratch_directory.h"
+#include "tests/node/api_server.h"
+
+namespace circula::cli::testing {
+namespace {
+
+class Restrictions : public node::testing::ApiServer {
+ protected:
+  static constexpr std::uint16_t kRegOrderType = 33;
+  static constexpr std::int64_t kPriceMinor = 10'000;
+
+  Restrictions() : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED, .rules = 2}) {
+    sale_ =
+        chain.put_on_sale("provider", "roads", kPriceMinor, ledger::testing::all_to(chain.oid("provider")));
+    source_ = ledger::short_id(
+        chain.read<ledger::proto::ProductVersionState>(ledger::product_key(sale_.product, 1))->ancestors(0));
+  }
+  ledger::ShortId freeze_source(bool with_products) {
+    ledger::proto::RegOrder body;
+    ledger::proto::RegFreeze& freeze = *body.mutable_freeze();
+    freeze.set_subject(std::string(source_.text()));
+    freeze.set_with_products(with_products);
+    freeze.set_reason("inquiry");
+    *freeze.mutable_document() = ledger::testing::data_digest("order");
+    return chain.made_by(ledger::testing::spec("regulator", kRegOrderType, body));
+  }
+  // "kind code" of each restriction. The listing's code must be the outcome of a real purchase order.
+  std::string reported() {
+    const std::string outcome =
+        ledger::testing::outcome(chain, chain.order_spec("buyer", sale_.listing, kPriceMinor, 1, 1, 1000));
+    backend.finalise();
+    const auto response = get("/v1/restrictions?of=" + ledger::asset_key(source_) + "," +
+                              ledger::product_key(sale_.product) + "," + ledger::listing_key(sale_.listing))
+                              .json();
+    std::string all, of_listing = "E_OK";
+    for (const auto& one : response.at("restrictions").as_array()) {
+      const std::string kind = node::testing::text(one, "kind"), code = node::testing::text(one, "code");
+      all += (all.empty() ? "" : ", ") + kind + " " + code;
+      if (kind == "listing") of_listing = code;
+    }
+    EXPECT_EQ(of_listing, outcome);
+    return all;
+  }
+  void expect_commands_print(const std::string& part) {
+    const ledger::test::ScratchDirectory scratch;
+    for (const char* command : {"title", "show", "history"}) {
+      const CommandRun shown = run({command, ledger::object_text(ledger::ObjectKind::kProduct, sale_.product),
+                                    "--home", scratch / "home", "--url", server->origin()});
+      EXPECT_NE(shown.out.find(part), std::string::npos) << command << ": " << shown.out << shown.err;
+    }
+  }
+
+  ledger::testing::OnSale sale_;
+  ledger::ShortId source_{};
+};
+
+TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
+  EXPECT_EQ(reported(), "");
+  freeze_source(false);
+  EXPECT_EQ(reported(), "asset E_FROZEN");
+  const ledger::ShortId order = freeze_source(true);
+  EXPECT_EQ(reported(), "asset E_FROZEN, product E_FROZEN, listing E_FROZEN");
+  expect_commands_print("FROZEN through its source");
+  expect_commands_print(ledger::object_text(ledger::ObjectKind::kRegOrder, order));
+
+  ledger::proto::RegOrder lift;
+  lift.mutable_unfreeze()->set_reg_order(std::string(order.text()));
+  lift.mutable_unfreeze()->set_reason("closed");
+  chain.must(ledger::testing::spec("regulator", kRegOrderType, lift));
+  EXPECT_EQ(reported(), "asset E_FROZEN");
+}
+
+TEST_F(Restrictions, include_a_revoked_source) {
+  chain.must(
+      ledger::testing::spec("registrar", ledger::testing::kCertify, ledger::testing::revoke_body(source_)));
+  EXPECT_EQ(reported(), "product E_NOT_CERTIFIED, listing E_NOT_CERTIFIED");
+  expect_commands_print("BLOCKED, E_NOT_CERTIFIED");
+}
+
+TEST_F(Restrictions, include_a_listing_that_outlived_its_certificate) {
+  chain.set_time_ms(ledger::ledger_ms(
+      chain.read<ledger::proto::ProductState>(ledger::product_key(sale_.product))->valid_to_s()));
+  EXPECT_EQ(reported(), "listing E_NOT_CERTIFIED");
+}
+
+TEST_F(Restrictions, refuse_invalid_requests) {
+  const std::string product = ledger::product_key(sale_.product), route = "/v1/restrictions?of=";
+  std::string most = product;
+  for (int count = 1; count < 25; ++count) most += "," + product;
+  EXPECT_EQ(get(route + most).status, 200);
+  for (const std::string& list :
+       {std::string(), std::string("order/or-000000"), product + "/1", most + "," + product})
+    EXPECT_EQ(get(route + list).code(), "E_REQUEST") << list;
+  EXPECT_EQ(get(route + ledger::listing_key(sale_.product)).code(), "E_NOT_FOUND");
+}
+
+TEST_F(Restrictions, are_unknown_when_a_source_cannot_be_read) {
+  const auto read = [&](const ledger::SubjectKey& key) -> ledger::Result<std::optional<ledger::Subject>> {
+    if (key == ledger::title_key(source_)) return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "damaged");
+    return backend.subject(key);
+  };
+  const std::vector keys{ledger::product_key(sale_.product)};
+  const auto found = ledger::find_restrictions(chain.genesis(), read, chain.time_ms(), keys);
+  ASSERT_FALSE(found);
+  EXPECT_EQ(found.error().code, ledger::Code::E_STORAGE_CORRUPT);
+}
+
+}  // namespace
+}  // namespace circula::cli::testing
