@@ -37,8 +37,18 @@ export function moment(ms: Milliseconds): string {
 
 /** Of a moment that is too late: "31 May 2026", of the midnight after it, and else the moment. */
 export function lastMoment(tooLateMs: number): string {
-  return (tooLateMs + offsetMs) % 86_400_000 === 0 ? day(tooLateMs - 1) : moment(tooLateMs);
+  return isMidnight(tooLateMs) ? day(tooLateMs - 1) : moment(tooLateMs);
 }
+
+/** The same for an exclusive end in seconds, such as `valid_to_s`. */
+export const lastValid = (endS: string | bigint) => lastMoment(Number(endS) * 1000);
+
+/** An exclusive end for use beside any label: "31 May 2026, 24:00". */
+export function endInstant(endMs: number): string {
+  return isMidnight(endMs) ? moment(endMs - 1).replace("23:59", "24:00") : moment(endMs);
+}
+
+const isMidnight = (ms: number) => (ms + offsetMs) % 86_400_000 === 0;
 
 /** "November 2026", of "2026-11" */
 export function month(yearAndMonth: string): string {

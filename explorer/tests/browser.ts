@@ -85,12 +85,14 @@ interface ServedPages extends Pages {
   close(): Promise<void>;
 }
 
+const defaults: Answers = { "/v1/restrictions": { restrictions: [] } };
+
 async function servePages(folder: string): Promise<ServedPages> {
   let answers: Answers = {};
   const server = createServer(async (request, response) => {
     const { url = "/" } = request;
     const path = url.split("?")[0] as string;
-    const known = answers[url] ?? answers[path];
+    const known = answers[url] ?? answers[path] ?? defaults[path];
     const answer =
       (typeof known === "function" ? known(new URLSearchParams(url.split("?")[1])) : known) ??
       (path.startsWith("/v1/") ? problem(404, "E_NOT_FOUND") : undefined);

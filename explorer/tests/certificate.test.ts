@@ -4,7 +4,7 @@ import { nodes, status, subject } from "./answers.ts";
 import { barriers, describePages } from "./browser.ts";
 
 const recorded = (name: string) => readFileSync(new URL(`recorded/${name}`, import.meta.url), "utf8");
-const seconds = (day: string) => String(Date.parse(`${day}T09:00:00+08:00`) / 1000);
+const seconds = (day: string) => String(Date.parse(`${day}T00:00:00+08:00`) / 1000);
 const fields = {
   asset: "as-7k2m",
   registrar: "91990000000000008X",
@@ -13,10 +13,13 @@ const fields = {
   revoked: false,
   revoked_at_s: "0",
 };
-const rights = { rights: ["holding", "use"], national_no: "", remarks: [], reg_orders: [] };
+const rights = { rights: ["holding", "use"], national_no: "", remarks: [] };
 
-function answers(certificate: object, title: object) {
+function answers(certificate: object, restriction?: object) {
   return {
+    "/v1/restrictions": {
+      restrictions: restriction ? [{ kind: "asset", id: "as-7k2m", ...restriction }] : [],
+    },
     "/v1/status": status,
     "/v1/nodes": nodes,
     "/v1/clock": { ledger_time_ms: status.ledger_time_ms },
@@ -25,7 +28,7 @@ function answers(certificate: object, title: object) {
       ...certificate,
     }),
     "/v1/subjects/asset/as-7k2m": subject("asset/7k2m", { description: { title: "Tide tables" } }),
-    "/v1/subjects/title/as-7k2m": subject("title/7k2m", { ...rights, ...title }),
+    "/v1/subjects/title/as-7k2m": subject("title/7k2m", rights),
     "/v1/subjects/org/91990000000000008X": subject("org/91990000000000008X", {
       profile: { name: "Coast Registrar" },
     }),
@@ -33,8 +36,8 @@ function answers(certificate: object, title: object) {
 }
 
 describePages("a certificate", (pages) => {
-  const sentence = async (certificate: object, title: object = {}) => {
-    const page = await pages.open("#/certificate/R1-2026-000007-M", answers(certificate, title), {
+  const sentence = async (certificate: object, restriction?: object) => {
+    const page = await pages.open("#/certificate/R1-2026-000007-M", answers(certificate, restriction), {
       width: 390,
     });
     const said = await page.locator("h1").innerText();
@@ -43,17 +46,18 @@ describePages("a certificate", (pages) => {
   };
 
   test("says whether it is valid by the ledger's time", async () => {
-    expect(await sentence({})).toBe("This certificate is valid until 4 January 2029.");
-    expect(await sentence({ valid_to_s: seconds("2026-12-22") })).toContain("ended on 22 December 2026");
+    expect(await sentence({})).toBe("This certificate is valid until 3 January 2029.");
+    expect(await sentence({ valid_to_s: seconds("2026-12-22") })).toContain("ended on 21 December 2026");
     const revoked = { revoked: true, revoked_at_s: seconds("2026-03-01") };
     expect(await sentence(revoked)).toContain("revoked on 1 March 2026");
-    expect(await sentence({}, { reg_orders: ["ro-1"] })).toContain("order stops it");
+    const freeze = { target: "as-7k2m", reg_order: "ro-1", regulator: fields.registrar, inherited: false };
+    expect(await sentence({}, { code: "E_FROZEN", freeze })).toContain("order stops it");
   });
 
   test("shows an answer that the node has altered as one that does not match its proof", async () => {
     const certificate = JSON.parse(recorded("certificate.json"));
     const proven = {
-      ...answers({}, {}),
+      ...answers({}),
       [`/v1/subjects/certificate/${certificate.id}`]: certificate,
       [`/v1/subjects/product/${certificate.fields.asset}`]: subject("product/1", { title: "Tide tables" }),
       [certificate.proof]: recorded("certificate.bundle.json"),
@@ -69,11 +73,11 @@ describePages("a certificate", (pages) => {
   });
 
   test("names what it is for and who issued it, and refuses an unknown number", async () => {
-    const page = await pages.open("#/certificate/R1-2026-000007-M", answers({}, {}));
+    const page = await pages.open("#/certificate/R1-2026-000007-M", answers({}));
     await page.getByText("Tide tables").waitFor();
     await page.getByText("Coast Registrar").waitFor();
     expect(await barriers(page)).toEqual([]);
-    const none = await pages.open("#/certificate/R1-2026-000008-M", answers({}, {}));
+    const none = await pages.open("#/certificate/R1-2026-000008-M", answers({}));
     await none.getByRole("heading", { name: "No certificate has this number" }).waitFor();
   });
 });

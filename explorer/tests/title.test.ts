@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { dayAfter, endOfDay } from "../src/pages/title/day.ts";
+import { dayAfter, endOfDay, startOf } from "../src/pages/title/day.ts";
 import { nodes, status, subject } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
 
@@ -119,7 +119,7 @@ describePages("a title", (pages) => {
     expect(await sentence({ certificate: [issued, revoked] })).toMatch(
       /^This title was revoked on 1 June 2026\./,
     );
-    const short: Event = ["2026-01-05", 806, { valid_to_s: seconds("2026-07-01") }];
+    const short: Event = ["2026-01-05", 806, { valid_to_s: String(startOf("2026-07-02") / 1000) }];
     expect(await sentence({ certificate: [short] })).toMatch(/^This title lapsed on 1 July 2026\./);
     expect(await sentence({ title: { reg_orders: ["ro-1"] } })).toMatch(
       /^A regulator's order stops this title\./,
@@ -150,6 +150,8 @@ describePages("a title", (pages) => {
     await page.getByText("River Data").first().waitFor();
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    // The QR code's first dark module follows a quiet zone of 4.
+    expect(await page.locator(".title-code path").getAttribute("d")).toMatch(/^M4 4h/);
   });
 
   test("an id that the ledger does not know leads to the search", async () => {

@@ -72,6 +72,19 @@ describe.skipIf(!chromiumPath)(
       await heading(await open([proof(name), policy]), text);
     });
 
+    test.each([
+      [
+        "june.en",
+        /^As of 10\sJune\s2023, 24:00, .*Clinics.* was held by .*provider.* 70\s% and .*vendor-b.* 30\s%\.$/,
+      ],
+      ["future.en", /^As of 31\sJuly\s2023, 12:00, .* 50\s%/],
+      ["partial.en", /does not prove who held .* as of 10\sJune\s2023, 24:00/s],
+    ])("shows the proven date and its holders: %s", async (name, text) => {
+      const files = [`${name}.v2.html`, "policy.txt"].map((file) => proof(`../documents/${file}`));
+      const page = await open(files);
+      expect(await page.locator(".document-part h1").innerText()).toMatch(text);
+    });
+
     test("checks evidence and voters with the genesis of their ledger", async () => {
       const finality = (name: string) => join(import.meta.dirname, "../../tests/vectors/finality", name);
       const page = await open([finality("voters.json")]);
@@ -101,7 +114,7 @@ describe.skipIf(!chromiumPath)(
         .getByRole("button")
         .first()
         .click();
-      await heading(page, /The right to use .*Grid load no\. 6.* was held by .*vendor-b.*100\s%/);
+      await heading(page, /the right to use .*Grid load no\. 6.* was held by .*vendor-b.*100\s%/);
 
       await writeFile(file, texts.join("").replace('"value": "AQQ', '"value": "AQU'));
       await heading(await open([file, policyOfCase]), /^1 of the \d+ proofs in this file do not hold/);

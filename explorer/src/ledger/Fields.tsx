@@ -1,5 +1,6 @@
 import {
   fieldWord,
+  isExclusiveEnd,
   isOrganisationCode,
   type JsonObject,
   type MessageType,
@@ -13,7 +14,7 @@ import { money, share } from "../amount.ts";
 import { Id } from "../components/Id.tsx";
 import { Quoted } from "../components/Quoted.tsx";
 import { language } from "../language.ts";
-import { moment } from "../time.ts";
+import { endInstant, moment } from "../time.ts";
 import { type KnownNames, Named } from "./Named.tsx";
 import { words } from "./words.ts";
 
@@ -97,9 +98,9 @@ function oneOf(
     default:
       if (field.name.endsWith("ppm")) return share(text);
       if (field.name.endsWith("_minor") && currency) return money(text, currency);
-      if (!field.repeated && isTime(field.name, view))
-        return moment(Number(text) * (field.name.endsWith("_ms") ? 1 : 1000));
-      return text;
+      if (field.repeated || !isTime(field.name, view)) return text;
+      if (field.name.endsWith("_ms")) return moment(text);
+      return (isExclusiveEnd(bare(field.name)) ? endInstant : moment)(Number(text) * 1000);
   }
 }
 

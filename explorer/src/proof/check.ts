@@ -2,6 +2,7 @@
 // has to prove from genesis that those of that policy have led to the new ones.
 
 import { askForText } from "../api.ts";
+import { language } from "../language.ts";
 import type { Checked } from "./checked.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";
 
@@ -9,12 +10,19 @@ const kept = "circula-policy";
 
 /** `beside` has the files that it takes to compute again what the first one shows. */
 export async function checkProof(file: string, ...beside: readonly string[]): Promise<Checked> {
-  const policy = localStorage.getItem(kept) ?? (await trustThisNode());
+  const policy = await trustedPolicy();
   const checked = await inWorker("check", file, policy, ...beside);
   if (checked.reason !== "policy") return checked;
   const renewed = await renew(policy);
   return renewed ? inWorker("check", file, renewed, ...beside) : checked;
 }
+
+/** A printable document that contains these bundles. Rejects unless all of them verify. */
+export async function documentOf(proofs: readonly string[], details: string): Promise<string> {
+  return inWorker("document", await trustedPolicy(), language(), details, ...proofs);
+}
+
+const trustedPolicy = async () => localStorage.getItem(kept) ?? (await trustThisNode());
 
 /** Takes the policy that the node hands out now for the one to check by. */
 export async function trustThisNode(): Promise<string> {

@@ -1,7 +1,9 @@
 // What stands beside a saved proof, so that whoever checks it reads names and not only codes: FILE.details has a proof for
 // each of them (docs/proofs.md).
+
 import { isOrganisationCode, type Json } from "circula";
 import { askForText } from "../api.ts";
+import type { History } from "../ledger/history.ts";
 import type { Proven } from "./checked.ts";
 
 /** A proof that names more is read with codes for the rest. */
@@ -9,6 +11,8 @@ const mostNames = 100;
 
 export async function detailsOf({ subject, fields, events }: Proven): Promise<string> {
   const named = namedIn([subject.split(/[/@]/), fields ?? {}, events.map((event) => event.fields ?? {})]);
+  const [, title] = /^(?:right|title)\/([0-9a-f]{32})/.exec(subject) ?? [];
+  if (title) named.unshift(`asset/${title}`, `product/${title}`);
   const proofs = named.slice(0, mostNames).map((each) => askForText(`/v1/proofs/${each}`).catch(() => ""));
   const isThere = (proof: string) => proof !== "" && !proof.includes('"kind": "absence"');
   return (await Promise.all(proofs)).filter(isThere).join("");
@@ -28,3 +32,17 @@ export function namedIn(value: Json): string[] {
   look(value);
   return [...subjects];
 }
+
+/** A proof of the millisecond in which an entry was posted, once for each entry. */
+export function momentsOf(histories: readonly History[]): string[] {
+  const moments = new Map<string, string>();
+  for (const { subject, rows } of histories) {
+    for (const { index, time_ms } of rows) {
+      const next = BigInt(time_ms) + 1n;
+      moments.set(index, `/v1/proofs/${subject}?from=${timeOf(time_ms)}&to=${timeOf(next)}`);
+    }
+  }
+  return [...moments.values()];
+}
+
+const timeOf = (ms: string | bigint) => encodeURIComponent(new Date(Number(ms)).toISOString());

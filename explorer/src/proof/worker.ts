@@ -1,5 +1,6 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
+import { makeDocument } from "circula";
 import { type Checked, checkFile, renewedPolicy } from "./checked.ts";
 
 export interface Jobs {
@@ -7,9 +8,15 @@ export interface Jobs {
   check(file: string, policy: string, ...beside: readonly string[]): Checked;
   /** The trust policy of now, if the voters of the one before have led there. */
   renew(genesis: string, voters: string, before: string): string;
+  /** A printable document that contains these bundles. */
+  document(policy: string, language: "en" | "zh", details: string, ...proofs: readonly string[]): string;
 }
 
-const jobs: Jobs = { check: checkFile, renew: renewedPolicy };
+const jobs: Jobs = {
+  check: checkFile,
+  renew: renewedPolicy,
+  document: (policy, language, details, ...proofs) => makeDocument(proofs, details, policy, language),
+};
 
 export interface Job {
   readonly number: number;

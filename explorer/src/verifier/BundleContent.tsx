@@ -2,12 +2,13 @@ import {
   type AccountStatement,
   type BundleFacts,
   CertificateState,
-  chainOfTitle,
   contentAs,
+  cutoffOf,
   type HistoryEvent,
   type Holder,
+  hasEndedBy,
   type IncomeStatement,
-  RightState,
+  provenHolders,
   statementOf,
   type TitleChange,
   toHex,
@@ -22,8 +23,8 @@ import { linesOf, totalsOf } from "../ledger/income/lines.ts";
 import { words as incomeWords } from "../ledger/income/words.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
-import { day, period, shortDay } from "../time.ts";
-import { Moment } from "./Moment.tsx";
+import { day, lastValid, moment, period, shortDay } from "../time.ts";
+import { Moment, provenMoment } from "./Moment.tsx";
 import type { Beside } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
@@ -39,7 +40,9 @@ export function BundleContent({ facts, beside }: Props) {
   const [kind] = facts.subject.split("/");
   if (kind === "right" && facts.value) return <Right facts={facts} beside={beside} />;
   const certificate = facts.value && contentAs(CertificateState, facts.value.content);
-  if (certificate) return <Certificate state={certificate} facts={facts} beside={beside} />;
+  // The state is that of the proof's block, so it does not answer a question about an earlier date.
+  const isCurrent = facts.question.ask === "value" || facts.question.ask === "history";
+  if (certificate && isCurrent) return <Certificate state={certificate} facts={facts} beside={beside} />;
   return <Subject facts={facts} beside={beside} />;
 }
 
@@ -96,20 +99,38 @@ const rightNames = { H: "holding", U: "use", O: "operation" } as const;
 function Right({ facts, beside }: Props) {
   const say = words();
   const [, id = "", letter = "H"] = facts.subject.split("/");
-  const changes = facts.question.ask === "history" ? chainOfTitle(facts.events) : [];
-  const state = facts.value && contentAs(RightState, facts.value.content);
-  const holders = changes.at(-1)?.after ?? state?.holders ?? [];
+  const { holders, changes } = provenHolders(facts);
   const right = ledgerWords().rights[rightNames[letter as keyof typeof rightNames]];
+  const name = <Named id={id} names={beside.names} />;
+  const at = provenMoment(facts);
+  const certificate = beside.names.certificateOf(id);
+  const hasEnded = certificate !== undefined && hasEndedBy(certificate, certificate.atMs, cutoffOf(facts));
+  if (!holders) {
+    return (
+      <>
+        <h1>{say.holdersUnproven(at, right, name)}</h1>
+        <Moment facts={facts} />
+        <p>{say.askForExtract}</p>
+        {facts.events.length > 0 && <Events events={facts.events} beside={beside} />}
+      </>
+    );
+  }
   return (
     <>
       <h1>
-        {say.holds(
-          right,
-          <Named id={id} names={beside.names} />,
-          <Holders holders={holders} beside={beside} />,
-        )}
+        {holders.length === 0
+          ? say.noHolders(at, right, name)
+          : say.holds(at, right, name, <Holders holders={holders} beside={beside} />, hasEnded)}
       </h1>
       <Moment facts={facts} />
+      <p>
+        {certificate
+          ? [
+              say.statusAt(moment(certificate.atMs)),
+              certificateStatus(certificate.number, certificate, certificate.atMs, beside),
+            ]
+          : say.certificateUnproven}
+      </p>
       {changes.length > 0 && (
         <Table caption={say.changes} columns={changeColumns(beside)} rows={changes} file={`right-${id}`} />
       )}
@@ -157,19 +178,22 @@ function dateOf(entry: bigint, timeMs: bigint | undefined, beside: Beside): stri
   return ms === undefined ? "—" : shortDay(ms);
 }
 
-function Certificate({ state, facts, beside }: Props & { state: CertificateState }) {
+function certificateStatus(number: string, state: CertificateState, atMs: bigint, beside: Beside) {
   const say = words();
-  const [, number = ""] = facts.subject.split("/");
   const of = <Named id={toHex(state.asset)} names={beside.names} />;
-  const isOver = state.valid_to_s * 1000n <= facts.block.time_ms;
-  const sentence = state.revoked
-    ? say.revoked(number, of, day(state.revoked_at_s * 1000n))
-    : isOver
-      ? say.ended(number, of, day(state.valid_to_s * 1000n))
-      : say.inForce(number, of, day(state.valid_to_s * 1000n));
+  if (state.revoked) return say.revoked(number, of, day(state.revoked_at_s * 1000n));
+  return (state.valid_to_s * 1000n <= atMs ? say.ended : say.inForce)(
+    number,
+    of,
+    lastValid(state.valid_to_s),
+  );
+}
+
+function Certificate({ state, facts, beside }: Props & { state: CertificateState }) {
+  const [, number = ""] = facts.subject.split("/");
   return (
     <>
-      <h1>{sentence}</h1>
+      <h1>{certificateStatus(number, state, facts.block.time_ms, beside)}</h1>
       <Moment facts={facts} />
       <Fields type={CertificateState} fields={state} names={beside.names} />
     </>

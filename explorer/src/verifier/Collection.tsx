@@ -4,8 +4,8 @@ import { count } from "../amount.ts";
 import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
-import { isoDay, shortDay } from "../time.ts";
 import type { Given } from "./given.ts";
+import { provenMoment } from "./Moment.tsx";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
@@ -73,8 +73,8 @@ function Parts({ of: parts, names, open }: PartsProps) {
     },
     {
       title: say.proofOf,
-      show: ({ facts }) => (facts ? shortDay(facts.block.time_ms) : "—"),
-      csv: ({ facts }) => (facts ? isoDay(facts.block.time_ms) : ""),
+      show: ({ facts }) => (facts ? provenMoment(facts) : "—"),
+      csv: ({ facts }) => (facts ? provenMoment(facts) : ""),
     },
     {
       title: say.result,
@@ -106,7 +106,7 @@ function namesIn(parts: readonly Part[]): Names {
 }
 
 const isBeside = ({ subject, question }: BundleFacts) =>
-  subject.startsWith("org/") || question.ask === "period";
+  subject.startsWith("org/") || (question.ask === "period" && question.toMs === question.fromMs + 1n);
 
 const rights = { H: "holding", U: "use", O: "operation" } as const;
 

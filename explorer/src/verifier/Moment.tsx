@@ -1,17 +1,24 @@
-import type { BundleFacts } from "circula";
-import { moment } from "../time.ts";
+import { type BundleFacts, cutoffOf } from "circula";
+import { endInstant, moment } from "../time.ts";
 import { words } from "./words.ts";
 
-/** As of when a proof speaks, and who stands behind it. */
-export function Moment({ facts: { block, checkpoint, isSettled } }: { facts: BundleFacts }) {
+/** The point in time that a bundle proves, which can be earlier than its block. */
+export function provenMoment(facts: BundleFacts): string {
+  const { beforeMs, height } = cutoffOf(facts);
+  if (height !== undefined) return words().block(String(height));
+  return beforeMs === undefined ? moment(facts.block.time_ms) : endInstant(Number(beforeMs));
+}
+
+/** The proof's date and signers. */
+export function Moment({ facts }: { facts: BundleFacts }) {
   const say = words();
-  const { cosigners } = checkpoint;
+  const { cosigners, checkpoint } = facts.checkpoint;
   return (
     <>
       <p class="quiet">
-        {say.asOf(moment(block.time_ms), checkpoint.checkpoint.origin)}, {say.signedBy(cosigners.length)}
+        {say.asOf(provenMoment(facts), checkpoint.origin)}, {say.signedBy(cosigners.length)}
       </p>
-      {!isSettled && <p>{say.unsettled}</p>}
+      {cutoffOf(facts).unreached && <p>{say.unsettled}</p>}
     </>
   );
 }

@@ -238,6 +238,39 @@ describe.skipIf(!program || !chromiumPath)(
       );
     });
 
+    test("a product frozen through its source is marked wherever it is offered", async () => {
+      const { origin } = new URL(demo.run("exchange-a", "page"));
+      const page = await open(`${origin}/#/market/2023/listed`, "en-GB");
+      const row = page.getByRole("row").filter({ hasText: "Frozen" }).first();
+      await row.locator("a[href^='#/listing/']").click();
+      await page.getByText("has frozen the source").waitFor();
+      await answer(page, /is not offered/);
+      await page.locator("h1 a bdi").click();
+      await answer(page, /^This product is frozen through its source\./);
+      await page.getByRole("cell", { name: "Frozen" }).first().waitFor();
+      expect(await page.getByRole("link", { name: "Order it" }).count()).toBe(0);
+      expect(await barriers(page)).toEqual([]);
+      await page.locator("a[href^='#/certificate/']").first().click();
+      await answer(page, /frozen through its source and cannot be sold/);
+    });
+
+    test("one button saves a dated extract that the command line verifies", async () => {
+      const run = (...words: string[]) => JSON.parse(demo.run("exchange-a", ...words, "--json"));
+      const { origin } = new URL(demo.run("exchange-a", "page"));
+      const { id } = run("find", "Clinic capacity no. 25").found[0];
+      const page = await open(`${origin}/#/title/${id}?at=2023-06-10`, "en-GB");
+      const saving = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Save extract with proof" }).click();
+      const file = join(demo.directory, "extract.html");
+      await (await saving).saveAs(file);
+
+      const shares = ({ holders }: { holders: { ppm: number }[] }) => holders.map(({ ppm }) => ppm);
+      const { proven } = run("verify", file);
+      expect(proven.as_of).toBe("2023-06-11T00:00:00+08:00");
+      expect(shares(proven)).toEqual(shares(run("history", id, "--right", "H", "--as-of", "2023-06-10")));
+      expect(shares(proven)).not.toEqual(shares(run("history", id, "--right", "H")));
+    });
+
     test("behind each part of the market's value an auditor finds the sales that it adds up", async () => {
       const page = await signIn("auditor", "en-GB", "market");
       expect((await openEachPart(page)).length).toBeGreaterThan(2);

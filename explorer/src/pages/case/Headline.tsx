@@ -1,4 +1,5 @@
 import { Organisation } from "../../components/Named.tsx";
+import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { day } from "../../time.ts";
 import type { CaseRecord } from "./load.ts";
 import { words } from "./words.ts";
@@ -12,8 +13,10 @@ export function Headline({ of: { titles, made, deals, objections, orders, nowMs 
   const buyers = new Set(deals.map(({ fields }) => fields.buyer));
   const decideMs = Number(objection?.fields.decide_by_s ?? 0) * 1000;
   const objected = decideMs < nowMs ? say.overdue : say.objected;
+  const inherited = titles.find(({ register }) => register.inherited)?.register.inherited;
   return (
     <>
+      {inherited && restrictionWords().headline(inherited.freeze !== undefined)}
       {order &&
         say.stopped(<Organisation oid={order.fields.regulator} />, day(Number(order.fields.from_s) * 1000))}
       {objection && objected(<Organisation oid={objection.fields.objector} />, day(decideMs - 1))}

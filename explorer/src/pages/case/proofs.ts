@@ -2,7 +2,7 @@
 
 import { askForText } from "../../api.ts";
 import type { History } from "../../ledger/history.ts";
-import { namedIn } from "../../proof/details.ts";
+import { momentsOf, namedIn } from "../../proof/details.ts";
 import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
@@ -55,17 +55,3 @@ export async function fileOf(record: CaseRecord, found: readonly ProofState[]): 
   for (const path of beside.slice(0, mostBeside)) texts.push(await askForText(path).catch(() => ""));
   return texts.join("");
 }
-
-/** A proof of the millisecond in which an entry was posted, once for each entry. */
-function momentsOf(histories: readonly History[]): string[] {
-  const moments = new Map<string, string>();
-  for (const { subject, rows } of histories) {
-    for (const { index, time_ms } of rows) {
-      const next = BigInt(time_ms) + 1n;
-      moments.set(index, `/v1/proofs/${subject}?from=${timeOf(time_ms)}&to=${timeOf(next)}`);
-    }
-  }
-  return [...moments.values()];
-}
-
-const timeOf = (ms: string | bigint) => encodeURIComponent(new Date(Number(ms)).toISOString());

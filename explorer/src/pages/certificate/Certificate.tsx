@@ -10,10 +10,12 @@ import { SubjectProof } from "../../components/Proof.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { titleSubject } from "../../ledger/names.ts";
+import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
+import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { PageProps } from "../../shell/pages.ts";
-import { day } from "../../time.ts";
+import { day, lastValid } from "../../time.ts";
 import { TradeCertificate } from "./TradeCertificate.tsx";
 import { words } from "./words.ts";
 
@@ -25,6 +27,7 @@ interface Shown {
   readonly named: Subject<object>;
   /** Chains that still run by rules 1 have none. */
   readonly title: Subject<TitleFields> | undefined;
+  readonly restriction: Restriction | undefined;
   readonly nowMs: string;
 }
 
@@ -40,12 +43,13 @@ async function load(number: string, signal: AbortSignal): Promise<Shown> {
   const subject = <Fields,>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
   const certificate = await subject<CertificateFields>(`certificate/${encodeURIComponent(number)}`);
   const { asset } = certificate.fields;
-  const [named, title, clock] = await Promise.all([
+  const [named, title, restriction, clock] = await Promise.all([
     subject<object>(titleSubject(asset)),
     subject<TitleFields>(`title/${asset}`).catch(undefinedIfNone),
+    restrictionOf(titleSubject(asset)),
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
   ]);
-  return { certificate, named, title, nowMs: clock.ledger_time_ms };
+  return { certificate, named, title, restriction, nowMs: clock.ledger_time_ms };
 }
 
 function undefinedIfNone(fault: unknown): undefined {
@@ -68,15 +72,16 @@ function Unknown({ number }: { number: string }) {
   );
 }
 
-function Copy({ certificate, named, title, nowMs }: Shown) {
+function Copy({ certificate, named, title, restriction, nowMs }: Shown) {
   const say = words();
   const { asset, registrar, issued_at_s } = certificate.fields;
   const { rights = [], national_no, remarks = [] } = title?.fields ?? {};
   return (
     <>
       <Sentence title={say.title} at={nowMs}>
-        {standing(certificate.fields, title?.fields, BigInt(nowMs) / 1000n)}
+        {standing(certificate.fields, restriction, BigInt(nowMs) / 1000n)}
       </Sentence>
+      {restriction && <RestrictionNotice of={restriction} />}
       <SubjectProof of={certificate} />
       <Facts
         rows={[
@@ -99,12 +104,13 @@ function Copy({ certificate, named, title, nowMs }: Shown) {
   );
 }
 
-function standing(certificate: CertificateFields, title: TitleFields | undefined, now: bigint): string {
+function standing(certificate: CertificateFields, restriction: Restriction | undefined, now: bigint): string {
   const say = words();
   if (certificate.revoked) return say.revoked(dayOf(certificate.revoked_at_s));
-  if (now >= BigInt(certificate.valid_to_s)) return say.ended(dayOf(certificate.valid_to_s));
-  if (title?.reg_orders.length) return say.stopped;
-  return say.in_force(dayOf(certificate.valid_to_s));
+  if (now >= BigInt(certificate.valid_to_s)) return say.ended(lastValid(certificate.valid_to_s));
+  if (restriction?.freeze) return restriction.freeze.inherited ? say.sourceFrozen : say.stopped;
+  if (restriction) return say.blocked;
+  return say.in_force(lastValid(certificate.valid_to_s));
 }
 
 const dayOf = (seconds: string) => day(BigInt(seconds) * 1000n);

@@ -9,21 +9,19 @@ import { Organisation, TitleName } from "../../components/Named.tsx";
 import { SubjectProof } from "../../components/Proof.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
+import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { PageProps } from "../../shell/pages.ts";
-import { day } from "../../time.ts";
+import { day, lastValid } from "../../time.ts";
 import { OrderForm } from "./OrderForm.tsx";
 import { words } from "./words.ts";
 
 /** What is offered, at which price and where; whoever is signed in can order it. */
 export default function Listing({ path: [id = ""], who }: PageProps) {
   const offer = useLoaded((signal) => load(id, signal), [id]);
-  return (
-    <Answer of={offer}>
-      {({ listing, nowMs }) => <Offer listing={listing} nowMs={nowMs} buyer={who?.oid} />}
-    </Answer>
-  );
+  return <Answer of={offer}>{(loaded) => <Offer {...loaded} buyer={who?.oid} />}</Answer>;
 }
 
 type Listed = Subject<Required<Shape<"ListingState">>>;
@@ -33,20 +31,23 @@ async function load(id: string, signal: AbortSignal) {
     ask<Listed>(`/v1/subjects/listing/${encodeURIComponent(id)}`, { signal }),
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
   ]);
-  return { listing, nowMs: clock.ledger_time_ms };
+  const restriction =
+    listing.fields.status === "listed" ? await restrictionOf(`listing/${listing.id}`) : undefined;
+  return { listing, restriction, nowMs: clock.ledger_time_ms };
 }
 
 interface Props {
   readonly listing: Listed;
+  readonly restriction: Restriction | undefined;
   readonly nowMs: string;
   readonly buyer: string | undefined;
 }
 
-function Offer({ listing, nowMs, buyer }: Props) {
+function Offer({ listing, restriction, nowMs, buyer }: Props) {
   const { product, exchange, price_minor, currency, purposes, offer, from_s, to_s, status } = listing.fields;
   const say = words();
   const isOver = to_s !== "0" && Number(to_s) * 1000 <= Number(nowMs);
-  const isOpen = status === "listed" && !isOver;
+  const isOpen = status === "listed" && !isOver && !restriction;
   const price = price_minor === "0" ? say.free : money(price_minor, currency);
   const name = <TitleName id={product} />;
   return (
@@ -54,6 +55,7 @@ function Offer({ listing, nowMs, buyer }: Props) {
       <Sentence title={say.title} at={nowMs}>
         {isOpen ? say.offered(name, price, <Organisation oid={exchange} />) : say.notOffered(name)}
       </Sentence>
+      {restriction && <RestrictionNotice of={restriction} />}
       <SubjectProof of={listing} />
       <Facts
         rows={[
@@ -62,7 +64,7 @@ function Offer({ listing, nowMs, buyer }: Props) {
             purposes.length > 0 ? listed(purposes.map((one) => <Quoted text={one} />)) : say.anyPurpose,
           ],
           [say.since, day(Number(from_s) * 1000)],
-          [say.until, to_s !== "0" && day(Number(to_s) * 1000)],
+          [say.until, to_s !== "0" && lastValid(to_s)],
           [say.terms, offer?.digest && <Id value={offer.digest} />],
           [say.number, <Id value={listing.id} />],
         ]}

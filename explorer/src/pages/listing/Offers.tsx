@@ -4,6 +4,7 @@ import { money } from "../../amount.ts";
 import { Organisation } from "../../components/Named.tsx";
 import { Table } from "../../components/Table.tsx";
 import { relatedTo } from "../../ledger/related.ts";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
 
@@ -28,7 +29,14 @@ export function Offers({ product }: { product: string }) {
           show: ({ fields }) =>
             fields.price_minor === "0" ? say.free : money(fields.price_minor, fields.currency),
         },
-        { title: say.offer, show: ({ id }) => <a href={to("listing", id)}>{say.order}</a> },
+        {
+          title: say.offer,
+          show: ({ id }) => (
+            <RestrictionMark subject={`listing/${id}`}>
+              <a href={to("listing", id)}>{say.order}</a>
+            </RestrictionMark>
+          ),
+        },
       ]}
     />
   );

@@ -3,6 +3,7 @@ import { money } from "../../amount.ts";
 import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import type { Offer, OrganisationRecord } from "./load.ts";
 import { words } from "./words.ts";
@@ -44,10 +45,13 @@ function columns(areAllHere: boolean): Column<Offer>[] {
   return [
     {
       title: say.product,
-      show: ({ product: { id, name } }) => (
-        <a href={to("title", id)}>
-          <Quoted text={name} most={80} />
-        </a>
+      show: ({ product: { id, name }, listing }) => (
+        <span>
+          <a href={to("title", id)}>
+            <Quoted text={name} most={80} />
+          </a>{" "}
+          <RestrictionMark subject={listing ? `listing/${listing.id}` : `product/${id}`} />
+        </span>
       ),
       csv: ({ product }) => product.name,
     },

@@ -1,6 +1,7 @@
 import { to } from "../../address.ts";
 import { dayOf } from "./day.ts";
 import type { Register } from "./register.ts";
+import { SaveExtract } from "./SaveExtract.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -10,7 +11,8 @@ interface Props {
 }
 
 /** Any day since the application. The address has it, so that a copy of that day can be shared. */
-export function DayField({ register: { id, registration, nowMs }, day }: Props) {
+export function DayField({ register, day }: Props) {
+  const { id, registration, rights, nowMs } = register;
   const say = words();
   const firstMs = Number(registration.rows[0]?.time_ms ?? nowMs);
   const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
@@ -33,6 +35,7 @@ export function DayField({ register: { id, registration, nowMs }, day }: Props) 
       <button type="button" onClick={() => print()}>
         {say.print}
       </button>
+      {rights.length > 0 && <SaveExtract register={register} day={day} />}
     </form>
   );
 }

@@ -9,7 +9,7 @@ import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { day } from "../../time.ts";
+import { day, lastValid } from "../../time.ts";
 import type { TitleEntries } from "./events.ts";
 import { words } from "./words.ts";
 
@@ -20,11 +20,14 @@ interface Entry {
 }
 
 /** What stops a title, waits, or binds whoever gets it: what a land registry calls charges. */
-export function Entries({ entries }: { entries: TitleEntries }) {
+export function Entries({ entries, hideIfEmpty }: { entries: TitleEntries; hideIfEmpty: boolean }) {
   const loaded = useLoaded((signal) => readEntries(entries, signal), [JSON.stringify(entries)]);
   return (
     <Answer of={loaded} isPart>
-      {(found) => <EntryTable entries={[...found, ...textsOf(entries)]} />}
+      {(found) => {
+        const all = [...found, ...textsOf(entries)];
+        return hideIfEmpty && all.length === 0 ? null : <EntryTable entries={all} />;
+      }}
     </Answer>
   );
 }
@@ -109,13 +112,13 @@ async function readEntries(entries: TitleEntries, signal: AbortSignal): Promise<
       say.objectionSays(
         <Organisation oid={objection.objector} />,
         wordFor(say.grounds, objection.ground),
-        dayOf(objection.decide_by_s),
+        lastValid(objection.decide_by_s),
       ),
       " ",
       objection.note && <Quoted text={objection.note} />,
     ]),
     ...each<Request>(say.request, "title_request", entries.title_requests, ({ registrar, answer_by_s }) =>
-      say.requestSays(<Organisation oid={registrar} />, dayOf(answer_by_s)),
+      say.requestSays(<Organisation oid={registrar} />, lastValid(answer_by_s)),
     ),
     ...each<Licence>(
       say.licence,
@@ -124,7 +127,7 @@ async function readEntries(entries: TitleEntries, signal: AbortSignal): Promise<
       ({ licensee, royalty_ppm, terms }) => [
         say.licenceSays(
           <Organisation oid={licensee} />,
-          dayOf(terms.to_s),
+          lastValid(terms.to_s),
           royalty_ppm > 0 ? share(royalty_ppm) : "",
         ),
         " ",

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { share } from "../../amount.ts";
 import { Organisation } from "../../components/Named.tsx";
 import { listed } from "../../listed.ts";
-import { day } from "../../time.ts";
+import { day, lastMoment } from "../../time.ts";
 import type { Register } from "./register.ts";
 import type { Standing } from "./standing.ts";
 import { words } from "./words.ts";
@@ -18,7 +18,7 @@ interface Props {
 export function Headline({ register, standing, ms }: Props) {
   const say = words();
   const { state, rights, entries } = standing;
-  const on = day(standing.ms);
+  const on = state === "notice" || state === "lapsed" ? lastMoment(standing.ms) : day(standing.ms);
   const holders = byShare(rights[0]?.holders ?? []);
   const last = say.held(<Names of={holders} />);
   switch (state) {

@@ -5,7 +5,7 @@ import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
-import { day } from "../../time.ts";
+import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
 import { applicantsOf } from "./Headline.tsx";
 import type { Register } from "./register.ts";
@@ -32,7 +32,7 @@ export function Particulars({ register, standing }: Props) {
           [say.state, number && wordFor(say.states, state)],
           [say.nationalNumber, entries.national_no && <Id value={entries.national_no} />],
           [say.issued, registrar && number && say.issuedBy(day(issuedMs), <Organisation oid={registrar} />)],
-          [say.until, number && day(endsMs - 1)],
+          [say.until, number && lastMoment(endsMs)],
           [say.rights, rights.map(({ kind }) => ledgerWords().rights[kind]).join(" · ")],
           [
             say.applicant,

@@ -4,6 +4,7 @@ import { type History, until } from "../../ledger/history.ts";
 import type { Agreement } from "../../proof/use_proof.ts";
 import { day as dayText } from "../../time.ts";
 import { dayAfter, startOf } from "./day.ts";
+import { datedProofPath } from "./extract.ts";
 import type { Register } from "./register.ts";
 import { rightName, words } from "./words.ts";
 
@@ -48,11 +49,10 @@ export function Proofs({ register, day, report }: Props) {
 
 /** That the last event by the end of the day is the one that the page takes for it. */
 function DayProof({ of: history, day, report }: { of: History; day: string; report: Report }) {
-  const nextDay = dayAfter(day);
-  const last = until(history, startOf(nextDay) - 1).at(-1);
+  const last = until(history, startOf(dayAfter(day)) - 1).at(-1);
   const agrees = ({ events }: { events: readonly { index: string }[] }): Agreement =>
     events.at(-1)?.index === last?.index ? "same" : "other";
-  return <Proof href={`/v1/proofs/${history.subject}?before=${nextDay}`} agrees={agrees} report={report} />;
+  return <Proof href={datedProofPath(history, day)} agrees={agrees} report={report} />;
 }
 
 /** What all proofs of the page say together, where nobody overlooks it. */

@@ -5,6 +5,8 @@ import { Answer } from "../../components/Answer.tsx";
 import type { Report } from "../../components/Proof.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { PageProps } from "../../shell/pages.ts";
 import { Offers } from "../listing/Offers.tsx";
@@ -59,7 +61,7 @@ interface Props {
 
 function Copy({ register, day, who }: Props) {
   const say = words();
-  const { id, registered, nowMs } = register;
+  const { id, registered, inherited, nowMs } = register;
   const dayMs = day === undefined ? undefined : endOfDay(day, nowMs);
   const ms = dayMs ?? nowMs;
   const standing = standingAt(register, ms);
@@ -72,8 +74,10 @@ function Copy({ register, day, who }: Props) {
         {registered.kind === "product" ? say.of.product : say.of.asset} <Quoted text={name} />
       </p>
       <Sentence title={name} at={String(ms)}>
+        {inherited && ms === nowMs && restrictionWords().headline(inherited.freeze !== undefined)}
         <Headline register={register} standing={standing} ms={ms} />
       </Sentence>
+      {inherited && <RestrictionNotice of={inherited} />}
       <ProofSummary states={Object.values(proofs).filter((state) => state !== undefined)} />
       {day !== undefined && dayMs === undefined && <p role="alert">{say.noDay}</p>}
       <DayField register={register} day={dayMs === undefined ? undefined : day} />
@@ -85,7 +89,8 @@ function Copy({ register, day, who }: Props) {
       <Particulars register={register} standing={standing} />
       <Holders id={id} rights={standing.rights} names={register.names} />
       <Changes register={register} ms={ms} isSignedIn={who !== undefined} />
-      <Entries entries={standing.entries} />
+      <Entries entries={standing.entries} hideIfEmpty={inherited !== undefined && ms === nowMs} />
+      {registered.kind === "product" && ms !== nowMs && <p class="quiet">{say.inheritedUnknown}</p>}
       <MadeFrom register={register} />
       {registered.kind === "product" && <Offers product={id} />}
       <MadeInto id={id} />

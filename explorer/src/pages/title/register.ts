@@ -15,6 +15,7 @@ import { ApiProblem, ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { type History, type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
+import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import type { CertificateEvent, DataEvent, RegistrationEvent, TitleEvent } from "./events.ts";
 import { listsOf, type OtherTitle, othersOn } from "./others.ts";
 
@@ -56,6 +57,8 @@ export interface Register {
   readonly others: readonly OtherTitle[];
   /** Names of all who have ever held a right, for files and sentences. */
   readonly names: ReadonlyMap<string, string>;
+  /** A current restriction that comes from a source, and so is in none of the histories above. */
+  readonly inherited: Restriction | undefined;
   readonly nowMs: number;
 }
 
@@ -64,7 +67,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     signal,
   });
   const { id, fields } = registered;
-  const [registration, title, certificate, rights, clock] = await Promise.all([
+  const [registration, title, certificate, rights, clock, restriction] = await Promise.all([
     historyOf<RegistrationEvent>(titleSubject(id), signal),
     historyOf<TitleEvent>(`title/${id}`, signal),
     fields.certificate ? historyOf<CertificateEvent>(`certificate/${fields.certificate}`, signal) : undefined,
@@ -72,6 +75,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
       Object.keys(rightKinds).map((letter) => readRight(id, letter as keyof typeof rightKinds, signal)),
     ),
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    registered.kind === "product" ? restrictionOf(`product/${id}`) : undefined,
   ]);
   const opened = rights.filter((right) => right !== undefined);
   const nowMs = Number(clock.ledger_time_ms);
@@ -89,6 +93,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     lists,
     others: await othersOn(lists, id, nowMs, signal),
     names,
+    inherited: restriction?.freeze?.inherited === false ? undefined : restriction,
     nowMs,
   };
 }

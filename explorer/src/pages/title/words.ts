@@ -43,6 +43,9 @@ export const words = inBothLanguages(
     day: "As it stood on",
     today: "Show it as it stands today",
     print: "Print this copy",
+    saveExtract: "Save extract with proof",
+    extractFailed: (cause: string) => `The extract was not saved (${cause}). Reload the page and try again.`,
+    inheritedUnknown: "Restrictions inherited from this product's sources are not shown for past dates.",
     case: "Everything about this data",
     noDay: "The address names no day that has been. This is how the title stands now.",
 
@@ -179,6 +182,9 @@ export const words = inBothLanguages(
     day: "查询日期",
     today: "显示目前状态",
     print: "打印本副本",
+    saveExtract: "保存摘录及证明",
+    extractFailed: (cause) => `摘录未能保存（${cause}）。请刷新页面后重试。`,
+    inheritedUnknown: "历史日期不显示因本产品的数据来源而产生的限制。",
     case: "查看相关案件",
     noDay: "地址中的日期无效或尚未到来，以下为目前状态。",
 

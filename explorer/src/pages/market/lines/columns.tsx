@@ -7,6 +7,7 @@ import { Organisation, TitleName } from "../../../components/Named.tsx";
 import { Quoted } from "../../../components/Quoted.tsx";
 import type { Column } from "../../../components/Table.tsx";
 import { regionName } from "../../../ledger/places.ts";
+import { RestrictionMark } from "../../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { month } from "../../../time.ts";
 import type { Line } from "./load.ts";
@@ -62,7 +63,11 @@ export function productColumns(): Columns<Shape<"ProductState">> {
   return [
     {
       title: say.product,
-      show: ({ id, fields }) => named("title", id, fields.title),
+      show: ({ id, fields }) => (
+        <span>
+          {named("title", id, fields.title)} <RestrictionMark subject={`product/${id}`} />
+        </span>
+      ),
       csv: ({ fields }) => fields.title,
     },
     {
@@ -80,7 +85,11 @@ export function offerColumns(only: Only): Columns<Shape<"ListingState">> {
   return [
     {
       title: say.product,
-      show: ({ fields }) => <TitleName id={fields.product} />,
+      show: ({ id, fields }) => (
+        <span>
+          <TitleName id={fields.product} /> <RestrictionMark subject={`listing/${id}`} />
+        </span>
+      ),
       csv: ({ fields }) => fields.product,
     },
     ...unless(only, {
@@ -105,7 +114,11 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
   return [
     {
       title: say.title,
-      show: ({ id, fields }) => named("title", id, fields.description?.title),
+      show: ({ id, fields }) => (
+        <span>
+          {named("title", id, fields.description?.title)} <RestrictionMark subject={`asset/${id}`} />
+        </span>
+      ),
       csv: ({ id, fields }) => fields.description?.title ?? id,
     },
     {

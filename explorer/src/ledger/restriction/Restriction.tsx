@@ -1,0 +1,44 @@
+import type { ComponentChildren } from "preact";
+import { Id } from "../../components/Id.tsx";
+import { Organisation, TitleName } from "../../components/Named.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { type Restriction, restrictionOf } from "./load.ts";
+import { words } from "./words.ts";
+
+/** Explains why a sale is currently refused. */
+export function RestrictionNotice({ of: { code, detail, freeze } }: { of: Restriction }) {
+  const say = words();
+  const causes: Readonly<Record<string, string>> = say.causes;
+  return (
+    <div class="restriction" role="status">
+      <p>
+        {freeze
+          ? say.frozenBy(
+              <Organisation oid={freeze.regulator} />,
+              <TitleName id={freeze.target} />,
+              freeze.inherited,
+            )
+          : (causes[code] ?? say.refused)}
+      </p>
+      <p class="quiet">
+        {freeze ? (
+          [say.order, " ", <Id value={freeze.reg_order} />]
+        ) : (
+          <span lang="en">{`${code}: ${detail}`}</span>
+        )}
+        {" · "}
+        {say.unverified}
+      </p>
+    </div>
+  );
+}
+
+/** A label for a table row. `children` appear only once the subject is known to be unrestricted. */
+export function RestrictionMark({ subject, children }: { subject: string; children?: ComponentChildren }) {
+  const { value, problem } = useLoaded(async () => ({ found: await restrictionOf(subject) }), [subject]);
+  const say = words();
+  if (problem) return <span class="quiet">{say.unknown}</span>;
+  if (!value) return null;
+  if (!value.found) return <>{children}</>;
+  return <strong class="restriction-mark">{value.found.freeze ? say.frozen : say.blocked}</strong>;
+}

@@ -1,0 +1,51 @@
+import type { ComponentChildren } from "preact";
+import { inBothLanguages } from "../../language.ts";
+
+type Part = ComponentChildren;
+
+export const words = inBothLanguages(
+  {
+    frozen: "Frozen",
+    blocked: "Sale blocked",
+    unknown: "Status unavailable",
+    headline: (isFrozen: boolean): string =>
+      isFrozen ? "This product is frozen through its source. " : "This product cannot be sold. ",
+    frozenBy: (regulator: Part, target: Part, isSource: boolean): Part => [
+      "Sales are currently blocked: ",
+      regulator,
+      isSource ? " has frozen the source " : " has frozen ",
+      target,
+      isSource ? " and all products made from it." : ".",
+    ],
+    causes: {
+      E_NOT_CERTIFIED:
+        "Sales are currently blocked: the certificate of the product or of a source is no longer valid.",
+      E_LICENCE_INACTIVE: "Sales are currently blocked: the licence to a source was revoked.",
+      E_ORG_SUSPENDED: "Sales are currently blocked: the exchange is suspended.",
+    },
+    refused: "Sales are currently blocked.",
+    order: "Freeze order",
+    unverified: "Reported by the node, unverified",
+  },
+  {
+    frozen: "已冻结",
+    blocked: "不可交易",
+    unknown: "状态未知",
+    headline: (isFrozen) => (isFrozen ? "本产品已随其数据来源被冻结。" : "本产品不可交易。"),
+    frozenBy: (regulator, target, isSource) => [
+      "目前不可交易：",
+      regulator,
+      isSource ? "已冻结数据来源" : "已冻结",
+      target,
+      isSource ? "及其全部衍生产品。" : "。",
+    ],
+    causes: {
+      E_NOT_CERTIFIED: "目前不可交易：本产品或其数据来源的登记凭证已失效。",
+      E_LICENCE_INACTIVE: "目前不可交易：数据来源的许可已被撤销。",
+      E_ORG_SUSPENDED: "目前不可交易：该数据交易机构已被暂停。",
+    },
+    refused: "目前不可交易。",
+    order: "冻结命令",
+    unverified: "由节点报告，未经核验",
+  },
+);
