@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { verify } from "circula";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { boundsOf, isPeriod, monthAfter, monthOf, periodAfter } from "../src/pages/income/periods.ts";
@@ -66,6 +67,11 @@ describePages("My income", (pages) => {
     await page.getByRole("heading", { name: /You earned 809\.99\sCNY in May 2023/ }).waitFor();
     await page.getByText("Matches its proof").waitFor();
     expect(await page.getByText("Tide Analytics").count()).toBeGreaterThan(0);
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download statement with proof" }).click();
+    const saved = readFileSync(await (await saving).path(), "utf8");
+    expect(saved).toContain("809.99");
+    expect(verify(saved, vector("policy.txt"))).toMatchObject({ kind: "document", verified: true });
     expect(await barriers(page)).toEqual([]);
   });
 

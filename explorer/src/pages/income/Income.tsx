@@ -21,6 +21,7 @@ import { Currencies, OtherPeriods } from "./OtherPeriods.tsx";
 import { Places } from "./Places.tsx";
 import { Products } from "./Products.tsx";
 import { isPeriod, periodText } from "./periods.ts";
+import { SaveStatement } from "./SaveStatement.tsx";
 import { words } from "./words.ts";
 
 /** What an organisation earned in a month, a quarter or a year, from the total to each line. */
@@ -143,6 +144,7 @@ function Shown({ statement, oid, who, currency, choice, query, again }: ShownPro
       </Sentence>
       <Places lines={lines} currency={currency} address={address} />
       {note}
+      <SaveStatement proof={file} proven={proven} period={period} />
       <OtherPeriods period={period} isOpen={isOpen} query={query} />
       {months.length > 0 && <Months months={months} currency={currency} query={query} />}
       {lines.length > 0 && (
