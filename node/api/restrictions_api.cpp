@@ -75,17 +75,16 @@ Answer list_restrictions(const Backend& backend, const Request& request) {
 }  // namespace
 
 Routes restriction_routes(const ContextPtr& context) {
-  return {
-      {Method::get,
-       "/v1/restrictions",
-       Visibility::public_,
-       {"listRestrictions", "List the restrictions that block a sale, including inherited ones",
-        "Restrictions"},
-       at_once(context,
-               [context](const Request& request) { return list_restrictions(context->backend, request); }),
-       {{"of", "comma-separated keys of assets, products or listings", "", true}},
-       {},
-       {Code::E_NOT_FOUND}}};
+  return {{Method::get,
+           "/v1/restrictions",
+           Visibility::public_,
+           {"listRestrictions", "List the restrictions that block a sale, including inherited ones",
+            "Restrictions"},
+           queued(context, ReadQueue::kScan,
+                  [context](const Request& request) { return list_restrictions(context->backend, request); }),
+           {{"of", "comma-separated keys of assets, products or listings", "", true}},
+           {},
+           {Code::E_NOT_FOUND}}};
 }
 
 }  // namespace circula::node::api
