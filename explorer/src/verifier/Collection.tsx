@@ -5,7 +5,7 @@ import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import type { Given } from "./given.ts";
-import { provenMoment } from "./Moment.tsx";
+import { provenIsoMoment, provenMoment } from "./Moment.tsx";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
@@ -74,7 +74,7 @@ function Parts({ of: parts, names, open }: PartsProps) {
     {
       title: say.proofOf,
       show: ({ facts }) => (facts ? provenMoment(facts) : "—"),
-      csv: ({ facts }) => (facts ? provenMoment(facts) : ""),
+      csv: ({ facts }) => (facts ? provenIsoMoment(facts) : ""),
     },
     {
       title: say.result,

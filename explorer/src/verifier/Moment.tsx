@@ -1,5 +1,5 @@
 import { type BundleFacts, cutoffOf } from "circula";
-import { endInstant, moment } from "../time.ts";
+import { endInstant, isoMoment, moment } from "../time.ts";
 import { words } from "./words.ts";
 
 /** The point in time that a bundle proves, which can be earlier than its block. */
@@ -7,6 +7,13 @@ export function provenMoment(facts: BundleFacts): string {
   const { beforeMs, height } = cutoffOf(facts);
   if (height !== undefined) return words().block(String(height));
   return beforeMs === undefined ? moment(facts.block.time_ms) : endInstant(Number(beforeMs));
+}
+
+/** The same for CSV files: the last instant that is included. */
+export function provenIsoMoment(facts: BundleFacts): string {
+  const { beforeMs, height } = cutoffOf(facts);
+  if (height !== undefined) return provenMoment(facts);
+  return isoMoment(beforeMs === undefined ? facts.block.time_ms : Number(beforeMs) - 1);
 }
 
 /** The proof's date and signers. */
