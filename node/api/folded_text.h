@@ -1,4 +1,4 @@
-// Text as people search it: what they type and what is written differ in case, width and punctuation.
+// Normalises names and search queries, so that they match across case, width, accents and Chinese scripts.
 //
 // Not part of the rules: no block or proof depends on it.
 #pragma once
@@ -8,8 +8,8 @@
 
 namespace circula::node::api {
 
-// In lower case; full-width characters as ordinary ones; all that is neither letter nor digit as one blank
-// between words, and none at the ends. Bytes that are no UTF-8 count as blanks.
+// Applies Unicode compatibility and case folding, removes accents and simplifies Chinese. Each run of punctuation,
+// spaces or invalid UTF-8 becomes one space; the result has none at either end.
 [[nodiscard]] std::string folded_text(std::string_view text);
 
 }  // namespace circula::node::api

@@ -7,6 +7,8 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "node/api/folded_text.h"
+#include "node/api/simplified_chinese.h"
+#include "node/api/stored_fields.h"
 #include "node/views/related_lists.h"
 
 namespace circula::node::api {
@@ -54,35 +56,63 @@ std::string folded_number(std::string_view text) {
   return number;
 }
 
-std::string folded_name_of(const Backend& backend, const std::string& oid) {
-  const auto subject = backend.subject(ledger::org_key(oid));
-  ledger::proto::OrgState organisation;
-  if (!subject || !*subject || !organisation.ParseFromString((*subject)->fields)) return {};
-  return folded_text(organisation.profile().name());
+ledger::Result<FoldedName> with_owner(const Backend& backend, const std::string& oid, FoldedName title) {
+  const auto owner = organisation_name(backend, oid);
+  if (!owner) return owner.error();
+  title.owner = folded_text(*owner);
+  return title;
 }
 
-FoldedName folded_name(const Backend& backend, const SubjectKey& key, const ledger::Subject& subject) {
+ledger::Result<FoldedName> folded_name(const Backend& backend, const SubjectKey& key,
+                                       const ledger::Subject& subject) {
   namespace proto = ledger::proto;
+  if (is_refused_application(subject)) return FoldedName{key, {}, {}, {}, true};  // matches no query
   const std::string_view id = std::string_view(key).substr(key.find('/') + 1);
   if (proto::AssetState asset; subject.kind == SubjectKind::kAsset && asset.ParseFromString(subject.fields))
-    return {key, folded_text(asset.description().title()), folded_name_of(backend, asset.applicant()),
-            folded_number(asset.certificate()), asset.status() != proto::ASSET_STATUS_CERTIFIED};
+    return with_owner(backend, asset.applicant(),
+                      {key,
+                       folded_text(asset.description().title()),
+                       {},
+                       folded_number(asset.certificate()),
+                       asset.status() != proto::ASSET_STATUS_CERTIFIED});
   if (proto::ProductState product;
       subject.kind == SubjectKind::kProduct && product.ParseFromString(subject.fields))
-    return {key, folded_text(product.title()), folded_name_of(backend, product.maker()),
-            folded_number(product.certificate()),
-            product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED};
+    return with_owner(backend, product.maker(),
+                      {key,
+                       folded_text(product.title()),
+                       {},
+                       folded_number(product.certificate()),
+                       product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
   if (proto::OrgState organisation;
       subject.kind == SubjectKind::kOrg && organisation.ParseFromString(subject.fields))
-    return {key,
-            folded_text(organisation.profile().name()),
-            {},
-            folded_number(id),
-            organisation.status() == proto::ORG_STATUS_EXITED};
-  return {key, {}, {}, folded_number(id), false};
+    return FoldedName{key,
+                      folded_text(organisation.profile().name()),
+                      {},
+                      folded_number(id),
+                      organisation.status() == proto::ORG_STATUS_EXITED};
+  return FoldedName{key, {}, {}, folded_number(id), false};
 }
 
 }  // namespace
+
+bool is_refused_application(const ledger::Subject& subject) {
+  const auto is_refused = [&subject](auto state) {
+    return state.ParseFromString(subject.fields) && state.status() == ledger::proto::ASSET_STATUS_REFUSED;
+  };
+  return (subject.kind == SubjectKind::kAsset && is_refused(ledger::proto::AssetState())) ||
+         (subject.kind == SubjectKind::kProduct && is_refused(ledger::proto::ProductState()));
+}
+
+ledger::Result<std::string> organisation_name(const Backend& backend, const std::string& oid) {
+  const auto organisation = stored_fields<ledger::proto::OrgState>(backend, ledger::org_key(oid));
+  if (!organisation) return organisation.error();
+  return *organisation ? (*organisation)->profile().name() : std::string();
+}
+
+// Rows that were folded without the dictionaries are rebuilt once these are installed.
+std::string_view FollowedNames::version() const {
+  return check_chinese_dictionaries() ? "names 2" : "names 2 without OpenCC";
+}
 
 bool FollowedNames::follows(SubjectKind kind) const {
   return kind == SubjectKind::kAsset || kind == SubjectKind::kOrg || kind == SubjectKind::kProduct ||
@@ -92,15 +122,16 @@ bool FollowedNames::follows(SubjectKind kind) const {
 ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::WriteBehind& rows) {
   const bool is_version = std::ranges::count(change.key, '/') > 1;  // of a product, which has the name
   if (is_version) return {};
-  FoldedName name = folded_name(backend_, change.key, change.subject);
+  auto name = folded_name(backend_, change.key, change.subject);
+  if (!name) return name.error();
   if (change.subject.kind != SubjectKind::kOrg) {
-    put(std::move(name), rows);
+    put(std::move(*name), rows);
     return {};
   }
   const auto stored = rows.get(name_row(change.key));
   if (!stored) return stored.error();
-  const bool is_renamed = *stored && decode_name(change.key, **stored).words != name.words;
-  put(std::move(name), rows);
+  const bool is_renamed = *stored && decode_name(change.key, **stored).words != name->words;
+  put(std::move(*name), rows);
   return is_renamed ? note_titles_of(change.key, rows) : ledger::Result<void>();
 }
 
@@ -117,8 +148,10 @@ ledger::Result<void> FollowedNames::note_titles_of(const SubjectKey& organisatio
       for (const views::RelatedPlace& place : *places) {
         const auto subject = backend_.subject(place.key);
         if (!subject) return subject.error();
-        if (*subject && std::ranges::count(place.key, '/') == 1)
-          put(folded_name(backend_, place.key, **subject), rows);
+        if (!*subject || std::ranges::count(place.key, '/') != 1) continue;
+        auto name = folded_name(backend_, place.key, **subject);
+        if (!name) return name.error();
+        put(std::move(*name), rows);
       }
       after = places->size() == kTitlesAtOnce ? std::optional(places->back()) : std::nullopt;
     } while (after);
@@ -132,6 +165,7 @@ void FollowedNames::put(FoldedName name, ledger::WriteBehind& rows) {
 }
 
 ledger::Result<const NameIndex*> FollowedNames::index(const ledger::WriteBehind& rows) {
+  if (auto loaded = check_chinese_dictionaries(); !loaded) return loaded.error();
   if (!is_read_) {
     const auto read = rows.scan(ledger::KeyRange::prefix(Bytes{kNameRows}), ledger::Direction::kForward,
                                 [this](ByteView row, ByteView value) {

@@ -13,12 +13,18 @@
 
 namespace circula::node::api {
 
+// Whether the subject is an asset or product that a registrar has refused. Search omits these.
+[[nodiscard]] bool is_refused_application(const ledger::Subject& subject);
+
+// Empty if there is no such organisation.
+[[nodiscard]] ledger::Result<std::string> organisation_name(const Backend& backend, const std::string& oid);
+
 class FollowedNames final : public views::View {
  public:
   // REQUIRES: the backend outlives this.
   explicit FollowedNames(const Backend& backend) : backend_(backend) {}
 
-  [[nodiscard]] std::string_view version() const override { return "names 1"; }
+  [[nodiscard]] std::string_view version() const override;
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const views::Change& change, ledger::WriteBehind& rows) override;
 

@@ -17,6 +17,7 @@
 #include "node/api/folded_text.h"
 #include "node/api/followed_names.h"
 #include "node/api/parameters.h"
+#include "node/api/stored_fields.h"
 #include "node/api/views.h"
 
 namespace circula::node::api {
@@ -26,6 +27,7 @@ namespace json = boost::json;
 using ledger::Code;
 using ledger::error;
 using ledger::SubjectKey;
+using FoundKeys = std::vector<SubjectKey>;
 
 constexpr std::size_t kQuestionBytesMax = 200;
 
@@ -37,22 +39,24 @@ std::string hex_digits(std::string_view text) {
 }
 
 // All titles to data with this digest, or the only one under rules 1.
-std::vector<SubjectKey> titles_to_data(const Backend& backend, const Digest& digest) {
-  std::vector<SubjectKey> keys;
-  ledger::proto::DataState data;
-  if (const auto subject = backend.subject(ledger::data_key(digest));
-      subject && *subject && data.ParseFromString((*subject)->fields)) {
-    for (const std::string& asset : data.assets()) keys.push_back(ledger::asset_key(ledger::short_id(asset)));
+ledger::Result<FoundKeys> titles_to_data(const Backend& backend, const Digest& digest) {
+  FoundKeys keys;
+  const auto data = stored_fields<ledger::proto::DataState>(backend, ledger::data_key(digest));
+  if (!data) return data.error();
+  if (*data) {
+    for (const std::string& asset : (*data)->assets())
+      keys.push_back(ledger::asset_key(ledger::short_id(asset)));
   }
-  ledger::proto::UniqueState taken;
-  if (const auto subject = backend.subject(ledger::unique_key("content", digest));
-      keys.empty() && subject && *subject && taken.ParseFromString((*subject)->fields))
-    keys.push_back(taken.subject());
+  if (!keys.empty()) return keys;
+  const auto taken =
+      stored_fields<ledger::proto::UniqueState>(backend, ledger::unique_key("content", digest));
+  if (!taken) return taken.error();
+  if (*taken) keys.push_back((*taken)->subject());
   return keys;
 }
 
 // "as-7k2m4x": objects of a public kind whose id begins so.
-std::vector<SubjectKey> objects_with_id(const Backend& backend, std::string_view typed) {
+ledger::Result<FoundKeys> objects_with_id(const Backend& backend, std::string_view typed) {
   std::string text = folded_text(typed);
   const std::size_t hyphen = std::min(text.find(' '), text.size());
   if (hyphen == text.size() || text.find(' ', hyphen + 1) != std::string::npos) return {};
@@ -66,7 +70,7 @@ std::vector<SubjectKey> objects_with_id(const Backend& backend, std::string_view
   const KeyPrefix prefix = key_prefix(kind + "/" + text);
   if (prefix.shown.empty()) return {};
   auto keys = backend.index().subjects(prefix.stored, {}, kPrefixCandidatesMax);
-  if (!keys) return {};
+  if (!keys) return keys.error();
   std::erase_if(*keys, [&](const SubjectKey& key) {
     return key.find('/', kind.size() + 1) != SubjectKey::npos || !display_id(backend, key).starts_with(text);
   });
@@ -74,7 +78,7 @@ std::vector<SubjectKey> objects_with_id(const Backend& backend, std::string_view
 }
 
 // A certificate of a trade is for whoever has its whole number, with hyphens or without.
-std::vector<SubjectKey> trade_certificate(const Backend& backend, std::string_view text) {
+ledger::Result<FoundKeys> trade_certificate(const Backend& backend, std::string_view text) {
   std::string number;
   for (const char c : folded_text(text)) {
     if (c != ' ') number += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
@@ -91,29 +95,31 @@ std::vector<SubjectKey> trade_certificate(const Backend& backend, std::string_vi
       whole.insert(code, "-");
       if (!ledger::parse_certificate_number(whole)) continue;
       const SubjectKey key = "trade_certificate/" + whole;
-      if (const auto subject = backend.subject(key); subject && *subject) return {key};
+      const auto subject = backend.subject(key);
+      if (!subject) return subject.error();
+      if (*subject) return FoundKeys{key};
     }
   }
   return {};
 }
 
 // What the text names by itself.
-std::vector<SubjectKey> named_exactly(const Backend& backend, const std::string& text) {
+ledger::Result<FoundKeys> named_exactly(const Backend& backend, const std::string& text) {
   if (const std::string digits = hex_digits(text); digits.size() == 2 * Digest::kSize)
     return titles_to_data(backend, *crypto::fixed_from_hex<Digest>(digits));
-  if (auto keys = objects_with_id(backend, text); !keys.empty()) return keys;
+  if (auto keys = objects_with_id(backend, text); !keys || !keys->empty()) return keys;
   return trade_certificate(backend, text);
 }
 
 // A record is found by its id, and read by its parties.
-json::array records_with_id(const Backend& backend, const std::string& text) {
+ledger::Result<json::array> records_with_id(const Backend& backend, const std::string& text) {
   json::array rows;
   constexpr std::size_t kCharactersMin = 8;  // shorter ones may be words
   const std::string digits = hex_digits(text);
   if (digits.size() < kCharactersMin || digits.size() > 2 * Digest::kSize) return rows;
   const auto prefix = crypto::from_hex(std::string_view(digits).substr(0, digits.size() / 2 * 2));
   const auto found = backend.index().records_with_prefix(*prefix, kPrefixCandidatesMax);
-  if (!found) return rows;
+  if (!found) return found.error();
   for (const Digest& record : *found) {
     const std::string id = hex_text(record.view()).c_str();
     if (id.starts_with(digits))
@@ -122,34 +128,25 @@ json::array records_with_id(const Backend& backend, const std::string& text) {
   return rows;
 }
 
-std::string organisation_name(const Backend& backend, const std::string& oid) {
-  ledger::proto::OrgState organisation;
-  const auto subject = backend.subject(ledger::org_key(oid));
-  if (!subject || !*subject || !organisation.ParseFromString((*subject)->fields)) return {};
-  return organisation.profile().name();
-}
-
 // A voucher is found by its number, and shown as the title that it is about.
-SubjectKey title_of(const Backend& backend, const SubjectKey& key) {
-  ledger::proto::VoucherState voucher;
+ledger::Result<SubjectKey> title_of(const Backend& backend, const SubjectKey& key) {
   if (ledger::kind_of(key) != ledger::SubjectKind::kVoucher) return key;
-  const auto subject = backend.subject(key);
-  if (!subject || !*subject || !voucher.ParseFromString((*subject)->fields)) return key;
-  const ledger::ObjectId id = ledger::short_id(voucher.subject());
+  const auto voucher = stored_fields<ledger::proto::VoucherState>(backend, key);
+  if (!voucher) return voucher.error();
+  if (!*voucher) return key;
+  const ledger::ObjectId id = ledger::short_id((*voucher)->subject());
   const auto product = backend.subject(ledger::product_key(id));
-  return product && *product ? ledger::product_key(id) : ledger::asset_key(id);
+  if (!product) return product.error();
+  return *product ? ledger::product_key(id) : ledger::asset_key(id);
 }
 
-json::object found_view(const Backend& backend, const SubjectKey& found) {
-  const SubjectKey key = title_of(backend, found);
+ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey& key,
+                                        const ledger::Subject& subject) {
   json::object view{{"kind", key.substr(0, key.find('/'))},
                     {"id", display_id(backend, key)},
                     {"subject", key},
                     {"href", "/v1/subjects/" + key}};
-  if (key != found) view["voucher"] = found.substr(found.find('/') + 1);
-  const auto subject = backend.subject(key);
-  if (!subject || !*subject) return view;
-  const MessagePtr message = subject_message(key, (*subject)->fields);
+  const MessagePtr message = subject_message(key, subject.fields);
   if (!message) return view;
   const json::object fields = message_view(backend, *message);
   const auto put = [&view](std::string_view name, const json::object& from, std::string_view field) {
@@ -168,9 +165,27 @@ json::object found_view(const Backend& backend, const SubjectKey& found) {
     const json::value* oid = fields.if_contains(by);
     if (oid == nullptr || !oid->is_string()) continue;
     view["oid"] = *oid;
-    view["name"] = organisation_name(backend, std::string(oid->get_string()));
+    const auto name = organisation_name(backend, std::string(oid->get_string()));
+    if (!name) return name.error();
+    view["name"] = *name;
   }
   return view;
+}
+
+ledger::Result<json::array> found_rows(const Backend& backend, const FoundKeys& keys) {
+  json::array rows;
+  for (const SubjectKey& found : keys) {
+    const auto key = title_of(backend, found);
+    if (!key) return key.error();
+    const auto subject = backend.subject(*key);
+    if (!subject) return subject.error();
+    if (!*subject || is_refused_application(**subject)) continue;
+    auto view = found_view(backend, *key, **subject);
+    if (!view) return view.error();
+    if (*key != found) (*view)["voucher"] = found.substr(found.find('/') + 1);
+    rows.push_back(std::move(*view));
+  }
+  return rows;
 }
 
 // Where a page ended. It fits the words that it was made for.
@@ -238,7 +253,7 @@ ledger::Result<Question> read_question(const Request& request) {
 }
 
 // One place more than is wanted says whether there is another page.
-json::object by_words(const Backend& backend, const NameIndex& names, const Question& question) {
+Answer by_words(const Backend& backend, const NameIndex& names, const Question& question) {
   const auto& cursor = question.cursor;
   const std::optional<NamePlace> after = cursor ? std::optional(cursor->place) : std::nullopt;
   bool in_pairs = cursor && cursor->in_pairs;
@@ -249,23 +264,24 @@ json::object by_words(const Backend& backend, const NameIndex& names, const Ques
   }
   const bool more = places.size() > question.limit;
   if (more) places.pop_back();
-  json::object answer;
-  json::array& rows = answer["found"].emplace_array();
-  for (const NamePlace& place : places) rows.push_back(found_view(backend, place.key));
+  FoundKeys keys;
+  for (const NamePlace& place : places) keys.push_back(place.key);
+  auto rows = found_rows(backend, keys);
+  if (!rows) return rows.error();
+  json::object answer{{"found", std::move(*rows)}};
   if (more) {
     answer["next"] = "/v1/search?q=" + boost::urls::encode(question.text, boost::urls::unreserved_chars) +
                      "&limit=" + std::to_string(question.limit) +
                      "&cursor=" + write_cursor(question.text, places.back(), in_pairs);
   }
-  return answer;
+  return json_answer(answer);
 }
 
-json::array found_by_itself(const Backend& backend, const Question& question) {
-  json::array rows;
-  if (question.cursor) return rows;
-  for (const SubjectKey& key : named_exactly(backend, question.text))
-    rows.push_back(found_view(backend, key));
-  return rows.empty() ? records_with_id(backend, question.text) : rows;
+ledger::Result<json::array> found_by_itself(const Backend& backend, const Question& question) {
+  if (question.cursor) return json::array();
+  const auto keys = named_exactly(backend, question.text);
+  if (!keys) return keys.error();
+  return keys->empty() ? records_with_id(backend, question.text) : found_rows(backend, *keys);
 }
 
 }  // namespace
@@ -275,14 +291,15 @@ Routes search_routes(const ContextPtr& context) {
   const Handler handler = [&context = *context](const Request& request, const Respond& respond) {
     const auto question = read_question(request);
     if (!question) return respond(Response::problem(question.error(), request.trace));
-    json::array rows = found_by_itself(context.backend, *question);
-    if (!rows.empty()) return respond(json_answer(json::object{{"found", std::move(rows)}}));
+    auto rows = found_by_itself(context.backend, *question);
+    if (!rows) return respond(Response::problem(rows.error(), request.trace));
+    if (!rows->empty()) return respond(json_answer(json::object{{"found", std::move(*rows)}}));
     answer_followed(
         context,
         [&context, question = *question](const Request&, const ledger::WriteBehind& kept) -> Answer {
           const auto names = context.names->index(kept);
           if (!names) return names.error();
-          return json_answer(by_words(context.backend, **names, question));
+          return by_words(context.backend, **names, question);
         },
         request, respond);
   };

@@ -28,11 +28,23 @@ using Keys = std::vector<std::string>;
 TEST(FoldedText, case_width_and_punctuation_do_not_matter) {
   EXPECT_EQ(folded_text("  River–Weather (２０２３) "), "river weather 2023");
   EXPECT_EQ(folded_text("《上海市》天气，数据　集"), "上海市 天气 数据 集");
-  EXPECT_EQ(folded_text("ÄRZTE Ωmega ДАННЫЕ Ёлка"), "ärzte ωmega данные ёлка");
+  EXPECT_EQ(folded_text("ÄRZTE Ωmega ДАННЫЕ Ёлка"), "arzte ωmega данные елка");
   EXPECT_EQ(folded_text("a\xff"
                         "b\xe4\xb8"),
             "a b");
   EXPECT_EQ(folded_text("，。"), "");
+}
+
+TEST(FoldedText, removes_accents_but_keeps_marks_that_distinguish_words) {
+  EXPECT_EQ(folded_text("Données MÉTÉO Zu\u0308rich"), "donnees meteo zurich");
+  EXPECT_EQ(folded_text("Łódź Straße Øresund Đà Nẵng İzmir"), "lodz strasse oresund da nang izmir");
+  EXPECT_EQ(folded_text("ガス ｶﾞｽ 서울 मौसम"), "ガス ガス 서울 मौसम");
+}
+
+TEST(FoldedText, maps_both_chinese_scripts_to_the_same_text) {
+  EXPECT_EQ(folded_text("臺灣海峽船舶軌跡"), "台湾海峡船舶轨迹");
+  EXPECT_EQ(folded_text("什麼 裡 裏 衞生 乾燥 隨著 頭髮"), folded_text("什么 里 里 卫生 干燥 随着 头发"));
+  EXPECT_TRUE(folded_text("乾隆").starts_with(folded_text("乾"))) << "the mapping ignores context";
 }
 
 TEST(NameIndex, the_nearest_name_comes_first) {

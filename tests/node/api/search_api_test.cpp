@@ -120,5 +120,49 @@ TEST_F(ApiSearch, a_question_has_bounds) {
   EXPECT_EQ(found("--"), Names{}) << "nothing but punctuation";
 }
 
+TEST_F(ApiSearch, matches_across_chinese_scripts_and_accents) {
+  for (const char* of : {"臺灣海峽船舶軌跡", "广东气象", "Données météo de Zürich"}) (void)title(of);
+  EXPECT_EQ(found("海峡 轨迹"), (Names{"臺灣海峽船舶軌跡"}));
+  EXPECT_EQ(found("廣東氣象"), (Names{"广东气象"}));
+  EXPECT_EQ(found("meteo zurich"), (Names{"Données météo de Zürich"}));
+}
+
+TEST_F(ApiSearch, omits_refused_applications) {
+  const ledger::ShortId source = title("Patient counts by region");
+  const ledger::ShortId asset = ledger::testing::registered(chain, "provider", asset_body("Patient list"));
+  const ledger::ShortId product = chain.made_by(chain.product_spec("provider", source, "Patient index"));
+  backend.finalise();
+  const Names queries{
+      "patient list", "patient index", text(rows("patient list").at(0), "id"),
+      text(rows("patient index").at(0), "id"),
+      crypto::to_hex(crypto::as_bytes(asset_body("Patient list").description().content().digest()))};
+  for (const std::string& query : queries) EXPECT_EQ(found(query).size(), 1U) << query;
+
+  for (const ledger::ShortId& id : {asset, product})
+    chain.must(
+        ledger::testing::spec("registrar", ledger::testing::kCertify, ledger::testing::refuse_body(id)));
+  backend.finalise();
+  for (const std::string& query : queries) EXPECT_EQ(found(query), Names{}) << query;
+  const json::object page = get("/v1/search?q=patient&limit=1").json();
+  EXPECT_EQ(page.at("found").as_array().size(), 1U);
+  EXPECT_FALSE(page.contains("next"));
+}
+
+TEST_F(ApiSearch, reports_storage_damage_instead_of_an_empty_result) {
+  (void)title("River weather 2023");
+  const std::string id = text(rows("weather").at(0), "id");
+  const std::string record = text(get("/v1/entries/2").json(), "record").substr(0, 12);
+  ASSERT_TRUE(chain.ledger().flush());
+  const auto expect_damage = [this](ledger::Storage& storage, const Names& queries) {
+    auto& disk = dynamic_cast<ledger::MemoryStorage&>(storage);
+    disk.fail(ledger::error(ledger::Code::E_STORAGE_CORRUPT, "checksum mismatch"));
+    for (const std::string& query : queries)
+      EXPECT_EQ(get("/v1/search?q=" + query).code(), "E_STORAGE_CORRUPT") << query;
+    disk.repair();
+  };
+  expect_damage(chain.state(), {id, "weather", std::string(64, 'a')});
+  expect_damage(chain.index(), {id, record});
+}
+
 }  // namespace
 }  // namespace circula::node
