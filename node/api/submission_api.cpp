@@ -1,6 +1,7 @@
 // POST /v1/records and /v1/dryrun: what clients send (docs/api.md, "Records").
 #include "crypto/encoding.h"
 #include "ledger/format/envelope.h"
+#include "ledger/values/text.h"
 #include "node/api/context.h"
 #include "node/api/envelope_answer.h"
 #include "node/api/parameters.h"
@@ -119,6 +120,22 @@ ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger:
   return {};
 }
 
+// The outcome of an expectation reveals the subject's version and the entry that last changed it.
+ledger::Result<void> check_expectations_readable(const Caller& caller, const ledger::Envelope& envelope) {
+  for (const ledger::SignedRecord& record : envelope.records()) {
+    for (const ledger::proto::Expectation& expected : record.fields.expects()) {
+      const ledger::SubjectKey& key = expected.subject();
+      if (!ledger::find_kind(key) || caller.may_read_subject(key)) continue;  // an unknown kind is E_REF
+      const std::string fault = "the record expects a version of " + ledger::shown_text(key);
+      return caller.oid().empty()
+                 ? error(Code::E_SESSION, fault + ", which is private; open a session first", "expects")
+                 : error(Code::E_NOT_PARTY, fault + ", which you may not read; remove the expectation",
+                         "expects");
+    }
+  }
+  return {};
+}
+
 void dry_run(const ContextPtr& context, const Request& request, const Respond& respond) {
   Backend& backend = context->backend;
   const auto refuse = [respond, trace = request.trace](const ledger::Error& why) {
@@ -138,6 +155,8 @@ void dry_run(const ContextPtr& context, const Request& request, const Respond& r
   }
   // Counts down when the answer was given, or when the node drops the question.
   const auto counted = std::shared_ptr<void>(nullptr, [context](void*) { context->dry_runs.fetch_sub(1); });
+  if (auto readable = check_expectations_readable(Caller::of(backend, request.caller), **envelope); !readable)
+    return refuse(readable.error());
   backend.dry_run(std::move(*bytes),
                   [context, respond, refuse, counted, envelope = *envelope,
                    key = request.caller](const ledger::Result<std::vector<ledger::DryRun>>& runs) {

@@ -59,9 +59,50 @@ TEST_F(DryRuns, do_not_tell_a_balance) {
 TEST_F(DryRuns, tell_no_version_of_what_the_record_does_not_touch) {
   RecordSpec record = registration("member", 500);
   record.expects["open_items/" + chain.oid("buyer")] = 0;
-  const Reply reply = dry_run({record}, "");
-  ASSERT_EQ(reply.status, 200);
-  EXPECT_EQ(testing::text(reply.json().at("records").at(0), "code"), "E_REF") << reply.body;
+  EXPECT_EQ(code({record}, ""), "E_SESSION");
+  EXPECT_EQ(code({record}, "buyer"), "E_REF");
+}
+
+// A transfer touches the recipient's open items, whose last change identified the parties to a contract.
+TEST_F(DryRuns, refuse_expectations_on_subjects_that_the_caller_may_not_read) {
+  const ShortId own = chain.product("merchant", "own");
+  const auto expecting = [&](const std::string& subject, std::uint64_t version) {
+    RecordSpec gift = ledger::testing::with_registrar(
+        chain, ledger::testing::spec(
+                   "merchant.cdo", ledger::testing::kRights,
+                   ledger::testing::transfer_body(chain, own, "merchant", {{"buyer", 1}}, 1), {"buyer.cdo"}));
+    gift.expects[subject] = version;
+    return gift;
+  };
+  const std::string items = "open_items/" + chain.oid("buyer");
+  const std::uint64_t actual = chain.ledger().subject(items).value()->count();
+  EXPECT_EQ(code({expecting(items, actual + 1)}, "merchant"), "E_NOT_PARTY");
+  EXPECT_EQ(code({expecting(items, actual)}, "merchant"), "E_NOT_PARTY");
+  EXPECT_EQ(code({expecting(items, actual + 1)}, "buyer"), "E_CONFLICT");
+  EXPECT_EQ(code({expecting("unknown/1", 1)}, "merchant"), "E_REF");
+  for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
+    if (kind.audience == ledger::Audience::kEverybody) continue;
+    for (const char* malformed : {"", "/", "/@/\xff"})
+      EXPECT_EQ(code({expecting(std::string(kind.prefix) + malformed, 1)}, "merchant"), "E_NOT_PARTY")
+          << kind.prefix;
+  }
+}
+
+// These checks precede the rule, and use only the record itself and its public status.
+TEST_F(DryRuns, of_a_spent_or_expired_record_need_no_session_and_reveal_nothing) {
+  RecordSpec hold = chain.hold_spec("buyer", contract_, 1, 1'000);
+  const ledger::EnvelopePtr spent = chain.envelope({hold});
+  (void)backend.run({spent});
+  hold.created_at_ms = static_cast<std::int64_t>(chain.time_ms() - ledger::testing::kDayMs);
+  for (const auto& [envelope, outcome] :
+       {std::pair(spent, "E_REPLAY"), std::pair(chain.envelope({hold}), "E_EXPIRED")}) {
+    const Reply reply = post("/v1/dryrun", envelope->bytes());
+    ASSERT_EQ(reply.status, 200) << reply.body;
+    const boost::json::value result = reply.json().at("records").at(0);
+    EXPECT_EQ(testing::text(result, "code"), outcome);
+    EXPECT_TRUE(result.at("requirements").as_array().empty());
+    EXPECT_TRUE(result.at("effects").as_array().empty());
+  }
 }
 
 // The second record runs on what the first pretends: a transfer that its holder never signed would make
