@@ -165,6 +165,13 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
   const ledger::EnvelopePtr envelope = *decoded;
   refused.envelope_id = envelope->id();
   if (auto listed = ledger_->is_listed(*envelope); listed && *listed) {
+    // The id does not cover the signatures, and the response contains details that only signers may read.
+    if (find_forged(*ledger_, {&envelope, 1}, verify_).front()) {
+      refused.refusal = error(Code::E_SIG, "a signature does not verify for this chain", "signatures");
+      reject(*refused.refusal, envelope->id(), crypto::to_hex(envelope->keys().front().view()));
+      done(std::move(refused));
+      return;
+    }
     status_of(envelope->id(), std::move(done));  // spent: the same answer for ever
     return;
   }
