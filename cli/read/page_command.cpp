@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
@@ -48,14 +49,30 @@ Result<std::string> link_of(Shell& shell, NodeClient& client, const std::string&
   return origin + "/#/sign-in/" + text_at(*opened, "token");
 }
 
+// An audit key that an interrupted run left unregistered, or else an unused name. A revoked or expired key can
+// never be registered again.
+Result<std::string> name_to_register(NodeClient& client, const Home& home,
+                                     const std::vector<StoredKey>& keys) {
+  for (const StoredKey& key : keys) {
+    const auto registered = client.get("/v1/subjects/key/" + crypto::to_hex(key.key.view()));
+    if (registered) continue;
+    if (registered.error().code != Code::E_NOT_FOUND) return registered.error();
+    return key.name;
+  }
+  std::string name(kUsage);
+  for (unsigned number = 2; exists(home.path("keys/" + name + ".pub")); ++number)
+    name = std::string(kUsage) + "-" + std::to_string(number);
+  return name;
+}
+
 // Makes the key unless it is there, and registers it.
 Result<void> register_key(Shell& shell, const Home& home, const std::string& name, const std::string& url) {
   const std::string officer[] = {"officer"};
   if (auto found = key_for(home, officer); !found) return found.error();
-  auto agreed =
-      shell.terminal().confirm_typed("The ledger knows no key of this home that only reads. One is made in " +
-                                         home.path("keys") + ", and an officer's key registers it.\n",
-                                     "Go on?");
+  auto agreed = shell.terminal().confirm_typed(
+      "This home has no active audit (read-only) key. One will be created in " + home.path("keys") +
+          " and registered with an officer key.\n",
+      "Go on?");
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("no key was registered");
   if (auto made = make_key_once(shell, home, name, kUsage, false); !made) return made.error();
@@ -85,11 +102,14 @@ Result<std::string> sign_in_link(Shell& shell) {
     auto link = link_of(shell, *client, address->origin(), key);
     if (link || link.error().code != Code::E_KEY_UNKNOWN) return link;
   }
-  const std::string name = keys->empty() ? std::string(kUsage) : keys->front().name;
-  if (auto done = register_key(shell, *home, name, first); !done) return done.error();
+  const auto name = name_to_register(*client, *home, *keys);
+  if (!name) return name.error();
+  if (auto done = register_key(shell, *home, *name, first); !done) return done.error();
   keys = audit_keys(*home);
   if (!keys) return keys.error();
-  return link_of(shell, *client, address->origin(), keys->front());
+  const auto key = std::ranges::find(*keys, *name, &StoredKey::name);
+  if (key == keys->end()) return error(Code::E_KEY_FILE, "no key \"" + *name + "\" in " + home->path("keys"));
+  return link_of(shell, *client, address->origin(), *key);
 }
 
 // Everybody on this machine can read the words that a browser is started with. So these name a file that only its

@@ -12,6 +12,7 @@
 #include <memory>
 #include <thread>
 
+#include "crypto/encoding.h"
 #include "crypto/sanitized.h"
 #include "node/http/http_client.h"
 #include "tests/e2e/consortium.h"
@@ -141,6 +142,27 @@ TEST_F(Up, has_pages_and_signs_a_vendor_in_by_a_link_that_only_reads) {
   const std::string keys = as("vendor-b", {"key", "list"}).out;
   EXPECT_EQ(as("vendor-b", {"page"}).exit, 0);
   EXPECT_EQ(as("vendor-b", {"key", "list"}).out, keys);
+
+  // A revoked key cannot be registered again, so each revocation leads to a new one.
+  std::string envelope_id;
+  for (const char* name : {"audit", "audit-2"}) {
+    const std::string key = value_at(as("vendor-b", {"key", "show", name, "--json"}).out, "/key");
+    const Ended revoked = as("vendor-b", {"submit", "key", "revoke", key, "--reason", "leaked", "--json"});
+    ASSERT_EQ(revoked.exit, 0) << revoked.err;
+    envelope_id = value_at(revoked.out, "/envelope");
+    const Ended renewed = as("vendor-b", {"page"});
+    EXPECT_EQ(renewed.exit, 0) << renewed.err;
+  }
+
+  // Resubmitting a final envelope returns its result only with valid signatures.
+  const Ended shown = as("vendor-b", {"show", envelope_id, "--json"});
+  std::string envelope(crypto::as_text(crypto::from_base64url(value_at(shown.out, "/bytes")).value()));
+  const auto resubmit = [&] {
+    return browser.post("/v1/records", "application/octet-stream", envelope).value();
+  };
+  EXPECT_EQ(resubmit().status, 200);
+  envelope.back() ^= 1;  // the last byte of the signature
+  EXPECT_EQ(value_at(resubmit().body, "/code"), "E_SIG");
 }
 
 // An operator's edits were lost at each start: the files were written again from cluster.json.
