@@ -97,10 +97,10 @@ describePages("the market", (pages) => {
   test("says why some figures stand together, in both languages", async () => {
     const page = await pages.open("#/market/2026", answers);
     await page.getByRole("row", { name: "February 2026 to March 2026" }).waitFor();
-    await page.getByText("Months with fewer than five deals").waitFor();
+    await page.getByText("fewer than five trading pairs").waitFor();
     await page.getByRole("row", { name: /Bank and data merchant/ }).waitFor();
     const chinese = await pages.open("#/market/2026", answers, { language: "zh", width: 390, dark: true });
-    await chinese.getByText("不足五笔合同的月份").waitFor();
+    await chinese.getByText("交易双方不足五对").waitFor();
     expect(await barriers(chinese)).toEqual([]);
   });
 

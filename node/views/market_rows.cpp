@@ -4,6 +4,7 @@
 #include <map>
 
 #include "crypto/encoding.h"
+#include "node/views/market_sales.h"
 
 namespace circula::node::views {
 namespace {
@@ -97,25 +98,34 @@ void use_since(WriteBehind& rows, std::string_view asset, std::string_view month
   rows.publish(row_key('u', asset), crypto::as_bytes(month));
 }
 
-void count_sale(WriteBehind& rows, std::string_view subject, std::string_view currency,
-                std::string_view month, const proto::MarketSale& sale, const proto::MarketMonth& sales) {
+Result<void> count_sale(WriteBehind& rows, std::string_view subject, std::string_view currency,
+                        std::string_view month, const proto::MarketSale& sale, std::uint64_t pair) {
+  const Bytes month_key = row_key('s', sales_key(currency, month));
+  auto sales = message_row<proto::MarketMonth>(rows, month_key);
+  if (!sales) return sales.error();
+  add_sale(*sales, sale.exchange());
   WriteBatch counted;
+  for (const proto::MarketGiven& given : sale.given()) {
+    const Bytes key = row_key('t', sales_key(currency, month) + "/" + sale.exchange() + "/" +
+                                       std::to_string(given.role()) + "/" + std::to_string(pair));
+    const auto before = text_row(rows, key);
+    if (!before) return before.error();
+    const std::int64_t total_minor = capped_sum(number_of(*before), given.amount_minor());
+    counted.put(key, crypto::as_bytes(std::to_string(total_minor)));
+    add_given(*sales, {sale.exchange(), given.role(), pair, given.amount_minor(), total_minor});
+  }
   counted.put(row_key('e', subject), {});
   counted.put(row_key('d', sales_key(currency, month) + "/" + std::string(subject)),
               crypto::as_bytes(sale.SerializeAsString()));
-  counted.put(row_key('s', sales_key(currency, month)), crypto::as_bytes(sales.SerializeAsString()));
+  counted.put(month_key, crypto::as_bytes(sales->SerializeAsString()));
   rows.publish(counted);
+  return {};
 }
 
 Result<bool> is_counted(const WriteBehind& rows, std::string_view subject) {
   const auto row = rows.get(row_key('e', subject));
   if (!row) return row.error();
   return row->has_value();
-}
-
-Result<proto::MarketMonth> month_row(const WriteBehind& rows, std::string_view currency,
-                                     std::string_view month) {
-  return message_row<proto::MarketMonth>(rows, row_key('s', sales_key(currency, month)));
 }
 
 Result<void> each_counted(const WriteBehind& rows, std::string_view kind, std::string_view after,

@@ -5,6 +5,7 @@
 //   'e' || subject key                   nothing: the sale has been counted
 //   'd' || currency || '/' || month || '/' || subject key    MarketSale, by the month that counts it
 //   's' || currency || '/' || month      MarketMonth
+//   't' || currency || '/' || month || '/' || exchange || '/' || role || '/' || pair    a trading pair's total
 // Keys of subjects and ids are text, months are "2023-05".
 #pragma once
 
@@ -33,12 +34,11 @@ inline constexpr std::string_view kUsed = "used/";                  // a provinc
 [[nodiscard]] ledger::Result<std::string> used_since(const ledger::WriteBehind& rows, std::string_view asset);
 void use_since(ledger::WriteBehind& rows, std::string_view asset, std::string_view month);
 
-// A sale, and its month with it.
-void count_sale(ledger::WriteBehind& rows, std::string_view subject, std::string_view currency,
-                std::string_view month, const proto::MarketSale& sale, const proto::MarketMonth& sales);
+// Stores a sale, and adds it to its month and to the totals of its trading pair, in one batch.
+[[nodiscard]] ledger::Result<void> count_sale(ledger::WriteBehind& rows, std::string_view subject,
+                                              std::string_view currency, std::string_view month,
+                                              const proto::MarketSale& sale, std::uint64_t pair);
 [[nodiscard]] ledger::Result<bool> is_counted(const ledger::WriteBehind& rows, std::string_view subject);
-[[nodiscard]] ledger::Result<proto::MarketMonth> month_row(const ledger::WriteBehind& rows,
-                                                           std::string_view currency, std::string_view month);
 
 // In the order of their keys, behind `after`, which may be empty. False ends it.
 using VisitCounted = std::function<bool(std::string_view subject, const proto::MarketSpans& spans)>;

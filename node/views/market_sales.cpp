@@ -1,6 +1,7 @@
 #include "node/views/market_sales.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <set>
 #include <tuple>
@@ -8,19 +9,42 @@
 #include <vector>
 
 #include "crypto/encoding.h"
+#include "crypto/hash.h"
 
 namespace circula::node::views {
 namespace {
 
-using Deals = std::set<std::uint64_t>;  // exact below kDealsMin, and at least that otherwise
+// Kept for each month, exchange and role. A pair that is omitted has less than 1/16 of that sum, which lowers the
+// computed share of a dominant pair by less than one percentage point.
+constexpr int kPairsKept = 16;
+// A pair dominates a sum if all others together contribute less than a tenth.
+constexpr std::int64_t kOthersShareDivisor = 10;
+// A period that is still dominated after this many months with sales is never published. Otherwise one huge reported
+// deal would withhold all later figures.
+constexpr std::size_t kDominatedMonthsMax = 6;
+
+using PairIds = std::set<std::uint64_t>;
 
 struct Given {
   std::int64_t amount_minor = 0;
-  Deals deals;
+  std::map<std::uint64_t, std::int64_t> pairs;  // amounts of the largest contributors
+
+  void add_pair(std::uint64_t pair, std::int64_t minor) { pairs[pair] = capped_sum(pairs[pair], minor); }
+  void add(const Given& other) {
+    amount_minor = capped_sum(amount_minor, other.amount_minor);
+    for (const auto& [pair, minor] : other.pairs) add_pair(pair, minor);
+  }
+  [[nodiscard]] bool is_dominated() const {
+    return std::ranges::any_of(pairs, [this](const auto& pair) {
+      return amount_minor - pair.second < amount_minor / kOthersShareDivisor;
+    });
+  }
+  [[nodiscard]] bool is_publishable() const { return pairs.size() >= kPairsMin && !is_dominated(); }
 };
 
 struct Period {
   std::string from, to;
+  std::size_t months = 0;
   std::map<std::string, std::uint32_t> sales;          // by exchange
   std::map<std::pair<std::string, int>, Given> given;  // by exchange and role
 };
@@ -30,11 +54,12 @@ using Group = std::vector<std::string>;  // exchanges that are not told apart
 void add(Period& period, const std::string& name, const proto::MarketMonth& month) {
   if (period.from.empty()) period.from = name;
   period.to = name;
+  ++period.months;
   for (const proto::MarketSold& sold : month.sold()) period.sales[sold.exchange()] += sold.sales();
   for (const proto::MarketGiven& part : month.given()) {
     Given& given = period.given[{part.exchange(), part.role()}];
     given.amount_minor = capped_sum(given.amount_minor, part.amount_minor());
-    given.deals.insert(part.contracts().begin(), part.contracts().end());
+    for (const proto::MarketPair& pair : part.pairs()) given.add_pair(pair.id(), pair.amount_minor());
   }
 }
 
@@ -43,26 +68,28 @@ template <class Counts>
 Given sum_of(const Period& period, const Counts& counts) {
   Given sum;
   for (const auto& [of, given] : period.given) {
-    if (!counts(of.first, of.second)) continue;
-    sum.amount_minor = capped_sum(sum.amount_minor, given.amount_minor);
-    sum.deals.insert(given.deals.begin(), given.deals.end());
+    if (counts(of.first, of.second)) sum.add(given);
   }
   return sum;
 }
 template <class Counts>
 Given sum_of(const std::vector<Period>& periods, const Counts& counts) {
   Given sum;
-  for (const Period& period : periods) {
-    const Given part = sum_of(period, counts);
-    sum.amount_minor = capped_sum(sum.amount_minor, part.amount_minor);
-    sum.deals.insert(part.deals.begin(), part.deals.end());
-  }
+  for (const Period& period : periods) sum.add(sum_of(period, counts));
   return sum;
 }
 const auto kAll = [](const std::string&, int) { return true; };
 
 bool has(const Group& group, const std::string& exchange) {
   return std::ranges::find(group, exchange) != group.end();
+}
+
+Given sum_of_exchanges(const std::vector<Period>& periods, const Group& group) {
+  return sum_of(periods, [&](const std::string& exchange, int) { return has(group, exchange); });
+}
+
+Given sum_of_roles(const std::vector<Period>& periods, const std::set<int>& roles) {
+  return sum_of(periods, [&](const std::string&, int role) { return roles.contains(role); });
 }
 
 std::uint32_t sales_of(const std::vector<Period>& periods, const Group& group) {
@@ -78,19 +105,25 @@ std::uint32_t sales_of(const std::vector<Period>& periods, const Group& group) {
 bool is_anchor(int role, const std::vector<Period>& periods, const std::vector<Group>& groups) {
   for (unsigned sides = 0; sides + 1 < 1U << periods.size(); ++sides) {
     std::size_t across = 0, smallest = std::numeric_limits<std::size_t>::max();
+    PairIds counted;  // a pair that trades at several exchanges counts once
     for (const Group& group : groups) {
-      Deals on_side[2];
+      PairIds on_side[2];
       for (std::size_t n = 0; n < periods.size(); ++n) {
         const Given given = sum_of(periods[n], [&](const std::string& exchange, int of) {
           return of == role && has(group, exchange);
         });
-        on_side[sides >> n & 1].insert(given.deals.begin(), given.deals.end());
+        for (const auto& [pair, minor] : given.pairs) on_side[sides >> n & 1].insert(pair);
       }
-      across += std::min(on_side[0].size(), on_side[1].size());
       smallest = std::min(smallest, on_side[0].size());
+      for (PairIds& side : on_side)
+        std::erase_if(side, [&](std::uint64_t pair) { return counted.contains(pair); });
+      const std::size_t fresh = std::min(on_side[0].size(), on_side[1].size());
+      for (const PairIds& side : on_side)
+        std::copy_n(side.begin(), fresh, std::inserter(counted, counted.end()));
+      across += fresh;
     }
     // With all periods on one side an exchange is on the other.
-    if ((sides == 0 ? smallest : across) < kDealsMin) return false;
+    if ((sides == 0 ? smallest : across) < kPairsMin) return false;
   }
   return true;
 }
@@ -123,32 +156,36 @@ std::vector<Group> each_exchange(const std::vector<Period>& periods) {
   return groups;
 }
 
-// The rarest roles are put together until they have enough deals.
-std::vector<std::set<int>> groups_of_roles(const std::vector<Period>& periods, bool are_told_apart) {
-  std::map<int, Deals> deals;
+// Merges roles, the rarest first, until each group is publishable.
+std::vector<std::set<int>> groups_of_roles(const std::vector<Period>& periods, bool may_split) {
+  std::map<int, Given> by_role;
   for (const Period& period : periods) {
-    for (const auto& [of, given] : period.given)
-      deals[of.second].insert(given.deals.begin(), given.deals.end());
+    for (const auto& [of, given] : period.given) by_role[of.second].add(given);
   }
-  std::vector<std::pair<std::size_t, int>> rarest;
-  for (const auto& [role, its] : deals) rarest.emplace_back(std::min(its.size(), kDealsMin), role);
+  std::vector<std::tuple<std::size_t, bool, int>> rarest;
+  for (const auto& [role, given] : by_role)
+    rarest.emplace_back(std::min(given.pairs.size(), kPairsMin), !given.is_dominated(), role);
   std::ranges::sort(rarest);
   std::vector<std::set<int>> groups;
-  Deals together;
-  for (const auto& [count, role] : rarest) {
-    if (groups.empty() || (are_told_apart && together.size() >= kDealsMin)) {
-      groups.emplace_back();
-      together.clear();
-    }
+  const auto is_last_publishable = [&] { return sum_of_roles(periods, groups.back()).is_publishable(); };
+  for (const auto& [count, is_spread, role] : rarest) {
+    if (groups.empty() || (may_split && is_last_publishable())) groups.emplace_back();
     groups.back().insert(role);
-    together.insert(deals[role].begin(), deals[role].end());
+  }
+  while (groups.size() > 1 && !is_last_publishable()) {
+    groups[groups.size() - 2].merge(groups.back());
+    groups.pop_back();
   }
   return groups;
 }
 
 proto::MarketQuarter quarter_of(const std::vector<Period>& periods) {
   std::vector<Group> groups = each_exchange(periods);
-  while (groups.size() > 1 && !has_anchor(periods, groups)) join_smallest(periods, groups);
+  const auto is_dominated = [&](const Group& group) {
+    return sum_of_exchanges(periods, group).is_dominated();
+  };
+  while (groups.size() > 1 && (std::ranges::any_of(groups, is_dominated) || !has_anchor(periods, groups)))
+    join_smallest(periods, groups);
   std::ranges::sort(groups);
   proto::MarketQuarter quarter;
   quarter.set_from(periods.front().from);
@@ -160,14 +197,12 @@ proto::MarketQuarter quarter_of(const std::vector<Period>& periods) {
     }
     part.set_reported(has(group, {}));
     part.set_sales(sales_of(periods, group));
-    part.set_value_minor(
-        sum_of(periods, [&](const std::string& exchange, int) { return has(group, exchange); }).amount_minor);
+    part.set_value_minor(sum_of_exchanges(periods, group).amount_minor);
   }
   for (const std::set<int>& roles : groups_of_roles(periods, has_anchor(periods, groups))) {
     proto::MarketByRole& part = *quarter.add_roles();
     for (const int role : roles) part.add_roles(static_cast<ledger::proto::OrgKind>(role));
-    part.set_value_minor(
-        sum_of(periods, [&](const std::string&, int role) { return roles.contains(role); }).amount_minor);
+    part.set_value_minor(sum_of_roles(periods, roles).amount_minor);
   }
   return quarter;
 }
@@ -198,6 +233,11 @@ auto& row_of(Rows& rows, const IsIt& is_it) {
 
 }  // namespace
 
+std::uint64_t trading_pair(const std::string& seller, const std::string& buyer) {
+  const crypto::Digest digest = crypto::sha256(std::min(seller, buyer) + "/" + std::max(seller, buyer));
+  return crypto::Reader(digest.view()).u64be();
+}
+
 void add_sale(proto::MarketMonth& month, const std::string& exchange) {
   proto::MarketSold& sold =
       row_of(*month.mutable_sold(), [&](const proto::MarketSold& row) { return row.exchange() == exchange; });
@@ -212,11 +252,16 @@ void add_given(proto::MarketMonth& month, const GivenPart& part) {
   given.set_exchange(part.exchange);
   given.set_role(part.role);
   given.set_amount_minor(capped_sum(given.amount_minor(), part.amount_minor));
-  crypto::Reader id(crypto::as_bytes(part.contract));
-  const std::uint64_t contract = id.u64be();
-  if (given.contracts_size() < static_cast<int>(kDealsMin) &&
-      std::ranges::find(given.contracts(), contract) == given.contracts().end())
-    given.add_contracts(contract);
+  auto& pairs = *given.mutable_pairs();
+  proto::MarketPair& pair =
+      row_of(pairs, [&](const proto::MarketPair& row) { return row.id() == part.pair; });
+  pair.set_id(part.pair);
+  pair.set_amount_minor(part.pair_total_minor);
+  if (pairs.size() <= kPairsKept) return;
+  // Totals only grow, so the same pairs remain in whichever order a node reads the sales.
+  pairs.erase(std::min_element(pairs.begin(), pairs.end(), [](const auto& a, const auto& b) {
+    return std::pair(a.amount_minor(), a.id()) < std::pair(b.amount_minor(), b.id());
+  }));
 }
 
 std::int64_t capped_sum(std::int64_t a, std::int64_t b) {
@@ -228,16 +273,22 @@ proto::MarketSales market_sales(const MarketMonths& months, const std::string& n
   proto::MarketSales sales;
   std::map<std::string, std::vector<Period>> quarters;
   Period open;
+  std::uint32_t suppressed = 0;
   for (const auto& [name, month] : months) {
     add(open, name, month);
-    if (name >= now || sum_of(open, kAll).deals.size() < kDealsMin) continue;
+    const Given sum = sum_of(open, kAll);
+    if (name >= now || sum.pairs.size() < kPairsMin) continue;
+    if (sum.is_dominated()) {
+      if (open.months >= kDominatedMonthsMax) suppressed += shown(std::exchange(open, {})).sales();
+      continue;
+    }
     *sales.add_periods() = shown(open);
     quarters[quarter_name(name)].push_back(std::exchange(open, {}));
   }
   for (const auto& [name, periods] : quarters) {
     if (name < quarter_name(now)) *sales.add_quarters() = quarter_of(periods);
   }
-  sales.set_waiting(shown(open).sales());
+  sales.set_waiting(suppressed + shown(open).sales());
   return sales;
 }
 

@@ -225,15 +225,10 @@ Result<void> note_sale(const Change& change, WriteBehind& rows) {
   const auto event = fields_of<ledger::proto::EventState>(change);
   const auto name = first_month(change);
   if (!name) return name.error();
-  auto month = month_row(rows, event.currency(), *name);
-  if (!month) return month.error();
   const auto sale = parts_of(change, event);
   if (!sale) return sale.error();
-  add_sale(*month, event.exchange());
-  for (const proto::MarketGiven& given : sale->given())
-    add_given(*month, {event.exchange(), given.role(), event.contract(), given.amount_minor()});
-  count_sale(rows, change.key, event.currency(), *name, *sale, *month);
-  return {};
+  return count_sale(rows, change.key, event.currency(), *name, *sale,
+                    trading_pair(event.seller(), event.buyer()));
 }
 
 }  // namespace

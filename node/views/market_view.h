@@ -8,7 +8,7 @@ namespace circula::node::views {
 
 class MarketView final : public View {
  public:
-  [[nodiscard]] std::string_view version() const override { return "market 3"; }
+  [[nodiscard]] std::string_view version() const override { return "market 4"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 };

@@ -16,16 +16,23 @@ class ApiMarket : public testing::ApiServer {
     terms.steps = {ledger::SplitStep{{ledger::testing::part(chain.oid("provider"), 700'000),
                                       ledger::testing::part(chain.oid("merchant"), 300'000)}}};
     sale = chain.put_on_sale("provider", "Index", kPrice, terms);
-    chain.fund("buyer", 100'000);
+    for (const std::string& buyer : buyers) chain.fund(buyer, 100'000);
   }
   // The first part of a deal.
-  ShortId sell(std::int64_t amount_minor) {
+  ShortId sell(std::int64_t amount_minor, const std::string& buyer = "buyer") {
     const ShortId contract =
-        chain.signed_contract(sale, "provider", "buyer", {amount_minor, kPrice - amount_minor});
-    return chain.settle_whole("provider", "buyer", contract, 1, amount_minor);
+        chain.signed_contract(sale, "provider", buyer, {amount_minor, kPrice - amount_minor});
+    return chain.settle_whole("provider", buyer, contract, 1, amount_minor);
   }
   void sell_each(const std::vector<std::int64_t>& amounts) {
     for (const std::int64_t amount : amounts) (void)sell(amount);
+  }
+  void sell_to_different_buyers(const std::vector<std::int64_t>& amounts) {
+    for (std::size_t n = 0; n < amounts.size(); ++n) (void)sell(amounts[n], buyers.at(n));
+  }
+  void report(std::int64_t amount_minor, const std::string& buyer) {
+    const ShortId contract = chain.contract("provider", buyer, sale.product, sale.agreement, {amount_minor});
+    (void)chain.settle("provider", buyer, contract, 1, amount_minor);
   }
   // The next month begins, as everybody sees by a block in it.
   void end_month() {
@@ -69,12 +76,13 @@ class ApiMarket : public testing::ApiServer {
   }
 
   static constexpr std::int64_t kPrice = 1'000;
+  const std::vector<std::string> buyers{"vendor-b", "merchant", "broker", "department", "buyer"};
   ledger::testing::OnSale sale;
   unsigned members_ = 600;
 };
 
 TEST_F(ApiMarket, a_month_is_told_when_it_is_over_and_stays_as_it_is) {
-  sell_each({100, 200, 300, 400});
+  sell_to_different_buyers({100, 200, 300, 400});
   const ShortId last = sell(500);
   backend.finalise();
   EXPECT_TRUE(sales(market()).at("periods").as_array().empty())
@@ -103,6 +111,22 @@ TEST_F(ApiMarket, a_month_is_told_when_it_is_over_and_stays_as_it_is) {
   EXPECT_EQ(later.at("periods"), told.at("periods"));
   EXPECT_EQ(later.at("quarters"), told.at("quarters"));
   EXPECT_EQ(later.at("waiting"), 1);
+}
+
+// Two members reported four deals with each other and subtracted them to learn the month's only real price.
+TEST_F(ApiMarket, deals_between_the_same_two_members_count_once) {
+  (void)sell(500);
+  for (int deal = 0; deal < 4; ++deal) report(500, "broker");
+  end_month();
+  EXPECT_TRUE(sales(market()).at("periods").as_array().empty());
+  EXPECT_EQ(sales(market()).at("waiting"), 5);
+}
+
+TEST_F(ApiMarket, a_pair_dominates_by_the_total_of_its_sales) {
+  sell_each({500, 500});
+  for (const std::string& buyer : buyers) report(1, buyer);
+  end_month();
+  EXPECT_TRUE(sales(market()).at("periods").as_array().empty());
 }
 
 TEST_F(ApiMarket, what_is_public_is_counted_at_the_end_of_each_month) {
@@ -183,9 +207,8 @@ std::string joined(const json::value& names) {
 }
 
 TEST_F(ApiMarket, each_part_of_a_quarter_is_the_sum_of_its_sales) {
-  sell_each({101, 102, 103, 104, 105});
-  for (const std::int64_t amount : {210, 220, 230, 240, 250})
-    (void)chain.sell("provider", sale.product, sale.agreement, amount);
+  sell_to_different_buyers({101, 102, 103, 104, 105});
+  for (const std::string& buyer : buyers) report(230, buyer);
   ledger::RevenueAgreement with_broker = ledger::testing::all_to(chain.oid("provider"));
   with_broker.steps = {ledger::SplitStep{{ledger::testing::part(chain.oid("provider"), 900'000),
                                           ledger::testing::part(chain.oid("broker"), 100'000)}}};

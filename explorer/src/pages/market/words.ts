@@ -21,10 +21,10 @@ export const words = inBothLanguages(
     none: (period: string) => `For ${period} there are no figures of sales yet.`,
     notChecked:
       "Not checked: this node has added these figures up, and no proof covers sums. Regulators and auditors add them up again with “circula market”.",
-    whenTold: "A month is told when it is over and five deals have been settled.",
+    whenTold: "A month is published after it ends, once its total no longer reveals individual prices.",
     waiting: (number: number, sales: Part): Part => [
       sales,
-      ` newer ${number === 1 ? "sale is" : "sales are"} told together with later ones: so few would tell their prices.`,
+      ` ${number === 1 ? "sale is" : "sales are"} withheld to protect prices.`,
     ],
     paidAndReported: (paid: Part, reported: Part): Part => [
       "Of the sales, ",
@@ -76,7 +76,7 @@ export const words = inBothLanguages(
     sales: "Sales",
     total: "Total",
     monthsTogether:
-      "Months with fewer than five deals are told together with the next ones: alone, they would tell prices.",
+      "To protect prices, a month is merged with the next if it has fewer than five trading pairs or one pair dominates.",
     listed: "Products by exchange",
     exchange: "Exchange",
     noneListed: "Nothing is offered.",
@@ -86,8 +86,7 @@ export const words = inBothLanguages(
     role: "Role",
     share: "Share",
     untilQuarter: (to: string) => `Up to ${to}: these figures come when a quarter is over.`,
-    partsTogether:
-      "What stands in one line is told together: apart, it would tell something about fewer than five deals.",
+    partsTogether: "Entries that share a row are merged because separate totals could reveal prices.",
     provinces: "Dormant data by province",
     province: "Province",
     certified: "Certified",
@@ -112,8 +111,8 @@ export const words = inBothLanguages(
     none: (period) => `${period}尚无交易数据。`,
     notChecked:
       "未核对：以上数字由本节点汇总，合计数没有证明。监管机构和审计机构可用 circula market 重新汇总。",
-    whenTold: "月份结束且已结算五笔合同后，公布该月数据。",
-    waiting: (_number, sales) => ["另有 ", sales, " 笔新交易将与以后的交易合并公布：数量太少会泄露价格。"],
+    whenTold: "月份结束且合计金额不会泄露单笔价格时，公布该月数据。",
+    waiting: (_number, sales) => ["另有 ", sales, " 笔交易为保护价格未予公布。"],
     paidAndReported: (paid, reported) => [
       "其中 ",
       paid,
@@ -158,7 +157,7 @@ export const words = inBothLanguages(
     value: (currency) => `交易额（${currency}）`,
     sales: "笔数",
     total: "合计",
-    monthsTogether: "不足五笔合同的月份与后续月份合并公布：单独公布会泄露价格。",
+    monthsTogether: "交易双方不足五对或其中一对占比过高的月份与后续月份合并公布：单独公布会泄露价格。",
     listed: "各数据交易机构的产品",
     exchange: "数据交易机构",
     noneListed: "没有挂牌产品。",
@@ -168,7 +167,7 @@ export const words = inBothLanguages(
     role: "类别",
     share: "占比",
     untilQuarter: (to) => `截至${to}：季度结束后公布。`,
-    partsTogether: "同一行内的数据合并公布：分开会泄露不足五笔合同的信息。",
+    partsTogether: "同一行内的数据合并公布：分开公布可能泄露价格。",
     provinces: "各省沉睡数据",
     province: "省份",
     certified: "有效登记",
