@@ -5,6 +5,7 @@
 
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
+#include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -86,14 +87,15 @@ std::string audit_text(const Terminal& terminal, const ledger::AuditReport& repo
         "  files with a torn end    " + std::to_string(report.torn_tails) + ", cut and kept in quarantine/\n";
   }
   const ledger::AuditList& observed = report.findings.observed();
-  for (const ledger::AuditFinding& one :
-       std::span(observed.kept).first(std::min(observed.kept.size(), kObservationsShown))) {
+  std::size_t shown = 0;
+  for (const ledger::AuditFinding& one : observed.kept) {
+    if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
+    ++shown;
     text += terminal.attention() + " " +
             sentence_rows(one.rule + ": " + with_names(one.text, report), {2, 4, terminal.width()}) + "\n";
   }
-  if (observed.count > kObservationsShown)
-    text += "  " + std::to_string(observed.count - kObservationsShown) +
-            " more such patterns: --json lists them\n";
+  if (observed.count > shown)
+    text += "  " + std::to_string(observed.count - shown) + " more such patterns: --json lists them\n";
   if (report.earlier.count > 0)
     text += terminal.attention() + " earlier audits had " + std::to_string(report.earlier.count) +
             (report.earlier.count == 1 ? " finding" : " findings") + " up to there: --json lists them\n";

@@ -5,6 +5,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/state_tree.h"
+#include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
 
@@ -122,6 +123,7 @@ std::vector<std::unique_ptr<AuditRule>> audit_rules() {
   rules.push_back(make_deposits_rule());
   rules.push_back(make_payout_keys_rule());
   rules.push_back(make_decisions_rule());
+  rules.push_back(make_key_recoveries_rule());
   rules.push_back(make_trade_patterns());
   return rules;
 }

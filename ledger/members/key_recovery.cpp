@@ -1,0 +1,66 @@
+#include "ledger/members/key_recovery.h"
+
+#include <algorithm>
+
+#include "crypto/encoding.h"
+#include "ledger/members/identity.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::ledger {
+namespace {
+
+std::optional<proto::KeyRecover> recover_operation(const proto::Record& record) {
+  constexpr std::uint32_t kKeyRecordType = 2;
+  if (record.type() != kKeyRecordType) return std::nullopt;
+  proto::Key body;
+  if (!body.ParseFromString(record.body()) || !body.has_recover()) return std::nullopt;
+  return body.recover();
+}
+
+template <class Fields>
+Result<Fields> required_fields(const SubjectReader& read, const SubjectKey& key) {
+  const auto subject = read(key);
+  if (!subject) return subject.error();
+  Fields fields;
+  if (*subject && fields.ParseFromString((*subject)->fields)) return fields;
+  return error(Code::E_STORAGE_CORRUPT, key + " is missing from the state or does not parse");
+}
+
+}  // namespace
+
+std::string KeyRecovery::describe(std::uint64_t ledger_time_ms) const {
+  const auto time = [](std::uint64_t ms) { return format_time(static_cast<Seconds>(ms / 1000)); };
+  const std::string start =
+      "exchange " + exchange + " registered recovery key " + public_key + " for institution " + institution;
+  if (is_pending(ledger_time_ms))
+    return start + "; it is PENDING and becomes an officer key at " + time(valid_from_ms) + " unless revoked";
+  if (revoked_at_ms != 0 && revoked_at_ms < valid_from_ms)
+    return start + "; it was cancelled at " + time(revoked_at_ms);
+  return start + "; it became an officer key " +
+         (valid_from_ms == 0 ? "immediately" : "at " + time(valid_from_ms)) +
+         (revoked_at_ms == 0 ? "" : " and was revoked at " + time(revoked_at_ms));
+}
+
+bool recovers_a_key(const proto::Record& record) { return recover_operation(record).has_value(); }
+
+Result<std::optional<KeyRecovery>> institution_key_recovery(const proto::Record& record,
+                                                            const SubjectReader& read) {
+  const auto recover = recover_operation(record);
+  if (!recover) return std::optional<KeyRecovery>();
+  const auto organisation = required_fields<proto::OrgState>(read, org_key(recover->oid()));
+  if (!organisation) return organisation.error();
+  if (std::ranges::none_of(organisation->kinds(), is_institution)) return std::optional<KeyRecovery>();
+  const auto state_of = [&read](const std::string& key) {
+    return required_fields<proto::KeyState>(read, key_key(PublicKey::from(crypto::as_bytes(key))));
+  };
+  const auto author = state_of(record.author());
+  if (!author) return author.error();
+  const auto key = state_of(recover->public_key());
+  if (!key) return key.error();
+  return std::optional(KeyRecovery{recover->oid(), author->oid(),
+                                   crypto::to_hex(crypto::as_bytes(recover->public_key())),
+                                   static_cast<std::uint64_t>(key->not_before_s()) * 1000,
+                                   static_cast<std::uint64_t>(key->revoked_at_s()) * 1000});
+}
+
+}  // namespace circula::ledger
