@@ -132,6 +132,7 @@ Members members_of(const ledger::SubjectKindRow& kind) {
   if (kind.kind == ledger::SubjectKind::kPayout) {
     members.push_back({"bank", text(), false});
     members.push_back({"paid_to", named("PaidTo"), false});
+    members.push_back({"frozen_by", named("FrozenBy"), false});
   }
   return members;
 }

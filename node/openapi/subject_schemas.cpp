@@ -52,6 +52,8 @@ Schemas subject_schemas() {
       {"PaidTo", object("The bank account behind a payout's digest",
                         {has("status", word_of({"registered", "withdrawn since", "not registered"})),
                          may_have("bank_name", text()), may_have("last_four", text())})},
+      {"FrozenBy", object("The regulatory order that freezes the account of an open payout",
+                          {has("reg_order", text()), has("regulator", text())})},
       {"History", page_of_history("What happened to a subject", named("HistoryRow"))},
       {"Lines", page_of_history("The lines of an income or an account, as they are proven, and their times",
                                 object({has("seq", decimal()), has("index", decimal()),
