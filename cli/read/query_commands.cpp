@@ -14,9 +14,11 @@
 #include "cli/read/proof_details.h"
 #include "cli/read/statement_command.h"
 #include "cli/read/title_restriction.h"
+#include "cli/records/payout_freeze.h"
 #include "cli/records/record_words.h"
 #include "cli/shell/command.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -75,7 +77,13 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (text_at(*object, "kind") == "org") text += frozen_rows(names, whole, shell.terminal().width());
   const auto restriction = add_restriction(reading->client, names, text_at(*object, "subject"), *object);
   if (!restriction) return restriction.error();
-  shell.answer("object", *object, text + *restriction);
+  text += *restriction;
+  if (text_at(*object, "kind") == "payout") {
+    const std::string warning = payout_freeze_warning({object_at(*object, "fields"), telling_of(names)});
+    if (!warning.empty())
+      text += sentence_rows("Warning: " + warning + ".", {0, 2, shell.terminal().width()}) + "\n";
+  }
+  shell.answer("object", *object, text);
   return 0;
 }
 

@@ -1,4 +1,5 @@
 // Records 18 FUNDS_IN, 19 HOLD, 23 SETTLE, 24 REFUND, 28 PERIOD_CLOSE and 29 PAYOUT in words.
+#include "cli/records/payout_freeze.h"
 #include "cli/records/record_words.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/quoted_text.h"
@@ -78,7 +79,9 @@ RecordWords withdraw_account_words(const WordedBody& account, const WordedBody&)
 std::string payout_told(const WordedBody& ended) {
   const WordedBody payout = ended.told("payout/" + text_at(ended.fields(), "payout"));
   if (!payout.has("payee")) return {};
-  return "it is " + payout.amount("amount_minor") + " of " + payout.organisation("payee");
+  const std::string warning = payout_freeze_warning(payout);
+  return "it is " + payout.amount("amount_minor") + " of " + payout.organisation("payee") +
+         (warning.empty() ? "" : "; " + warning);
 }
 
 RecordWords paid_words(const WordedBody& paid, const WordedBody&) {

@@ -15,11 +15,6 @@ proto::FrozenState frozen_state(Execution& execution, std::string_view oid) {
   return execution.read<proto::FrozenState>(frozen_key(oid)).value_or(proto::FrozenState());
 }
 
-bool covers(const proto::FrozenAccounts& accounts, const Venue& venue) {
-  return (accounts.exchange().empty() || accounts.exchange() == venue.exchange) &&
-         (accounts.currency().empty() || accounts.currency() == venue.currency);
-}
-
 // Wherever there can be an account.
 std::set<std::pair<std::string, std::string>> all_venues(Execution& execution) {
   std::set<std::pair<std::string, std::string>> venues;
@@ -36,6 +31,11 @@ void write(Execution& execution, const std::string& oid, const proto::FrozenStat
 }
 
 }  // namespace
+
+bool covers(const proto::FrozenAccounts& accounts, const Venue& venue) {
+  return (accounts.exchange().empty() || accounts.exchange() == venue.exchange) &&
+         (accounts.currency().empty() || accounts.currency() == venue.currency);
+}
 
 std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string_view oid,
                                                const Venue& venue) {

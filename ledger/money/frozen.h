@@ -13,6 +13,8 @@ namespace circula::ledger {
 
 inline constexpr std::uint16_t kEffectFrozen = 3302;
 
+// Whether the freeze applies to accounts at this exchange and in this currency.
+[[nodiscard]] bool covers(const proto::FrozenAccounts& accounts, const Venue& venue);
 // The order that freezes the organisation's money there; none under rules 1.
 [[nodiscard]] std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string_view oid,
                                                              const Venue& venue);

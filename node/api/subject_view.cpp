@@ -1,5 +1,6 @@
 #include "node/api/subject_view.h"
 
+#include "ledger/money/frozen.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_accounts.h"
 #include "node/api/access.h"
@@ -30,6 +31,20 @@ json::object paid_to(const Backend& backend, const ledger::proto::PayoutState& p
           {"last_four", account->last_four()}};
 }
 
+// The rules let the bank complete a payout that was ordered before a freeze, so the bank must be warned.
+void put_freeze(json::object& view, const Backend& backend, const ledger::proto::PayoutState& payout) {
+  if (payout.status() != ledger::proto::PAYOUT_STATUS_ORDERED) return;
+  const auto frozen = read<ledger::proto::FrozenState>(backend, ledger::frozen_key(payout.payee()));
+  if (!frozen) return;
+  for (const ledger::proto::FrozenAccounts& accounts : frozen->accounts()) {
+    if (!ledger::covers(accounts, {payout.exchange(), payout.currency()})) continue;
+    view["frozen_by"] = json::object{
+        {"reg_order", display_id(backend, ledger::reg_order_key(ledger::short_id(accounts.reg_order())))},
+        {"regulator", accounts.regulator()}};
+    return;
+  }
+}
+
 }  // namespace
 
 void put_fields(json::object& view, const Backend& backend, const SubjectKey& key, const Subject& subject) {
@@ -42,6 +57,7 @@ void put_fields(json::object& view, const Backend& backend, const SubjectKey& ke
   if (ledger::kind_of(key) == ledger::SubjectKind::kPayout && payout.ParseFromString(subject.fields)) {
     view["bank"] = bank_of(backend, {payout.exchange(), payout.currency()}, payout.ordered_at_s());
     view["paid_to"] = paid_to(backend, payout);
+    put_freeze(view, backend, payout);
   }
 }
 

@@ -9,6 +9,7 @@
 #include "cli/shell/program.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
+#include "ledger/assets/reg_order.pb.h"
 #include "ledger/values/object_id.h"
 #include "node/api/api.h"
 #include "node/http/http_server.h"
@@ -150,6 +151,38 @@ TEST_F(Paying, can_be_repeated_when_the_money_came_back) {
   ASSERT_EQ(returned.exit, 0) << returned.err;
   EXPECT_NE(returned.err.find("it is 9,000.00 CNY of @buyer"), std::string::npos) << returned.err;
   EXPECT_EQ(as("buyer", line).exit, 0);
+}
+
+TEST_F(Paying, warns_the_bank_when_the_account_was_frozen_after_the_order) {
+  if (chain_.ledger().rules().number() == 1) (void)chain_.step_to_rules_2();
+  const std::string id = ledger::object_text(ledger::ObjectKind::kPayout, chain_.order_payout("buyer", 100));
+  const auto freeze_at = [this](const std::string& exchange) {
+    constexpr std::uint16_t kRegOrder = 33;
+    ledger::proto::RegOrder body;
+    ledger::proto::RegFreeze& freeze = *body.mutable_freeze();
+    freeze.mutable_account()->set_oid(chain_.oid("buyer"));
+    freeze.mutable_account()->set_exchange(chain_.oid(exchange));
+    freeze.mutable_account()->set_currency("CNY");
+    freeze.set_reason("inquiry");
+    *freeze.mutable_document() = ledger::testing::data_digest("order");
+    const ledger::ShortId made = chain_.made_by(ledger::testing::spec("regulator", kRegOrder, body));
+    backend_.finalise();
+    return ledger::object_text(ledger::ObjectKind::kRegOrder, made);
+  };
+  const auto shown = [&] { return boost::json::parse(as("bank", "show --json " + id).out).as_object(); };
+  const auto warns = [](const std::string& text) { return text.find("FROZEN") != std::string::npos; };
+
+  (void)freeze_at("exchange-2");
+  EXPECT_FALSE(shown().contains("frozen_by"));
+  EXPECT_FALSE(warns(as("bank", "show " + id).out));
+
+  const std::string reg_order = freeze_at("exchange");
+  EXPECT_EQ(shown().at("frozen_by").at("reg_order").as_string(), reg_order);
+  EXPECT_TRUE(warns(as("bank", "show " + id).out));
+  const CommandRun paid = as("bank", "submit payout paid " + id + " --reference T-9");
+  EXPECT_EQ(paid.exit, 0) << paid.err;
+  EXPECT_TRUE(warns(paid.err)) << paid.err;
+  EXPECT_FALSE(shown().contains("frozen_by"));
 }
 
 // The code is that of the outcome, as when it was sent.
