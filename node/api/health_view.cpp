@@ -21,6 +21,11 @@ json::object finding_view(const Finding& finding) {
   view["text"] = finding.text;
   view["remedy"] = finding.remedy;
   if (!finding.command.empty()) view["command"] = finding.command;
+  if (const auto& recovery = finding.recovery) {
+    view["recovery"] = json::object{{"institution", recovery->institution},
+                                    {"exchange", recovery->exchange},
+                                    {"public_key", recovery->public_key}};
+  }
   return view;
 }
 

@@ -224,6 +224,8 @@ Margin margin_of(const NodeStatus& status, const Expectation& expected) {
 
 std::string_view word_of(FindingKind kind) {
   switch (kind) {
+    case FindingKind::kKeyRecovery:
+      return "key_recovery";
     case FindingKind::kDoesNotCount:
       return "does_not_count";
     case FindingKind::kDiskFull:

@@ -6,16 +6,19 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "ledger/members/key_recovery.h"
 #include "node/finality/node_status.h"
 
 namespace circula::node {
 
 // The most urgent first.
 enum class FindingKind : std::uint8_t {
+  kKeyRecovery,
   kDoesNotCount,
   kDiskFull,
   kUnreachable,
@@ -40,6 +43,8 @@ struct Finding {
   std::string command;         // that does it, where there is one
   std::uint64_t since_ms = 0;  // when this node first saw it
   std::uint64_t until_ms = 0;  // when it comes to pass; 0: it has
+
+  std::optional<ledger::KeyRecovery> recovery = {};  // for kKeyRecovery, where `node` is the reporting node
 };
 
 // How many more voters may fail. Below 0: so many are missing.

@@ -13,7 +13,7 @@ bool must_last(FindingKind kind) {
 }  // namespace
 
 HealthWatch::News HealthWatch::look(NodeStatus status, std::uint32_t finality_quorum, std::uint64_t now_ms,
-                                    std::uint64_t wall_ms) {
+                                    std::uint64_t wall_ms, const std::vector<Finding>& recoveries) {
   if (now_ms >= mark_.at_ms + kSettledMs) {
     expected_height_ = mark_.height;
     mark_ = {now_ms, status.checkpoint.height};
@@ -26,13 +26,15 @@ HealthWatch::News HealthWatch::look(NodeStatus status, std::uint32_t finality_qu
     }
   }
   Health found = judge_health(status, {expected_height_, finality_quorum, wall_ms});
+  found.findings.insert(found.findings.begin(), recoveries.begin(), recoveries.end());
 
   News news;
   decltype(known_) before;
   before.swap(known_);
   health_ = {{}, std::move(found.margin)};
   for (Finding& finding : found.findings) {
-    const auto entry = before.extract({finding.kind, finding.node});
+    const std::tuple id(finding.kind, finding.node, finding.recovery ? finding.recovery->public_key : "");
+    const auto entry = before.extract(id);
     Known known;
     if (entry.empty()) {
       known.since_ms = now_ms;
@@ -49,7 +51,7 @@ HealthWatch::News HealthWatch::look(NodeStatus status, std::uint32_t finality_qu
       health_.findings.push_back(finding);
     }
     known.last = std::move(finding);
-    known_.emplace(std::pair(known.last.kind, known.last.node), std::move(known));
+    known_.emplace(id, std::move(known));
   }
   for (auto& [which, known] : before) {
     if (known.said_ms != 0) news.ended.push_back(std::move(known.last));

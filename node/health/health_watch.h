@@ -9,7 +9,8 @@
 
 #include <cstdint>
 #include <map>
-#include <utility>
+#include <string>
+#include <tuple>
 #include <vector>
 
 #include "node/health/finding.h"
@@ -27,7 +28,7 @@ class HealthWatch {
   };
   // Once a second or so; `now_ms` by a clock that nobody puts back.
   [[nodiscard]] News look(NodeStatus status, std::uint32_t finality_quorum, std::uint64_t now_ms,
-                          std::uint64_t wall_ms);
+                          std::uint64_t wall_ms, const std::vector<Finding>& recoveries = {});
   [[nodiscard]] const Health& health() const { return health_; }
 
  private:
@@ -43,7 +44,7 @@ class HealthWatch {
   };
 
   Health health_;
-  std::map<std::pair<FindingKind, std::uint16_t>, Known> known_;
+  std::map<std::tuple<FindingKind, std::uint16_t, std::string>, Known> known_;  // by kind, node, recovery key
   Mark mark_;
   std::map<std::uint16_t, std::uint64_t> doubts_;  // since when, by now_ms
   std::uint64_t expected_height_ = 0;

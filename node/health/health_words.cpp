@@ -41,6 +41,13 @@ constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,
                             {"Start the other voters", "启动其他投票节点"}};
 
 constexpr Row kRows[] = {
+    {FindingKind::kKeyRecovery,
+     {"reports a pending recovery key for an institution", "发现某机构有待生效的恢复密钥"},
+     {"Once the key is valid, its holder controls the institution", "密钥生效后，其持有人将控制该机构"},
+     {"An exchange registered a new officer key for the institution",
+      "某数据交易机构为该机构登记了新的管理员密钥"},
+     {"Unless the institution requested the key, it or its regulator must revoke the key",
+      "如非该机构申请，须由该机构或其监管机构撤销此密钥"}},
     {FindingKind::kDoesNotCount,
      {"does not count as a voter", "的投票不计入"},
      {},
