@@ -42,6 +42,7 @@
 #include "node/health/disk_forecast.h"
 #include "node/health/health_watch.h"
 #include "node/key_quota.h"
+#include "node/key_recovery_watch.h"
 #include "node/latest_reads.h"
 #include "node/peers/peer_inbox.h"
 #include "node/peers/peer_transport.h"
@@ -253,6 +254,7 @@ class Daemon final : public Backend {
   // Of the watching thread: what was under way when it last looked, and how often it has been since.
   std::uint64_t watched_write_ = 0, watched_step_ms_ = 0, stuck_looks_ = 0;
 
+  KeyRecoveryWatch key_recoveries_;  // polled by the history thread
   KeyQuota quota_;
   std::atomic<std::uint64_t> last_step_ms_{0};
   std::atomic<std::uint64_t> records_executed_{0}, log_size_{0}, state_keys_{0}, evidence_kept_{0};

@@ -50,7 +50,7 @@ void Daemon::watch_health(std::uint64_t now_ms) {
   const NodeStatus now = status();
   const HealthWatch::News news = health_watch_.look(
       now, ledger::finality_quorum(now.voters, genesis_->message().parameters().finality_extra()), now_ms,
-      wall_ms());
+      wall_ms(), key_recoveries_.findings(now));
   for (const Finding& finding : news.said) {
     log_event(LogLevel::kWarn, "finding_begins",
               {{"finding", word_of(finding.kind)},

@@ -184,6 +184,7 @@ Result<void> Daemon::start_history() {
   history_ = std::make_unique<Worker>(
       "history",
       [this] {
+        if (started_) key_recoveries_.poll(*this, mono_ms());
         service_->drop_if_unused(mono_ms());
         if (auto filled = fill_past(); !filled) end_over(filled.error());
       },
