@@ -22,6 +22,15 @@ export const status = {
   ready: true,
 } satisfies Partial<Status>;
 
+/** The status while an exchange's recovery key for `institution` is pending. */
+export function statusWithRecovery(institution: string, untilMs: number) {
+  const recovery = { institution, exchange: "91990000000000006P", public_key: "ab".repeat(32) };
+  return {
+    ...status,
+    findings: [{ finding: "key_recovery", node_id: 1, until_ms: String(untilMs), recovery }],
+  };
+}
+
 export const nodes: NodesAnswer = {
   summary: {
     state: "running",

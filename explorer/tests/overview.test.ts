@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { nodes, nodesWithOneAway, subject } from "./answers.ts";
+import { nodes, nodesWithOneAway, statusWithRecovery, subject } from "./answers.ts";
 import { type Answers, barriers, describePages } from "./browser.ts";
 
 // What a node of the demo's market answers to vendor-b, for whom nothing waits.
@@ -39,6 +39,19 @@ describePages("what each sees first", (pages) => {
     const away = await signedIn(exchange, { "/v1/nodes": nodesWithOneAway });
     await away.getByText("Node 3 is not reached. Start it, or correct its address.").waitFor();
     expect(await barriers(away)).toEqual([]);
+  });
+
+  test("a regulator: another institution's pending recovery key", async () => {
+    const page = await signedIn(
+      { kinds: ["regulator"], reads: "supervised", oid: "3" },
+      {
+        "/v1/status": statusWithRecovery("91990000000000007T", Date.parse("2023-08-04")),
+        "/v1/subjects": { subjects: [] },
+        "/v1/related": { subjects: [] },
+      },
+    );
+    await page.getByRole("link", { name: "Review a recovery key" }).click();
+    await page.getByRole("button", { name: "Revoke the key" }).waitFor();
   });
 
   test("a regulator: cases by their deadline, and what the last audit found", async () => {

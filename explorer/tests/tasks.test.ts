@@ -5,7 +5,7 @@ import type { Contract } from "../src/ledger/deal/contract.ts";
 import type { Next } from "../src/ledger/deal/next.ts";
 import { type Choice, choicesOf, type Given } from "../src/pages/tasks/choices.ts";
 import type { About, Task } from "../src/pages/tasks/gather.ts";
-import { nodes, status, subject } from "./answers.ts";
+import { nodes, status, statusWithRecovery, subject } from "./answers.ts";
 import { type Answers, barriers, describePages, type View } from "./browser.ts";
 
 /** What a node has answered a buyer with deals in every state, on 4 May 2026 at 9:00. */
@@ -109,6 +109,7 @@ test.each([
   ["issue", title, asset, 2],
   // Whose shares are which is for the registrar to say.
   ["issue", { ...title, applicants: ["91990000000000007T", "91990000000000008X"] }, asset, 1],
+  ["review_recovery", { kind: "recovery", fields: {} } as About, "ab".repeat(32), 1],
   ["agree", decision, `rs-${"0".repeat(26)}`, 1],
   ["object", decision, `rs-${"0".repeat(26)}`, 2],
 ] as const)("to %s there are records for every answer", (act, about, of, count) => {
@@ -166,6 +167,36 @@ describePages("tasks", (pages) => {
     const sentence = "You are to decide on the objection, as the registrar was to do by 30 April 2026.";
     await page.locator("h1", { hasText: sentence }).waitFor();
     await page.getByRole("radio", { name: "Reject the objection" }).waitFor();
+  });
+
+  test("a pending recovery key is a task for its institution, and not for other members", async () => {
+    const pendingFor = (oid: string) =>
+      open({}, { ...answers, "/v1/status": statusWithRecovery(oid, nowMs + 1000) });
+    const other = await pendingFor("91990000000000007T");
+    await other.locator("h1", { hasText: "4 tasks wait" }).waitFor();
+    const page = await pendingFor(answers["/v1/whoami"].oid);
+    await page.getByRole("link", { name: "Review a recovery key" }).click();
+    await page.getByRole("alert").getByText("registered a new officer key").waitFor();
+    await page.getByRole("button", { name: "Revoke the key" }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test("warns the bank about a payout from a frozen account", async () => {
+    const fields = { status: "ordered", payee: "91990000000000006P", amount_minor: "50000", currency: "CNY" };
+    const frozen_by = { reg_order: `ro-${"0".repeat(26)}`, regulator: "91990000000000007T" };
+    const page = await open(
+      {},
+      {
+        ...answers,
+        "/v1/whoami": { ...answers["/v1/whoami"], kinds: ["bank"] },
+        "/v1/related?to=org%2F91990000000000008X&kind=payout&limit=1000&open=1": {
+          subjects: [subject("payout/po-1", fields), { ...subject("payout/po-2", fields), frozen_by }],
+        },
+      },
+    );
+    await page.getByRole("link", { name: "Pay out the money", exact: true }).waitFor();
+    await page.getByRole("link", { name: "Pay out the money (account FROZEN)" }).click();
+    await page.getByRole("alert").getByText("Consult the regulator").waitFor();
   });
 
   test("is for whoever is signed in", async () => {

@@ -10,6 +10,7 @@ type Body =
   | "FundsIn"
   | "Govern"
   | "Hold"
+  | "Key"
   | "Licence"
   | "Listing"
   | "Objection"

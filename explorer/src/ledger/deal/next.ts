@@ -22,6 +22,7 @@ export type Act =
   | "accept_application"
   | "examine"
   | "issue"
+  | "review_recovery"
   | "agree"
   | "object";
 
@@ -36,6 +37,7 @@ export type Otherwise =
   | "regulator_decides"
   | "decided_without"
   | "renewal_counts"
+  | "key_valid"
   | "counts"
   | "lapses";
 

@@ -7,6 +7,7 @@ import { OpenTable } from "../case/OpenTable.tsx";
 import { isOwn, openCases, overdue } from "../case/open.ts";
 import { words as caseWords } from "../case/words.ts";
 import { Audit } from "./Audit.tsx";
+import { Recoveries } from "./Recoveries.tsx";
 import { words } from "./words.ts";
 
 const mostUrgent = 10;
@@ -23,6 +24,7 @@ export function Supervisor({ who }: { who: Who }) {
               {caseWords().waiting(found.cases.length, overdue(found))}
               {caseWords().yours(found.cases.filter(isOwn).length)}
             </Sentence>
+            <Recoveries who={who} />
             <OpenTable of={found} atFirst={mostUrgent} />
             <p>
               <a href={to("case")}>{words().cases(found.orders.length)}</a>

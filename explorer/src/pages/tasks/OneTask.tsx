@@ -14,6 +14,7 @@ import { type Choice, choicesOf } from "./choices.ts";
 import type { Task } from "./gather.ts";
 import { Proposed } from "./Proposed.tsx";
 import { Requested } from "./Requested.tsx";
+import { TaskWarning } from "./TaskWarning.tsx";
 import { words } from "./words.ts";
 import "./tasks.css";
 
@@ -36,6 +37,7 @@ export function OneTask({ task, nowMs, by }: Props) {
         <NextStep next={next} nowMs={nowMs} reader={by} isFirst />
         {say.stop}
       </Sentence>
+      <TaskWarning about={about} />
       <Particulars task={task} />
       {about.kind === "title_request" && <Requested request={about.fields} />}
       {(about.kind === "decision" || about.kind === "resolution") && <Proposed hex={about.hex} />}

@@ -16,14 +16,20 @@ interface Props {
   readonly file: string;
 }
 
+/** A bank may pay from this list or its CSV file without opening the task, so the name carries the warning. */
+function taskName({ next, about }: Task): string {
+  const name = actName(next.act);
+  return about.kind === "payout" && about.frozenBy ? words().frozen(name) : name;
+}
+
 /** Each task with its deadline; its name opens the draft. */
 export function TaskTable({ caption, tasks, nowMs, file }: Props) {
   const say = words();
   const columns: Column<Task>[] = [
     {
       title: say.task,
-      show: (task) => <a href={addressOf(task)}>{actName(task.next.act)}</a>,
-      csv: ({ next }) => actName(next.act),
+      show: (task) => <a href={addressOf(task)}>{taskName(task)}</a>,
+      csv: taskName,
     },
     {
       title: say.about,

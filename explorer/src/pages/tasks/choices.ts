@@ -56,6 +56,14 @@ export function choicesOf(task: Task, nowMs: number): readonly Choice[] {
           }),
         },
       ];
+    case "recovery":
+      return [
+        {
+          name: "revoke_key",
+          asks: [{ name: "reason", kind: "text" }],
+          record: ({ reason = "" }) => ({ body: "Key", fields: { revoke: { public_key: id, reason } } }),
+        },
+      ];
     case "decision":
     case "resolution": {
       const body = about.kind === "decision" ? "Govern" : "Resolution";

@@ -1,7 +1,7 @@
 // What waits for an organisation: each question to the node brings the tasks of one kind.
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
-import type { Subject, Who } from "../../api_types.ts";
+import type { RelatedSubject, Subject, Who } from "../../api_types.ts";
 import { type Contract, insteadOf, openMilestones } from "../../ledger/deal/contract.ts";
 import { type Deciders, nextOfDecision } from "../../ledger/deal/decisions.ts";
 import type { ForRegistrars } from "../../ledger/deal/for_registrars.ts";
@@ -11,13 +11,19 @@ import { nextOfOrder, nextOfPayout } from "../../ledger/deal/waiting.ts";
 import type { Calendar } from "../../ledger/deal/working_days.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import { recoveryTasks } from "./recoveries.ts";
 import { titleTasks } from "./titles.ts";
 
 /** With the fields of what it is about, by its kind. */
 export type About =
   | { readonly kind: "order"; readonly fields: Shape<"OrderState"> }
   | { readonly kind: "contract"; readonly fields: Contract; readonly n: number }
-  | { readonly kind: "payout"; readonly fields: Shape<"PayoutState"> }
+  | {
+      readonly kind: "payout";
+      readonly fields: Shape<"PayoutState">;
+      readonly frozenBy?: Shape<"FrozenBy"> | undefined;
+    }
+  | { readonly kind: "recovery"; readonly fields: Shape<"PendingRecovery"> }
   | ForRegistrars["about"]
   | { readonly kind: "decision" | "resolution"; readonly hex: string };
 
@@ -68,6 +74,7 @@ export async function gatherTasks(who: Who, signal: AbortSignal): Promise<Gather
     orderTasks(asker),
     payoutTasks(asker),
     titleTasks(asker),
+    recoveryTasks(who, signal),
     decisionTasks(asker, Number(parameters.fields.record_lifetime_max_ms)),
   ]);
   const tasks = found.flat().sort((one, other) => byDeadline(one.next, other.next));
@@ -117,14 +124,18 @@ async function orderTasks({ who: { oid }, nowMs, signal }: Asker): Promise<Task[
   });
 }
 
+type OpenPayout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "frozen_by">;
+
 /** Beside payee and exchange, a payout is for the bank to read that pays it out. */
 async function payoutTasks({ who: { oid, kinds }, signal }: Asker): Promise<Task[]> {
   if (!kinds.includes("bank")) return [];
   const payouts = await relatedTo<Shape<"PayoutState">>(`org/${oid}`, ["payout"], signal, { open: true });
-  return payouts.flatMap(({ id, fields }) => {
+  return payouts.flatMap(({ id, fields, frozen_by: frozenBy }: OpenPayout) => {
     const next = fields.payee === oid ? undefined : nextOfPayout(fields, oid);
     const { amount_minor: amountMinor, currency, payee: party } = fields;
-    return next ? [{ id, next, about: { kind: "payout", fields }, party, amountMinor, currency }] : [];
+    return next
+      ? [{ id, next, about: { kind: "payout", fields, frozenBy }, party, amountMinor, currency }]
+      : [];
   });
 }
 
