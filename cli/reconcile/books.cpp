@@ -7,8 +7,34 @@
 #include "cli/read/proven_statement.h"
 
 namespace circula::cli::bank {
+namespace {
 
-Result<ProvenAccount> read_bank_account(const Books& books, const DayRange& period) {
+Result<void> add_bank_details(NodeClient& client, const std::string& subject, Day first,
+                              std::vector<Posting>& postings) {
+  auto rows =
+      client.get_all("/v1/movements/" + subject + "?limit=1000&from=" + ledger::format_date(first), "rows");
+  if (!rows && rows.error().code == Code::E_NO_ROUTE)
+    return error(Code::E_NO_ROUTE,
+                 "this node does not report value dates; choose a node of version 0.3.0 or later with --url");
+  if (!rows) return rows.error();
+  std::map<std::uint64_t, const boost::json::object*> by_entry;
+  for (const boost::json::value& row : *rows) by_entry[number_at(object_in(row), "index")] = &object_in(row);
+  for (Posting& posting : postings) {
+    const auto row = by_entry.find(posting.entry);
+    const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
+    if (!day)
+      return error(Code::E_PROOF,
+                   "the node returned no value date for entry " + std::to_string(posting.entry));
+    posting.day = *day;
+    posting.reference = text_at(*row->second, "bank_reference");
+    posting.is_correction = text_at(*row->second, "kind") == "correction";
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
   auto policy = policy_if_named(books.shell);
   if (!policy) return policy.error();
   auto now = ledger_time(books.client);
@@ -17,30 +43,21 @@ Result<ProvenAccount> read_bank_account(const Books& books, const DayRange& peri
   const Day first = first_posting_day(period);
   const ledger::Period posted{ledger::start_of_day(first),
                               ledger::start_of_day(std::max(ledger::day_of(*now), first) + 1)};
-  const std::string subject = "account/bank/" + books.exchange + "@" + books.exchange + "/" + books.currency;
+  const std::string owner = books.member.empty() ? "bank/" + books.exchange : "avail/" + books.member;
+  const std::string subject = "account/" + owner + "@" + books.exchange + "/" + books.currency;
   auto statement = proven_statement(books.client, subject, posted, *policy ? &**policy : nullptr);
   if (!statement) return statement.error();
   ProvenAccount result{{statement->sheet.opening_minor, {}}, statement->proven.by};
-  if (statement->sheet.lines.empty()) return result;
-
-  auto rows = books.client.get_all(
-      "/v1/movements/" + subject + "?limit=1000&from=" + ledger::format_date(first), "rows");
-  if (!rows && rows.error().code == Code::E_NO_ROUTE)
-    return error(Code::E_NO_ROUTE,
-                 "this node does not report value dates; choose a node of version 0.3.0 or later with --url");
-  if (!rows) return rows.error();
-  std::map<std::uint64_t, const boost::json::object*> by_entry;
-  for (const boost::json::value& row : *rows) by_entry[number_at(object_in(row), "index")] = &object_in(row);
+  std::vector<Posting>& postings = result.account.postings;
   for (const SheetLine& line : statement->sheet.lines) {
-    const auto row = by_entry.find(line.entry);
-    const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
-    if (!day)
-      return error(Code::E_PROOF, "the node returned no value date for entry " + std::to_string(line.entry));
-    result.account.postings.push_back(
-        {line.entry, line.reference, ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000)),
-         *day, line.amount_minor, text_at(*row->second, "bank_reference"),
-         text_at(*row->second, "kind") == "correction",
-         line.what + (line.party.empty() ? " " + line.reference : ", " + books.names.described(line.party))});
+    const Day day = ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000));
+    const std::string detail =
+        line.party.empty() ? " " + line.reference : ", " + books.names.described(line.party);
+    postings.push_back(
+        {line.entry, line.reference, day, day, line.amount_minor, "", false, line.what + detail});
+  }
+  if (books.member.empty() && !postings.empty()) {
+    if (auto added = add_bank_details(books.client, subject, first, postings); !added) return added.error();
   }
   return result;
 }

@@ -16,6 +16,7 @@ struct Books {
   Names& names;
   std::string exchange;
   std::string currency;
+  std::string member;  // if set, its available balance is compared instead of the bank account
 };
 
 struct ProvenAccount {
@@ -23,8 +24,8 @@ struct ProvenAccount {
   std::string proven_by;  // covers the postings and their amounts; empty without a trust policy
 };
 
-// The exchange's account at its settlement bank, as compare() needs it for this period.
-[[nodiscard]] Result<ProvenAccount> read_bank_account(const Books& books, const DayRange& period);
+// The account as compare() needs it for this period.
+[[nodiscard]] Result<ProvenAccount> read_account(const Books& books, const DayRange& period);
 // Available balances by organisation: at the end of the period, or now.
 [[nodiscard]] Result<std::map<std::string, std::int64_t>> read_member_balances(
     const Books& books, const std::optional<DayRange>& period);

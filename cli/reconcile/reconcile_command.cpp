@@ -60,7 +60,7 @@ Result<int> reconcile_statement(const Books& books, const Statement& statement,
   const auto period = choose_period(statement, requested);
   if (!period) return period.error();
   if (auto covers = check_covers(books, statement, period->days); !covers) return covers.error();
-  const auto ledger = read_bank_account(books, period->days);
+  const auto ledger = read_account(books, period->days);
   if (!ledger) return ledger.error();
   Report report(books);
   report.add_comparison(statement, compare(statement, ledger->account, period->days), *period);
@@ -134,7 +134,12 @@ Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
   }
   const auto requested = requested_period(arguments, *client);
   if (!requested) return requested.error();
-  const Books books{shell, *client, names, *exchange, options->currency};
+  if (arguments.has("member") && !statement->is_ledger_export)
+    return error(Code::E_USAGE,
+                 "--member requires a file exported by `circula statement --account`; omit it");
+  const auto member = arguments.has("member") ? names.oid(arguments.text("member")) : std::string();
+  if (!member) return member.error();
+  const Books books{shell, *client, names, *exchange, options->currency, *member};
   return statement->members.empty() ? reconcile_statement(books, *statement, *requested)
                                     : reconcile_members(books, *statement, *requested);
 }
@@ -143,6 +148,7 @@ constexpr Option kReconcileOptions[] = {
     {"FILE", "", "Read this bank statement (CSV, .xlsx, .xls, camt.052/053/054) or list of members' balances",
      Take::kValue, true},
     {"--exchange", "ORG", "Compare with this exchange's accounts (default: your own)"},
+    {"--member", "ORG", "Compare a Circula export with this member's account instead of the bank account"},
     {"--currency", "CCY", "Compare this currency (default: CNY)"},
     {"--month", "MONTH", "Compare this month: 2026-05, last or this (default: the file's period)"},
     {"--from", "DATE", "Compare from this day"},

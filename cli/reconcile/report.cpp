@@ -129,6 +129,11 @@ void Report::add_movements(std::string_view field, const std::string& heading,
 void Report::add_comparison(const Statement& statement, const Comparison& comparison,
                             const ComparedPeriod& period) {
   agree_ = comparison.agree;
+  if (!books_.member.empty()) {
+    text_ += "  Account          available balance of " + books_.names.described(books_.member) + "\n";
+  } else if (statement.is_ledger_export) {
+    text_ += "  Account          the exchange's bank account; use --member for a member's export\n";
+  }
   add_period(period);
   add_balances(statement, comparison);
   for (const Difference& difference : comparison.differences) add_difference(difference);

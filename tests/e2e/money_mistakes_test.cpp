@@ -256,6 +256,14 @@ TEST_F(MoneyMistakes, reconcile_checks_the_period_and_the_balances_and_reads_the
     const Ended own = reconcile(name);
     EXPECT_EQ(own.exit, 0) << own.err << own.out;
     EXPECT_EQ(value_at(own.out, "/agree"), "5") << own.out;
+
+    const std::string of_buyer = std::string("buyer-") + name;
+    ASSERT_EQ(as("buyer", {"statement", "--account", "--exchange", "@exchange-a", "--from", "2021-01-01",
+                           "-o", file(of_buyer)})
+                  .exit,
+              0);
+    EXPECT_EQ(reconcile(of_buyer, {"--member", "@buyer"}).exit, 0);
+    EXPECT_EQ(reconcile(of_buyer, {"--member", "@vendor-b"}).exit, 8);
   }
 
   write_text(file("members.csv"), "Member,Balance\n@buyer,7.00\n@vendor-b,5.00\nTotal,12.00\n");
