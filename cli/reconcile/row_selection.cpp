@@ -102,8 +102,15 @@ class RowSelector {
     return nullptr;
   }
 
-  static std::string label_of(const Row& row) {
+  [[nodiscard]] bool has_amount_text(const Row& row) const {
+    const auto is_filled = [&](std::string_view role) { return !layout_.cell(row, role).text.empty(); };
+    return is_filled("amount") || is_filled("credit") || is_filled("debit");
+  }
+
+  [[nodiscard]] std::string label_of(const Row& row) const {
     for (const Cell& cell : row.cells) {
+      // Beside an amount, "Closing" alone describes a transaction.
+      if (matches("bare_label", word_key(cell.text)) && has_amount_text(row)) continue;
       if (std::string label = find_word("labels", cell.text).meaning; !label.empty()) return label;
     }
     return {};
@@ -121,6 +128,7 @@ class RowSelector {
     if (read_labels(row)) return "note";
     const auto is_total = [](const Cell& cell) { return matches("total", normalized(cell.text)); };
     if (has_reference ? is_total(row.at(0)) : std::ranges::any_of(row.cells, is_total)) return "total";
+    if (has_reference && has_amount_text(row)) return {};
     return figure(row, {"amount", "credit", "debit", "balance"}) == nullptr ? "note" : "";
   }
 

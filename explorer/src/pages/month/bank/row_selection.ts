@@ -31,8 +31,6 @@ interface Candidate {
 }
 
 const joined = ({ cells }: Row): string => normalized(cells.map(({ text }) => text).join(" "));
-const labelOf = ({ cells }: Row): string =>
-  cells.map(({ text }) => findWord("labels", text).meaning).find(Boolean) ?? "";
 const isBalanceLabel = (label: string): boolean => label === "opening" || label === "closing";
 
 export class RowSelection {
@@ -117,17 +115,30 @@ export class RowSelection {
     return among.map((role) => this.#layout.cell(row, role)).find(hasDigit);
   }
 
+  #hasAmountText(row: Row): boolean {
+    return moneyRoles.some((role) => role !== "balance" && this.#layout.cell(row, role).text);
+  }
+
+  /** Beside an amount, "Closing" alone describes a transaction. */
+  #labelOf(row: Row): string {
+    const cells = row.cells.filter(
+      ({ text }) => !(matches("bare_label", wordKey(text)) && this.#hasAmountText(row)),
+    );
+    return cells.map(({ text }) => findWord("labels", text).meaning).find(Boolean) ?? "";
+  }
+
   /** Why a row without a date is skipped; undefined if it has to be read as data. */
   #undatedReason(row: Row, hasReference: boolean): SkipReason | undefined {
     if (joined(row) === joined(this.#layout.headings)) return "note";
     // WeChat Pay ends with a second table: a row of headings and a row of totals.
-    if (labelOf(row) === "summary") this.#summaryRow = row.number + 1;
+    if (this.#labelOf(row) === "summary") this.#summaryRow = row.number + 1;
     if (row.number === this.#summaryRow) return "total";
     const starts = [normalized(this.#layout.cell(row, "date").text), cellAt(row, 0).text];
     if (starts.some((text) => matches("data_start", text))) return undefined;
     if (this.#readLabels(row)) return "note";
     const labels = hasReference ? row.cells.slice(0, 1) : row.cells;
     if (labels.some(({ text }) => matches("total", normalized(text)))) return "total";
+    if (hasReference && this.#hasAmountText(row)) return undefined;
     return this.#figure(row, moneyRoles) ? undefined : "note";
   }
 
@@ -135,7 +146,7 @@ export class RowSelection {
     const layout = this.#layout;
     const date = layout.cell(row, "date");
     const hasReference = layout.references.some(({ index }) => hasDigit(cellAt(row, index)));
-    const label = hasReference ? "" : labelOf(row);
+    const label = hasReference ? "" : this.#labelOf(row);
     const value = isBalanceLabel(label) ? this.#figure(row, ["balance", "amount", "credit"]) : undefined;
     const reason = value || looksLikeDate(date) ? undefined : this.#undatedReason(row, hasReference);
     if (reason) {
