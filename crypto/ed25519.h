@@ -1,4 +1,4 @@
-// Ed25519 (RFC 8032) under the one rule that every node and every offline verifier applies (docs/formats.md,
+// Ed25519 (RFC 8032) under the one rule that every node and every offline verifier applies (docs/reference/formats.md,
 // "Algorithms"): a key is a canonical point of the prime-order subgroup, and a signature (R, S) is valid when S
 // is below the order and the encoding of [S]B - [k]A is R, byte for byte.
 //

@@ -1,4 +1,4 @@
-// Storage damage in a running node (docs/operations.md, "Storage damage").
+// Storage damage in a running node (docs/operations/monitoring.md, "Storage damage").
 #include "node/daemon.h"
 #include "node/runtime/clock.h"
 

@@ -92,7 +92,7 @@ std::vector<Finding> KeyRecoveryWatch::findings(const NodeStatus& status) const 
            .node = status.node_id,
            .text = recovery.describe(status.ledger_time_ms),
            .remedy = "ask the institution whether it requested this key; if not, one of its officers or its "
-                     "regulator must revoke the key (docs/runbook.md)",
+                     "regulator must revoke the key (docs/operations/runbook.md)",
            .command = "circula submit key revoke " + recovery.public_key + " --reason unauthorised",
            .until_ms = recovery.valid_from_ms,
            .recovery = recovery});

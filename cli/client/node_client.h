@@ -1,4 +1,4 @@
-// A node as a command sees it: questions and JSON answers (docs/api.md), with a session made when one is
+// A node as a command sees it: questions and JSON answers (docs/reference/api.md), with a session made when one is
 // asked for.
 //
 // A context may name several nodes, with commas: the next one is asked when one does not answer, or says that

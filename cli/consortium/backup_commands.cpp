@@ -100,7 +100,7 @@ Result<int> run_restore(Shell& shell, const Arguments& arguments) {
   if (ledger::is_voter(contents->members, config->node_id))
     advice +=
         "If a majority of the voters is intact, replace this voter: `circula voter replace`.\n"
-        "Otherwise continue with `circula recover plan` (docs/runbook.md).\n";
+        "Otherwise continue with `circula recover plan` (docs/operations/runbook.md).\n";
   report_backup(shell, "restore", arguments.text("DIR"), *contents, advice);
   return 0;
 }
@@ -123,7 +123,7 @@ const Command kBackupCommands[] = {
     {"restore", "Verify a backup and rebuild a node's data from it", kRestoreOptions, &run_restore,
      "monday --config D/1/node.toml",
      "Existing data is never overwritten. A restored node cannot vote unless a recovery makes it the\n"
-     "only voter. See docs/runbook.md."},
+     "only voter. See docs/operations/runbook.md."},
 };
 
 }  // namespace

@@ -164,7 +164,8 @@ Result<std::uint32_t> type_of(const std::string& text) {
     }
   }
   return error(Code::E_USAGE, "no type of records is called \"" + text + "\"" +
-                                  ledger::nearest_name_hint(wanted, names) + "; docs/records.md lists them");
+                                  ledger::nearest_name_hint(wanted, names) +
+                                  "; docs/reference/records lists them");
 }
 
 // The type, and the end of its present stop.

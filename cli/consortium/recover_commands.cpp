@@ -156,7 +156,7 @@ constexpr Option kAcceptOptions[] = {
 };
 constexpr std::string_view kRecoveryDetails =
     "For the day when a majority of the voters is gone for good, and not before: what they alone knew is\n"
-    "lost. docs/runbook.md has the steps.";
+    "lost. docs/operations/runbook.md has the steps.";
 
 const Command kRecoverCommands[] = {
     {"recover plan", "Without a majority: let one voter go on alone", kRecoveryPlanOptions, &plan,

@@ -135,7 +135,8 @@ const Command kRulesCommands[] = {
      "--json"},
     {"rules plan", "Begin a plan for new rules, which officers sign", kRulesPlanOptions, &plan_rules,
      "2 -o rules.json",
-     "There is no way back after the step, and older programs cannot follow: docs/operations.md has the\n"
+     "There is no way back after the step, and older programs cannot follow: docs/operations/upgrades.md has "
+     "the\n"
      "order of an upgrade."},
 };
 

@@ -47,7 +47,7 @@ std::string findings_text(const Terminal& terminal, const ledger::AuditReport& r
   const std::uint64_t count = report.findings.count();
   text += terminal.bad() + " " + std::to_string(count) + (count == 1 ? " finding" : " findings");
   if (count > kFindingsShown) text += ": --json lists them";
-  return text + "; docs/proofs.md says what each rule is\n";
+  return text + "; docs/reference/proofs.md says what each rule is\n";
 }
 
 std::string counts_text(const ledger::AuditReport& report) {

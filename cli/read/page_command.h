@@ -1,7 +1,7 @@
 // page: the link that signs somebody in to the pages of a node.
 //
 // Its session is one of an audit key, which reads what the organisation may read and counts for no record
-// (docs/records.md, "Who signs"): whoever gets hold of the link can sign nothing.
+// (docs/reference/records/common.md, "Signatures"): whoever gets hold of the link can sign nothing.
 #pragma once
 
 #include "cli/shell/shell.h"

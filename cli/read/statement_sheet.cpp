@@ -37,7 +37,7 @@ std::string object_id(ObjectKind kind, const std::string& bytes) {
   return ledger::object_text(kind, ledger::short_id(bytes));
 }
 
-// What a line of income is, after the steps of the agreement (docs/income.md).
+// What a line of income is, after the steps of the agreement (docs/reference/income.md).
 std::string_view words_of(proto::IncomeKind kind, bool is_given) {
   switch (kind) {
     case proto::INCOME_KIND_TAX:

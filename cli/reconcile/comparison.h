@@ -1,4 +1,4 @@
-// Compares a statement with the ledger's postings over one period. docs/reconciliation.md specifies the matching.
+// Compares a statement with the ledger's postings over one period. docs/guides/reconciliation.md specifies the matching.
 //
 // Invariants:
 // 1. Every line and every movement of the period agrees, is a difference, or is a timing item.

@@ -1,5 +1,5 @@
 // The user's choices for reading a statement. All but the currency and the skipped rows form a profile, a JSON file
-// that the web UI reads too (docs/reconciliation.md).
+// that the web UI reads too (docs/guides/reconciliation.md).
 #pragma once
 
 #include <boost/json/fwd.hpp>

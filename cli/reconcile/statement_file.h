@@ -1,4 +1,4 @@
-// Reads a bank statement in any supported format (docs/reconciliation.md). The format is detected from the content.
+// Reads a bank statement in any supported format (docs/guides/reconciliation.md). The format is detected from the content.
 //
 // Every cell that affects the result is either understood completely, or reading stops with E_FORMAT, naming the row,
 // the column and the option that resolves it.

@@ -42,7 +42,7 @@ bool is_text(std::string_view bytes) {
   });
 }
 
-// Whether a client with another version of Unicode could normalise it differently (docs/formats.md, section 9).
+// Whether a client with another version of Unicode could normalise it differently (docs/reference/formats.md, section 9).
 bool depends_on_unicode_version(char32_t code_point) {
   constexpr std::u32string_view kGainedCapitals =
       U"\u019B\u0264\uA7D3\uA7D5\U00010791";  // after Unicode 15.0

@@ -1,5 +1,5 @@
 // What people type or paste to name something outside the ledger, in the one form whose digest goes there, so
-// that it is recognised however it was written. docs/formats.md has the rule.
+// that it is recognised however it was written. docs/reference/formats.md has the rule.
 //
 // Both digests take a text or, of "file:PATH", the text in that file; a file that is no text, or larger than
 // any such name, has the digest of its bytes. What a text means must not depend on the directory in which

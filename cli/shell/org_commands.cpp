@@ -19,7 +19,7 @@ namespace circula::cli {
 namespace {
 
 namespace proto = ledger::proto;
-constexpr std::size_t kNameBytesMax = 120;  // docs/records.md, "1 ORG"
+constexpr std::size_t kNameBytesMax = 120;  // docs/reference/records/members.md, "ORG"
 
 Result<proto::OrgKind> kind_from_text(const std::string& text) {
   std::vector<std::string> names;

@@ -7,7 +7,7 @@
 namespace circula::cli {
 
 // In Unicode's compatible characters and upper case, with one hyphen, without white space and what nobody sees:
-// docs/formats.md 9. Requires UTF-8.
+// docs/reference/formats.md 9. Requires UTF-8.
 [[nodiscard]] std::string one_form(std::string_view text);
 // Without white space and what nobody sees. Requires UTF-8.
 [[nodiscard]] std::string without_blanks(std::string_view text);

@@ -23,7 +23,7 @@ interface Request {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The answer as JSON; its type is what docs/api.md says about the path. */
+/** The answer as JSON; its type is what docs/reference/api.md says about the path. */
 export async function ask<Answer>(path: string, request: Request = {}): Promise<Answer> {
   const response = await send(path, request);
   if (response.status === 204) return undefined as Answer;

@@ -17,7 +17,7 @@ const certified = {
   valid_to_s: String(Date.parse("2029-01-05T00:00:00+08:00") / 1000),
 };
 
-/** Of docs/trading.md: 2 % to the exchange, the rest to the provider and vendor-b, 7 to 3. */
+/** Of docs/guides/trading.md: 2 % to the exchange, the rest to the provider and vendor-b, 7 to 3. */
 const terms = {
   rounding: "largest_remainder",
   steps: [

@@ -1,4 +1,4 @@
-// Who acts next, state by state, as docs/records.md has it: sections 9, 16, 17, 20, 22, 23, 29 and "Decisions about titles".
+// Who acts next, state by state, as docs/reference/records has it: sections 9, 16, 17, 20, 22, 23, 29 and "Decisions about titles".
 import { expect, test } from "vitest";
 import { type Contract, insteadOf, nextOfMilestone, openMilestones } from "../src/ledger/deal/contract.ts";
 import { nextOfDecision } from "../src/ledger/deal/decisions.ts";

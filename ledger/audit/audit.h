@@ -1,5 +1,5 @@
 // The audit of a chain: every block from genesis is checked and executed again, and what comes out is
-// compared with what a node stored and signed (docs/proofs.md, "Invariants"). Nothing stored is compared with
+// compared with what a node stored and signed (docs/reference/proofs.md, "Invariants"). Nothing stored is compared with
 // something else stored.
 //
 //   I01       headers: height, parent, time, proposer, bodies

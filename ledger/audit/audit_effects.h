@@ -1,4 +1,4 @@
-// How rules of the audit read effects. The numbers are those of docs/formats.md, "Subjects", that no other header names:
+// How rules of the audit read effects. The numbers are those of docs/reference/formats.md, "Subjects", that no other header names:
 // only the file that writes such an effect knows them, and the audit is not to ask it.
 #pragma once
 

@@ -1,5 +1,5 @@
 // What an audit looks at besides re-execution: a rule follows the chain entry by entry and finds what breaks
-// an invariant (docs/proofs.md, "Invariants"). Rules do not trust the code that executes: they add up the
+// an invariant (docs/reference/proofs.md, "Invariants"). Rules do not trust the code that executes: they add up the
 // effects again.
 //
 // A record family adds its rules to audit_rules.cpp.

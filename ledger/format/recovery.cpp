@@ -25,7 +25,7 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
   if (!is_voter(now, survivor))
     return error(Code::E_USAGE, "node " + std::to_string(survivor) +
                                     " is not a voter: plan at a voter, if necessary after restoring it from "
-                                    "a backup of this node (docs/runbook.md)");
+                                    "a backup of this node (docs/operations/runbook.md)");
   if (lost.contains(survivor))
     return error(Code::E_USAGE, "node " + std::to_string(survivor) + " cannot go on and be lost");
   for (const std::uint32_t node : lost) {

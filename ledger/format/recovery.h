@@ -1,4 +1,4 @@
-// Going on after a majority of the voters is lost for good (docs/operations.md, "When a majority is lost").
+// Going on after a majority of the voters is lost for good (docs/operations/runbook.md, "Loss of a majority").
 //
 // No protocol can answer that safely: what the lost voters alone knew is gone. Officers of two organisations
 // sign which node goes on alone, after which block and without whom. The block that carries their signatures

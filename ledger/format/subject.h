@@ -39,7 +39,7 @@ enum class SubjectKind : std::uint8_t {
 #undef CIRCULA_SUBJECT
 };
 
-// Who may read the subjects of a kind (docs/records.md, "Subjects and their readers"). What a rule says of
+// Who may read the subjects of a kind (docs/reference/records/common.md, "Subject visibility"). What a rule says of
 // them is for the same readers.
 enum class Audience : std::uint8_t {
   kEverybody,

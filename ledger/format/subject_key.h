@@ -1,4 +1,4 @@
-// Keys of subjects (docs/formats.md, "Subjects"): a kind's prefix and its parts, joined by slashes. ASCII, at
+// Keys of subjects (docs/reference/formats.md, "Subjects"): a kind's prefix and its parts, joined by slashes. ASCII, at
 // most 255 bytes. subject_kinds.inc says what parts a kind has, and so there is a function for each row:
 // hold_key(contract, 2) is "hold/<contract>/2". Parts of other types than those of the row do not compile.
 //

@@ -1,4 +1,4 @@
-// The postings of one record: double entry at the settlement bank of one exchange (docs/records.md, "Money").
+// The postings of one record: double entry at the settlement bank of one exchange (docs/reference/records/money.md, "Accounts").
 //
 // Money is in bank:X, and who may claim it stands in avail, susp and fund, in holds and in payouts in
 // transit; what an organisation owes after a refund or a guarantee stands outside, in memorandum accounts.

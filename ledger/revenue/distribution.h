@@ -1,5 +1,5 @@
 // The distribution of one revenue event: from a sale to the lines that say who gets what, through all
-// royalties below it (docs/income.md).
+// royalties below it (docs/reference/income.md).
 //
 // 1. The lines of a node sum to its gross; a child's gross is its royalty line.
 // 2. Nodes stand depth first, in the order of the royalty lines; node 0 is the sale. A node's parent

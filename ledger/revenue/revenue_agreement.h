@@ -1,4 +1,4 @@
-// A revenue agreement: how the income of one product is shared (docs/income.md, "The agreement"), and whether
+// A revenue agreement: how the income of one product is shared (docs/reference/income.md, "Agreements"), and whether
 // it may be.
 //
 // 1. An agreement belongs to one product and a product to one agreement, for ever; its versions are
@@ -143,7 +143,7 @@ struct RevenueAgreement {
 
 // Everything that can be judged from the version alone: E_EFFECTIVE (empty period), E_STEPS, E_RATE,
 // E_SHARE_SUM, E_TIERS, E_AMOUNT, E_DUP_ID, E_PARTY, and E_PRODUCT or E_FORMAT for an empty product or id.
-// The error's field is a path such as "steps[1].payees[0].ppm", in the words of docs/income.md.
+// The error's field is a path such as "steps[1].payees[0].ppm", in the words of docs/reference/income.md.
 [[nodiscard]] Result<void> check_terms(const RevenueAgreement& agreement);
 
 // Whether `next` may follow `previous` (nullptr: `next` opens its agreement), when the product's income

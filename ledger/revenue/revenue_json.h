@@ -1,4 +1,4 @@
-// Agreements and revenue events as a JSON document (docs/income.md, "The file of `revenue evaluate`"), and
+// Agreements and revenue events as a JSON document (docs/reference/income.md, "Scenario files"), and
 // its evaluation.
 //
 // The document is what test vectors and `circula revenue evaluate` share:

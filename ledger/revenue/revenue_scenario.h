@@ -23,7 +23,7 @@ namespace circula::ledger {
 
 class RevenueScenario final : public AgreementSource {
  public:
-  // Errors: those for a version in docs/income.md, "Errors and limits". Closing a period twice and the bounds
+  // Errors: those for a version in docs/reference/income.md, "Errors and limits". Closing a period twice and the bounds
   // of record 26 are rules of the records, not of the engine.
   [[nodiscard]] Result<void> add_agreement(RevenueAgreement agreement);
 

@@ -64,7 +64,7 @@ Error other_version(const std::string& directory, const std::string& found, Vers
   return error(Code::E_FORMAT_VERSION,
                directory + " was written with " + found + "; this program reads " + in_words(ours) +
                    " and older rules. Start the version of the program that wrote it, and move nothing away: "
-                   "docs/operations.md, \"The disk\"");
+                   "docs/operations/monitoring.md, \"Disk space\"");
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // How an amount is rounded and shared out in whole minor units, by the rules R1, R2 and R3 below
-// (docs/income.md, "Numbers and rounding").
+// (docs/reference/income.md, "Numbers and rounding").
 //
 // 1. Integers only; intermediates have 128 bits, since amount x weight reaches 9e15 x 9e15.
 // 2. The parts of an apportionment sum to the amount, exactly.

@@ -2,7 +2,7 @@
 // cause, remedy, English, Chinese
 CIRCULA_CODE(1, E_FORMAT, kExecution, 422, false, 4,
              "A record, a file or a field is not in the form that its kind has.",
-             "Correct the place that is named; docs/records.md has the fields of every record.",
+             "Correct the place that is named; docs/reference/records has the fields of every record.",
              "Not in the right form", "格式错误")
 CIRCULA_CODE(2, E_TYPE, kExecution, 422, false, 4,
              "The record type or its version is unknown or not activated on this chain.",
@@ -446,7 +446,7 @@ CIRCULA_CODE(9006, E_NOT_PARTY, kNode, 403, false, 5,
              "Not a party", "无权查看")
 CIRCULA_CODE(9007, E_NO_ROUTE, kNode, 404, false, 3,
              "There is no such path.",
-             "See the paths in /v1/openapi.json or docs/api.md.",
+             "See the paths in /v1/openapi.json or docs/reference/api.md.",
              "No such path", "路径不存在")
 CIRCULA_CODE(9008, E_HTTP_METHOD, kNode, 405, false, 2,
              "The path does not take this method.",
@@ -478,7 +478,7 @@ CIRCULA_CODE(9014, E_EXPECTED_HOST, kNode, 421, false, 2,
              "Wrong host", "主机名不符")
 CIRCULA_CODE(9101, E_STORAGE_CORRUPT, kNode, 500, false, 20,
              "Stored bytes do not have the digest that they were written with.",
-             "Keep the directory; see docs/operations.md, \"The disk\".",
+             "Keep the directory; see docs/operations/monitoring.md, \"Disk space\".",
              "Corrupt storage", "存储损坏")
 CIRCULA_CODE(9102, E_STORAGE_FAILED, kNode, 500, false, 21,
              "A write or sync of the disk failed; the node stops and never retries a sync.",

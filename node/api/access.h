@@ -1,4 +1,4 @@
-// Who may read what (docs/api.md, "Who may read").
+// Who may read what (docs/reference/api.md, "Access control").
 //
 //   record    the organisations of its author and signers, the one that it acts for, and those that were
 //             given income by it

@@ -18,7 +18,7 @@ using ledger::Code;
 constexpr std::string_view kLatest = "latest";
 constexpr std::chrono::milliseconds kCatchUp{5'000};  // two elections
 
-// The client asks for an answer that is not older than what it has seen (docs/api.md, Ledger-Min-Seq).
+// The client asks for an answer that is not older than what it has seen (docs/reference/api.md, Ledger-Min-Seq).
 ledger::Result<void> check_min_seq(const Request& request, std::uint64_t log_size) {
   const std::string_view wanted = request.header("ledger-min-seq");
   if (wanted.empty()) return {};

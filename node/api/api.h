@@ -1,4 +1,4 @@
-// The HTTP API of a node (docs/api.md): every route, over what a node answers (node/api/backend.h) and
+// The HTTP API of a node (docs/reference/api.md): every route, over what a node answers (node/api/backend.h) and
 // sessions.
 //
 // Invariants

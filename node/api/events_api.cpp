@@ -1,4 +1,4 @@
-// GET /v1/events: the final log as a cursor, by long poll or as a stream (docs/api.md). The server keeps
+// GET /v1/events: the final log as a cursor, by long poll or as a stream (docs/reference/api.md). The server keeps
 // nothing for a subscriber: where it stands is in its request.
 #include <boost/json/serialize.hpp>
 #include <limits>

@@ -1,4 +1,4 @@
-// The log as it is: blocks, entries, tiles, checkpoint, genesis, trust policy (docs/api.md, "Log").
+// The log as it is: blocks, entries, tiles, checkpoint, genesis, trust policy (docs/reference/api.md, "Log").
 #include "crypto/encoding.h"
 #include "crypto/tiles.h"
 #include "crypto/tlog_proof.h"

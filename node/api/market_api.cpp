@@ -1,5 +1,5 @@
 // GET /v1/market: the market in monthly figures, for everybody, and GET /v1/market/lines: what a figure counts
-// (docs/api.md, "Market").
+// (docs/reference/api.md, "Market").
 #include <algorithm>
 #include <boost/json/array.hpp>
 

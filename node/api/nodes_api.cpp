@@ -1,4 +1,4 @@
-// GET /v1/nodes: how the nodes of the chain are, and what to do (docs/api.md, "Node").
+// GET /v1/nodes: how the nodes of the chain are, and what to do (docs/reference/api.md, "Node").
 #include <algorithm>
 
 #include "ledger/format/membership.h"

@@ -1,4 +1,4 @@
-// Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/api.md).
+// Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
 #include "crypto/encoding.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"

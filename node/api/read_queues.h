@@ -1,4 +1,4 @@
-// The queues on which reads run (docs/api.md, "Read queues"). Each has its own threads, so a scan delays neither the
+// The queues on which reads run (docs/reference/api.md, "Read queues"). Each has its own threads, so a scan delays neither the
 // network threads nor the small reads that precede a submission.
 //
 // Thread rule: as FairQueue.

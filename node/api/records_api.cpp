@@ -1,4 +1,4 @@
-// GET /v1/records/...: one record or envelope, how it stands, its receipt (docs/api.md, "Records").
+// GET /v1/records/...: one record or envelope, how it stands, its receipt (docs/reference/api.md, "Records").
 #include "crypto/encoding.h"
 #include "node/api/access.h"
 #include "node/api/context.h"

@@ -1,4 +1,4 @@
-// Who looks after what waits for a registrar, beside those whom it names (docs/api.md, "Subjects").
+// Who looks after what waits for a registrar, beside those whom it names (docs/reference/api.md, "Subjects").
 #pragma once
 
 #include <functional>

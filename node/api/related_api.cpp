@@ -1,4 +1,4 @@
-// GET /v1/related: what names an organisation or an object, the newest change first (docs/api.md,
+// GET /v1/related: what names an organisation or an object, the newest change first (docs/reference/api.md,
 // "Subjects").
 #include <algorithm>
 #include <boost/json/array.hpp>

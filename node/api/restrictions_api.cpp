@@ -1,4 +1,4 @@
-// GET /v1/restrictions: why assets, products or listings cannot be sold now (docs/api.md, "Subjects").
+// GET /v1/restrictions: why assets, products or listings cannot be sold now (docs/reference/api.md, "Subjects").
 #include <boost/json/array.hpp>
 
 #include "ledger/restrictions.h"

@@ -1,4 +1,4 @@
-// GET and POST /v1/rules: by which rules blocks execute, and to which the chain goes over (docs/api.md, "Node").
+// GET and POST /v1/rules: by which rules blocks execute, and to which the chain goes over (docs/reference/api.md, "Node").
 #include "ledger/format/canonical.h"
 #include "node/api/context.h"
 #include "node/api/posted_message.h"

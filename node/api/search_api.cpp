@@ -1,4 +1,4 @@
-// GET /v1/search: what is public, by what people know of it (docs/api.md, "Search").
+// GET /v1/search: what is public, by what people know of it (docs/reference/api.md, "Search").
 //
 // A number, an id or a digest that fits is the whole answer. Anything else are words of names (name_index.h),
 // which the node keeps with its views.

@@ -1,4 +1,4 @@
-// Sessions: who asks (docs/api.md, "Sessions"; node/http/session.h holds the rules).
+// Sessions: who asks (docs/reference/api.md, "Sessions"; node/http/session.h holds the rules).
 #include "crypto/encoding.h"
 #include "ledger/format/json_text.h"
 #include "ledger/format/json_view.h"

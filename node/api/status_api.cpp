@@ -1,4 +1,4 @@
-// The node itself: status, clock, health, outcome codes, and what its operator sees (docs/api.md, "Node").
+// The node itself: status, clock, health, outcome codes, and what its operator sees (docs/reference/api.md, "Node").
 #include "crypto/encoding.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/outcome_json.h"

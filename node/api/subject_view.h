@@ -1,4 +1,4 @@
-// A subject as the API shows it (docs/api.md, "Subjects").
+// A subject as the API shows it (docs/reference/api.md, "Subjects").
 #pragma once
 
 #include <boost/json/object.hpp>

@@ -1,4 +1,4 @@
-// GET /v1/subjects/..., /v1/history/... and /v1/lines/...: what there is, and what happened to it (docs/api.md,
+// GET /v1/subjects/..., /v1/history/... and /v1/lines/...: what there is, and what happened to it (docs/reference/api.md,
 // "Subjects").
 #include <array>
 #include <span>

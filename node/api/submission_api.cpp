@@ -1,4 +1,4 @@
-// POST /v1/records and /v1/dryrun: what clients send (docs/api.md, "Records").
+// POST /v1/records and /v1/dryrun: what clients send (docs/reference/api.md, "Records").
 #include "crypto/encoding.h"
 #include "ledger/format/envelope.h"
 #include "ledger/values/text.h"

@@ -1,4 +1,4 @@
-// JSON of what stands in the log, as docs/api.md says. Include it in source files only: it brings Boost.JSON.
+// JSON of what stands in the log, as docs/reference/api.md says. Include it in source files only: it brings Boost.JSON.
 #pragma once
 
 #include <boost/json/array.hpp>

@@ -1,4 +1,4 @@
-// Finality: promises, cosignatures, final checkpoints (docs/formats.md, "10. Checkpoints").
+// Finality: promises, cosignatures, final checkpoints (docs/reference/formats.md, "10. Checkpoints").
 //
 // A voter that has executed a block above its newest final height asks for one promise (size, root) to be
 // synced; only then it signs. Whoever holds `finality_quorum` good cosignatures for the (size, root) that it

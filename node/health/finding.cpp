@@ -99,8 +99,8 @@ class Judge {
 
   // A replacement is a record: it has to become final.
   [[nodiscard]] std::string replace() const {
-    return can_replace_ ? "replace it by a new node (docs/runbook.md)"
-                        : "follow docs/runbook.md: too few voters are left to replace it";
+    return can_replace_ ? "replace it by a new node (docs/operations/runbook.md)"
+                        : "follow docs/operations/runbook.md: too few voters are left to replace it";
   }
   [[nodiscard]] std::string replacement(const Peer& peer) const {
     if (!can_replace_) return {};

@@ -28,9 +28,9 @@ constexpr Text kRenew{
 // Replacing a voter takes a record, which cannot be ordered without a majority.
 constexpr Text kRecoverMajority{
     "Start or reconnect the voters whose data is intact. If a majority is permanently lost, see `circula "
-    "recover` and `circula restore` in docs/runbook.md",
+    "recover` and `circula restore` in docs/operations/runbook.md",
     "请启动或重新连接数据完好的投票节点。若多数投票节点已永久丢失，"
-    "请参阅 docs/runbook.md 中的 circula recover 和 circula restore"};
+    "请参阅 docs/operations/runbook.md 中的 circula recover 和 circula restore"};
 
 // That a voter does not count has another reason while its disk still knows what it signed.
 constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,

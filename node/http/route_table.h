@@ -16,7 +16,7 @@
 
 namespace circula::node {
 
-// Who may read (docs/api.md, "Who may read"). The server lets a request to a `party` or `regulator` route
+// Who may read (docs/reference/api.md, "Access control"). The server lets a request to a `party` or `regulator` route
 // pass only with a session; whether its key is a party is the handler's question (E_NOT_PARTY). `operator_`
 // routes exist only on the operator's listener.
 enum class Visibility : std::uint8_t { public_, party, regulator, operator_ };

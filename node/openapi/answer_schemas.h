@@ -1,4 +1,4 @@
-// What the routes take and answer, a file for each part of docs/api.md. The routes name these schemas
+// What the routes take and answer, a file for each part of docs/reference/api.md. The routes name these schemas
 // (node/http/route_table.h, Operation), and tests/e2e/api_answers.py holds the answers of a node against them.
 #pragma once
 

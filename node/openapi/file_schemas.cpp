@@ -1,4 +1,4 @@
-// Files that are kept and checked verbatim (docs/proofs.md).
+// Files that are kept and checked verbatim (docs/reference/proofs.md).
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

@@ -1,4 +1,4 @@
-// docs/api.md, "Log".
+// docs/reference/api.md, "Log".
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

@@ -1,4 +1,4 @@
-// docs/api.md, "Market".
+// docs/reference/api.md, "Market".
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

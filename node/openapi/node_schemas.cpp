@@ -1,4 +1,4 @@
-// docs/api.md, "Node".
+// docs/reference/api.md, "Node".
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

@@ -1,4 +1,4 @@
-// docs/api.md, "Records".
+// docs/reference/api.md, "Records".
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

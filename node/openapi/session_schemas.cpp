@@ -1,4 +1,4 @@
-// docs/api.md, "Sessions".
+// docs/reference/api.md, "Sessions".
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

@@ -1,4 +1,4 @@
-// docs/api.md, "Subjects". What differs by the kind of subject is in message_schemas.cpp.
+// docs/reference/api.md, "Subjects". What differs by the kind of subject is in message_schemas.cpp.
 #include "node/openapi/answer_schemas.h"
 
 namespace circula::node::openapi {

@@ -1,5 +1,5 @@
 // The clocks of this machine, in milliseconds. The replica has none: it is told the time
-// (docs/architecture.md).
+// (docs/internals/architecture.md).
 //
 // Any thread.
 #pragma once

@@ -1,4 +1,4 @@
-// What a figure of the market counts, line by line (docs/api.md, "Market").
+// What a figure of the market counts, line by line (docs/reference/api.md, "Market").
 //
 // Thread rule: the views' thread.
 #pragma once

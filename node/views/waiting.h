@@ -1,4 +1,4 @@
-// Whether a subject still waits for something that somebody or the ledger is to do (docs/api.md, "Subjects").
+// Whether a subject still waits for something that somebody or the ledger is to do (docs/reference/api.md, "Subjects").
 #pragma once
 
 #include "ledger/format/subject.h"

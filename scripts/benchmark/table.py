@@ -1,4 +1,4 @@
-"""The table of docs/performance.md, out of the answers of all rounds."""
+"""The table of docs/operations/performance.md, out of the answers of all rounds."""
 import statistics
 
 SYSTEMS = ("etcd", "new", "grown")

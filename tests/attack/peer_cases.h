@@ -1,7 +1,7 @@
 // What a hostile voter says after a good handshake, and what strangers try instead of one.
 //
 // Left out is only what the protocol gives every voter the power to do: to speak in a newer term, and so to
-// depose the leader (docs/testing.md). `deposes` says what that is.
+// depose the leader (docs/internals/testing.md). `deposes` says what that is.
 #pragma once
 
 #include <openssl/ssl.h>

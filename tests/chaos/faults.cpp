@@ -87,7 +87,7 @@ Episode draw_episode(attack::Draw& draw, const EpisodePlan& plan) {
       fault.nodes.assign(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(plan.minority) + 1);
     } else {
       fault.nodes = episode.spares_majority ? draw_some(draw, episode.struck) : episode.struck;
-      // After most clocks were ahead, who starts again may have to wait for its own (docs/reliability.md).
+      // After most clocks were ahead, who starts again may have to wait for its own (docs/operations/reliability.md).
       if (kind == FaultKind::kClock) fault.nodes.resize(std::min(fault.nodes.size(), plan.minority));
     }
     episode.faults.push_back(std::move(fault));

@@ -1,4 +1,4 @@
-// No rule accepts the signature of an audit key (docs/records.md, "Who signs"): what the chains have accepted would
+// No rule accepts the signature of an audit key (docs/reference/records/common.md, "Signatures"): what the chains have accepted would
 // have been refused if audit keys of the same organisations had signed it.
 #include <gtest/gtest.h>
 

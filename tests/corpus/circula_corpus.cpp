@@ -2,7 +2,7 @@
 //
 // Executes the chains in FOLDER, chooses prefixes that together cover every case (coverage.h) that any of them covers
 // under these rules, and writes them to FILE with the result of each block. Chains that fail the audit are left out,
-// since no node would accept them. The output is deterministic. docs/testing.md explains how to fill the folder.
+// since no node would accept them. The output is deterministic. docs/internals/testing.md explains how to fill the folder.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The rule of docs/formats.md, "Algorithms", computed step by step, against verify_batch(): over signatures as
+// The rule of docs/reference/formats.md, "Algorithms", computed step by step, against verify_batch(): over signatures as
 // nobody makes them by chance. CTest runs this file a second time with a libsodium that forgives
 // (preload/forgiving_sodium.cpp): the verdicts are the same.
 #include <sodium.h>

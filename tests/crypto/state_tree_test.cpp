@@ -12,7 +12,7 @@
 namespace circula::crypto {
 namespace {
 
-// root(S, d) as docs/formats.md, "1. Algorithms", has it, on sets, independent of the code under test.
+// root(S, d) as docs/reference/formats.md, "1. Algorithms", has it, on sets, independent of the code under test.
 Digest naive_root(const std::map<Digest, Digest>& leaves, unsigned depth) {
   if (leaves.empty()) return Digest::from(as_bytes("SPARSE_MERKLE_PLACEHOLDER_HASH__"));
   if (leaves.size() == 1) return leaves.begin()->second;

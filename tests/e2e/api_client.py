@@ -55,7 +55,7 @@ class Client:
         return json.loads(answer.body)
 
     def sign_challenge(self, key):
-        """What POST /v1/session takes (docs/api.md, "Sessions")."""
+        """What POST /v1/session takes (docs/reference/api.md, "Sessions")."""
         challenge = self.json("/v1/session/challenge")
         origin = self.origin.encode()
         statement = (b"circula/v1/session\n" + bytes.fromhex(challenge["chain_id"]) + len(origin).to_bytes(2, "big") +

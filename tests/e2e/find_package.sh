@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The example of docs/proofs.md, built as its reader builds it: against the installed verifier, in a directory of its own.
+# The example of docs/reference/proofs.md, built as its reader builds it: against the installed verifier, in a directory of its own.
 example="$(cd "$(dirname "$0")/../../docs/examples/verifier" && pwd)"
 source "$(dirname "$0")/harness.sh"
 

@@ -1,4 +1,4 @@
-// Exchanges found a chain as docs/operations.md says: each makes its own keys, and only member files, the
+// Exchanges found a chain as docs/operations/membership.md says: each makes its own keys, and only member files, the
 // draft and the genesis travel. Nodes find each other by the genesis.
 #include <wordexp.h>
 
@@ -116,7 +116,7 @@ class FoundingWalk : public Founding {
   void walk(const std::string& host) {
     std::set<std::uint16_t> taken;
     const std::uint16_t first = cli::take_free_ports(3, taken).value();
-    for (std::string line : commands_of("docs/operations.md", "## Founding a chain")) {
+    for (std::string line : commands_of("docs/operations/membership.md", "## Founding a chain")) {
       SCOPED_TRACE(line);
       for (int at = 0; at < 3; ++at)
         replace_all(line, "127.0.0.1:740" + std::to_string(at + 1), host + ":" + std::to_string(first + at));

@@ -1,4 +1,4 @@
-// Performs docs/runbook.md, "Unauthorised key recovery", with a voter and a learner.
+// Performs docs/operations/runbook.md, "Unauthorised key recovery", with a voter and a learner.
 #include <boost/json.hpp>
 #include <iterator>
 #include <sstream>

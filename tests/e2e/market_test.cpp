@@ -1,4 +1,4 @@
-// A deal on the exchange by hand, as docs/trading.md walks it: each member in a home of its own, from a
+// A deal on the exchange by hand, as docs/guides/trading.md walks it: each member in a home of its own, from a
 // product to the money in the bank; and what is left when it is given back afterwards.
 #include <boost/json.hpp>
 #include <regex>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A node behind nginx as docs/operations.md tells operators, with the configuration that stands there.
+"""A node behind nginx as docs/operations/install.md tells operators, with the configuration that stands there.
 
 Only ports, paths and the name are others. nginx is a process of this test, with a directory of its own. Without nginx
 the test is skipped.
@@ -15,7 +15,7 @@ from pathlib import Path
 
 from one_node import PATIENCE, connect, eventually, is_ready, make_certificate, one_node, run
 
-PAGE = Path(__file__).resolve().parents[2] / "docs/operations.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/operations/install.md"
 STATEMENT = "statement", "--account", "--exchange", "@exchange-a", "--json"
 
 

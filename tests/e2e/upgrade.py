@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Chains of the released program go over to this one and then to rules 2, as docs/operations.md tells operators.
+"""Chains of the released program go over to this one and then to rules 2, as docs/operations/upgrades.md tells operators.
 
 First five voters under load and faults, then the market that the released program left. Program and market lie beside
 the source directory; without them the test is skipped. It ends only what it started.

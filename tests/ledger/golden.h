@@ -1,4 +1,4 @@
-// Reads tests/vectors/golden.json, which tests/vectors/make.py writes by the rules of docs/formats.md: it
+// Reads tests/vectors/golden.json, which tests/vectors/make.py writes by the rules of docs/reference/formats.md: it
 // shares no code with the encoders that tests compare with it.
 #pragma once
 

@@ -1,7 +1,7 @@
 // A chain on which random agreements, contracts, settlements, refunds and closes happen, valid and invalid
 // mixed, beside the engine in memory (RevenueScenario), which has no subjects, records or signatures: for
 // income_property_test.cpp. After each block the state must hold exactly what the engine holds, and nothing
-// may have been made or lost (docs/proofs.md, "Invariants", I10 to I16). The engine itself is held against
+// may have been made or lost (docs/reference/proofs.md, "Invariants", I10 to I16). The engine itself is held against
 // the reference model of revenue_model.h (revenue_property_test.cpp).
 #pragma once
 

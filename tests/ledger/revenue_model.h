@@ -1,4 +1,4 @@
-// A second implementation of docs/income.md to compare the engine with, by other means: no counters, tiers or
+// A second implementation of docs/reference/income.md to compare the engine with, by other means: no counters, tiers or
 // carries are kept, all are added up anew from the whole history at every step; left-over units are found by
 // repeated search, and the cascade is walked with a stack. Slow on purpose; a reader checks it by the text.
 #pragma once

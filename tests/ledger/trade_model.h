@@ -1,4 +1,4 @@
-// A reference of the trade path on plain maps, written from what docs/records.md says and not from the rules:
+// A reference of the trade path on plain maps, written from what docs/reference/records says and not from the rules:
 // what outcome each record has, and what everybody's balance is then. A sale gives the exchange 2 % of gross,
 // and the rest 70 : 30 to the seller and vendor-b. `mutation` breaks one of its rules, to be told apart.
 #pragma once

@@ -1,7 +1,7 @@
 // Wall clocks that are wrong, and processes that stand still for a while (SIGSTOP, a frozen machine).
 //
 // Most voters have the right time at any moment: when they do not, nobody can say what time it is, and the
-// ledger waits for its blocks' times to pass (docs/reliability.md).
+// ledger waits for its blocks' times to pass (docs/operations/reliability.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-"""The formats of docs/formats.md, section by section. Shares nothing with the code that it checks."""
+"""The formats of docs/reference/formats.md, section by section. Shares nothing with the code that it checks."""
 
 import base64
 import hashlib

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes golden.json: the bytes of every format of docs/formats.md, for a small chain.
+"""Writes golden.json: the bytes of every format of docs/reference/formats.md, for a small chain.
 
     make.py            writes golden.json beside itself
     make.py --check    compares with it, exit code 1 when they differ

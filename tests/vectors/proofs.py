@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes proofs/: a good file of each kind that docs/proofs.md describes, out of one small chain.
+"""Writes proofs/: a good file of each kind that docs/reference/proofs.md describes, out of one small chain.
 
     proofs.py            writes the files
     proofs.py --check    compares with them, exit code 1 when they differ

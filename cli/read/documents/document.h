@@ -1,7 +1,7 @@
 // Documents for people: one HTML page to print and hand in, with the proofs of all that it says inside.
 //
 // The whole file follows from its proofs and its language. So who has it makes it again, and compares every byte:
-// nothing stands in it, and nothing is hidden by a style, that the proofs do not show. docs/proofs.md has the form.
+// nothing stands in it, and nothing is hidden by a style, that the proofs do not show. docs/reference/proofs.md has the form.
 #pragma once
 
 #include <optional>

@@ -29,7 +29,7 @@ type Body =
   | "TitleUpdate";
 
 /**
- * What somebody wants to have recorded, with the fields of its body as docs/api.md has them:
+ * What somebody wants to have recorded, with the fields of its body as docs/reference/api.md has them:
  * `{ body: "Order", fields: { accept: { order: "or-…" } } }`.
  */
 export type NewRecord = {

@@ -1,5 +1,5 @@
 // What stands beside a saved proof, so that whoever checks it reads names and not only codes: FILE.details has a proof for
-// each of them (docs/proofs.md).
+// each of them (docs/reference/proofs.md).
 
 import { isOrganisationCode, type Json } from "circula";
 import { askForText } from "../api.ts";

@@ -1,6 +1,6 @@
 // Writes src/generated/messages.ts: every message of the .proto files as a TypeScript type and as the table by which
 // wire/message.ts reads and writes it; and which message each record, effect and subject has, out of the tables of
-// docs/formats.md; and what the key of a subject may be.
+// docs/reference/formats.md; and what the key of a subject may be.
 // @ts-check
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -117,7 +117,7 @@ ${rows.join("\n")}
 }
 
 // "| 6 ASSET_REGISTER | [`AssetRegister`](…); version 2: [`TitleApplication`](…) | 601 `AssetRegistered`; … |"
-const formats = readFileSync(join(root, "docs/formats.md"), "utf8");
+const formats = readFileSync(join(root, "docs/reference/formats.md"), "utf8");
 const records = [];
 const effects = [...formats.matchAll(/^\| the ledger's own \|\s*\| (.+) \|$/gm)].flatMap(effectsOf);
 for (const row of formats.matchAll(/^\| (\d+) ([A-Z_]+) \| (.+?) \| (.+?) \|$/gm)) {
@@ -131,7 +131,7 @@ for (const row of formats.matchAll(/^\| (\d+) ([A-Z_]+) \| (.+?) \| (.+?) \|$/gm
   effects.push(...effectsOf([told, told]));
 }
 if (records.length === 0 || effects.length === 0)
-  throw new Error("docs/formats.md has no table of records any more");
+  throw new Error("docs/reference/formats.md has no table of records any more");
 
 /** @param {ArrayLike<string>} match */
 function effectsOf(match) {
@@ -161,11 +161,11 @@ for (const [, number, keys = "", fields = ""] of formats.matchAll(
   if (!keys.includes("<")) parts.push(`keys: ${JSON.stringify(keys.match(/(?<=`)[a-z_/]+(?=`)/g))}`);
   subjects.push(`  { ${parts.join(", ")}, fields: [${messages.join(", ")}] },`);
 }
-if (subjects.length === 0) throw new Error("docs/formats.md has no table of subjects any more");
+if (subjects.length === 0) throw new Error("docs/reference/formats.md has no table of subjects any more");
 
 /** @param {string} name */
 function known(name) {
-  if (!types.has(name)) throw new Error(`docs/formats.md names ${name}, which no .proto file has`);
+  if (!types.has(name)) throw new Error(`docs/reference/formats.md names ${name}, which no .proto file has`);
   return name;
 }
 
@@ -176,7 +176,7 @@ const bodies = [...types.values()].flatMap((type) =>
 mkdirSync(dirname(output), { recursive: true });
 writeFileSync(
   output,
-  `// Made by scripts/generate.mjs out of the .proto files and docs/formats.md.
+  `// Made by scripts/generate.mjs out of the .proto files and docs/reference/formats.md.
 import type { EnumType, MessageType } from "../wire/message.ts";
 
 ${[...enums, ...bodies].join("\n")}

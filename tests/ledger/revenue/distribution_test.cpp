@@ -64,7 +64,7 @@ TEST(Distribution, names_the_path_where_the_cascade_fails) {
   EXPECT_EQ(sold.error().field, "0.1");
 }
 
-// A record carries at most 64 nodes and 256 lines (docs/records.md, "What income changes").
+// A record carries at most 64 nodes and 256 lines (docs/reference/records/agreements.md, "Income effects").
 TEST(Distribution, keeps_to_the_limits_of_a_record) {
   RevenueScenario scenario;
   RoyaltyStep sixty_three{ShareBase::kGross, {}};

@@ -176,7 +176,7 @@ std::string ten_thousand_events() {
   return text + "]}]}";
 }
 
-// About a second on the machine of docs/performance.md, which this prints to compare with.
+// About a second on the machine of docs/operations/performance.md, which this prints to compare with.
 TEST(RevenueDocument, evaluates_ten_thousand_events) {
   const std::string text = ten_thousand_events();
   // Of this process alone: what else the machine does is not measured.

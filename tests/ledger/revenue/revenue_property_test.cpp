@@ -1,5 +1,5 @@
 // Random agreements and events against the reference model of revenue_model.h, and the invariants that hold
-// whatever happens (docs/proofs.md, "Invariants", I11 to I15).
+// whatever happens (docs/reference/proofs.md, "Invariants", I11 to I15).
 #include <gtest/gtest.h>
 
 #include <numeric>

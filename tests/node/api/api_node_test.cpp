@@ -177,7 +177,7 @@ TEST_F(ApiNode, a_session_opens_only_for_a_known_key_and_our_origin) {
 }
 
 TEST_F(ApiNode, the_page_for_people_names_every_route) {
-  std::ifstream file(paths::source("docs/api.md"));
+  std::ifstream file(paths::source("docs/reference/api.md"));
   std::stringstream page;
   page << file.rdbuf();
   for (const Route& route : server->routes().routes()) {

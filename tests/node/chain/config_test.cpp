@@ -94,7 +94,7 @@ TEST(NodeConfig, reads_peers) {
 
 // Whoever adds a key or changes a default meets this, and writes it down for operators.
 TEST(NodeConfig, the_manual_has_every_key_with_its_default) {
-  const std::string page = ledger::test::read_text(paths::source("docs/operations.md"));
+  const std::string page = ledger::test::read_text(paths::source("docs/operations/install.md"));
   for (const ConfigKey& key : config_keys()) {
     EXPECT_FALSE(key.meaning.empty()) << key.name;
     const std::string shown = key.fallback.empty() ? " " : " `" + std::string(key.fallback) + "` ";

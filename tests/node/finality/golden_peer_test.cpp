@@ -1,4 +1,4 @@
-// What nodes say to each other, as docs/formats.md, "12. Between nodes", has it.
+// What nodes say to each other, as docs/reference/formats.md, "12. Peer protocol", has it.
 #include <google/protobuf/descriptor.h>
 #include <gtest/gtest.h>
 

@@ -13,7 +13,7 @@ export interface Deciders {
 type Decision = Pick<Shape<"ResolutionState">, "status" | "agreed" | "proposed_at_ms" | "window_ends_ms">;
 
 /**
- * What members decide about the chain (docs/records.md, 37 GOVERN): who runs voters agrees, and regulators can object
+ * What members decide about the chain (docs/reference/records, 37 GOVERN): who runs voters agrees, and regulators can object
  * for some time. What counts at once needs a regulator that agrees, too.
  */
 export function nextOfDecision(decision: Decision, deciders: Deciders, nowMs: number): Next[] {

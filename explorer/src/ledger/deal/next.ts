@@ -1,4 +1,4 @@
-// Who acts next on something that is under way, by when, and what comes of it if nobody does (docs/records.md).
+// Who acts next on something that is under way, by when, and what comes of it if nobody does (docs/reference/records).
 
 /** What is to be done; `words.ts` has a text for each. */
 export type Act =

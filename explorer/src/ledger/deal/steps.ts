@@ -2,7 +2,7 @@
 import type { HistoryRow } from "../history.ts";
 import type { Contract } from "./contract.ts";
 
-/** The effects of docs/formats.md that are steps of a deal. */
+/** The effects of docs/reference/formats.md that are steps of a deal. */
 const stepTypes = {
   1501: "listed",
   1601: "ordered",

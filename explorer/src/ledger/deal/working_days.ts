@@ -1,4 +1,4 @@
-// Working days of the ledger, at UTC+8 (docs/records.md, parameters of a chain).
+// Working days of the ledger, at UTC+8 (docs/reference/records, parameters of a chain).
 
 const dayMs = 86_400_000;
 const offsetMs = 8 * 3_600_000;

@@ -1,4 +1,4 @@
-// Who gets what of a sale, computed here as every node does it (docs/income.md).
+// Who gets what of a sale, computed here as every node does it (docs/reference/income.md).
 
 import {
   AgreementTerms,

@@ -27,7 +27,7 @@ export interface Choice {
 
 const dayS = 86_400;
 
-/** Beside the acceptance days, before a hold may expire (docs/records.md, 19 HOLD). */
+/** Beside the acceptance days, before a hold may expire (docs/reference/records, 19 HOLD). */
 const holdDays = 5;
 
 export function choicesOf(task: Task, nowMs: number): readonly Choice[] {

@@ -1,4 +1,4 @@
-// The events of a title's subjects, as far as the page reads them (docs/formats.md, section 7).
+// The events of a title's subjects, as far as the page reads them (docs/reference/formats.md, section 7).
 
 /** On `asset/` and `product/`. */
 export interface RegistrationEvent {

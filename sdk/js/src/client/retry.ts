@@ -1,4 +1,4 @@
-// A node returns 429 when a read queue is full (docs/api.md, "Read queues").
+// A node returns 429 when a read queue is full (docs/reference/api.md, "Read queues").
 
 const attemptsMax = 10;
 const delayMaxSeconds = 5;

@@ -1,4 +1,4 @@
-// Ed25519 under the one rule of the ledger (docs/formats.md, section 1): a key is a canonical point of the prime-order
+// Ed25519 under the one rule of the ledger (docs/reference/formats.md, section 1): a key is a canonical point of the prime-order
 // subgroup, and (R, S) is valid when S is below the order and the encoding of [S]B - [k]A is R, byte for byte. The
 // library's own verify() accepts more, in each of its modes.
 import { getPublicKey, hashes, Point, sign as signWith } from "@noble/ed25519";

@@ -1,4 +1,4 @@
-// The state tree (docs/formats.md, section 1): one root over all subjects of the ledger and their values.
+// The state tree (docs/reference/formats.md, section 1): one root over all subjects of the ledger and their values.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesOf, concatBytes, equalBytes } from "./bytes.ts";
 

@@ -1,5 +1,5 @@
 // A document for people: one HTML page, with the proofs of all that it says inside. The whole file follows from its proofs
-// and its language, so whoever has it makes it again, and compares every character (docs/proofs.md).
+// and its language, so whoever has it makes it again, and compares every character (docs/reference/proofs.md).
 import { cutoffOf } from "../content/dated.ts";
 import { statementOf } from "../content/statement.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";

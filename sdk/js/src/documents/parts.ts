@@ -1,4 +1,4 @@
-// What is inside a document, at its end (docs/proofs.md).
+// What is inside a document, at its end (docs/reference/proofs.md).
 import { fromBase64, textOf } from "../crypto/bytes.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 

@@ -1,4 +1,4 @@
-// Blocks (docs/formats.md, section 6): what their proposers sign, and what follows from the bytes of one alone.
+// Blocks (docs/reference/formats.md, section 6): what their proposers sign, and what follows from the bytes of one alone.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";
 import { isSignature } from "../crypto/ed25519.ts";

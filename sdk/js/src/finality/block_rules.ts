@@ -1,4 +1,4 @@
-// What makes a block valid (docs/formats.md, section 6): a function of its bytes, its parent and the configuration.
+// What makes a block valid (docs/reference/formats.md, section 6): a function of its bytes, its parent and the configuration.
 import { equalBytes } from "../crypto/bytes.ts";
 import type { Clock } from "../generated/messages.ts";
 import type { SignedEnvelope } from "../records/envelope.ts";

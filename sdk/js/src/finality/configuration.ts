@@ -1,4 +1,4 @@
-// The nodes of the consortium and its rules, and what may become of them (docs/formats.md, section 6).
+// The nodes of the consortium and its rules, and what may become of them (docs/reference/formats.md, section 6).
 //
 // A change of voters takes two blocks: a joint configuration, in which those that leave and those that join have roles
 // of their own, then the one that stays. A change of learners takes one, and so does a step to the next rules, which

@@ -1,4 +1,4 @@
-// Evidence that a member broke the rules (docs/proofs.md): what it signed, and that this contradicts itself, the rules or
+// Evidence that a member broke the rules (docs/reference/proofs.md): what it signed, and that this contradicts itself, the rules or
 // the final log, with the members proven from genesis. Nobody is accused of what does not follow.
 import { equalBytes, fromBase64, textOf, toHex } from "../crypto/bytes.ts";
 import { formatCheckpoint, parseCheckpoint } from "../crypto/checkpoint.ts";

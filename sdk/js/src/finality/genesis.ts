@@ -1,4 +1,4 @@
-// Genesis: the first bytes of a chain, and everything that is agreed before the first record (docs/formats.md, section
+// Genesis: the first bytes of a chain, and everything that is agreed before the first record (docs/reference/formats.md, section
 // 5). Whoever has compared its fingerprint with people who were there can check all that follows.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesOf, concatBytes, fromBase64, fromHex, toHex } from "../crypto/bytes.ts";

@@ -1,4 +1,4 @@
-// What must hold within a genesis (docs/formats.md, section 5), so that its chain has one meaning for everybody.
+// What must hold within a genesis (docs/reference/formats.md, section 5), so that its chain has one meaning for everybody.
 //
 // Whether regions and industries have good codes, and names no personal data, is judged when a chain is founded, and not
 // here: nobody's signature counts more or less for it.

@@ -1,4 +1,4 @@
-// Going on after a majority of the voters was lost for good (docs/formats.md, section 6). No signature of a node can
+// Going on after a majority of the voters was lost for good (docs/reference/formats.md, section 6). No signature of a node can
 // vouch for that: people who run nodes have accepted the file, and so must whoever checks what comes after.
 import { concatBytes, equalBytes, fromBase64 } from "../crypto/bytes.ts";
 import { Configuration, type Member, RecoveryPlan } from "../generated/messages.ts";

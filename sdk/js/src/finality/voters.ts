@@ -1,5 +1,5 @@
 // Who votes now, and the trust policy of now. A node proves it from genesis, so that it need not be trusted
-// (docs/proofs.md).
+// (docs/reference/proofs.md).
 import { fromBase64, fromDecimal } from "../crypto/bytes.ts";
 import { formatPolicy, parsePolicy } from "../crypto/policy.ts";
 import { type Configuration, type Member, ProvenVoters } from "../generated/messages.ts";

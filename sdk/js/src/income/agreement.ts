@@ -1,4 +1,4 @@
-// How the income of one product is shared, in the words of docs/income.md, "The agreement". Amounts are minor units,
+// How the income of one product is shared, in the words of docs/reference/income.md, "Agreements". Amounts are minor units,
 // times seconds since 1970.
 
 export type Rounding = "lrm" | "carry";

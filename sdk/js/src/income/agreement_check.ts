@@ -1,4 +1,4 @@
-// Whether a version may be registered. The first error in the order of docs/income.md, "Errors and limits", is thrown.
+// Whether a version may be registered. The first error in the order of docs/reference/income.md, "Errors and limits", is thrown.
 import { type Code, LedgerError } from "../values/problem.ts";
 import {
   amountMax,

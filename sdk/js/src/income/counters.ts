@@ -1,4 +1,4 @@
-// What agreements remember between events (docs/income.md, "Counters"). An event writes while it is worked out; keep()
+// What agreements remember between events (docs/reference/income.md, "Counters"). An event writes while it is worked out; keep()
 // makes that last and undo() takes it back, so that a refused event changes nothing.
 
 export interface Counters {

@@ -1,4 +1,4 @@
-// What agreements give each payee of some sales, refunds and closed periods (docs/income.md).
+// What agreements give each payee of some sales, refunds and closed periods (docs/reference/income.md).
 import { LedgerError } from "../values/problem.ts";
 import { type Counters, newCounters } from "./counters.ts";
 import { earnedIn, type TopUp, topUps } from "./guarantee.ts";

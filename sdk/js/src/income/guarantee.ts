@@ -1,4 +1,4 @@
-// What guarantors owe when a period is closed (docs/income.md, "Guarantees").
+// What guarantors owe when a period is closed (docs/reference/income.md, "Guarantees").
 import type { Guarantee } from "./agreement.ts";
 import type { IncomeNode } from "./sale.ts";
 import type { LineKind } from "./share_income.ts";

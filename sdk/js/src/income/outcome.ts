@@ -1,4 +1,4 @@
-// What `evaluate()` gives: `expected` of docs/income.md, "The file of `revenue evaluate`".
+// What `evaluate()` gives: `expected` of docs/reference/income.md, "Scenario files".
 import type { Code } from "../values/problem.ts";
 import { type Counters, type Journal, shownKey } from "./counters.ts";
 import type { TopUp } from "./guarantee.ts";

@@ -63,8 +63,7 @@ export function versionOf(shared: Shared, subjects: ProvenSubjects, place: strin
 }
 
 /**
- * The versions that the nodes of a sale name, by product, when they are those that had to be taken: docs/income.md, "On
- * the ledger". E_PROOF at the first that is another one.
+ * The versions that the nodes of a sale name, by product, when they are those that had to be taken: docs/reference/income.md, "Income on the ledger". E_PROOF at the first that is another one.
  */
 export function statedVersions(
   event: RecordedEvent,

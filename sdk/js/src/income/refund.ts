@@ -1,4 +1,4 @@
-// What a refund takes back from whom (docs/income.md, "Refunds").
+// What a refund takes back from whom (docs/reference/income.md, "Refunds").
 import { LedgerError } from "../values/problem.ts";
 import type { Counters } from "./counters.ts";
 import { share, sumOf } from "./rounding.ts";

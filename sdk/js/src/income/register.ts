@@ -1,7 +1,7 @@
 import type { RevenueAgreement } from "./agreement.ts";
 import { checkSuccession, checkTerms } from "./agreement_check.ts";
 
-/** The accepted versions of all agreements (docs/income.md, "Versions"). */
+/** The accepted versions of all agreements (docs/reference/income.md, "Versions"). */
 export interface Register {
   /** A version that may not follow, or has a fault, is thrown out with the first of its errors. */
   add(next: RevenueAgreement): void;

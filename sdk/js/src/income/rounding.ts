@@ -1,4 +1,4 @@
-// How an amount is rounded and shared out in whole units (docs/income.md, "Numbers and rounding").
+// How an amount is rounded and shared out in whole units (docs/reference/income.md, "Numbers and rounding").
 
 /** Rates and shares are parts of this. */
 export const wholePpm = 1_000_000n;

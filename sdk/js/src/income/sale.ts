@@ -1,5 +1,5 @@
 // A sale, its royalties and their royalties: a tree of nodes, each shared by the agreement of its product
-// (docs/income.md, "Royalties").
+// (docs/reference/income.md, "Royalties").
 import { LedgerError } from "../values/problem.ts";
 import { amountMax, type RevenueAgreement } from "./agreement.ts";
 import { timeMax, timeMin } from "./calendar.ts";

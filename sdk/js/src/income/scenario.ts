@@ -1,4 +1,4 @@
-// Agreements and events as a file has them (docs/income.md, "The file of `revenue evaluate`").
+// Agreements and events as a file has them (docs/reference/income.md, "Scenario files").
 import { LedgerError } from "../values/problem.ts";
 import type {
   FixedStep,

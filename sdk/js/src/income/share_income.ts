@@ -1,4 +1,4 @@
-// Shares the income of one product by the steps of its agreement (docs/income.md, "The agreement").
+// Shares the income of one product by the steps of its agreement (docs/reference/income.md, "Agreements").
 import { LedgerError } from "../values/problem.ts";
 import type {
   PercentStep,

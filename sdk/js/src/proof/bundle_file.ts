@@ -1,4 +1,4 @@
-// The text of a bundle (docs/proofs.md).
+// The text of a bundle (docs/reference/proofs.md).
 
 import { Fault } from "../crypto/fault.ts";
 import { parseStateProof, type StateProof } from "../crypto/state_tree.ts";

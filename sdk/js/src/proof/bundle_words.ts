@@ -1,4 +1,4 @@
-// The two sentences of a bundle (docs/proofs.md).
+// The two sentences of a bundle (docs/reference/proofs.md).
 import { timeTextMs } from "../values/time.ts";
 import type { Bundle } from "./bundle_file.ts";
 import { answerOf } from "./bundle_range.ts";

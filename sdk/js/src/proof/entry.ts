@@ -1,4 +1,4 @@
-// The entries of the main log (docs/formats.md, section 7): fixed layouts, which the first byte tells apart.
+// The entries of the main log (docs/reference/formats.md, section 7): fixed layouts, which the first byte tells apart.
 import { malformed } from "../crypto/fault.ts";
 import { ByteReader } from "../crypto/reader.ts";
 

@@ -1,4 +1,4 @@
-// The text of a receipt (docs/proofs.md).
+// The text of a receipt (docs/reference/proofs.md).
 import { parseTlogProof, type TlogProof } from "../crypto/tlog_proof.ts";
 import { Members } from "./members.ts";
 import { checkProofText, parseProofText } from "./proof_text.ts";

@@ -1,4 +1,4 @@
-// Subjects (docs/formats.md, sections 7 and 8): what the state holds of one, and the effects that make its history.
+// Subjects (docs/reference/formats.md, sections 7 and 8): what the state holds of one, and the effects that make its history.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bigEndian, bytesOf, concatBytes } from "../crypto/bytes.ts";
 import { leafHash } from "../crypto/log_tree.ts";

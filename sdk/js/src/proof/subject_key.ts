@@ -1,4 +1,4 @@
-// Keys of subjects (docs/formats.md, section 8).
+// Keys of subjects (docs/reference/formats.md, section 8).
 //
 // A proof of absence is good for any text, and the text stands in the sentence that people read: "there is no
 // asset/9F3C…" says nothing about asset/9f3c…, and a key with a line feed in it could say anything. So whoever shows that

@@ -1,4 +1,4 @@
-// Envelopes: records with the signatures of all who stand in them, as they are sent (docs/formats.md, sections 3 and 4).
+// Envelopes: records with the signatures of all who stand in them, as they are sent (docs/reference/formats.md, sections 3 and 4).
 // The bytes are kept as they came: a written-again envelope is another one.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";

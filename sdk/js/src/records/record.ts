@@ -1,5 +1,5 @@
 // One record: who asks for what, until when. Its body is a message of one (type, version), and its id the leaf hash of
-// its bytes (docs/formats.md, section 4).
+// its bytes (docs/reference/formats.md, section 4).
 import { bytesOf, equalBytes, toHex } from "../crypto/bytes.ts";
 import { leafHash } from "../crypto/log_tree.ts";
 import { Record as RecordMessage, recordTypes } from "../generated/messages.ts";

@@ -1,5 +1,5 @@
 // Numbers of certificates: "FJ-2023-000042-C", and of trade certificates since rules 2 "FJ-2023-000042-7K3QXW-K"
-// (docs/formats.md, section 9).
+// (docs/reference/formats.md, section 9).
 import { checkCharacter } from "./organisation_code.ts";
 import { LedgerError } from "./problem.ts";
 

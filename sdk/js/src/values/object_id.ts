@@ -1,4 +1,4 @@
-// Ids of the objects that records create: 16 bytes, written as a prefix, "-" and 26 characters (docs/formats.md,
+// Ids of the objects that records create: 16 bytes, written as a prefix, "-" and 26 characters (docs/reference/formats.md,
 // section 9). The prefix says what the id is of, and is no part of it.
 import { bigEndian, toHex } from "../crypto/bytes.ts";
 import { objectKinds } from "../generated/values.ts";

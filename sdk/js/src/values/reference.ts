@@ -1,5 +1,5 @@
 // What people type to name something outside the ledger, a bank's transfer or an account: the ledger has the digest of
-// one form of it, so that it is recognised however it was written (docs/formats.md, section 9).
+// one form of it, so that it is recognised however it was written (docs/reference/formats.md, section 9).
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesOf } from "../crypto/bytes.ts";

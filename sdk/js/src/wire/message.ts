@@ -1,4 +1,4 @@
-// Messages in their one canonical form (docs/formats.md, section 2), read and written by the tables that
+// Messages in their one canonical form (docs/reference/formats.md, section 2), read and written by the tables that
 // scripts/generate.mjs makes from the .proto files.
 //
 // What is hashed and signed are these bytes, so reading refuses every other way of saying the same. Decoded messages

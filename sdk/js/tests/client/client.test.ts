@@ -101,7 +101,7 @@ describe("a session", () => {
     const session = await openSession(node, seed, chain);
     expect(session).toEqual({ ...node, token: "abc", oid: "919900000000000018", expiresMs: 5n });
     const sent = JSON.parse(asked[1]?.body ?? "");
-    // docs/formats.md, section 3: u16 length || origin || nonce || u64 expires_ms
+    // docs/reference/formats.md, section 3: u16 length || origin || nonce || u64 expires_ms
     const statement = concatBytes(
       bytesOf("circula/v1/session\n"),
       chain,

@@ -1,4 +1,4 @@
-// What docs/income.md says of the file of `revenue evaluate`.
+// What docs/reference/income.md says of the file of `revenue evaluate`.
 import { describe, expect, it } from "vitest";
 import { evaluate, evaluateDocument, LedgerError } from "../../src/index.ts";
 

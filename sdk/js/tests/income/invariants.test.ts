@@ -1,4 +1,4 @@
-// What docs/income.md promises for every agreement and every row of events.
+// What docs/reference/income.md promises for every agreement and every row of events.
 import { expect, it } from "vitest";
 import { evaluate, type Outcome, type Scenario, type SharedNode } from "../../src/index.ts";
 import { randomScenario } from "./random_scenario.ts";

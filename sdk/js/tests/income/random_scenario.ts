@@ -1,4 +1,4 @@
-// Scenarios that meet the rules of docs/income.md in every combination, small faults included. One seed gives one
+// Scenarios that meet the rules of docs/reference/income.md in every combination, small faults included. One seed gives one
 // scenario on any machine.
 import type { Base, PercentStep, SplitPayee, TierPeriod } from "../../src/income/agreement.ts";
 import type { IncomeEvent, RevenueAgreement, RevenueStep, Scenario } from "../../src/index.ts";

@@ -29,7 +29,7 @@ function sentenceOf<T extends object>(type: MessageType<T>, body: Init<T>, langu
 }
 
 describe("the sentence of a record", () => {
-  it("is that of docs/trading.md", () => {
+  it("is that of docs/guides/trading.md", () => {
     const transfer = {
       subject,
       right: "operation",

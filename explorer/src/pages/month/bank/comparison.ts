@@ -1,4 +1,4 @@
-// Compares a statement with the ledger's postings over one period. docs/reconciliation.md specifies the matching.
+// Compares a statement with the ledger's postings over one period. docs/guides/reconciliation.md specifies the matching.
 import { LedgerError, referenceDigest, toHex } from "circula";
 import { contains, type Day, type DayRange, wholeMonths } from "./days.ts";
 import { type Balances, type Line, type Statement, sumOf } from "./statement.ts";

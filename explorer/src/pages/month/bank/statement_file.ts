@@ -1,4 +1,4 @@
-// Reads a bank statement in any supported format (docs/reconciliation.md). The format is detected from the content.
+// Reads a bank statement in any supported format (docs/guides/reconciliation.md). The format is detected from the content.
 import { findLayout, missingHeadings } from "./layout.ts";
 import type { ReadOptions } from "./read_options.ts";
 import { checkLimit, excerpts, Refusal } from "./refusal.ts";
