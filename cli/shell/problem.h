@@ -4,12 +4,11 @@
 #include <boost/json/fwd.hpp>
 #include <string>
 
+#include "cli/shell/language.h"
 #include "cli/shell/terminal.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::cli {
-
-enum class Language : std::uint8_t { kEnglish, kChinese };
 
 // The exit code that the outcome table has for this code. Those by which a node says why it stopped (10 and
 // more) are for whoever watches a node; a command ends with 9 for them, since the place it runs in is at

@@ -22,6 +22,7 @@ target_include_directories(csv SYSTEM INTERFACE ${CSV_INCLUDE_DIR})
 target_link_libraries(csv INTERFACE ${CSV_LIBRARY})
 
 # Bank statements: regular expressions in linear time, .xlsx and .xls.
+find_library(FMT_LIBRARY fmt REQUIRED)
 find_library(RE2_LIBRARY re2 REQUIRED)
 find_library(ZIP_LIBRARY zip REQUIRED)
 find_library(FREEXL_LIBRARY freexl REQUIRED)
