@@ -163,10 +163,7 @@ Sheet record_sheet(const ledger::ReceiptVerdict& verdict, const Beside& beside) 
                       {"rows", field_rows(object_at(body, "fields"), currency, beside)},
                       {"has_changes", !changes.empty()},
                       {"changes", std::move(changes)}};
-  if (!is_accepted && code) {
-    const auto& row = ledger::outcome_row(*code);
-    values["reason"] = beside.language == Language::kChinese ? row.chinese : row.english;
-  }
+  if (!is_accepted && code) values["reason"] = word(beside.language, "outcomes", ledger::name(*code));
   // Of a refused record no more is withheld than that its id is spent.
   if (withheld > 0 && is_accepted) values["withheld"] = std::to_string(withheld);
   return Sheet{"record", std::move(values)};

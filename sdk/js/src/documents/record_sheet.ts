@@ -1,7 +1,6 @@
 // Who signed what, and what the ledger made of it.
 import { toHex } from "../crypto/bytes.ts";
 import { recordTypes } from "../generated/messages.ts";
-import { outcomes } from "../generated/values.ts";
 import type { ReceiptFacts } from "../proof/receipt.ts";
 import { type DocumentLanguage, word } from "../values/words.ts";
 import type { Beside } from "./beside.ts";
@@ -27,7 +26,7 @@ export function recordValues(facts: ReceiptFacts, beside: Beside, language: Docu
   );
   const keys = [record.author, ...record.signers];
   const isAccepted = outcome.number === 0;
-  const reason = Object.values(outcomes).find(({ number }) => number === outcome.number)?.[language];
+  const reason = word(language, "outcomes", outcome.name);
   const withheld = effects.length - subjects.length;
   return {
     signers: keys.map((key, at) => ({ ...beside.signer(key), more: at + 1 < keys.length })),
