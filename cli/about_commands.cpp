@@ -1,7 +1,10 @@
 // version, explain, completion: what the program knows about itself.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/manual.h"
 #include "cli/shell/shell.h"
@@ -15,21 +18,34 @@ namespace {
 
 using ledger::OutcomeRow;
 
-std::string row_text(const OutcomeRow& row, Language language) {
-  std::string text = std::string(row.name) + " (" + std::to_string(static_cast<unsigned>(row.code)) +
-                     "): " + std::string(language == Language::kChinese ? row.chinese : row.english) + "\n";
-  text += "  why        " + std::string(row.cause) + "\n";
-  text += "  what to do " + std::string(row.remedy) + "\n";
-  text += "  decided by " + std::string(ledger::name(row.stage)) +
-          (row.stage == ledger::Stage::kExecution ? ": it stands in the log as the record's outcome"
-                                                  : ": nothing stands in the log") +
-          "\n";
-  text +=
-      "  again?     " +
-      std::string(row.retryable ? "the same bytes may succeed later" : "the same bytes will not succeed") +
-      "\n";
-  text += "  HTTP " + std::to_string(row.http_status) + ", exit " + std::to_string(row.exit_code) + "\n";
-  if (row.reserved()) text += "  reserved   nothing in this version answers it yet\n";
+std::string stage_text(ledger::Stage stage) {
+  switch (stage) {
+    case ledger::Stage::kExecution:
+      return tr("Execution. If the record was ordered, the ledger logs this outcome.");
+    case ledger::Stage::kAdmission:
+      return tr("Admission by a node. The ledger logs nothing.");
+    case ledger::Stage::kNode:
+      return tr("The node. The ledger does not log this code.");
+    case ledger::Stage::kClient:
+      return tr("The client. The ledger does not log this code.");
+  }
+  return {};
+}
+
+std::string row_text(const OutcomeRow& row) {
+  std::string text = fmt::format("{} ({}): {}\n", row.name, static_cast<unsigned>(row.code),
+                                 outcome_title(row, output_language()));
+  const auto add = [&](const std::string& label, const std::string& value) {
+    constexpr std::size_t kValueColumn = 10;
+    text += align_left("  " + label, kValueColumn) + wrapped(value, kValueColumn, Streams::kColumns) + "\n";
+  };
+  add(tr("Cause"), translated(row.cause));
+  add(tr("Fix"), translated(row.remedy));
+  add(tr("Source"), row.reserved() ? tr("Reserved. This version never returns it.") : stage_text(row.stage));
+  if (row.code != Code::E_OK)
+    add(tr("Retry"), row.retryable ? tr("The same request may succeed later.")
+                                   : tr("Repeating the same request will not help."));
+  add(tr("Status"), tr("HTTP {}, exit code {}", row.http_status, row.exit_code));
   return text;
 }
 
@@ -39,13 +55,14 @@ Result<int> explain(Shell& shell, const Arguments& arguments) {
     std::string text;
     for (const OutcomeRow& row : ledger::outcome_table()) {
       rows.push_back(ledger::outcome_json(row));
-      text += row_text(row, shell.language()) + "\n";
+      text += row_text(row) + "\n";
     }
     shell.answer("errors", {{"errors", std::move(rows)}}, text);
     return 0;
   }
   std::string wanted = arguments.text("CODE");
-  if (wanted.empty()) return error(Code::E_USAGE, "which code? For example: circula explain E_NO_RIGHT");
+  if (wanted.empty())
+    return error(Code::E_USAGE, "specify an error code, for example `circula explain E_NO_RIGHT`");
   for (char& letter : wanted)
     letter = letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 32) : letter;
   std::vector<std::string> names;
@@ -53,32 +70,33 @@ Result<int> explain(Shell& shell, const Arguments& arguments) {
     const std::string name(row.name);
     if (wanted == name || "E_" + wanted == name ||
         wanted == std::to_string(static_cast<unsigned>(row.code))) {
-      shell.answer("error", ledger::outcome_json(row), row_text(row, shell.language()));
+      shell.answer("error", ledger::outcome_json(row), row_text(row));
       return 0;
     }
     names.push_back(name);
   }
-  return error(Code::E_NOT_FOUND, "no code \"" + wanted + "\"" + ledger::nearest_name_hint(wanted, names));
+  return error(Code::E_NOT_FOUND,
+               fmt::format("unknown error code \"{}\"", wanted) + ledger::nearest_name_hint(wanted, names));
 }
 
-Result<int> version(Shell& shell, const Arguments&) {
+Result<int> version(Shell& shell, const Arguments& arguments) {
   boost::json::array types;
   std::string listed;
   for (const ledger::Family* family : ledger::rule_book().newest().families()) {
     for (const ledger::RecordType& type : family->records) {
       types.push_back(boost::json::object{
           {"type", type.number}, {"version", type.version}, {"name", std::string(type.name)}});
-      listed += "  " + std::to_string(type.number) + " " + std::string(type.name) + " version " +
-                std::to_string(type.version) + "\n";
+      listed += tr("  {} {} version {}\n", type.number, type.name, type.version);
     }
   }
+  const std::string line = fmt::format("circula {}, format {}, rules {}\n", CIRCULA_VERSION,
+                                       ledger::kFormatVersion, ledger::kNewestRules);
   shell.answer("version",
                {{"version", CIRCULA_VERSION},
                 {"format", ledger::kFormatVersion},
                 {"rules", ledger::kNewestRules},
                 {"records", std::move(types)}},
-               "circula " CIRCULA_VERSION ", format " + std::to_string(ledger::kFormatVersion) + ", rules " +
-                   std::to_string(ledger::kNewestRules) + "\nrecords\n" + listed);
+               arguments.has("short") ? line : line + tr("Record types\n") + listed);
   return 0;
 }
 
@@ -92,7 +110,7 @@ Result<int> completion(Shell& shell, const Arguments& arguments) {
     shell.answer("completion", {{name, text}}, text);
     return 0;
   }
-  return error(Code::E_USAGE, "SHELL is bash, zsh or fish, not \"" + name + "\"");
+  return error(Code::E_USAGE, fmt::format("SHELL must be bash, zsh or fish, not \"{}\"", name));
 }
 
 Result<int> manual(Shell& shell, const Arguments& arguments) {
@@ -104,36 +122,36 @@ Result<int> manual(Shell& shell, const Arguments& arguments) {
       files.emplace_back(directory + "/" + name);
     }
     const std::size_t count = files.size();
-    shell.answer("manual", {{"files", std::move(files)}},
-                 std::to_string(count) + " pages in " + directory + "\n");
+    shell.answer("manual", {{"files", std::move(files)}}, tr("Wrote {} man pages to {}\n", count, directory));
     return 0;
   }
   const std::string word = arguments.text("COMMAND");
   const auto page = pages.find(word.empty() ? "circula.1" : "circula-" + word + ".1");
   if (page == pages.end())
-    return error(Code::E_NOT_FOUND, "no command \"" + word + "\": circula --help lists them");
+    return error(Code::E_NOT_FOUND, fmt::format("unknown command \"{}\"; see `circula help all`", word));
   shell.answer("manual", {{page->first, page->second}}, page->second);
   return 0;
 }
 
 constexpr Option kExplainOptions[] = {
-    {"CODE", "", "Name or number: E_NO_RIGHT, no_right, 1101"},
-    {"--all", "", "Every code", Take::kFlag},
+    {"CODE", "", "Name or number of the code: E_NO_RIGHT, no_right or 1101"},
+    {"--all", "", "Explain every code", Take::kFlag},
 };
 
-constexpr Option kCompletionOptions[] = {{"SHELL", "", "bash (default), zsh or fish"}};
+constexpr Option kCompletionOptions[] = {{"SHELL", "", "Name of the shell: bash (default), zsh or fish"}};
+constexpr Option kVersionOptions[] = {{"--short", "", "Print one line, as --version does", Take::kFlag}};
 constexpr Option kManualOptions[] = {
-    {"COMMAND", "", "Its first word (default: the page about the program)"},
-    {"--all", "DIR", "Write every page into DIR"},
+    {"COMMAND", "", "First word of a command (default: the main page)"},
+    {"--all", "DIR", "Write all pages to DIR"},
 };
 
 const Command kAboutCommands[] = {
-    {"explain", "What a code means, why it happens and what to do", kExplainOptions, &explain, "E_NO_RIGHT"},
-    {"completion", "Completion for a shell: eval \"$(circula completion)\"", kCompletionOptions, &completion,
-     "fish > ~/.config/fish/completions/circula.fish"},
-    {"manual", "A page of the manual, as `man -l -` reads it", kManualOptions, &manual,
-     "submit > circula-submit.1"},
-    {"version", "Version of the program, of its formats and records", {}, &version, "--json"},
+    {"explain", "Explain an error code and its fix", kExplainOptions, &explain, "E_NO_RIGHT"},
+    {"completion", "Print a shell completion script", kCompletionOptions, &completion,
+     "fish > ~/.config/fish/completions/circula.fish",
+     "To enable completion in bash, run: eval \"$(circula completion)\""},
+    {"manual", "Print a man page, for `man -l -`", kManualOptions, &manual, "submit > circula-submit.1"},
+    {"version", "Show the version and the supported record types", kVersionOptions, &version, "--json"},
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "cli/shell/amount.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -45,13 +46,13 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   const auto refuse = [&](const std::string& why, std::uint64_t example_units = kExampleUnits) {
     auto example_minor = static_cast<std::int64_t>(example_units);
     for (unsigned digit = 0; digit < decimals; ++digit) example_minor *= 10;
-    return error(Code::E_USAGE, "\"" + std::string(text) + "\" " + why + ": type it as " +
-                                    ledger::format_amount(example_minor, currency) + " or " +
-                                    amount_text(example_minor, currency));
+    return error(Code::E_USAGE, fmt::format("invalid amount \"{}\": {}; write it as {} or {}", text, why,
+                                            ledger::format_amount(example_minor, currency),
+                                            amount_text(example_minor, currency)));
   };
   std::string_view number = text;
   if (const auto space = number.find(' '); space != std::string_view::npos) {
-    if (number.substr(space + 1) != currency) return refuse("is no amount in " + std::string(currency));
+    if (number.substr(space + 1) != currency) return refuse(fmt::format("the currency must be {}", currency));
     number = number.substr(0, space);
   }
   const auto point = number.find('.');
@@ -61,18 +62,18 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   const bool has_commas = whole.find(',') != std::string_view::npos;
   std::string digits = has_commas ? without_commas(whole) : std::string(whole);
   if (!is_digits(digits) || (point != std::string_view::npos && !is_digits(part)))
-    return refuse("is no amount");
+    return refuse("not a number");
   if (point != std::string_view::npos && part.size() != decimals)
-    return refuse("has not the " + std::to_string(decimals) + " decimals of " + std::string(currency));
+    return refuse(fmt::format("{} requires {} decimal places", currency, decimals));
   // In some countries "1,234" is a little more than one.
   if (has_commas && point == std::string_view::npos && decimals > 0) {
     const auto units = crypto::u64_from_decimal(shortest(digits));
-    return refuse("can be read in two ways", units && *units < kUnitsShown ? *units : kExampleUnits);
+    return refuse("the comma is ambiguous", units && *units < kUnitsShown ? *units : kExampleUnits);
   }
   digits += point == std::string_view::npos ? std::string(decimals, '0') : std::string(part);
   const auto minor = crypto::u64_from_decimal(shortest(digits));
-  if (!minor) return refuse(shortest(digits).empty() ? "is nothing" : "is too much");
-  if (*minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse("is too much");
+  if (!minor) return refuse(shortest(digits).empty() ? "no digits" : "too large");
+  if (*minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse("too large");
   return static_cast<std::int64_t>(*minor);
 }
 

@@ -12,7 +12,7 @@ constexpr std::string_view kPlaceholder = "{}";
 constexpr std::pair<std::string_view, std::string_view> kMessageSeparators[] = {
     {": ", "："}, {"; ", "；"}, {"\n", "\n"}};
 
-struct Margins {
+struct MessageMargins {
   std::string_view before;
   std::string_view message;
   std::string_view after;
@@ -22,7 +22,7 @@ struct Margins {
   }
 };
 
-Margins split_margins(std::string_view text) {
+MessageMargins split_margins(std::string_view text) {
   const auto begin = text.find_first_not_of(" \n");
   if (begin == std::string_view::npos) return {text, {}, {}};
   const auto end = text.find_last_not_of(" \n") + 1;
@@ -72,7 +72,7 @@ class MessageMatcher {
 
   Match best(std::string_view text) {
     if (const auto known = solved_.find(text); known != solved_.end()) return known->second;
-    const Margins margins = split_margins(text);
+    const MessageMargins margins = split_margins(text);
     Match match = single(margins.message);
     if (match.covered < margins.message.size()) keep_better(match, joined(margins.message));
     match.text = margins.around(match.text);
@@ -154,7 +154,7 @@ class MessageMatcher {
 }  // namespace
 
 std::string Catalogue::format(std::string_view key, const std::vector<std::string>& values) const {
-  const Margins margins = split_margins(key);
+  const MessageMargins margins = split_margins(key);
   const auto found = entries_.find(margins.message);
   const std::string_view pattern = found == entries_.end() ? margins.message : found->second;
   return margins.around(MessageMatcher(entries_).fill(pattern, {values.begin(), values.end()}).text);

@@ -1,5 +1,7 @@
 #include "cli/shell/command.h"
 
+#include <fmt/core.h>
+
 #include "cli/shell/command_line.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
@@ -8,19 +10,20 @@ namespace circula::cli {
 namespace {
 
 constexpr Option kGlobalOptions[] = {
-    {"--json", "", "Answer as one JSON object; errors as problem objects on stderr", Take::kFlag},
-    {"-o,--output", "FILE", "Write the answer to FILE instead of stdout"},
-    {"-q,--quiet", "", "No progress on stderr", Take::kFlag},
-    {"-y,--yes", "", "Answer questions with yes", Take::kFlag},
-    {"--color", "WHEN", "auto, always or never (also NO_COLOR)"},
-    {"--ascii", "", "ok and FAIL in place of marks", Take::kFlag},
-    {"--lang", "LANG", "en or zh, for the texts of codes"},
-    {"--home", "DIR", "Keys, contexts, outbox and receipts (CIRCULA_HOME, ./.circula)"},
-    {"--ctx", "NAME", "The context to act in (CIRCULA_CTX)"},
-    {"--url", "URL", "The node to ask (CIRCULA_URL)"},
-    {"--policy", "FILE", "Trust policy (CIRCULA_POLICY)"},
-    {"--passphrase-file", "FILE", "Passphrase of the key files, - for stdin (CIRCULA_PASSPHRASE_FILE)"},
-    {"-h,--help", "", "Help", Take::kFlag},
+    {"--json", "", "Print one JSON object; errors go to stderr as JSON", Take::kFlag},
+    {"-o,--output", "FILE", "Write the output to FILE"},
+    {"-q,--quiet", "", "Suppress progress messages", Take::kFlag},
+    {"-y,--yes", "", "Answer yes to confirmation prompts", Take::kFlag},
+    {"--color", "WHEN", "Use colour: auto, always or never (NO_COLOR)"},
+    {"--ascii", "", "Print ok and FAIL instead of symbols", Take::kFlag},
+    {"--lang", "LANG", "Set the language: en or zh (CIRCULA_LANG; default: the locale)"},
+    {"--home", "DIR", "Use the keys and settings in DIR (CIRCULA_HOME; default: ./.circula)"},
+    {"--ctx", "NAME", "Use a named context (CIRCULA_CTX)"},
+    {"--url", "URL", "Connect to this node (CIRCULA_URL)"},
+    {"--policy", "FILE", "Verify against this trust policy (CIRCULA_POLICY)"},
+    {"--passphrase-file", "FILE",
+     "Read the key passphrase from FILE, or - for stdin (CIRCULA_PASSPHRASE_FILE)"},
+    {"-h,--help", "", "Show help", Take::kFlag},
 };
 
 }  // namespace
@@ -42,8 +45,7 @@ Result<std::uint64_t> Arguments::number(std::string_view name, std::uint64_t oth
   if (!has(name)) return otherwise;
   auto value = crypto::u64_from_decimal(text(name));
   if (!value) {
-    return error(Code::E_USAGE,
-                 "--" + std::string(name) + ": a whole number is expected, not \"" + text(name) + "\"");
+    return error(Code::E_USAGE, fmt::format("--{} must be a whole number, not \"{}\"", name, text(name)));
   }
   return *value;
 }
@@ -53,7 +55,7 @@ Result<void> at_most_one(const Arguments& arguments, std::initializer_list<std::
   for (const std::string_view name : names) {
     if (!arguments.has(name.starts_with("--") ? name.substr(2) : name)) continue;
     if (!first.empty())
-      return error(Code::E_USAGE, "either " + std::string(first) + " or " + std::string(name) + ", not both");
+      return error(Code::E_USAGE, fmt::format("use either {} or {}, not both", first, name));
     first = name;
   }
   return {};

@@ -1,5 +1,6 @@
 #include "cli/shell/command_line.h"
 
+#include <fmt/core.h>
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -84,8 +85,8 @@ Result<Split> split_path(const std::vector<std::string>& words) {
     }
     if (!path_ended && find_command(split.path) == nullptr) {
       const auto names = names_below(split.path);
-      return error(Code::E_USAGE,
-                   "there is no command \"circula " + longer + "\"" + ledger::nearest_name_hint(word, names));
+      return error(Code::E_USAGE, fmt::format("unknown command \"circula {}\"", longer) +
+                                      ledger::nearest_name_hint(word, names));
     }
     path_ended = true;
     split.rest.push_back(word);
@@ -100,7 +101,7 @@ Error unknown_option(const Command& command, const std::string& word) {
       if (!is_positional(option)) names.emplace_back(long_name(option));
     }
   }
-  return error(Code::E_USAGE, "circula " + std::string(command.path) + " has no option \"" + word + "\"" +
+  return error(Code::E_USAGE, fmt::format("circula {} has no option \"{}\"", command.path, word) +
                                   ledger::nearest_name_hint(word, names));
 }
 
@@ -137,7 +138,6 @@ void add_options(CLI::App& app, std::span<const Option> options, std::deque<Slot
             ->allow_extra_args(false);
       }
     }
-    if (option.required) slot.parsed->required();
   }
 }
 
@@ -157,34 +157,51 @@ Result<Arguments> parse_options(const Command& command, std::vector<std::string>
     const Option* option = find_option(command.options, name);
     if (option == nullptr) option = find_option(global_options(), name);
     if (option != nullptr && option->take == Take::kFlag && name != word)
-      return error(Code::E_USAGE, name + " takes no value");
+      return error(Code::E_USAGE, fmt::format("{} takes no value", name));
   }
   std::reverse(words.begin(), words.end());  // CLI11 takes them from the back
   try {
     app.parse(std::move(words));
+  } catch (const CLI::ArgumentMismatch& refused) {
+    const std::string_view message = refused.what();  // starts with the option's name
+    return error(Code::E_USAGE,
+                 fmt::format("{} requires exactly one value", message.substr(0, message.find(':'))));
   } catch (const CLI::ParseError& refused) {
     return error(Code::E_USAGE, std::string("circula ") + std::string(command.path) + ": " + refused.what());
   }
   for (const std::string& word : app.remaining()) {
     if (word == "--") continue;
     if (is_option(word)) return unknown_option(command, word);
-    return error(Code::E_USAGE,
-                 "circula " + std::string(command.path) + ": \"" + word + "\" is one argument too many");
+    return error(Code::E_USAGE, fmt::format("unexpected argument \"{}\"", word));
   }
   Arguments arguments;
   for (Slot& slot : slots) {
-    if (slot.parsed->count() == 0) continue;
     std::string_view name = long_name(*slot.option);
+    if (slot.parsed->count() == 0) {
+      if (slot.option->required) return error(Code::E_USAGE, fmt::format("{} is required", name));
+      continue;
+    }
     if (!is_positional(*slot.option)) name.remove_prefix(2);
     if (slot.option->take == Take::kValue) {
       // A shell's variable that is not set, and the default would take its place.
       if (slot.value.empty() && names_a_place(*slot.option))
-        return error(Code::E_USAGE, std::string(long_name(*slot.option)) + " is empty");
+        return error(Code::E_USAGE, fmt::format("{} is empty", long_name(*slot.option)));
       slot.values = {slot.value};
     }
     arguments.set(std::string(name), std::move(slot.values));
   }
   return arguments;
+}
+
+// The index of the first word from `at` on that is neither a global option nor its value.
+std::size_t skip_global_options(const std::vector<std::string>& words, std::size_t at) {
+  while (at < words.size()) {
+    const std::string name = words[at].substr(0, words[at].find('='));
+    const Option* option = find_option(global_options(), name);
+    if (option == nullptr) break;
+    at += option->take == Take::kFlag || name != words[at] ? 1U : 2U;
+  }
+  return at;
 }
 
 }  // namespace
@@ -222,16 +239,32 @@ bool has_flag(const std::vector<std::string>& words, std::string_view long_name)
   return false;
 }
 
+std::string option_value(const std::vector<std::string>& words, std::string_view long_name) {
+  const std::string joined = std::string(long_name) + "=";
+  for (std::size_t at = 0; at < words.size() && words[at] != "--"; ++at) {
+    if (words[at] == long_name && at + 1 < words.size()) return words[at + 1];
+    if (words[at].starts_with(joined)) return words[at].substr(joined.size());
+  }
+  return {};
+}
+
 Result<Invocation> parse_command_line(const std::vector<std::string>& given) {
   std::vector<std::string> words = given;
-  if (!words.empty() && words.front() == "help") {  // `circula help sign` is `circula sign --help`
-    words.erase(words.begin());
-    words.emplace_back("--help");
+  const auto is_word = [&](std::size_t at, std::string_view word) {
+    return at < words.size() && words[at] == word;
+  };
+  const std::size_t first = skip_global_options(words, 0);
+  Invocation invocation;
+  if (is_word(first, "help")) {
+    words[first] = "--help";  // `circula help sign` is `circula sign --help`
+    invocation.help = invocation.help_all = is_word(skip_global_options(words, first), "all");
+    if (invocation.help_all) return invocation;
+  } else if (is_word(first, "--version")) {
+    words[first] = "version";
+    words.emplace_back("--short");
   }
-  if (!words.empty() && words.front() == "--version") words.front() = "version";  // as everywhere else
   auto split = split_path(words);
   if (!split) return split.error();
-  Invocation invocation;
   invocation.command = find_command(split->path);
   invocation.group = split->path;
   invocation.help = has_flag(words, "--help") || has_flag(words, "-h");
@@ -241,8 +274,8 @@ Result<Invocation> parse_command_line(const std::vector<std::string>& given) {
       invocation.help = true;
       return invocation;
     }
-    return error(Code::E_USAGE, "a command is missing after \"circula" +
-                                    (split->path.empty() ? "" : " " + split->path) + "\"");
+    return error(Code::E_USAGE, fmt::format("a command is missing after \"circula{}\"",
+                                            (split->path.empty() ? "" : " " + split->path)));
   }
   auto arguments = parse_options(*invocation.command, std::move(split->rest));
   if (!arguments) return arguments.error();

@@ -17,6 +17,7 @@ struct Invocation {
   std::string group;                 // a group's help was asked for: "draft"
   Arguments arguments;
   bool help = false;
+  bool help_all = false;
 };
 
 // `words` without the program's name.
@@ -25,6 +26,8 @@ struct Invocation {
 // Whether a global flag stands among the words, also when the rest does not parse: errors are written in
 // the form that was asked for.
 [[nodiscard]] bool has_flag(const std::vector<std::string>& words, std::string_view long_name);
+// The same for the value of a global option; empty if it is absent.
+[[nodiscard]] std::string option_value(const std::vector<std::string>& words, std::string_view long_name);
 
 // The words that name a command, or a group, as far as there is one: "draft transfer".
 [[nodiscard]] std::string command_path(const std::vector<std::string>& words);

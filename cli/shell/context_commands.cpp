@@ -1,7 +1,9 @@
 // context list|use|show|add|set: whose keys act and which node is asked (cli/shell/home.h).
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 
@@ -44,7 +46,7 @@ Result<int> list(Shell& shell, const Arguments&) {
         boost::json::object{{"name", entry.display()}, {"home", entry.home}, {"current", current}});
     text += std::string(current ? "* " : "  ") + entry.display() + "  " + entry.home + "\n";
   }
-  if (text.empty()) text = "no contexts: the home is " + shell.base_directory() + "\n";
+  if (text.empty()) text = tr("No contexts are defined. The home is {}\n", shell.base_directory());
   shell.answer("contexts", {{"contexts", std::move(rows)}}, text);
   return 0;
 }
@@ -58,7 +60,7 @@ Result<int> use(Shell& shell, const Arguments& arguments) {
   if (auto written = write_contexts(shell.base_directory(), *contexts); !written) return written.error();
   const ContextEntry& entry = contexts->entries[*found];
   shell.answer("context_used", {{"context", entry.display()}, {"home", entry.home}},
-               "context " + entry.display() + " selected\n");
+               tr("Selected context {}\n", entry.display()));
   return 0;
 }
 
@@ -70,14 +72,15 @@ Result<int> add(Shell& shell, const Arguments& arguments) {
   ContextEntry entry{"", arguments.text("NAME"), *directory};
   for (const ContextEntry& known : contexts->entries) {
     if (known.display() == entry.name) {
-      return error(Code::E_USAGE, "there is a context " + entry.name + " already: " + known.home);
+      return error(Code::E_USAGE,
+                   fmt::format("the context {} already exists, with the home {}", entry.name, known.home));
     }
   }
   contexts->entries.push_back(entry);
   contexts->current = contexts->entries.size() - 1;
   if (auto written = write_contexts(shell.base_directory(), *contexts); !written) return written.error();
   shell.answer("context_added", {{"context", entry.name}, {"home", entry.home}},
-               "context " + entry.name + " saved and selected\n");
+               tr("Added and selected context {}\n", entry.name));
   return 0;
 }
 
@@ -93,28 +96,28 @@ Result<int> set(Shell& shell, const Arguments& arguments) {
   }
   if (auto written = write_settings(home->directory, settings); !written) return written.error();
   home->settings = settings;
-  shell.answer("context", settings_json(*home), "saved in " + home->path("settings.json") + "\n");
+  shell.answer("context", settings_json(*home), tr("Saved {}\n", home->path("settings.json")));
   return 0;
 }
 
 constexpr Option kUseOptions[] = {{"NAME", "", "Name of the context", Take::kValue, true}};
 constexpr Option kAddOptions[] = {{"NAME", "", "Name of the context", Take::kValue, true},
-                                  {"DIR", "", "The home that it stands for", Take::kValue, true}};
+                                  {"DIR", "", "Home directory of the context", Take::kValue, true}};
 constexpr Option kSetOptions[] = {
-    {"--node", "URL", "The node to ask, such as http://127.0.0.1:8401"},
-    {"--trust", "FILE", "Trust policy, a path from the home"},
-    {"--chain", "HEX", "Chain id, 64 hex characters"},
-    {"--oid", "OID", "Code of the organisation"},
-    {"--name", "NAME", "Name of the organisation"},
-    {"--clock", "CLOCK", "wall or scripted"},
+    {"--node", "URL", "Set the node's URL, such as http://127.0.0.1:8401"},
+    {"--trust", "FILE", "Set the trust policy; the path is relative to the home"},
+    {"--chain", "HEX", "Set the chain id (64 hex digits)"},
+    {"--oid", "OID", "Set the organisation's id"},
+    {"--name", "NAME", "Set the organisation's name"},
+    {"--clock", "CLOCK", "Set the chain's clock type: wall or scripted"},
 };
 
 const Command kContextCommands[] = {
-    {"context show", "The context in use: home, node, chain, organisation", {}, &show, "--ctx regulator"},
-    {"context list", "All contexts", {}, &list, "--home D/cli"},
+    {"context show", "Show the current home, node, chain and organisation", {}, &show, "--ctx regulator"},
+    {"context list", "List all contexts", {}, &list, "--home D/cli"},
     {"context use", "Select a context", kUseOptions, &use, "D/regulator"},
-    {"context add", "Name a home and select it", kAddOptions, &add, "vendor homes/vendor"},
-    {"context set", "Change the settings of the home in use", kSetOptions, &set,
+    {"context add", "Add a context for a home, and select it", kAddOptions, &add, "vendor homes/vendor"},
+    {"context set", "Change the settings of the current home", kSetOptions, &set,
      "--node http://127.0.0.1:8401 --chain HEX --trust policy.txt"},
 };
 

@@ -1,5 +1,6 @@
 #include "cli/shell/currency_option.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <map>
 #include <vector>
@@ -25,9 +26,10 @@ Result<std::string> currency_option(const Arguments& arguments) {
   if (ledger::currency_decimals(code)) return code;
   const auto spoken = kSpokenCurrencies.find(code);
   const std::vector<std::string> usual{"CNY", "HKD", "USD", "EUR", "JPY"};
-  const std::string hint = spoken != kSpokenCurrencies.end() ? ": type --currency " + spoken->second
-                                                             : ledger::nearest_name_hint(code, usual);
-  return error(Code::E_USAGE, "--currency is a code such as CNY, not \"" + typed + "\"" + hint);
+  const std::string hint = spoken != kSpokenCurrencies.end()
+                               ? "; " + fmt::format("use --currency {}", spoken->second)
+                               : ledger::nearest_name_hint(code, usual);
+  return error(Code::E_USAGE, fmt::format("--currency must be a code such as CNY, not \"{}\"", typed) + hint);
 }
 
 }  // namespace circula::cli

@@ -1,6 +1,7 @@
 #include "cli/shell/free_port.h"
 
 #include <arpa/inet.h>
+#include <fmt/core.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -51,7 +52,7 @@ ledger::Result<std::uint16_t> take_free_ports(std::uint16_t count, std::set<std:
   }
   return ledger::error(
       ledger::Code::E_FILE,
-      "no " + std::to_string(count) + " free ports in a row between 20,000 and 31,999 on 127.0.0.1");
+      fmt::format("cannot find {} consecutive free ports between 20000 and 31999 on 127.0.0.1", count));
 }
 
 }  // namespace circula::cli

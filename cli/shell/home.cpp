@@ -1,5 +1,6 @@
 #include "cli/shell/home.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/local_file.h"
@@ -36,8 +37,7 @@ Result<std::size_t> Contexts::find(std::string_view wanted) const {
     return entry.display() == wanted || (entry.name == wanted && entry.cluster == cluster);
   };
   if (std::ranges::count_if(entries, is_meant) > 1)
-    return error(Code::E_USAGE,
-                 "several contexts are called \"" + std::string(wanted) + "\": use --home DIR");
+    return error(Code::E_USAGE, fmt::format("several contexts are named \"{}\"; use --home DIR", wanted));
   std::vector<std::string> names;
   for (std::size_t at = 0; at < entries.size(); ++at) {
     const ContextEntry& entry = entries[at];
@@ -48,7 +48,7 @@ Result<std::size_t> Contexts::find(std::string_view wanted) const {
   }
   if (by_name) return *by_name;
   return error(Code::E_NOT_FOUND,
-               "no context \"" + std::string(wanted) + "\"" + ledger::nearest_name_hint(wanted, names),
+               fmt::format("unknown context \"{}\"", wanted) + ledger::nearest_name_hint(wanted, names),
                "context");
 }
 
@@ -60,9 +60,10 @@ Result<Contexts> read_contexts(const std::string& directory) {
   if (!object) return object.error();
   const boost::json::value* list = object->if_contains("contexts");
   if (list == nullptr || !list->is_array())
-    return error(Code::E_FILE, path + ": \"contexts\" is a list", "contexts");
+    return error(Code::E_FILE, fmt::format("{}: \"contexts\" must be an array", path), "contexts");
   for (const boost::json::value& item : list->get_array()) {
-    if (!item.is_object()) return error(Code::E_FILE, path + ": a context is an object", "contexts");
+    if (!item.is_object())
+      return error(Code::E_FILE, fmt::format("{}: each context must be an object", path), "contexts");
     const auto& entry = item.get_object();
     contexts.entries.push_back({text_of(entry, "cluster"), text_of(entry, "name"), text_of(entry, "home")});
   }
@@ -98,9 +99,9 @@ Result<Home> open_home(const std::string& directory, std::string_view context) {
   std::optional<std::size_t> chosen = contexts->current;
   if (!context.empty() && contexts->entries.empty())
     return error(Code::E_NOT_FOUND,
-                 "no context \"" + std::string(context) + "\": " + directory +
-                     " has none. Go where `circula up` or `circula context add` made it, or "
-                     "give --home DIR",
+                 fmt::format("unknown context \"{}\": {} has no contexts; change to the directory where you "
+                             "ran `circula up` or `circula context add`, or use --home DIR",
+                             context, directory),
                  "context");
   if (!context.empty()) {
     auto found = contexts->find(context);

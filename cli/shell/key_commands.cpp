@@ -1,9 +1,11 @@
 // key new|list|move|show: the keys of the home in use.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "ledger/format/signing.h"
@@ -21,15 +23,17 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
   if (!home) return home.error();
   const std::string usage = arguments.text("usage", "officer");
   if (!is_record_usage(usage)) {
-    return error(Code::E_USAGE, "--usage is officer, cdo, finance, system or audit, not \"" + usage + "\"");
+    return error(Code::E_USAGE,
+                 fmt::format("--usage must be officer, cdo, finance, system or audit, not \"{}\"", usage));
   }
   const std::string name = arguments.text("NAME");
   auto key = make_key(shell, *home, name, usage, arguments.has("encrypt") || shell.has_passphrase_source());
   if (!key) return key.error();
   const StoredKey made{name, usage, key->public_key(), home->path("keys/" + name + ".pem")};
-  shell.answer("key", key_json(made),
-               crypto::to_hex(made.key.view()) + "\n" + made.path + " (back it up; " + usage +
-                   " keys of an organisation are registered with `circula submit key add " + name + "`)\n");
+  shell.answer(
+      "key", key_json(made),
+      tr("{}\n{} contains the new {} key. Back it up, then register it with `circula submit key add {}`.\n",
+         crypto::to_hex(made.key.view()), made.path, usage, name));
   return 0;
 }
 
@@ -48,7 +52,7 @@ Result<int> list_keys(Shell& shell, const Arguments&) {
     usage.resize(10, ' ');
     text += name + " " + usage + crypto::to_hex(key.key.view()) + "\n";
   }
-  if (text.empty()) text = "no keys in " + home->path("keys") + "\n";
+  if (text.empty()) text = tr("No keys in {}\n", home->path("keys"));
   shell.answer("keys", {{"keys", std::move(rows)}}, text);
   return 0;
 }
@@ -66,7 +70,9 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
     if (arguments.has("possession")) {
       // Shows to a chain that the holder of this key wants it in that organisation.
       auto chain = crypto::fixed_from_hex<crypto::Digest>(home->settings.chain_id, "chain id");
-      if (!chain) return error(Code::E_USAGE, "the home has no chain: `circula context set --chain HEX`");
+      if (!chain)
+        return error(Code::E_USAGE,
+                     "this home has no chain id; set it with `circula context set --chain HEX`");
       auto signing = open_key_file(shell, key.path);
       if (!signing) return signing.error();
       const std::string proof = crypto::to_hex(
@@ -77,7 +83,7 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
     shell.answer("key", object, text);
     return 0;
   }
-  return error(Code::E_NOT_FOUND, "no key \"" + name + "\" in " + home->path("keys"));
+  return error(Code::E_NOT_FOUND, fmt::format("no key \"{}\" in {}", name, home->path("keys")));
 }
 
 // What a member's home knows of its chain, for another person who signs there.
@@ -108,7 +114,7 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
   if (!other) return other.error();
   if (other->has_settings && other->settings.oid != home->settings.oid)
     return error(Code::E_USAGE,
-                 directory + " is the home of " + other->settings.name + ", another organisation");
+                 fmt::format("{} is the home of another organisation, {}", directory, other->settings.name));
   auto keys = list_keys(*home);
   if (!keys) return keys.error();
   const bool is_there = std::ranges::any_of(
@@ -119,36 +125,34 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
   auto moved = move_key(*home, name, *other);
   if (!moved) return moved.error();
   shell.answer("key", key_json(*moved),
-               name + " is in " + moved->path + " and no longer in " + home->path("keys") +
-                   "\n  its owner signs with it: " +
-                   shell.terminal().command({"sign", "FILE", "--home", directory}) + "\n");
+               tr("Moved the key {} from {} to {}\n  To sign with it: {}\n", name, home->path("keys"),
+                  moved->path, shell.terminal().command({"sign", "FILE", "--home", directory})));
   return 0;
 }
 
 constexpr Option kNewOptions[] = {
     {"NAME", "", "Name of the key file", Take::kValue, true},
-    {"--usage", "USAGE", "officer (default), cdo, finance, system or audit"},
-    {"--encrypt", "", "Protect it with a passphrase, asked for or from --passphrase-file", Take::kFlag},
+    {"--usage", "USAGE", "Set the key usage: officer (default), cdo, finance, system or audit"},
+    {"--encrypt", "", "Protect the key with a passphrase, typed or read from --passphrase-file", Take::kFlag},
 };
 constexpr Option kShowOptions[] = {
     {"NAME", "", "Name of the key", Take::kValue, true},
-    {"--possession", "OID", "Also the proof of possession for this organisation"},
+    {"--possession", "OID", "Also print the proof of possession for this organisation"},
 };
 
 constexpr Option kMoveOptions[] = {
     {"NAME", "", "Name of the key", Take::kValue, true},
-    {"DIR", "", "The other person's home; it is made when it is not there", Take::kValue, true},
+    {"DIR", "", "The colleague's home, created if necessary", Take::kValue, true},
 };
 
 const Command kKeyCommands[] = {
-    {"key new", "Make a key, mode 0600", kNewOptions, &make, "finance2 --usage finance --encrypt"},
-    {"key list", "The keys of the home", {}, &list_keys, "--json"},
-    {"key move", "Give a key to another person of the organisation", kMoveOptions, &move,
-     "finance-2 homes/li",
-     "For what two people must sign, each has a home with one of the keys. The directory can be taken to "
-     "another\nmachine."},
-    {"key show", "Public key of a key file", kShowOptions, &show_key,
-     "officer --possession 91310000MA1FL5HN02"},
+    {"key new", "Create a key that only you can read", kNewOptions, &make,
+     "finance2 --usage finance --encrypt"},
+    {"key list", "List the keys in the current home", {}, &list_keys, "--json"},
+    {"key move", "Move a key to a colleague's home", kMoveOptions, &move, "finance-2 homes/li",
+     "When a record needs two signatures, give each signer a home with one of the keys. A home can be moved "
+     "to another machine."},
+    {"key show", "Print a public key", kShowOptions, &show_key, "officer --possession 91310000MA1FL5HN02"},
 };
 
 }  // namespace

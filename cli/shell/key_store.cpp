@@ -1,5 +1,6 @@
 #include "cli/shell/key_store.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
@@ -35,7 +36,8 @@ Result<StoredKey> read_public(const std::string& directory, const std::string& n
   const auto space = text->find(' ');
   auto key = crypto::fixed_from_hex<crypto::PublicKey>(text->substr(0, space), "public key");
   if (!key || space == std::string::npos) {
-    return error(Code::E_KEY_FILE, path + ".pub: \"<64 hex> <usage>\" is expected");
+    return error(Code::E_KEY_FILE,
+                 fmt::format("{}.pub must contain 64 hex digits, a space and the key's usage", path));
   }
   std::string usage = text->substr(space + 1);
   while (!usage.empty() && usage.back() == '\n') usage.pop_back();
@@ -57,7 +59,8 @@ bool is_record_usage(std::string_view usage) {
 Result<crypto::SigningKey> make_key(Shell& shell, const Home& home, const std::string& name,
                                     std::string_view usage, bool encrypted) {
   if (!is_key_name(name)) {
-    return error(Code::E_USAGE, "a key's name has letters, digits, '-', '_' and '.', not \"" + name + "\"");
+    return error(Code::E_USAGE,
+                 fmt::format("invalid key name \"{}\"; use only letters, digits, '-', '_' and '.'", name));
   }
   std::optional<std::string> passphrase;
   if (encrypted) {
@@ -66,7 +69,9 @@ Result<crypto::SigningKey> make_key(Shell& shell, const Home& home, const std::s
     passphrase = std::move(*given);
   }
   const std::string path = home.path("keys/" + name + ".pem");
-  if (exists(path)) return error(Code::E_KEY_FILE, path + " is there already; keys are never replaced");
+  if (exists(path))
+    return error(Code::E_KEY_FILE,
+                 fmt::format("{} already exists, and keys are never overwritten; choose another name", path));
   if (auto made = ledger::create_directory(ledger::system_disk(), home.path("keys")); !made) {
     return error(Code::E_FILE, made.error().detail);
   }
@@ -84,7 +89,8 @@ Result<crypto::SigningKey> make_key_once(Shell& shell, const Home& home, const s
   const auto is_encrypted = crypto::key_file_is_encrypted(path);
   if (!is_encrypted) return key_error(is_encrypted.error());
   if (encrypted && !*is_encrypted)
-    return error(Code::E_KEY_FILE, path + " is there already, without a passphrase: begin in another home");
+    return error(Code::E_KEY_FILE,
+                 fmt::format("{} already exists without a passphrase; use a new home", path));
   auto key = open_key_file(shell, path);
   if (!key) return key.error();
   if (auto written = write_public(home, name, *key, usage); !written) return written.error();
@@ -114,7 +120,7 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   for (const StoredKey& key : *keys) names.push_back(key.name);
   const auto key = std::ranges::find(*keys, name, &StoredKey::name);
   if (key == keys->end() || !is_record_usage(key->usage))
-    return error(Code::E_KEY_FILE, "no key \"" + name + "\" of a person in " + home.path("keys") +
+    return error(Code::E_KEY_FILE, fmt::format("no personal key \"{}\" in {}", name, home.path("keys")) +
                                        ledger::nearest_name_hint(name, names));
   auto pem = crypto::read_private_file(key->path, kKeyFileBytesMax);
   if (!pem) return key_error(pem.error());
@@ -132,8 +138,8 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   for (const char* suffix : {".pub", ".pem"}) {
     const std::string path = home.path("keys/" + name + suffix);
     if (!std::filesystem::remove(path, failed) || failed)
-      return error(Code::E_FILE,
-                   moved.path + " has the key; remove " + path + " by hand: " + failed.message());
+      return error(Code::E_FILE, fmt::format("the key was copied to {}, but you must delete {} yourself: {}",
+                                             moved.path, path, failed.message()));
   }
   return moved;
 }
@@ -177,7 +183,7 @@ Result<crypto::SigningKey> find_key(Shell& shell, const Home& home, const std::s
     names.push_back(key.name);
   }
   if (exists(wanted)) return open_key_file(shell, wanted);
-  return error(Code::E_KEY_FILE, "no key \"" + wanted + "\" in " + home.path("keys") +
+  return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", wanted, home.path("keys")) +
                                      ledger::nearest_name_hint(wanted, names));
 }
 
@@ -189,11 +195,13 @@ Result<std::vector<StoredKey>> keys_for(const Home& home, std::span<const std::s
   for (const std::string& usage : usages) {
     std::ranges::copy_if(*keys, std::back_inserter(found),
                          [&](const StoredKey& key) { return key.usage == usage; });
-    wanted += (wanted.empty() ? "" : " or ") + usage;
+    wanted += (wanted.empty() ? "" : "/") + usage;
   }
   if (!found.empty()) return found;
-  return error(Code::E_KEY_FILE, "no " + wanted + " key in " + home.path("keys") +
-                                     ": make one with `circula key new`, or select a context that has it");
+  return error(
+      Code::E_KEY_FILE,
+      fmt::format("no {} key in {}; create one with `circula key new`, or select a context that has one",
+                  wanted, home.path("keys")));
 }
 
 Result<StoredKey> key_for(const Home& home, std::span<const std::string> usages) {

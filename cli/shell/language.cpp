@@ -1,5 +1,6 @@
 #include "cli/shell/language.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <utility>
 

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
+#include "cli/shell/command_index.h"
 #include "cli/shell/command_line.h"
-#include "cli/shell/help.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli {
 namespace {
@@ -41,7 +42,7 @@ std::string option_items(std::span<const Option> options) {
     if (const auto comma = name.find(','); comma != std::string::npos) name.insert(comma + 1, " ");
     text += ".TP\n" + (is_positional(option) ? slanted(name) : bold(name));
     if (!option.value.empty()) text += " " + slanted(option.value);
-    text += "\n" + plain(option.help) + (option.required && !is_positional(option) ? " (needed)" : "") + "\n";
+    text += "\n" + plain(option_help(option)) + "\n";
   }
   return text;
 }
@@ -65,37 +66,25 @@ std::string command_section(const Command& command) {
          plain(command.example) + "\n.RE\n.fi\n";
 }
 
-std::string_view first_word(const Command& command) { return command.path.substr(0, command.path.find(' ')); }
-
-constexpr std::string_view kExitCodes[] = {
-    "done",
-    "failed",
-    "wrong usage",
-    "not found",
-    "refused by a rule",
-    "not authorised",
-    "unavailable: the same command may be repeated",
-    "not verified",
-    "an audit has findings",
-    "something on this machine: a file, a port, a permission",
-};
-
-std::string main_page(const std::map<std::string, std::string>& summaries) {
-  std::string text =
-      page_head("circula", "a ledger of who holds which right to which data") + ".SH SYNOPSIS\n" +
-      bold("circula") + " " + slanted("command") + " [" + slanted("arguments") + "] [" + slanted("options") +
-      "]\n.SH DESCRIPTION\n" +
-      "One program for everybody: it runs a node, signs and sends records, reads the ledger and checks "
-      "what a node says.\nEach command below has a page of its own, such as " +
-      bold("circula-submit") + "(1).\n.SH COMMANDS\n";
-  for (const auto& [word, summary] : summaries) text += ".TP\n" + bold(word) + "\n" + plain(summary) + "\n";
-  text += ".SH OPTIONS\nOf all commands:\n" + option_items(global_options()) + ".SH EXIT STATUS\n";
-  for (std::size_t code = 0; code < std::size(kExitCodes); ++code)
-    text += ".TP\n" + bold(std::to_string(code)) + "\n" + plain(kExitCodes[code]) + "\n";
+std::string main_page() {
+  std::string text = page_head("circula", "a verifiable ledger of data ownership, trades and income") +
+                     ".SH SYNOPSIS\n" + bold("circula") + " " + slanted("command") + " [" +
+                     slanted("arguments") + "] [" + slanted("options") + "]\n.SH DESCRIPTION\n" +
+                     "Runs a node, signs and submits records, reads the ledger and verifies proofs.\n"
+                     "Each command has its own page, such as " +
+                     bold("circula-submit") + "(1).\n.SH COMMANDS\n";
+  for (const HelpTopic& topic : help_topics()) {
+    text += ".SS " + plain(topic.heading) + "\n";
+    for (const std::string_view word : topic.words())
+      text += ".TP\n" + bold(word) + "\n" + plain(word_summary(word)) + "\n";
+  }
+  text += ".SH OPTIONS\n" + option_items(global_options()) + ".SH EXIT STATUS\n";
+  for (const ExitStatus& status : exit_statuses())
+    text += ".TP\n" + bold(std::to_string(status.code)) + "\n" + plain(status.meaning) + "\n";
   return text + ".SH FILES\n.TP\n" + slanted("/var/lib/circula/node/node.toml") +
          "\nThe settings of the node that " + bold("circula.service") + " runs.\n.TP\n" +
-         slanted("./.circula") + "\nKeys, contexts, receipts and what waits to be sent, unless " +
-         bold("--home") + " names another directory.\n";
+         slanted("./.circula") + "\nKeys, contexts, receipts and the outbox, unless " + bold("--home") +
+         " specifies another directory.\n";
 }
 
 // "'it'\\''s'" for fish, which knows \\' inside quotes.
@@ -122,24 +111,15 @@ std::string fish_option(const std::string& condition, const Option& option) {
 }  // namespace
 
 std::map<std::string, std::string> manual_pages() {
-  std::map<std::string, std::string> pages, summaries;
-  for (const Command& command : all_commands()) {
-    const std::string word(first_word(command));
-    std::string& page = pages["circula-" + word + ".1"];
-    std::string& summary = summaries[word];
-    if (command.path == word) {
-      summary = command.summary;
-    } else if (summary.empty()) {
-      summary = "a group of commands: see circula-" + word + "(1)";
-    }
-    page += command_section(command);
+  const LanguageScope english(Language::kEnglish);
+  std::map<std::string_view, std::string> sections;
+  for (const Command& command : all_commands()) sections[first_word(command)] += command_section(command);
+  std::map<std::string, std::string> pages{{"circula.1", main_page()}};
+  for (const auto& [word, commands] : sections) {
+    const std::string name = "circula-" + std::string(word);
+    pages[name + ".1"] = page_head(name, word_summary(word)) + ".SH COMMANDS\n" + commands +
+                         ".SH SEE ALSO\n" + bold("circula") + "(1), which lists the global options\n";
   }
-  for (auto& [file, page] : pages) {
-    const std::string name = file.substr(0, file.size() - 2);
-    page = page_head(name, summaries[name.substr(name.find('-') + 1)]) + ".SH COMMANDS\n" + page +
-           ".SH SEE ALSO\n" + bold("circula") + "(1), also for the options of all commands\n";
-  }
-  pages["circula.1"] = main_page(summaries);
   return pages;
 }
 

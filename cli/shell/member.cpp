@@ -1,5 +1,6 @@
 #include "cli/shell/member.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/fingerprint.h"
@@ -50,7 +51,8 @@ ledger::Result<MemberFile> read_member(const std::string& path) {
   const boost::json::value* node = object == nullptr ? nullptr : object->if_contains("node");
   if (format == nullptr || !format->is_string() || format->get_string() != kMemberFormat ||
       organisation == nullptr || node == nullptr || !node->is_object()) {
-    return error(Code::E_FORMAT, path + " is not a member file: `circula org init` writes one");
+    return error(Code::E_FORMAT,
+                 fmt::format("{} is not a member file; create one with `circula org init`", path));
   }
   MemberFile member;
   if (auto read = ledger::message_from_json(*organisation, member.organisation); !read) {

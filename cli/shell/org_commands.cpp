@@ -1,9 +1,11 @@
 // org init: an organisation begins. Its keys stay in its home; member.json is for the others.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <map>
 
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/member.h"
 #include "cli/shell/typed_address.h"
@@ -33,8 +35,8 @@ Result<proto::OrgKind> kind_from_text(const std::string& text) {
   }
   std::string all;
   for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-  return error(Code::E_USAGE,
-               "no kind \"" + text + "\"" + ledger::nearest_name_hint(text, names) + "; kinds: " + all);
+  return error(Code::E_USAGE, fmt::format("the kind must be one of {}, not \"{}\"", all, text) +
+                                  ledger::nearest_name_hint(text, names));
 }
 
 Result<proto::GenesisOrganisation> organisation_from(const Arguments& arguments) {
@@ -92,9 +94,9 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
   if (home->has_settings) {
-    return error(Code::E_USAGE, home->directory + " is the home of " + home->settings.name +
-                                    " already: name another with --home DIR. An address that was typed wrong "
-                                    "is mended in its member.json");
+    return error(Code::E_USAGE, fmt::format("{} is already the home of {}; choose another with --home DIR, "
+                                            "or edit its member.json to correct the address",
+                                            home->directory, home->settings.name));
   }
   MemberFile member;
   auto organisation = organisation_from(arguments);
@@ -124,30 +126,33 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   if (!print) return print.error();
   shell.answer("member",
                {{"member", path}, {"oid", settings.oid}, {"fingerprint", *print}, {"home", home->directory}},
-               settings.name + " (" + settings.oid + ")\n  keys         " + home->path("keys") +
-                   " (back them up; never send them)\n  for others   " + path + "\n  fingerprint  " + *print +
-                   " (compare it by telephone)\n");
+               tr("{} ({})\n  Keys         {} (back them up; never share them)\n  Member file  {}\n  "
+                  "Fingerprint  {} (compare it by telephone)\n",
+                  settings.name, settings.oid, home->path("keys"), path, *print));
   return 0;
 }
 
 constexpr Option kInitOptions[] = {
-    {"--name", "NAME", "Name of the organisation, at most 120 bytes", Take::kValue, true},
-    {"--oid", "OID", "Unified social credit code (18 characters), or lei: and 20", Take::kValue, true},
-    {"--kind", "KIND", "exchange, registrar, regulator, provider, ...; several with commas", Take::kList,
+    {"--name", "NAME", "Set the organisation's name (at most 120 bytes)", Take::kValue, true},
+    {"--oid", "OID", "Set its id: a unified social credit code (18 characters), or lei: followed by an LEI",
+     Take::kValue, true},
+    {"--kind", "KIND",
+     "Set its kinds, separated by commas: exchange, registrar, regulator, provider and so on", Take::kList,
      true},
-    {"--address", "HOST:PORT", "Where its node will listen for the others", Take::kValue},
-    {"--region", "CODE", "GB/T 2260, 2 to 12 digits"},
-    {"--industry", "CODE", "GB/T 4754"},
-    {"--registrar-code", "CODE", "Of a registrar: opens its certificate numbers"},
+    {"--address", "HOST:PORT", "Set the address at which other nodes reach its node", Take::kValue},
+    {"--region", "CODE", "Set its region (GB/T 2260, 2 to 12 digits)"},
+    {"--industry", "CODE", "Set its industry (GB/T 4754)"},
+    {"--registrar-code", "CODE", "Set the prefix of a registrar's certificate numbers"},
     {"--encrypt", "", "Protect the record keys with a passphrase", Take::kFlag},
-    {"-o,--output", "FILE", "The public file (default: member.json in the home)"},
+    {"-o,--output", "FILE", "Write the member file to FILE (default: member.json in the home)"},
 };
 
 const Command kOrgCommands[] = {
-    {"org init", "Make an organisation's keys and its public member.json", kInitOptions, &init,
+    {"org init", "Create an organisation's keys and member file", kInitOptions, &init,
      "--name \"Data Exchange\" --oid 91310000MA1FL5HN02 --kind exchange --address node.example.org:7400",
-     "The home gets the keys of people in keys/ (officer, cdo, finance, finance-2), and those of a node in\n"
-     "node/keys/. Send member.json to whoever assembles the genesis, and compare fingerprints by telephone."},
+     "Creates personal keys (officer, cdo, finance, finance-2) in the home's keys/ and node keys in "
+     "node/keys/. Send member.json to the founder that assembles the genesis, and compare fingerprints by "
+     "telephone."},
 };
 
 }  // namespace

@@ -1,8 +1,10 @@
 #include "cli/shell/problem.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <sstream>
 
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
@@ -16,18 +18,17 @@ bool is_declined(const ledger::Error& error) {
 }
 
 std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, std::string_view command) {
-  if (is_declined(error)) return "Nothing is wrong. The same command asks again.";
+  if (is_declined(error)) return "Run the command again to confirm.";
   if (row.code == ledger::Code::E_NOT_FOUND && error.field == kContext)
-    return "`circula context list` shows those that are there.";
+    return "List the contexts with `circula context list`.";
   // Before the founding no chain can be meant.
-  if (row.code == ledger::Code::E_NOT_FOUND && command.starts_with("genesis"))
-    return "Check how it is written.";
+  if (row.code == ledger::Code::E_NOT_FOUND && command.starts_with("genesis")) return "Check the spelling.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")
-    return "Correct the file, or get it again from the people who gave it to you.";
+    return "Correct the file, or get a new copy from its source.";
   if (row.code == ledger::Code::E_TRUST)
-    return "If the voters have changed: `circula policy renew`. " + std::string(row.remedy);
+    return fmt::format("If the voters have changed, run `circula policy renew`. {}", row.remedy);
   if (row.code != ledger::Code::E_USAGE || command.empty()) return std::string(row.remedy);
-  return "See `circula " + std::string(command) + " --help`.";
+  return fmt::format("See `circula {} --help`.", command);
 }
 
 // A sentence may repeat what somebody wrote.
@@ -41,7 +42,7 @@ std::string problem_row(std::string_view sentence, const Terminal& terminal) {
 
 std::string detail_rows(const ledger::Error& error, const Terminal& terminal) {
   const std::string field = error.field.empty() || error.field == kContext ? "" : " (" + error.field + ")";
-  std::istringstream lines(error.detail + field);
+  std::istringstream lines(translated(error.detail) + field);
   std::string text;
   for (std::string line; std::getline(lines, line);) text += problem_row(line, terminal);
   return text;
@@ -55,23 +56,26 @@ int exit_code(ledger::Code code) {
   return listed > kLocalEnvironment ? kLocalEnvironment : listed;
 }
 
-ledger::Error declined(std::string_view what) {
-  return ledger::error(ledger::Code::E_DRAFT, std::string(what) + ": you said no", std::string(kAnswer));
+std::string outcome_title(const ledger::OutcomeRow& row, Language language) {
+  return std::string(language == Language::kChinese ? row.chinese : row.english);
 }
 
-std::string problem_text(const ledger::Error& error, std::string_view command, Language language,
-                         const Terminal& terminal) {
-  if (is_declined(error)) return error.detail + "\n";
+ledger::Error declined(std::string_view what) {
+  return ledger::error(ledger::Code::E_DRAFT, fmt::format("cancelled: {}", what), std::string(kAnswer));
+}
+
+std::string problem_text(const ledger::Error& error, std::string_view command, const Terminal& terminal) {
+  if (is_declined(error)) return translated(error.detail) + "\n";
   const ledger::OutcomeRow& row = ledger::outcome_row(error.code);
-  std::string text = terminal.coloured_err("error[" + std::string(row.name) + "]", Colour::kRed) + ": ";
-  text += std::string(language == Language::kChinese ? row.chinese : row.english) + "\n";
+  std::string text = terminal.coloured_err(tr("error[{}]", row.name), Colour::kRed) + ": ";
+  text += outcome_title(row, output_language()) + "\n";
   if (!error.detail.empty()) {
     text += detail_rows(error, terminal);
   } else if (!error.field.empty()) {
-    text += "  in " + error.field + "\n";
+    text += tr("  Field: {}\n", error.field);
   }
-  text += problem_row(remedy(row, error, command), terminal);
-  text += "  details: " + terminal.command({"explain", std::string(row.name)}) + "\n";
+  text += problem_row(translated(remedy(row, error, command)), terminal);
+  text += tr("  Details: {}\n", terminal.command({"explain", std::string(row.name)}));
   return text;
 }
 
@@ -79,7 +83,7 @@ boost::json::object problem_json(const ledger::Error& error, std::string_view co
   const ledger::OutcomeRow& row = ledger::outcome_row(error.code);
   boost::json::object out;
   out["type"] = "/errors/" + std::string(row.name);
-  out["title"] = std::string(language == Language::kChinese ? row.chinese : row.english);
+  out["title"] = outcome_title(row, language);
   out["status"] = row.http_status;
   out["detail"] = error.detail;
   out["remedy"] = remedy(row, error, command);

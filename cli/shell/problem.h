@@ -15,13 +15,16 @@ namespace circula::cli {
 // fault.
 [[nodiscard]] int exit_code(ledger::Code code);
 
+// The title of a code, which the outcome table has in both languages.
+[[nodiscard]] std::string outcome_title(const ledger::OutcomeRow& row, Language language);
+
 // A question that was answered with no: nothing is wrong, and `what` did not happen ("nothing was sent").
 [[nodiscard]] ledger::Error declined(std::string_view what);
 
 // error[E_NAME]: what / why / next / explain. `command` is the path of the command that was meant, as far as
 // it was understood: its help is what to read after wrong usage.
 [[nodiscard]] std::string problem_text(const ledger::Error& error, std::string_view command,
-                                       Language language, const Terminal& terminal);
+                                       const Terminal& terminal);
 // RFC 9457, as the API answers it, with the exit code.
 [[nodiscard]] boost::json::object problem_json(const ledger::Error& error, std::string_view command,
                                                Language language);

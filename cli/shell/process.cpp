@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
@@ -127,9 +128,9 @@ Result<void> write_pid_file(const std::string& path, const ProcessName& process)
 
 Result<OfflineRun> run_offline(const std::vector<std::string>& words) {
   int told[2];
-  if (pipe2(told, O_CLOEXEC) != 0) return system_failure("pipe");
+  if (pipe2(told, O_CLOEXEC) != 0) return system_failure("cannot create a pipe");
   const pid_t child = fork();
-  if (child < 0) return system_failure("start a process");
+  if (child < 0) return system_failure("cannot start a process");
   if (child == 0) {
     const bool isolated = unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0;
     const bool guarded = forbid_sockets();
@@ -148,7 +149,7 @@ Result<OfflineRun> run_offline(const std::vector<std::string>& words) {
   int status = 0;
   while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
   }
-  if (!heard) return error(Code::E_FILE, "the process did not come to its end");
+  if (!heard) return error(Code::E_FILE, "the process ended prematurely");
   return OfflineRun{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), means[0] == '1',
                     means[1] == '1'};
 }
@@ -156,12 +157,12 @@ Result<OfflineRun> run_offline(const std::vector<std::string>& words) {
 Result<ProcessName> start_self(const std::vector<std::string>& words, const std::string& log,
                                Outlives outlives) {
   const int file = open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-  if (file < 0) return system_failure("open " + log);
+  if (file < 0) return system_failure(fmt::format("cannot open {}", log));
   const pid_t parent = getpid();
   const pid_t child = fork();
   if (child < 0) {
     close(file);
-    return system_failure("start a process");
+    return system_failure("cannot start a process");
   }
   if (child == 0) {
     setsid();

@@ -1,5 +1,6 @@
 #include "cli/shell/program.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <cstdlib>
 #include <new>
@@ -7,6 +8,9 @@
 
 #include "cli/shell/command_line.h"
 #include "cli/shell/help.h"
+#include "cli/shell/language.h"
+#include "cli/shell/language_choice.h"
+#include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
 namespace {
@@ -25,7 +29,7 @@ Result<TerminalStyle> style_of(const Arguments& globals, const Streams& streams,
   TerminalStyle style;
   const std::string when = globals.text("color", "auto");
   if (when != "auto" && when != "always" && when != "never") {
-    return error(Code::E_USAGE, "--color is auto, always or never, not \"" + when + "\"");
+    return error(Code::E_USAGE, fmt::format("--color must be auto, always or never, not \"{}\"", when));
   }
   const bool plain =
       !environment("NO_COLOR").value_or("").empty() || environment("TERM").value_or("") == "dumb";
@@ -41,12 +45,13 @@ int report(const Error& problem, std::string_view command, bool json, Language l
   if (json) {
     terminal.complain(boost::json::serialize(problem_json(problem, command, language)) + "\n");
   } else {
-    terminal.complain(problem_text(problem, command, language, terminal));
+    terminal.complain(problem_text(problem, command, terminal));
   }
   return exit_code(problem.code);
 }
 
 std::string help_of(const Invocation& invocation) {
+  if (invocation.help_all) return full_help();
   if (invocation.command != nullptr) return command_help(*invocation.command);
   return invocation.group.empty() ? program_help() : group_help(invocation.group);
 }
@@ -56,7 +61,7 @@ Result<int> run_within_memory(const Command& command, Shell& shell, const Argume
   try {
     return command.run(shell, arguments);
   } catch (const std::bad_alloc&) {
-    return error(Code::E_LIMIT, "this takes more memory than the machine has free; nothing was answered");
+    return error(Code::E_LIMIT, "the command ran out of memory");
   }
 }
 
@@ -73,10 +78,17 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
                 const Environment& environment) {
   Terminal terminal(streams);
   const std::string command = command_path(words);
+  // These are read before parsing, so that they also apply to help and usage errors.
+  const bool json = has_flag(words, "--json");
+  const std::string lang = option_value(words, "--lang");
+  const LanguageChoice language = choose_language(lang, environment);
+  const LanguageScope scope(json ? Language::kEnglish : language.terminal);
+  // Only a warning, because earlier releases accepted any value.
+  if (!json && !lang.empty() && !lang.starts_with("en") && !lang.starts_with("zh"))
+    terminal.complain(
+        fmt::format("warning: --lang must be en or zh, not {}; using English\n", quoted_text(lang)));
   auto invocation = parse_command_line(words);
-  if (!invocation) {
-    return report(invocation.error(), command, has_flag(words, "--json"), Language::kEnglish, terminal);
-  }
+  if (!invocation) return report(invocation.error(), command, json, language.preferred, terminal);
   const Arguments& arguments = invocation->arguments;
   Shell shell(terminal, environment, arguments);
   auto style = style_of(arguments, streams, environment);
@@ -103,14 +115,16 @@ Result<std::string> run_command(const std::vector<std::string>& words) {
   std::istringstream in;
   std::ostringstream out;
   std::ostringstream err;
-  const auto language = [](const std::string& name) -> std::optional<std::string> {
+  const char* inherited = output_language() == Language::kChinese ? "zh" : "en";
+  const auto language = [inherited](const std::string& name) -> std::optional<std::string> {
+    if (name == "CIRCULA_LANG") return inherited;
     const char* value = name == "LANG" || name.starts_with("LC_") ? std::getenv(name.c_str()) : nullptr;
     return value == nullptr ? std::nullopt : std::optional<std::string>(value);
   };
   if (run_program(words, Streams{in, out, err}, language) == 0) return out.str();
   std::string command = "circula";
   for (const std::string& word : words) command += " " + word;
-  return error(Code::E_FILE, command + " failed:\n" + err.str());
+  return error(Code::E_FILE, fmt::format("{} failed:\n{}", command, err.str()));
 }
 
 }  // namespace circula::cli

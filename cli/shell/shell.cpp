@@ -1,7 +1,10 @@
 #include "cli/shell/shell.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/shell/language.h"
+#include "cli/shell/language_choice.h"
 #include "cli/shell/local_file.h"
 #include "crypto/private_file.h"
 #include "ledger/proof/trust_policy.h"
@@ -25,11 +28,7 @@ Shell::Shell(Terminal& terminal, Environment environment, const Arguments& globa
       environment_(std::move(environment)),
       globals_(globals),
       json_(globals.has("json")),
-      language_(Language::kEnglish) {
-  std::string language = setting("lang", "CIRCULA_LANG");
-  if (language.empty()) language = environment_("LANG").value_or("");
-  if (language.starts_with("zh")) language_ = Language::kChinese;
-}
+      language_(choose_language(globals.text("lang"), environment_).preferred) {}
 
 std::string Shell::setting(std::string_view option, const std::string& variable) const {
   if (globals_.has(option)) return globals_.text(option);
@@ -44,15 +43,15 @@ bool Shell::tell(std::string_view schema, const boost::json::object& object, std
   answer(schema, object, text);
   const auto written = terminal_.finish();
   if (written && !terminal_.reader_is_gone()) return true;
-  const std::string why = written ? "nobody reads stdout" : written.error().detail;
-  const std::string warning = why + ". What the command did stands, and this is its answer";
+  const std::string why = written ? "standard output was closed" : written.error().detail;
+  const std::string warning = fmt::format("{}. The command took effect; its output follows", why);
   if (json_) {
     boost::json::object out{{"warning", warning}};
     out.insert(object.begin(), object.end());
     terminal_.complain(json_line(schema, out));
   } else {
-    terminal_.complain(terminal_.coloured_err("warning", Colour::kYellow) + ": " + warning + ":\n" +
-                       std::string(text));
+    terminal_.complain(terminal_.coloured_err(tr("warning"), Colour::kYellow) + ": " + translated(warning) +
+                       ":\n" + std::string(text));
   }
   return false;
 }
@@ -77,15 +76,16 @@ Result<std::string> Shell::url() {
   if (!opened) return opened.error();
   if (!opened->settings.url.empty()) return opened->settings.url;
   if (!opened->settings.oid.empty()) {
-    return error(Code::E_USAGE, "this home knows no node yet: a founder begins with `" +
-                                    next_command({"node", "join", "genesis.json"}) + "`; for others `" +
-                                    next_command({"context", "set", "--node", "URL", "--chain", "CHAIN-ID",
-                                                  "--trust", "policy.txt"}) +
-                                    "` names one");
+    return error(Code::E_USAGE,
+                 fmt::format("this home has no node; a founder runs `{}`, and other members run `{}`",
+                             next_command({"node", "join", "genesis.json"}),
+                             next_command({"context", "set", "--node", "URL", "--chain", "CHAIN-ID",
+                                           "--trust", "policy.txt"})));
   }
   return error(Code::E_USAGE,
-               "nothing says which node to ask: no context is selected in " + base_directory() +
-                   ", where `circula up` keeps them; go there, or give --home DIR or --url URL");
+               fmt::format("no node to connect to, because no context is selected in {}; change to the "
+                           "directory where you ran `circula up`, or use --home DIR or --url URL",
+                           base_directory()));
 }
 
 Result<std::string> Shell::operator_url() {
@@ -94,7 +94,8 @@ Result<std::string> Shell::operator_url() {
   if (!opened) return opened.error();
   if (!opened->settings.operator_url.empty()) return opened->settings.operator_url;
   return error(Code::E_USAGE,
-               "the operator's listener of which node? Give --url, or the context of its exchange");
+               "this command needs a node's operator listener; use --url, or the context of the exchange "
+               "that runs the node");
 }
 
 Result<std::string> Shell::policy_path() {
@@ -102,7 +103,7 @@ Result<std::string> Shell::policy_path() {
   auto opened = home();
   if (!opened) return opened.error();
   if (!opened->settings.policy.empty()) return opened->resolve(opened->settings.policy);
-  return error(Code::E_USAGE, "whom to trust? Give the chain's trust policy with --policy FILE");
+  return error(Code::E_USAGE, "no trust policy is configured; use --policy FILE");
 }
 
 std::string Shell::next_command(std::vector<std::string> words) const {
@@ -130,11 +131,11 @@ Result<std::string> Shell::new_passphrase() {
   if (passphrase_ || has_passphrase_source()) return passphrase();
   auto first = passphrase();
   if (!first) return first;
-  auto second = terminal_.ask_secret("The same once more");
+  auto second = terminal_.ask_secret(tr("Repeat the passphrase"));
   if (!second) return second;
   if (*first == *second) return first;
   passphrase_.reset();
-  return error(Code::E_KEY_FILE, "the two passphrases differ; no key was made");
+  return error(Code::E_KEY_FILE, "the passphrases do not match, so no key was created");
 }
 
 Result<std::string> Shell::passphrase() {
@@ -142,7 +143,7 @@ Result<std::string> Shell::passphrase() {
   const std::string file = setting("passphrase-file", "CIRCULA_PASSPHRASE_FILE");
   Result<std::string> text = std::string{};
   if (file.empty()) {
-    text = terminal_.ask_secret("Passphrase of the key");
+    text = terminal_.ask_secret(tr("Key passphrase"));
   } else if (file == "-") {
     text = terminal_.read_stdin(kPassphraseBytesMax);
   } else {

@@ -4,9 +4,11 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <cerrno>
 
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 
 namespace circula::cli {
@@ -83,7 +85,8 @@ ledger::Result<void> Terminal::set_output_file(std::string path) {
 ledger::Result<void> Terminal::finish() {
   if (std::exchange(is_finished_, true)) return {};
   if (output_file_.empty()) {
-    if (!streams_.out.good() && !reader_is_gone_) return error(Code::E_FILE, "stdout cannot be written");
+    if (!streams_.out.good() && !reader_is_gone_)
+      return error(Code::E_FILE, "cannot write to standard output");
     return {};
   }
   if (output_.empty()) return {};  // the command failed, and an older answer stays
@@ -112,7 +115,8 @@ ledger::Result<bool> Terminal::confirm(std::string_view shown, std::string_view 
   if (!style_.yes && has_person()) return ask_person(shown, question);
   note(shown);
   if (style_.yes) return true;
-  return error(Code::E_USAGE, "\"" + std::string(question) + "\" needs an answer: give --yes");
+  return error(Code::E_USAGE,
+               fmt::format("cannot ask \"{}\" without a terminal; use --yes to confirm", question));
 }
 
 bool Terminal::ask_person(std::string_view shown, std::string_view question) {
@@ -123,7 +127,7 @@ bool Terminal::ask_person(std::string_view shown, std::string_view question) {
   for (int tries = 0; tries < kTries && std::getline(streams_.in, answer); ++tries) {
     if (answer == "y" || answer == "Y" || answer == "yes") return true;
     if (answer.empty() || answer == "n" || answer == "N" || answer == "no") return false;
-    streams_.err << quoted_text(answer) << " is neither y nor n. " << question << " [y/N] " << std::flush;
+    streams_.err << tr("Answer y or n, not {}. ", quoted_text(answer)) << question << " [y/N] " << std::flush;
   }
   return false;
 }
@@ -136,7 +140,9 @@ ledger::Result<bool> Terminal::confirm_typed(std::string_view shown, std::string
 
 ledger::Result<std::string> Terminal::ask_secret(std::string_view question) {
   if (!streams_.in_is_terminal) {
-    return error(Code::E_USAGE, std::string(question) + ": give --passphrase-file FILE, or - for stdin");
+    return error(
+        Code::E_USAGE,
+        "cannot ask for a passphrase without a terminal; use --passphrase-file FILE, or - for stdin");
   }
   streams_.err << question << ": " << std::flush;
   std::string secret;

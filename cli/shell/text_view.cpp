@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "cli/shell/amount.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/message_view.h"
@@ -118,7 +119,7 @@ std::string readable_time(std::string_view name, const boost::json::value& value
   if (!in_ms && !name.ends_with("_s")) return {};
   if (beside.contains(name.substr(0, name.rfind('_')))) return {};  // in a row of its own
   const auto number = whole_number(value);
-  if (number == 0) return " (none)";
+  if (number == 0) return tr(" (none)");
   if (!number || *number < (in_ms ? 1000 * kFirst : kFirst)) return {};
   return " (" +
          (in_ms ? ledger::format_time_ms(static_cast<std::uint64_t>(*number))

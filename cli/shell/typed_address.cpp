@@ -1,8 +1,10 @@
 #include "cli/shell/typed_address.h"
 
+#include <fmt/core.h>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
+#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "node/peers/host_port.h"
 
@@ -16,29 +18,29 @@ Result<std::string> typed_address(Shell& shell, const Arguments& arguments, std:
   if (!address) return error(Code::E_USAGE, address.error().detail, name);
   if (address->port == 0)
     return error(Code::E_USAGE,
-                 "port 0 stands for any free one, and others could not call it: name the port at which the "
-                 "node will listen",
+                 "other nodes cannot connect to port 0; specify the port on which this node will listen",
                  name);
   boost::system::error_code failed;
   const auto literal = boost::asio::ip::make_address(address->host, failed);
   if (!failed) {
     if (literal.is_unspecified() || literal.is_multicast())
-      return error(Code::E_USAGE,
-                   address->host +
-                       " is no address that others can call: name the one at which they reach "
-                       "this machine",
-                   name);
+      return error(
+          Code::E_USAGE,
+          fmt::format(
+              "other nodes cannot connect to {}; specify the address at which they reach this machine",
+              address->host),
+          name);
     return address->text();
   }
   boost::asio::io_context io;
   (void)boost::asio::ip::tcp::resolver(io).resolve(address->host, "", failed);
   if (!failed) return address->text();
   auto agreed = shell.terminal().confirm_typed(
-      shell.terminal().attention() + " the name " + address->host +
-          " is not known on this machine: others reach the node only once theirs know it",
-      "Take it all the same?");
+      tr("{} The host name {} does not resolve on this machine. Other nodes must be able to resolve it.",
+         shell.terminal().attention(), address->host),
+      tr("Use it anyway?"));
   if (!agreed) return agreed.error();
-  if (!*agreed) return error(Code::E_USAGE, "no address that is known: nothing was made", name);
+  if (!*agreed) return error(Code::E_USAGE, "the host name does not resolve, so nothing was created", name);
   return address->text();
 }
 

@@ -14,6 +14,7 @@
 #include <sstream>
 
 #include "tests/cli/command_run.h"
+#include "tests/cli/kept_text.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/paths.h"
 
@@ -55,15 +56,14 @@ class Transcripts : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(Transcripts, reads_as_written) {
   const ledger::test::ScratchDirectory scratch;
-  std::istringstream file(ledger::test::read_text(kFolder + "/" + GetParam() + ".txt"));
-  std::string written;
+  const std::string path = kFolder + "/" + GetParam() + ".txt";
+  std::istringstream file(ledger::test::read_text(path));
   std::string real;
   for (std::string line; std::getline(file, line);) {
-    written += line + "\n";
     if (line.starts_with("# ")) real += line + "\n";
     if (line.starts_with("$ ")) real += line + "\n" + transcript_of(line.substr(2), scratch.path().string());
   }
-  EXPECT_EQ(real, written);
+  expect_kept_text(path, real);
 }
 
 INSTANTIATE_TEST_SUITE_P(Files, Transcripts, ::testing::ValuesIn(transcript_names()),

@@ -64,8 +64,10 @@ proto::ExecutedBlock Execution::execute(const std::string& stored) {
 
   proto::ExecutedBlock result;
   result.set_stored(stored);
-  for (const ledger::RecordOutcome& outcome : executed.outcomes)
+  for (const ledger::RecordOutcome& outcome : executed.outcomes) {
     result.add_outcomes(static_cast<std::uint32_t>(outcome.error.code));
+    if (!outcome.error.detail.empty()) rejections_.push_back(outcome.error.detail);
+  }
   result.set_state_root(std::string(executed.state_root.text()));
   result.set_log_size(executed.log_size);
   result.set_log_root(std::string(executed.log_root.text()));

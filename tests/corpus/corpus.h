@@ -41,6 +41,8 @@ class Execution {
   [[nodiscard]] proto::ExecutedBlock execute(const std::string& stored);
   // The cases that the chain has exercised so far, while these rules were in force.
   [[nodiscard]] const Cases& covered(std::uint32_t rules) { return covered_[rules]; }
+  // The error messages of the records rejected so far.
+  [[nodiscard]] const std::vector<std::string>& rejections() const { return rejections_; }
 
  private:
   ledger::Genesis genesis_;
@@ -48,6 +50,7 @@ class Execution {
   ledger::MemoryStorage index_;
   std::unique_ptr<ledger::Ledger> ledger_;
   std::map<std::uint32_t, Cases> covered_;
+  std::vector<std::string> rejections_;
 };
 
 }  // namespace circula::corpus

@@ -1,7 +1,11 @@
 #include <gtest/gtest.h>
 
+#include <regex>
 #include <set>
+#include <sstream>
 
+#include "cli/shell/columns.h"
+#include "cli/shell/command_index.h"
 #include "cli/shell/command_line.h"
 #include "ledger/values/organisation_code.h"
 #include "tests/cli/command_run.h"
@@ -41,7 +45,7 @@ TEST(Help, says_what_every_flag_is_for) {
 }
 
 TEST(Help, names_every_first_word_once) {
-  const CommandRun help = run({"--help"});
+  const CommandRun help = run({"help", "all"});
   EXPECT_EQ(help.exit, 0);
   std::set<std::string> words;
   for (const Command& command : all_commands())
@@ -52,6 +56,34 @@ TEST(Help, names_every_first_word_once) {
     ASSERT_NE(first, std::string::npos) << word;
     EXPECT_EQ(help.out.find(row, first + 1), std::string::npos) << word;
   }
+}
+
+TEST(Help, fits_one_screen_in_both_languages) {
+  for (const char* language : {"en", "zh"}) {
+    const std::string help = run({"--help", "--lang", language}).out;
+    EXPECT_NE(help.find("circula help all"), std::string::npos);
+    EXPECT_LT(std::ranges::count(help, '\n'), 24) << help;
+    std::istringstream lines(help + run({"help", "all", "--lang", language}).out);
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(display_width(line), 80U) << line;
+  }
+}
+
+TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
+  // Extend this list when a new command needs another verb.
+  const std::regex summary("(VERBS),? [^0-9]*[^0-9.]");
+  std::set<std::string> summaries;
+  for (const Command& command : all_commands()) summaries.emplace(command.summary);
+  for (const HelpTopic& topic : help_topics()) {
+    for (const std::string_view word : topic.words()) summaries.emplace(word_summary(word));
+  }
+  for (const std::string& text : summaries) EXPECT_TRUE(std::regex_match(text, summary)) << text;
+}
+
+TEST(Version, is_one_line_as_an_option_and_the_same_json_either_way) {
+  const std::string line = run({"--version"}).out;
+  EXPECT_EQ(std::ranges::count(line, '\n'), 1);
+  EXPECT_TRUE(run({"version"}).out.starts_with(line + "Record types\n"));
+  EXPECT_EQ(run({"--version", "--json"}).out, run({"version", "--json"}).out);
 }
 
 TEST(Help, has_the_kinds_of_records_under_headings) {
