@@ -1,0 +1,66 @@
+#!/usr/bin/env python3
+"""Runs the commands of the READMEs and the quick starts in bash, as a reader would paste them.
+
+A line such as `ASSET=as-…` takes the last such id that was printed. Each line of a `text` block must appear in the
+output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
+"""
+import os
+import re
+import subprocess
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+BINARY = Path(os.environ["CIRCULA_BINARY"])
+PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md"]
+END = "-- end of block --"
+
+
+def run_script(script, directory):
+    (directory / "build/release").mkdir(parents=True)
+    (directory / "build/release/bin").symlink_to(BINARY.parent)
+    for name in ("README.md", "README.zh.md"):
+        (directory / name).symlink_to(ROOT / name)
+    log = directory / "output.log"
+    script = re.sub(r"(?m)^(\w+)=(\w\w-)….*", r"""\1=$(grep -oE '\2[0-9a-z]{26}' "$LOG" | tail -n 1)""", script)
+    environment = {"PATH": os.defpath, "HOME": str(directory), "LANG": "C.UTF-8", "LOG": str(log)}
+    try:
+        with log.open("a") as out:
+            done = subprocess.run(
+                ["bash", "-euc", script],
+                cwd=directory,
+                env=environment,
+                stdin=subprocess.DEVNULL,
+                stdout=out,
+                stderr=out,
+            )
+    finally:
+        for cluster in directory.glob("**/cluster.json"):
+            subprocess.run([BINARY, "down", "--dir", cluster.parent], capture_output=True)
+    output = log.read_text(encoding="utf-8")
+    assert done.returncode == 0, output
+    return output
+
+
+def check_page(page):
+    blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```", (ROOT / page).read_text(encoding="utf-8"))
+    assert all(kind in ("sh", "text") for kind, _ in blocks), f"{page} has a block that would not be tested"
+    blocks = [(kind, text) for kind, text in blocks if not text.startswith("scripts/")]
+    script = "".join(f"{text}echo '{END}'\n" for kind, text in blocks if kind == "sh")
+    commands = len(re.findall(r"(?m)^circula ", script))
+    assert commands > 0, f"{page} has no commands"
+    with tempfile.TemporaryDirectory() as directory:
+        outputs = iter(run_script(script, Path(directory)).split(END))
+    for kind, text in blocks:
+        if kind == "sh":
+            output = next(outputs)
+            print(output)
+            continue
+        for line in text.splitlines():
+            pattern = ".*".join(r"\s+".join(map(re.escape, part.split())) for part in line.split("…"))
+            assert re.search(pattern, output), f"{page} shows a line that was not printed: {line}"
+    print(f"ok  {page}: {commands} commands")
+
+
+for name in PAGES:
+    check_page(name)
