@@ -357,7 +357,7 @@ class Chain:
 
 # --- Section 9: ids for people
 
-OBJECT_PREFIXES = re.findall(r"`([a-z]{2})`\s", PAGE[PAGE.index("Prefixes: ") : PAGE.index("**Organisations** (oid)")])
+OBJECT_PREFIXES = re.findall(r"`([a-z]{2})`\s", PAGE[PAGE.index("### Object ids") : PAGE.index("### Organisation ids")])
 GB32100 = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 BASE32 = "0123456789abcdefghjkmnpqrstvwxyz"
 

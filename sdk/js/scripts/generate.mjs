@@ -119,7 +119,7 @@ ${rows.join("\n")}
 // "| 6 ASSET_REGISTER | [`AssetRegister`](…); version 2: [`TitleApplication`](…) | 601 `AssetRegistered`; … |"
 const formats = readFileSync(join(root, "docs/reference/formats.md"), "utf8");
 const records = [];
-const effects = [...formats.matchAll(/^\| the ledger's own \|\s*\| (.+) \|$/gm)].flatMap(effectsOf);
+const effects = [...formats.matchAll(/^\| built-in \|\s*\| (.+) \|$/gm)].flatMap(effectsOf);
 for (const row of formats.matchAll(/^\| (\d+) ([A-Z_]+) \| (.+?) \| (.+?) \|$/gm)) {
   const [, number, name, bodies = "", told = ""] = row;
   for (const part of bodies.split("; ")) {

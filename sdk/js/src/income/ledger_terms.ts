@@ -1,4 +1,4 @@
-// The terms of an agreement as the ledger has them, in the words of docs/reference/income.md ("On the ledger").
+// The terms of an agreement as the ledger has them, in the words of docs/reference/income.md, "Income on the ledger".
 import type { AgreementStep, AgreementTerms, ShareBase, SplitPayee, Tier } from "../generated/messages.ts";
 import { objectText } from "../values/object_id.ts";
 import type { Base, SplitPayee as Payee, RevenueAgreement, RevenueStep } from "./agreement.ts";
