@@ -36,7 +36,7 @@ def months(span, count):
 
 
 def measure(grown, records, rate, seconds):
-    """`rate`: records a second that are written meanwhile."""
+    """`rate`: records/s that are written meanwhile."""
     steady = grown.load_steadily(rate, seconds)
     url = grown.url()
     key, events, span = busiest(url, records)
@@ -56,9 +56,9 @@ def measure(grown, records, rate, seconds):
 def table(found):
     times = [1000 * took for took, _ in found["proofs"]]
     leaves = statistics.median(count for _, count in found["proofs"])
-    rows = [(f"Longest wait of a record, at {found['rate']:,} a second for {found['seconds']} s",
+    rows = [(f"Maximum latency at {found['rate']:,} records/s for {found['seconds']} s",
              f"{1000 * found['longest_s']:,.0f} ms"),
-            (f"Proof of {leaves:,.0f} events of a subject that has {found['events']:,}, under the same load",
+            (f"Proof of {leaves:,.0f} events from a history of {found['events']:,}, under the same load",
              f"{statistics.median(times):,.0f} ms ({min(times):,.0f} to {max(times):,.0f})"),
-            ("Start of the three nodes, until records are ordered", f"{found['start_s']:.1f} s")]
-    return "| On the grown ledger | |\n|---|---|\n" + "".join(f"| {name} | {value} |\n" for name, value in rows)
+            ("Startup of all 3 nodes, until ordering resumes", f"{found['start_s']:.1f} s")]
+    return "| Large ledger | Result |\n|---|---|\n" + "".join(f"| {name} | {value} |\n" for name, value in rows)

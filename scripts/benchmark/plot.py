@@ -2,7 +2,7 @@
 
 WIDTH, HEIGHT = 720, 320
 LEFT, RIGHT, TOP, BOTTOM = 56, 120, 40, 44
-LINES = {"all_us": ("all", "#1f4e79"), "executing_us": ("execution", "#2e8b57"),
+LINES = {"all_us": ("total", "#1f4e79"), "executing_us": ("execution", "#2e8b57"),
          "background_us": ("merging", "#c0722f"), "flushing_us": ("flushing", "#8a8a8a")}
 
 
@@ -41,7 +41,7 @@ def plot(rows):
 
     svg = (f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {HEIGHT}" font-family="sans-serif" font-size="12">\n'
            f'<rect width="{WIDTH}" height="{HEIGHT}" fill="#fff"/>\n')
-    svg += text(LEFT, 20, "Processor time a record while a ledger grows, µs")
+    svg += text(LEFT, 20, "CPU time per record (µs) by ledger size (records)")
     for quarter in range(5):
         (x, y), (right, _) = at(most_records * quarter / 4, most_us * quarter / 4), at(most_records, 0)
         svg += f'<path d="M{LEFT} {y:.1f}H{right:.1f}" stroke="#ddd"/>\n'

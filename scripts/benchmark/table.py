@@ -16,12 +16,12 @@ def ratio_with_range(upper, lower):
 
 def figures(way):
     """What is read from an answer: the name of the row, and how."""
-    yield f"{way.name}: records a second", lambda answer: answer["records_per_second"]
-    yield f"{way.name}: p50, ms", lambda answer: answer["to_ordered"]["p50_us"] / 1000
-    yield f"{way.name}: p99, ms", lambda answer: answer["to_ordered"]["p99_us"] / 1000
+    yield f"{way.name}: records/s", lambda answer: answer["records_per_second"]
+    yield f"{way.name}: p50 latency, ms", lambda answer: answer["to_ordered"]["p50_us"] / 1000
+    yield f"{way.name}: p99 latency, ms", lambda answer: answer["to_ordered"]["p99_us"] / 1000
     if way.clients > 1:
-        yield f"{way.name}: processor time a record and node, µs", lambda answer: answer["cpu_us_per_record_and_node"]
-        yield f"{way.name}: written to disk a record and node, bytes", lambda answer: answer["written_bytes_per_record_and_node"]
+        yield f"{way.name}: CPU per record per node, µs", lambda answer: answer["cpu_us_per_record_and_node"]
+        yield f"{way.name}: disk writes per record per node, bytes", lambda answer: answer["written_bytes_per_record_and_node"]
 
 
 def row(name, series):
@@ -35,12 +35,12 @@ def table(ways, rounds, records, etcd_version):
     """`rounds`: for each a dictionary from (system, way) to an answer, from (system, "memory") to bytes, and from
     (ledger, "trade") to records a second."""
     heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", f"{records:,} records",
-             "New ledger to etcd", "Grown to new"]
+             "New / etcd", "Large / new"]
     text = f"| {' | '.join(heads)} |\n{'|---' * len(heads)}|\n"
     for way in ways:
         for name, read in figures(way):
             text += row(name, {system: [read(answers[system, way]) for answers in rounds] for system in SYSTEMS})
-    text += row("Trade, one client, batches of 100: records a second",
+    text += row("Trading, one client, batches of 100: records/s",
                 {ledger: [answers[ledger, "trade"] for answers in rounds] for ledger in SYSTEMS[1:]})
     memory = {system: [answers[system, "memory"] / 2**20 for answers in rounds] for system in SYSTEMS}
-    return text + row("Memory of a node, MiB", memory)
+    return text + row("Memory per node, MiB", memory)

@@ -26,13 +26,13 @@ class Table(unittest.TestCase):
                            **{(name, "memory"): 64 * 2**20 for name in table.SYSTEMS}})
         rows = table.table([way], rounds, 1_000_000, "3.4").splitlines()
         # Of the ratios 0.5, 0.3 and 0.4, and not the ratio of the medians; the same with 0.8, 1 and 0.5.
-        self.assertEqual(rows[2], "| One client: records a second | 500 | 200 | 100 | "
+        self.assertEqual(rows[2], "| One client: records/s | 500 | 200 | 100 | "
                                   "0.40 (0.30 to 0.50) | 0.80 (0.50 to 1.00) |")
-        self.assertEqual(rows[3], "| One client: p50, ms | 1.5 | 3.0 | 3.0 | "
+        self.assertEqual(rows[3], "| One client: p50 latency, ms | 1.5 | 3.0 | 3.0 | "
                                   "2.00 (2.00 to 2.00) | 1.00 (1.00 to 1.00) |")
-        self.assertEqual(rows[-2], "| Trade, one client, batches of 100: records a second |  | 2,000 | 1,000 |  | "
+        self.assertEqual(rows[-2], "| Trading, one client, batches of 100: records/s |  | 2,000 | 1,000 |  | "
                                    "0.50 (0.50 to 0.50) |")
-        self.assertEqual(rows[-1], "| Memory of a node, MiB | 64 | 64 | 64 | 1.00 (1.00 to 1.00) | 1.00 (1.00 to 1.00) |")
+        self.assertEqual(rows[-1], "| Memory per node, MiB | 64 | 64 | 64 | 1.00 (1.00 to 1.00) | 1.00 (1.00 to 1.00) |")
 
 
 class Large(unittest.TestCase):
