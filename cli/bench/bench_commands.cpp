@@ -1,6 +1,7 @@
 // bench: load on a running cluster, what it took, and whether everything acknowledged is there.
 #include <sys/resource.h>
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <thread>
@@ -12,6 +13,7 @@
 #include "cli/bench/bench_target.h"
 #include "cli/bench/bench_workload.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "crypto/key_file.h"
 
@@ -44,8 +46,8 @@ Result<BenchPlan> plan_of(const Arguments& arguments) {
                           std::uint64_t most) -> Result<std::uint64_t> {
     auto value = arguments.number(name, otherwise);
     if (value && arguments.has(name) && (*value < least || *value > most))
-      return error(Code::E_USAGE, "--" + std::string(name) + " is from " + std::to_string(least) + " to " +
-                                      std::to_string(most));
+      return error(Code::E_USAGE,
+                   fmt::format("--{} must be from {} to {}, not {}", name, least, most, *value));
     return value;
   };
   auto rate = within("rate", 0, 1, kRateMax);
@@ -63,7 +65,7 @@ Result<BenchPlan> plan_of(const Arguments& arguments) {
   plan.wait = arguments.text("wait", plan.wait);
   plan.is_synced = arguments.has("kill-leader");
   if (plan.wait != "ordered" && plan.wait != "final")
-    return error(Code::E_USAGE, "--wait is ordered or final");
+    return error(Code::E_USAGE, fmt::format("--wait must be ordered or final, not \"{}\"", plan.wait));
   return plan;
 }
 
@@ -117,7 +119,7 @@ Result<std::vector<crypto::SigningKey>> keys_of(Shell& shell, const Arguments& a
     if (!key) return error(Code::E_KEY_FILE, file + ": " + key.error().detail);
     keys.push_back(std::move(*key));
   }
-  if (keys.empty()) return error(Code::E_KEY_FILE, "no key file: --key FILE");
+  if (keys.empty()) return error(Code::E_KEY_FILE, "no key file found; specify one with --key FILE");
   return keys;
 }
 
@@ -206,7 +208,7 @@ class LeaderKill {
       return;
     }
     const BenchNode& node = target.nodes[*leader];
-    const std::string name = "node " + std::to_string(node.id) + ", the leader";
+    const std::string name = fmt::format("node {}, the leader", node.id);
     load.mark_kill();
     if (auto killed = kill_node(node); !killed) {
       text_ = name + ": " + killed.error().detail;
@@ -217,7 +219,8 @@ class LeaderKill {
       std::this_thread::sleep_for(kPoll);
     std::this_thread::sleep_for(kRestartDelay);
     auto started = start_node(node);
-    text_ = name + (started ? "; started again" : "; it stays down: " + started.error().detail);
+    text_ =
+        name + "; " + (started ? "started again" : fmt::format("restart failed: {}", started.error().detail));
   }
 
   std::string text_;
@@ -262,7 +265,7 @@ Result<void> describe_cluster(node::HttpClient& client, BenchReport& report) {
   boost::system::error_code failed;
   const auto status = boost::json::parse(reply->body, failed);
   if (reply->status != 200 || failed || !status.is_object())
-    return error(Code::E_UNAVAILABLE, "/v1/status answered " + std::to_string(reply->status));
+    return error(Code::E_UNAVAILABLE, fmt::format("/v1/status returned HTTP {}", reply->status));
   const auto* voters = status.as_object().if_contains("voters");
   const auto* durability = status.as_object().if_contains("durability");
   if (voters != nullptr && voters->is_int64()) report.voters = static_cast<std::uint64_t>(voters->as_int64());
@@ -280,8 +283,7 @@ Result<BenchReport> measure(Shell& shell, const BenchTarget& target, const Bench
   if (!client) return client.error();
   if (auto described = describe_cluster(*client, report); !described) return described.error();
   auto prepared = workload.prepare(envelopes_to_prepare(plan));
-  shell.terminal().note(std::to_string(prepared.size()) + " envelopes are signed; " +
-                        std::to_string(plan.seconds) + " s of load begin");
+  shell.terminal().note(tr("Signed {} envelopes. Running the load for {} s.", prepared.size(), plan.seconds));
 
   BenchFinality finality(target);
   finality.start();
@@ -297,7 +299,7 @@ Result<BenchReport> measure(Shell& shell, const BenchTarget& target, const Bench
     finality.stop();
     return result.error();
   }
-  shell.terminal().note("looking up every acknowledgement on every node");
+  shell.terminal().note(tr("Checking every acknowledged record on every node."));
   auto acknowledgements = read_acknowledgements(result->files);
   if (!acknowledgements) {
     finality.stop();
@@ -333,9 +335,11 @@ Result<int> bench(Shell& shell, const Arguments& arguments) {
   if (!target) return target.error();
   const bool kill_leader = arguments.has("kill-leader");
   if (kill_leader && !target->is_local())
-    return error(Code::E_USAGE, "--kill-leader needs the cluster's directory on this machine: --dir DIR");
+    return error(Code::E_USAGE,
+                 "--kill-leader requires a cluster on this machine; specify its directory with --dir DIR");
   const std::string kind = arguments.text("record", "asset");
-  if (kind != "asset" && kind != "org") return error(Code::E_USAGE, "--record is asset or org");
+  if (kind != "asset" && kind != "org")
+    return error(Code::E_USAGE, fmt::format("--record must be asset or org, not \"{}\"", kind));
   auto keys = keys_of(shell, arguments, *target);
   if (!keys) return keys.error();
   auto client = node::HttpClient::make({.url = target->nodes.front().url});
@@ -355,7 +359,7 @@ Result<int> bench(Shell& shell, const Arguments& arguments) {
   if (good) {
     fs::remove_all(directory, failed);
   } else {
-    shell.terminal().note("the acknowledgements are kept in " + directory);
+    shell.terminal().note(tr("The acknowledgements are kept in {}", directory));
   }
   shell.answer("bench", report_json(*report), report_text(*report));
   if (!good) return kLost;
@@ -363,24 +367,26 @@ Result<int> bench(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kOptions[] = {
-    {"--rate", "N", "Open loop: so many records a second, whatever the answers take"},
-    {"--seconds", "N", "How long (10)"},
-    {"--clients", "N", "Connections (32; 128 in an open loop)"},
-    {"--records-per-envelope", "N", "Records under one signature (1)"},
-    {"--record", "KIND", "asset (default): two new subjects each; org: an update of the organisation"},
-    {"--wait", "STATUS", "What a client waits for: ordered (default) or final"},
-    {"--kill-leader", "", "Kill the leader's process in the middle, and start it again", Take::kFlag},
-    {"--dir", "DIR", "The cluster's directory, as `circula up` made it (the context's)"},
-    {"--key", "FILE", "Sign with these keys (all of the cluster that may)", Take::kList},
+    {"--rate", "N", "Send N records per second regardless of latency (open loop)"},
+    {"--seconds", "N", "Run for N seconds (default: 10)"},
+    {"--clients", "N", "Use N connections (default: 32, or 128 with --rate)"},
+    {"--records-per-envelope", "N", "Batch N records under one signature (default: 1)"},
+    {"--record", "KIND",
+     "Workload: asset (default) creates two subjects per record; org updates an organisation"},
+    {"--wait", "STATUS", "Wait until each record is ordered (default) or final"},
+    {"--kill-leader", "", "Kill the leader halfway through, then restart it", Take::kFlag},
+    {"--dir", "DIR", "Directory created by `circula up` (default: from the context)"},
+    {"--key", "FILE", "Sign with these keys (default: all eligible keys in the cluster)", Take::kList},
 };
 
 constexpr std::string_view kDetails =
-    "Without --rate each client sends when its last record is acknowledged. With --rate latency counts from\n"
-    "when a record was due. Every acknowledgement is kept in a file, synced when the leader is killed,\n"
-    "and looked up on every node afterwards. Exit code 7 when one is missing or nodes differ.";
+    "Without --rate, each client waits for an acknowledgement before sending again. With --rate, latency is "
+    "measured from each record's scheduled send time.\n\nEvery acknowledgement is saved to a file (synced to "
+    "disk with --kill-leader) and checked on every node afterwards. The exit code is 7 if a record is "
+    "missing or the nodes disagree.";
 
 const Command kBenchCommands[] = {
-    {"bench", "Load a running cluster and measure it", kOptions, bench,
+    {"bench", "Measure a test cluster's throughput and latency", kOptions, bench,
      "--rate 500 --seconds 30 --kill-leader", kDetails},
 };
 

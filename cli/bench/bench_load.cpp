@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <cstring>
 #include <filesystem>
@@ -198,7 +199,7 @@ bool BenchLoad::acknowledge(Client& client, const BenchEnvelope& envelope, Bench
   }
   if (write(client.file, lines.data(), lines.size()) != static_cast<ssize_t>(lines.size()) ||
       (plan_.is_synced && fdatasync(client.file) != 0)) {
-    client.error = std::string("an acknowledgement could not be kept: ") + std::strerror(errno);
+    client.error = fmt::format("cannot save an acknowledgement: {}", std::strerror(errno));
     return true;
   }
   client.samples.push_back(sample);

@@ -1,5 +1,6 @@
 #include "cli/bench/bench_lookup.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fstream>
@@ -124,18 +125,18 @@ void compare_nodes(std::vector<Asked>& asked, const std::vector<BenchUnanswered>
   for (Asked& each : asked) {
     const std::string own = block_roots(each.client, lookup.compared_height);
     if (own == roots) continue;
-    lookup.contradictions.push_back("nodes " + std::to_string(asked.front().node->id) + " and " +
-                                    std::to_string(each.node->id) + " have different roots at height " +
-                                    std::to_string(lookup.compared_height) + ": " + roots + "; " + own);
+    lookup.contradictions.push_back(fmt::format("nodes {} and {} have different roots at height {}: {}; {}",
+                                                asked.front().node->id, each.node->id, lookup.compared_height,
+                                                roots, own));
   }
   for (const BenchUnanswered& envelope : unanswered) {
     const std::string place = place_of(asked.front().client, envelope);
     if (place.find("unknown") == std::string::npos) ++lookup.unanswered_found;
     for (Asked& each : asked) {
       if (place_of(each.client, envelope) == place) continue;
-      lookup.contradictions.push_back("nodes " + std::to_string(asked.front().node->id) + " and " +
-                                      std::to_string(each.node->id) + " differ about record " +
-                                      crypto::to_hex(envelope.records.front().view()));
+      lookup.contradictions.push_back(fmt::format("nodes {} and {} disagree about record {}",
+                                                  asked.front().node->id, each.node->id,
+                                                  crypto::to_hex(envelope.records.front().view())));
     }
   }
 }
@@ -146,12 +147,13 @@ Result<BenchAcknowledgements> read_acknowledgements(const std::vector<std::strin
   BenchAcknowledgements all;
   for (const std::string& path : files) {
     std::ifstream file(path);
-    if (!file) return error(Code::E_UNAVAILABLE, path + " cannot be read");
+    if (!file) return error(Code::E_UNAVAILABLE, fmt::format("cannot open {}", path));
     std::string record;
     std::uint64_t index = 0;
     std::int64_t outcome = 0;
     while (file >> record >> index >> outcome) all.emplace(index, BenchAcknowledged{record, outcome});
-    if (!file.eof()) return error(Code::E_UNAVAILABLE, path + " has a line that is no acknowledgement");
+    if (!file.eof())
+      return error(Code::E_UNAVAILABLE, fmt::format("{} contains a malformed acknowledgement", path));
   }
   return all;
 }
@@ -183,13 +185,13 @@ Result<BenchLookup> look_up(const BenchTarget& target, const crypto::Digest& cha
         continue;
       lost.insert(&line);
       if (lookup.lost.size() >= kExamples) continue;
-      lookup.lost.push_back("node " + std::to_string(node.id) + ": record " + line.record + " at index " +
-                            std::to_string(index) + " with outcome " + std::to_string(line.outcome) + ": " +
-                            (entry == entries.end() ? why_no_more : "another entry is there"));
+      lookup.lost.push_back(fmt::format(
+          "node {}: record {} at index {} with outcome {}: {}", node.id, line.record, index, line.outcome,
+          (entry == entries.end() ? why_no_more : "a different entry has this index")));
     }
     if (point) asked.push_back({&node, std::move(*client), point->height});
   }
-  if (lookup.nodes.empty()) return error(Code::E_CONNECT, "no node answers");
+  if (lookup.nodes.empty()) return error(Code::E_CONNECT, "no node responds");
   lookup.lost_count = lost.size();
   lookup.found = lookup.acknowledged - lookup.lost_count;
   compare_nodes(asked, unanswered, lookup);

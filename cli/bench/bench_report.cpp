@@ -9,6 +9,9 @@
 #include <sstream>
 #include <thread>
 
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+
 #ifndef CIRCULA_COMMIT
 #define CIRCULA_COMMIT ""
 #endif
@@ -25,16 +28,15 @@ std::string fixed(double value, int digits) {
 }
 
 std::string line(const std::string& name, const std::string& value) {
-  std::string padded = name;
-  padded.resize(15, ' ');
-  return "  " + padded + value + "\n";
+  constexpr std::size_t kLabelColumns = 15;
+  return "  " + align_left(name, kLabelColumns) + value + "\n";
 }
 
 std::string percentile_line(const BenchPercentiles& each) {
-  if (each.count == 0) return "not measured";
+  if (each.count == 0) return tr("not measured");
   const auto ms = [](std::uint64_t us) { return fixed(static_cast<double>(us) / 1'000, 1); };
-  return "p50 " + ms(each.p50) + "  p90 " + ms(each.p90) + "  p99 " + ms(each.p99) + "  p99.9 " +
-         ms(each.p999) + "  max " + ms(each.max) + "  ms";
+  return tr("p50 {}  p90 {}  p99 {}  p99.9 {}  max {}  ms", ms(each.p50), ms(each.p90), ms(each.p99),
+            ms(each.p999), ms(each.max));
 }
 
 json::value percentile_json(const BenchPercentiles& each) {
@@ -48,11 +50,9 @@ json::value optional_json(const std::optional<double>& value) {
 }
 
 std::string plan_text(const BenchPlan& plan) {
-  const std::string clients =
-      std::to_string(plan.clients) + " clients, " + std::to_string(plan.seconds) + " s";
-  return plan.records_per_second == 0
-             ? "closed loop, " + clients
-             : "open loop, " + std::to_string(plan.records_per_second) + " records/s, " + clients;
+  const std::string clients = tr("{} clients, {} s", plan.clients, plan.seconds);
+  return plan.records_per_second == 0 ? tr("closed loop, {}", clients)
+                                      : tr("open loop, {} records/s, {}", plan.records_per_second, clients);
 }
 
 std::string cost_text(const BenchCost& cost) {
@@ -60,29 +60,30 @@ std::string cost_text(const BenchCost& cost) {
   const auto add = [&](const std::optional<double>& value, const std::string& unit) {
     if (value) text += (text.empty() ? "" : ", ") + fixed(*value, 0) + " " + unit;
   };
-  add(cost.cpu_us_record_node, "us CPU a node");
-  add(cost.cpu_us_record_client, "us CPU of the clients");
-  add(cost.disk_bytes_record_node, "bytes on disk a node");
-  add(cost.wire_bytes_record, "bytes on the wire");
-  return text.empty() ? "not measured" : text;
+  add(cost.cpu_us_record_node, tr("us CPU per node"));
+  add(cost.cpu_us_record_client, tr("us client CPU"));
+  add(cost.disk_bytes_record_node, tr("bytes on disk per node"));
+  add(cost.wire_bytes_record, tr("bytes on the wire"));
+  return text.empty() ? tr("not measured") : text;
 }
 
 std::string faults_text(const BenchReport& report) {
   std::string text;
   for (const auto& [code, count] : report.load.refused)
-    text += line("refused", std::to_string(count) + " envelopes with " + code);
+    text += line(tr("refused"), tr("{} envelopes with {}", count, code));
   for (const auto& [code, count] : report.load.outcomes)
-    text += line("outcome", std::to_string(count) + " records with " + code);
+    text += line(tr("outcome"), tr("{} records with {}", count, code));
   if (report.load.unsent > 0)
-    text += line("not sent", std::to_string(report.load.unsent) + " envelopes: the rate was not kept");
-  if (report.load.resent > 0) text += line("sent again", std::to_string(report.load.resent) + " times");
+    text += line(tr("not sent"), tr("{} envelopes: the target rate was not sustained", report.load.unsent));
+  if (report.load.resent > 0) text += line(tr("retries"), std::to_string(report.load.resent));
   if (!report.load.unanswered.empty())
-    text += line("unanswered", std::to_string(report.load.unanswered.size()) + " envelopes, of which " +
-                                   std::to_string(report.lookup.unanswered_found) + " are in the ledger");
-  for (const std::string& each : report.lookup.lost) text += line("lost", each);
-  for (const std::string& each : report.lookup.contradictions) text += line("contradiction", each);
+    text += line(tr("unanswered"), tr("{} envelopes, of which {} are in the ledger",
+                                      report.load.unanswered.size(), report.lookup.unanswered_found));
+  for (const std::string& each : report.lookup.lost) text += line(tr("lost"), translated(each));
+  for (const std::string& each : report.lookup.contradictions)
+    text += line(tr("contradiction"), translated(each));
   for (const std::uint16_t node : report.lookup.not_asked)
-    text += line("not asked", "node " + std::to_string(node) + " does not answer");
+    text += line(tr("not checked"), tr("node {} does not respond", node));
   return text;
 }
 
@@ -129,33 +130,32 @@ std::string report_text(const BenchReport& report) {
   const BenchMachine& machine = report.machine;
   const double records = static_cast<double>(report.lookup.acknowledged);
   std::string text;
-  text += line("machine", std::to_string(machine.cores) + " cores, " + machine.cpu + ", " +
-                              fixed(static_cast<double>(machine.memory_bytes) / (1ULL << 30), 1) +
-                              " GiB; load " + machine.load_average);
+  text += line(tr("machine"),
+               tr("{} cores, {}, {} GiB; load {}", machine.cores, machine.cpu,
+                  fixed(static_cast<double>(machine.memory_bytes) / (1ULL << 30), 1), machine.load_average));
+  text += line(tr("version"),
+               "circula " + machine.version + (machine.commit.empty() ? "" : " " + machine.commit));
+  text += line(tr("cluster"), tr("{} voters, {} nodes queried, sync mode {}", report.voters, report.nodes,
+                                 report.durability));
+  text += line(tr("workload"), translated(report.workload) + "; " + plan_text(report.plan));
   text +=
-      line("program", "circula " + machine.version + (machine.commit.empty() ? "" : " " + machine.commit));
-  text += line("cluster", std::to_string(report.voters) + " voters, " + std::to_string(report.nodes) +
-                              " nodes asked, sync mode " + report.durability);
-  text += line("workload", report.workload + "; " + plan_text(report.plan));
-  text +=
-      line("rate",
-           fixed(records / std::max(report.seconds, 0.001), 0) + " records/s, " +
-               fixed(static_cast<double>(report.load.samples.size()) / std::max(report.seconds, 0.001), 0) +
-               " envelopes/s over " + fixed(report.seconds, 1) + " s");
-  text += line("to ordered", percentile_line(report.ordered));
-  text += line("to final", percentile_line(report.final));
-  text += line("one record", cost_text(report.cost));
-  if (report.killed) text += line("killed", report.killed_text);
+      line(tr("throughput"),
+           tr("{} records/s, {} envelopes/s over {} s", fixed(records / std::max(report.seconds, 0.001), 0),
+              fixed(static_cast<double>(report.load.samples.size()) / std::max(report.seconds, 0.001), 0),
+              fixed(report.seconds, 1)));
+  text += line(tr("to ordered"), percentile_line(report.ordered));
+  text += line(tr("to final"), percentile_line(report.final));
+  text += line(tr("per record"), cost_text(report.cost));
+  if (report.killed) text += line(tr("killed"), translated(report.killed_text));
   text += faults_text(report);
   if (report.lookup.contradictions.empty())
-    text += line("roots", "equal on " + std::to_string(report.lookup.nodes.size()) + " nodes at height " +
-                              std::to_string(report.lookup.compared_height));
-  text += "acknowledged " + std::to_string(report.lookup.acknowledged) + ", found " +
-          std::to_string(report.lookup.found) + ", lost " + std::to_string(report.lookup.lost_count);
+    text += line(tr("roots"), tr("equal on {} nodes at height {}", report.lookup.nodes.size(),
+                                 report.lookup.compared_height));
+  text += tr("acknowledged {}, found {}, lost {}", report.lookup.acknowledged, report.lookup.found,
+             report.lookup.lost_count);
   if (report.killed) {
-    text += report.ordered_again_ms
-                ? "; ordered again after " + std::to_string(*report.ordered_again_ms) + " ms"
-                : "; not ordered again";
+    text += report.ordered_again_ms ? tr("; ordered again after {} ms", *report.ordered_again_ms)
+                                    : tr("; ordering did not resume");
   }
   return text + "\n";
 }

@@ -3,6 +3,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <csignal>
@@ -68,7 +69,8 @@ Result<BenchTarget> BenchTarget::of_directory(const std::string& directory) {
     target.nodes.push_back(std::move(*node));
   }
   std::ranges::sort(target.nodes, {}, &BenchNode::id);
-  if (target.nodes.empty()) return error(Code::E_NOT_FOUND, "no cluster in " + target.directory);
+  if (target.nodes.empty())
+    return error(Code::E_NOT_FOUND, fmt::format("no cluster in {}", target.directory));
   return target;
 }
 
@@ -127,13 +129,14 @@ std::optional<std::uint64_t> peer_bytes_out(const BenchNode& node) {
 
 Result<void> kill_node(const BenchNode& node) {
   const auto process = read_pid_file(node.pid_file);
-  const std::string name = "node " + std::to_string(node.id);
-  if (!process) return error(Code::E_UNAVAILABLE, name + " does not run");
+  const std::string name = fmt::format("node {}", node.id);
+  if (!process) return error(Code::E_UNAVAILABLE, fmt::format("node {} is not running", node.id));
   if (kill(process->pid, SIGKILL) != 0) return error(Code::E_UNAVAILABLE, name + ": " + std::strerror(errno));
   const auto deadline = std::chrono::steady_clock::now() + kKillPatience;
   while (is_running(*process)) {
     waitpid(process->pid, nullptr, WNOHANG);  // where it is our own child
-    if (std::chrono::steady_clock::now() > deadline) return error(Code::E_TIMEOUT, name + " does not end");
+    if (std::chrono::steady_clock::now() > deadline)
+      return error(Code::E_TIMEOUT, fmt::format("node {} did not exit", node.id));
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
   return {};

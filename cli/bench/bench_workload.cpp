@@ -1,5 +1,6 @@
 #include "cli/bench/bench_workload.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
@@ -40,10 +41,12 @@ Result<crypto::Bytes> org_update_body(node::HttpClient& client, const std::strin
   body.mutable_update()->set_oid(oid);
   const json::object* fields = fields_of(*subject);
   const auto* profile = fields == nullptr ? nullptr : fields->if_contains("profile");
-  if (profile == nullptr) return error(Code::E_UNAVAILABLE, "the organisation " + oid + " has no profile");
+  if (profile == nullptr)
+    return error(Code::E_UNAVAILABLE, fmt::format("the organisation {} has no profile", oid));
   // The view shows every field; the defaults among them are no canonical form.
   ledger::proto::OrgProfile& copy = *body.mutable_update()->mutable_profile();
-  if (!profile->is_object()) return error(Code::E_UNAVAILABLE, "a profile is an object");
+  if (!profile->is_object())
+    return error(Code::E_UNAVAILABLE, "the node returned a profile that is not a JSON object");
   copy.set_name(text_at(profile->as_object(), "name"));
   copy.set_region(text_at(profile->as_object(), "region"));
   copy.set_industry(text_at(profile->as_object(), "industry"));
@@ -87,7 +90,7 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<crypto::SigningKey> keys, 
   if (!chain) return error(Code::E_UNAVAILABLE, chain.error().detail);
   workload.chain_id_ = *chain;
   if (!flag_at(*status, "rehearsal"))
-    return error(Code::E_USAGE, "this chain is in production, and what bench writes would stay for ever");
+    return error(Code::E_USAGE, "cannot benchmark a production chain: the test records would be permanent");
   auto clock = get_object(client, "/v1/clock");
   if (!clock) return clock.error();
   auto ledger_time = crypto::u64_from_decimal(text_at(*clock, "ledger_time_ms"));
@@ -112,7 +115,7 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<crypto::SigningKey> keys, 
   }
   if (workload.authors_.empty())
     return error(Code::E_KEY_UNKNOWN,
-                 "none of the " + std::to_string(keys.size()) + " keys may sign such records on this chain");
+                 fmt::format("none of the {} keys may sign this record type on this chain", keys.size()));
   return workload;
 }
 
@@ -155,9 +158,9 @@ std::vector<BenchEnvelope> BenchWorkload::prepare(std::uint64_t count) const {
 }
 
 std::string BenchWorkload::description() const {
-  return std::string(kind_ == "org" ? "1 ORG update" : "6 ASSET_REGISTER") + ", " +
-         std::to_string(records_per_envelope_) + " an envelope, " + std::to_string(authors_.size()) +
-         (authors_.size() == 1 ? " key" : " keys");
+  const char* record = kind_ == "org" ? "1 ORG update" : "6 ASSET_REGISTER";
+  if (authors_.size() == 1) return fmt::format("{}, {} an envelope, 1 key", record, records_per_envelope_);
+  return fmt::format("{}, {} an envelope, {} keys", record, records_per_envelope_, authors_.size());
 }
 
 std::vector<std::string> key_files_of_home(const std::string& directory) {

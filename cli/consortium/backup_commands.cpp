@@ -6,6 +6,7 @@
 
 #include "cli/read/node_chain.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "ledger/values/calendar.h"
@@ -47,14 +48,13 @@ void report_backup(Shell& shell, std::string_view schema, const std::string& dir
                    const node::BackupContents& contents, const std::string& advice) {
   const std::string time = ledger::format_time_ms(contents.time_ms);
   shell.answer(schema, {{"directory", directory}, {"blocks", contents.height}, {"time", time}},
-               directory + ": final chain up to block " + std::to_string(contents.height) + " (" + time +
-                   ")\n" + advice);
+               tr("{}: final chain up to block {} ({})\n", directory, contents.height, time) + advice);
   std::set<std::string> owners;
   for (const ledger::proto::Member& member : contents.members.members()) owners.insert(member.oid());
   if (std::ssize(owners) < ledger::kRecoveryOfficers)
     shell.terminal().note(
-        "Only one organisation runs nodes, and a recovery requires two. If all voters are lost,\n"
-        "this backup can be read and audited, but the chain cannot resume from it.");
+        tr("Only one organisation runs nodes, and a recovery requires two. If all voters are lost,\nthis "
+           "backup can be read and audited, but the chain cannot resume from it."));
 }
 
 Result<int> run_backup(Shell& shell, const Arguments& arguments) {
@@ -63,7 +63,7 @@ Result<int> run_backup(Shell& shell, const Arguments& arguments) {
   const auto genesis = node::load_genesis(config->genesis);
   if (!genesis) return genesis.error();
   if (arguments.has("url"))
-    return error(Code::E_USAGE, "a backup is taken at the listen.operator address of --config: omit --url");
+    return error(Code::E_USAGE, "backup connects to the listen.operator address in --config; omit --url");
   if (config->listen_operator.port == 0)
     return error(Code::E_CONFIG, "a backup requires a fixed port: set one and restart the node",
                  "listen.operator");
@@ -73,9 +73,9 @@ Result<int> run_backup(Shell& shell, const Arguments& arguments) {
   if (!source) return source.error();
   const auto contents = node::write_backup(*genesis, *source, arguments.text("DIR"));
   if (!contents) return contents.error();
-  std::string advice = "Back up separately: the node's keys, its configuration and the genesis file.\n";
+  std::string advice = tr("Back up separately: the node's keys, its configuration and the genesis file.\n");
   for (const auto& [height, recovery] : contents->recoveries)
-    advice += "Restoring also requires the recovery file of block " + std::to_string(height) + ".\n";
+    advice += tr("Restoring also requires the recovery file of block {}.\n", height);
   report_backup(shell, "backup", arguments.text("DIR"), *contents, advice);
   return 0;
 }
@@ -95,12 +95,13 @@ Result<int> run_restore(Shell& shell, const Arguments& arguments) {
   }
   const auto contents = node::restore_backup(*genesis, *config, arguments.text("DIR"), accepted);
   if (!contents) return contents.error();
-  std::string advice = "Verified and restored. Node " + std::to_string(config->node_id) +
-                       " can follow the chain and serve reads, but cannot vote.\n";
+  std::string advice =
+      tr("Verified and restored. Node {} can follow the chain and serve reads, but cannot vote.\n",
+         config->node_id);
   if (ledger::is_voter(contents->members, config->node_id))
     advice +=
-        "If a majority of the voters is intact, replace this voter: `circula voter replace`.\n"
-        "Otherwise continue with `circula recover plan` (docs/operations/runbook.md).\n";
+        tr("If a majority of the voters is intact, replace this voter: `circula voter replace`.\nOtherwise "
+           "continue with `circula recover plan` (docs/operations/runbook.md).\n");
   report_backup(shell, "restore", arguments.text("DIR"), *contents, advice);
   return 0;
 }
@@ -116,14 +117,14 @@ constexpr Option kRestoreOptions[] = {
 };
 
 const Command kBackupCommands[] = {
-    {"backup", "Copy the final chain from a running node", kBackupOptions, &run_backup,
+    {"backup", "Back up the chain from a running node", kBackupOptions, &run_backup,
      "monday --config D/5/node.toml",
-     "The backup contains every record that was final on the node when the command started, including\n"
-     "prices and balances. It is not encrypted and contains no keys."},
+     "The backup contains every record that was final on the node when the command started, including prices "
+     "and balances. It is not encrypted and contains no keys."},
     {"restore", "Verify a backup and rebuild a node's data from it", kRestoreOptions, &run_restore,
      "monday --config D/1/node.toml",
-     "Existing data is never overwritten. A restored node cannot vote unless a recovery makes it the\n"
-     "only voter. See docs/operations/runbook.md."},
+     "Existing data is never overwritten. A restored node cannot vote unless a recovery makes it the only "
+     "voter. See docs/operations/runbook.md."},
 };
 
 }  // namespace

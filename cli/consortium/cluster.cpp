@@ -1,5 +1,6 @@
 #include "cli/consortium/cluster.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <atomic>
 #include <boost/json.hpp>
@@ -13,6 +14,7 @@
 #include "cli/consortium/institutions.h"
 #include "cli/shell/free_port.h"
 #include "cli/shell/home.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
 #include "crypto/encoding.h"
@@ -54,9 +56,11 @@ std::vector<Institution> institutions_of(const ClusterPlan& plan) {
 
 Result<Cluster> plan_cluster(const std::string& directory, const ClusterPlan& plan) {
   if (plan.voters < 1 || plan.voters > ledger::kVotersMax)
-    return error(Code::E_USAGE, "--voters is 1 to 9; 4 or 7 survive the most");
+    return error(Code::E_USAGE,
+                 fmt::format("--voters must be 1 to 9, not {}; 4 or 7 is recommended", plan.voters));
   if (plan.learners > kLearnersMax)
-    return error(Code::E_USAGE, "--learners is 0 to " + std::to_string(kLearnersMax));
+    return error(Code::E_USAGE,
+                 fmt::format("--learners must be 0 to {}, not {}", kLearnersMax, plan.learners));
   Cluster cluster;
   cluster.directory = directory;
   const std::vector<Institution> institutions = institutions_of(plan);
@@ -310,11 +314,11 @@ Result<Cluster> found_in(const std::string& directory, const ClusterPlan& plan, 
   auto cluster = plan_cluster(directory, plan);
   if (!cluster) return cluster.error();
   if (auto done = init_members(*cluster); !done) return done.error();
-  progress("keys", std::to_string(cluster->members.size()) + " organisations, each with a home of its own");
+  progress(tr("keys"), tr("{} organisations, each with its own home directory", cluster->members.size()));
   if (auto done = found_chain(*cluster, plan); !done) return done.error();
   if (auto done = read_genesis(*cluster); !done) return done.error();
   if (interrupted()) return error(Code::E_UNAVAILABLE, "interrupted");
-  progress("genesis", cluster->origin + ", signed by " + std::to_string(plan.voters) + " founders");
+  progress(tr("genesis"), tr("{} (founders: {})", cluster->origin, plan.voters));
   if (auto settled = settle_ports(*cluster); !settled) return settled.error();
   return cluster;
 }
@@ -336,7 +340,8 @@ Result<Cluster> read_cluster(const std::string& directory) {
   if (!value) return value.error();
   const boost::json::object* object = value->if_object();
   if (object == nullptr || text_at(*object, "format") != kFormat)
-    return error(Code::E_FORMAT, directory + "/cluster.json is of another version of circula");
+    return error(Code::E_FORMAT,
+                 fmt::format("{}/cluster.json was written by an incompatible version of circula", directory));
   Cluster cluster;
   cluster.directory = directory;
   for (const boost::json::value& item : array_at(*object, "nodes")) {
@@ -355,9 +360,10 @@ Result<Cluster> read_cluster(const std::string& directory) {
 
 Result<void> check_founding_place(const std::string& directory) {
   for (const std::string& name : names_besides_ours(directory)) {
-    return error(Code::E_FILE, directory + " holds " + name +
-                                   " and no cluster.json: it was not finished, or is something else; choose "
-                                   "another --dir or remove it");
+    return error(Code::E_FILE,
+                 fmt::format("{} contains {} but no cluster.json; choose another --dir, or remove the "
+                             "directory if an earlier `circula up` left it unfinished",
+                             directory, name));
   }
   return {};
 }

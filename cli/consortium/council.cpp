@@ -1,8 +1,10 @@
 #include "cli/consortium/council.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/shell/language.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "node/runtime/clock.h"
@@ -35,10 +37,10 @@ std::string named(const boost::json::value& value) {
 
 }  // namespace
 
-std::string names_text(Names& names, const std::vector<std::string>& oids, std::string_view last_between) {
+std::string names_text(Names& names, const std::vector<std::string>& oids) {
   std::string text;
   for (std::size_t at = 0; at < oids.size(); ++at) {
-    if (at > 0) text += at + 1 == oids.size() ? last_between : ", ";
+    if (at > 0) text += ", ";
     text += names.display(oids[at]);
   }
   return text;
@@ -138,17 +140,18 @@ Missing missing(Names& names, const Council& council, const Demand& demand,
 }
 
 std::string missing_text(const Missing& missing, Names& names) {
-  std::string text = names_text(names, missing.owners, " and ");
+  std::string text = names_text(names, missing.owners);
   const auto add = [&](const std::string& part) { text += (text.empty() ? "" : "; ") + part; };
-  const std::string voters = missing.of.size() == 1 ? "the voter " : "the voters ";
+  const std::string voters = names_text(names, missing.of);
   if (missing.voters > missing.of.size()) {
-    add("more voters than are left");
+    add(tr("more voters than remain"));
   } else if (missing.voters == missing.of.size() && missing.voters > 0) {
-    add(voters + names_text(names, missing.of, " and "));
+    add(missing.voters == 1 ? tr("approval from the voter {}", voters)
+                            : tr("approval from the voters {}", voters));
   } else if (missing.voters > 0) {
-    add(std::to_string(missing.voters) + " more of " + voters + names_text(names, missing.of, " and "));
+    add(tr("{} more of the voters {}", missing.voters, voters));
   }
-  if (missing.regulator) add("a regulator");
+  if (missing.regulator) add(tr("a regulator"));
   return text;
 }
 
@@ -187,8 +190,8 @@ std::string earliest_text(Names& names, const Council& council, const Demand& de
   const bool is_attested = demand.is_attested && may_object.size() < council.vetoers.size();
   if (!demand.may_be_vetoed || is_attested || may_object.empty() || window_ends_ms <= council.time_ms)
     return missing(names, council, demand, agreed).empty() ? "at once" : "as soon as they agree";
-  return ledger::format_time_ms(window_ends_ms) + " at the earliest, since " + names_text(names, may_object) +
-         " may object until then; at once when all of them sign";
+  return fmt::format("{} at the earliest, since {} may veto until then; at once if they all sign",
+                     ledger::format_time_ms(window_ends_ms), names_text(names, may_object));
 }
 
 }  // namespace circula::cli

@@ -67,9 +67,8 @@ struct Missing {
 [[nodiscard]] std::string earliest_text(Names& names, const Council& council, const Demand& demand,
                                         const std::vector<std::string>& agreed, std::uint64_t window_ends_ms);
 
-// "@exchange-a, @exchange-b and @exchange-c"
-[[nodiscard]] std::string names_text(Names& names, const std::vector<std::string>& oids,
-                                     std::string_view last_between = ", ");
+// "@exchange-a, @exchange-b, @exchange-c"
+[[nodiscard]] std::string names_text(Names& names, const std::vector<std::string>& oids);
 // Once, in the order in which they came.
 void add_once(std::vector<std::string>& list, const std::string& oid);
 [[nodiscard]] bool contains(const std::vector<std::string>& list, const std::string& oid);

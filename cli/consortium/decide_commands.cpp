@@ -1,5 +1,6 @@
 // decide …: what the members decide about their chain. It drafts proposals, shows what is open, and agrees or
 // objects. Changes of nodes are drafted by `voter …` (voter_commands.cpp); all else here is for both.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <functional>
@@ -11,6 +12,7 @@
 #include "cli/records/record_words.h"
 #include "cli/records/submission.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/member.h"
 #include "cli/shell/quoted_text.h"
@@ -63,7 +65,8 @@ std::string strangers_rows(const Session& session, const std::string& shown) {
     if (shown.find(oid) == std::string::npos) continue;
     const auto organisation = session.names.fields("org/" + oid);
     if (!organisation) continue;
-    rows += oid + " calls itself " + quoted_text(text_at(object_at(*organisation, "profile"), "name")) + "\n";
+    rows += tr("{} has the self-declared name {}\n", oid,
+               quoted_text(text_at(object_at(*organisation, "profile"), "name")));
   }
   return rows;
 }
@@ -72,8 +75,7 @@ Result<void> check_rules(const Session& session) {
   if (session.rules >= 2) return {};
   return error(
       Code::E_STATE,
-      "the members decide this from rules 2 on, and the chain has rules 1: `circula rules` says how it gets "
-      "there");
+      "this proposal requires rules 2, but the chain uses rules 1; see `circula rules` for the upgrade");
 }
 
 // Whoever gets duties by it takes them on by signing.
@@ -103,8 +105,9 @@ Result<void> check_forecast(const boost::json::object& dry_run) {
   if (!code || *code == Code::E_OK) return {};
   std::string detail = text_at(dry_run, "detail");
   const std::string field = text_at(dry_run, "field");
-  if (field.ends_with(".successor")) detail += ": name it with --successor";
-  if (field == "author") detail += ": use the home of one of them, with --ctx or --home";
+  const auto advise = [&](const std::string& advice) { detail += "; " + advice; };
+  if (field.ends_with(".successor")) advise("specify the successor with --successor");
+  if (field == "author") advise("select an eligible member's home with --ctx or --home");
   return error(*code, detail);  // nobody has typed the field
 }
 
@@ -133,19 +136,20 @@ Result<int> propose(const Session& session, const Arguments& arguments, Proposed
   boost::json::array oids;
   for (const std::string& oid : *signers) oids.emplace_back(oid);
   const std::size_t width = session.shell.terminal().width();
-  const auto row = [width](const std::string& head, const std::string& text) {
-    return head + sentence_rows(text, {head.size(), head.empty() ? 2 : head.size(), width}) + "\n";
+  const auto row = [width](const std::string& label, const std::string& text) {
+    return decision_row(label, text, 0, width);
   };
-  std::string text = row("", decision.change) + row("", decision.meaning);
+  std::string text = sentence_rows(decision.change, {0, 2, width}) + "\n" +
+                     sentence_rows(decision.meaning, {0, 2, width}) + "\n";
   text += strangers_rows(session, text);
   if (arguments.has("MEMBER")) {
     auto print = member_fingerprint(arguments.text("MEMBER"));
     if (!print) return print.error();
-    text += row("file     ", *print + ", as `org init` has shown it: compare it by telephone");
+    text += row(tr("file"), tr("{} (compare by telephone with the output of `org init`)", *print));
   }
-  text += row("officers ", names_text(session.names, *signers));
-  if (!absent.empty()) text += row("missing  ", missing_text(absent, session.names));
-  text += row("when     ", when);
+  text += row(tr("officers"), names_text(session.names, *signers));
+  if (!absent.empty()) text += row(tr("missing"), missing_text(absent, session.names));
+  text += row(tr("when"), translated(when));
   const boost::json::object plan{{"change", decision.change},
                                  {"meaning", decision.meaning},
                                  {"officers_of", std::move(oids)},
@@ -178,12 +182,13 @@ Result<int> list_decisions(const Session& session, const Arguments& arguments) {
             state_rows(decision, session.council, session.names, session.name, 2, width);
     shown.push_back(decision_json(decision, session.council, session.names));
   }
-  if (text.empty()) text = arguments.has("all") ? "nothing has been decided\n" : "nothing is open\n";
+  if (text.empty())
+    text = arguments.has("all") ? tr("No proposals have been made.\n") : tr("No proposals are open.\n");
   text += strangers_rows(session, text);
   if (auto good = check_rules(session); !good) {
     session.shell.terminal().note(
-        "so far the members decide only who runs nodes; about institutions, banks, holidays, "
-        "periods and stops they decide from rules 2 on: `circula rules`");
+        tr("Under rules 1, members decide only on nodes. Proposals about institutions, banks, holidays, "
+           "parameters and emergency stops require rules 2: see `circula rules`."));
   }
   session.shell.answer("decisions", {{"decisions", std::move(shown)}}, text);
   return 0;
@@ -197,23 +202,24 @@ Result<int> show_decision(const Session& session, const Arguments& arguments) {
   if (auto read = read_proposal(session.client, session.council, session.name, *decision); !read) {
     if (read.error().code == Code::E_PROOF) return read.error();
     // Whoever is not on the chain yet may read what is decided, and cannot agree to it.
-    session.shell.terminal().note(session.shell.terminal().attention() +
-                                  " as the node tells it: " + read.error().detail);
+    session.shell.terminal().note(tr("{} Reported by the node, unverified: {}",
+                                     session.shell.terminal().attention(), read.error().detail));
   }
   const std::size_t width = session.shell.terminal().width();
   std::string text = sentence_rows(decision->text.change, {0, 2, width}) + "\n";
   if (!decision->text.meaning.empty()) text += sentence_rows(decision->text.meaning, {0, 2, width}) + "\n";
   const std::string by = session.name(decision->proposed_by);
-  text += strangers_rows(session, text + by) + "id       " + decision->id + "\nproposed " +
-          ledger::format_time_ms(decision->proposed_at_ms) + " by " + by + "\n" +
+  text += strangers_rows(session, text + by) + decision_row("id", decision->id, 0, width) +
+          decision_row(tr("proposed"), tr("{}, by {}", ledger::format_time_ms(decision->proposed_at_ms), by),
+                       0, width) +
           state_rows(*decision, session.council, session.names, session.name, 0, width);
   if (decision->is_open()) {
     const std::string id = decision->id.substr(0, 8);
     const std::string& own = session.home.settings.oid;
     if (!contains(decision->agreed, own))
-      text += "  agree:  " + session.shell.next_command({"decide", "agree", id}) + "\n";
+      text += tr("  To agree: {}\n", session.shell.next_command({"decide", "agree", id}));
     if (decision->demand.may_be_vetoed && contains(session.council.vetoers, own))
-      text += "  object: " + session.shell.next_command({"decide", "veto", id, "--reason", "…"}) + "\n";
+      text += tr("  To veto: {}\n", session.shell.next_command({"decide", "veto", id, "--reason", "…"}));
   }
   session.shell.answer("decision", decision_json(*decision, session.council, session.names), text);
   return 0;
@@ -227,7 +233,7 @@ Result<int> answer_decision(const Session& session, const Arguments& arguments, 
   if (operation == "veto") {
     const std::string reason = arguments.text("reason");
     if (reason.find_first_not_of(' ') == std::string::npos)
-      return error(Code::E_USAGE, "--reason says to everybody why you object: it cannot be empty");
+      return error(Code::E_USAGE, "--reason cannot be empty: a veto requires a public reason");
     fields["reason"] = reason;
   }
   const RecordInput input{
@@ -236,9 +242,9 @@ Result<int> answer_decision(const Session& session, const Arguments& arguments, 
   if (!drafted) return drafted.error();
   if (auto good = check_forecast(drafted->dry_run); !good) {
     if (good.error().code != Code::E_TOO_SOON) return good.error();
-    return error(Code::E_TOO_SOON,
-                 "it counts " + earliest_text(session.names, session.council, decision->demand,
-                                              decision->agreed, decision->window_ends_ms));
+    return error(Code::E_TOO_SOON, fmt::format("the proposal cannot take effect yet: {}",
+                                               earliest_text(session.names, session.council, decision->demand,
+                                                             decision->agreed, decision->window_ends_ms)));
   }
   if (auto shown = show_decisions(session.shell, session.client, session.home, drafted->draft); !shown)
     return shown.error();
@@ -265,133 +271,141 @@ Result<int> draft_proposal(Shell& shell, const Arguments& arguments) {
   return in_session(shell, [&](const Session& session) { return propose(session, arguments, make); });
 }
 
-constexpr Option kSigner{"--signer", "ORG", "Whose officers sign, beside the author's", Take::kList};
-constexpr Option kDryRun{"--dry-run", "", "Only say what it would come to", Take::kFlag};
-constexpr Option kOutput{"-o,--output", "FILE", "The draft (default: decision.draft.json)"};
-constexpr Option kHeir{"--successor", "ORG", "Takes over its members, or its titles and applications"};
-constexpr Option kId{"ID", "", "As `decide list` shows it, or the record that proposed it", Take::kValue,
+constexpr Option kSigner{"--signer", "ORG", "Add an officer of ORG as a signer", Take::kList};
+constexpr Option kDryRun{"--dry-run", "", "Preview the proposal without writing a draft", Take::kFlag};
+constexpr Option kOutput{"-o,--output", "FILE", "Write the draft to FILE (default: decision.draft.json)"};
+constexpr Option kHeir{"--successor", "ORG",
+                       "Transfer the institution's members, titles and applications to ORG"};
+constexpr Option kId{"ID", "", "Id from `decide list`, or the id of the proposing record", Take::kValue,
                      true};
 
 constexpr Option kAdmitOptions[] = {
-    {"MEMBER", "", "What `circula org init` wrote for others: member.json", Take::kValue, true},
+    {"MEMBER", "", "The institution's member.json, from `circula org init`", Take::kValue, true},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kStandingOptions[] = {
-    {"ORG", "", "@alias or oid", Take::kValue, true},
-    {"--kind", "KINDS", "All kinds that it is to have, with commas", Take::kList},
-    {"--region", "CODE", "GB/T 2260; '' for the whole country"},
-    {"--industry", "CODE", "GB/T 4754; '' for all"},
-    {"--registrar-code", "CODE", "Opens the numbers of its certificates"},
+    {"ORG", "", "Organisation (@alias or oid)", Take::kValue, true},
+    {"--kind", "KINDS", "Replace the institution's roles with this comma-separated list", Take::kList},
+    {"--region", "CODE", "Region code (GB/T 2260), or '' for the whole country"},
+    {"--industry", "CODE", "Industry code (GB/T 4754), or '' for all industries"},
+    {"--registrar-code", "CODE", "Prefix of the registrar's certificate numbers"},
     kHeir,
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kReleaseOptions[] = {
-    {"ORG", "", "@alias or oid", Take::kValue, true}, kHeir, kSigner, kDryRun, kOutput};
+    {"ORG", "", "Organisation (@alias or oid)", Take::kValue, true}, kHeir, kSigner, kDryRun, kOutput};
 constexpr Option kBankOptions[] = {
-    {"EXCHANGE", "", "Whose customers' money it is: a name of the home, or an oid", Take::kValue, true},
-    {"CURRENCY", "", "Such as CNY", Take::kValue, true},
-    {"BANK", "", "Keeps the money from then on", Take::kValue, true},
+    {"EXCHANGE", "", "Exchange (alias or oid)", Take::kValue, true},
+    {"CURRENCY", "", "Currency code, such as CNY", Take::kValue, true},
+    {"BANK", "", "New settlement bank (alias or oid)", Take::kValue, true},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kHolidaysOptions[] = {
-    {"YEAR", "", "The present or a coming one", Take::kValue, true},
-    {"DATES", "", "All weekdays without work, 2027-01-01,2027-02-05/2027-02-11; or none", Take::kList},
-    {"--workdays", "DATES", "All weekend days with work; or none", Take::kList},
+    {"YEAR", "", "Current or future year", Take::kValue, true},
+    {"DATES", "", "All weekday holidays, such as 2027-01-01,2027-02-05/2027-02-11, or `none`", Take::kList},
+    {"--workdays", "DATES", "All working days that fall on weekends, or `none`", Take::kList},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kParameterOptions[] = {
-    {"NAME", "", "notice, veto-window, key-recovery, activation-lead, stop-max, two-finance-above",
+    {"NAME", "",
+     "Parameter: notice, veto-window, key-recovery, activation-lead, stop-max, two-finance-above, "
+     "title-accept, title-examine, title-answer, title-length or title-renewal",
      Take::kValue, true},
-    {"VALUE", "", "Such as 72h, 7 (working days), 2000000.00 CNY", Take::kValue, true},
-    {"UNIT", "", "When it stands apart"},
+    {"VALUE", "", "New value, such as 72h, 7 (working days) or 2000000.00 CNY", Take::kValue, true},
+    {"UNIT", "", "Unit, if it is not part of VALUE"},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kCurrencyOptions[] = {
-    {"CODE", "", "Of ISO 4217", Take::kValue, true},
-    {"--decimals", "N", "0 to 4", Take::kValue, true},
+    {"CODE", "", "Currency code (ISO 4217)", Take::kValue, true},
+    {"--decimals", "N", "Number of decimal places, 0 to 4", Take::kValue, true},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kRegionOptions[] = {
-    {"CODE", "", "GB/T 2260", Take::kValue, true},
-    {"--within", "CODE", "The region that it is a part of, too", Take::kValue, true},
+    {"CODE", "", "Region code (GB/T 2260)", Take::kValue, true},
+    {"--within", "CODE", "Code of the additional parent region", Take::kValue, true},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kStopOptions[] = {
-    {"TYPE", "", "Name or number of the records: HOLD or 19", Take::kValue, true},
-    {"--for", "TIME", "Such as 12h (default: as long as the chain allows)"},
+    {"TYPE", "", "Record type, by name or number, such as HOLD or 19", Take::kValue, true},
+    {"--for", "TIME", "Duration, such as 12h (default: the chain's maximum)"},
     kSigner,
     kDryRun,
     kOutput,
 };
 constexpr Option kResumeOptions[] = {
-    {"TYPE", "", "Name or number of the records", Take::kValue, true}, kSigner, kDryRun, kOutput};
-constexpr Option kListOptions[] = {{"--all", "", "Also what has ended", Take::kFlag}};
+    {"TYPE", "", "Record type, by name or number, such as HOLD or 19", Take::kValue, true},
+    kSigner,
+    kDryRun,
+    kOutput};
+constexpr Option kListOptions[] = {{"--all", "", "Include closed proposals", Take::kFlag}};
 constexpr Option kIdOptions[] = {kId};
-constexpr Option kVetoOptions[] = {kId, {"--reason", "TEXT", "Public", Take::kValue, true}};
+constexpr Option kVetoOptions[] = {
+    kId, {"--reason", "TEXT", "Give the reason, which is public", Take::kValue, true}};
 
 constexpr std::string_view kHowItGoes =
-    "Each officer signs with `circula sign FILE --submit`: the last signature sends it. Two thirds of the\n"
-    "voters agree, and regulators with a veto have some time to object. Without --signer the officers are\n"
-    "chosen that are enough; who has not signed may agree later: `circula decide agree`.";
+    "Writes a draft. Each officer runs `circula sign FILE --submit`, and the last signature submits it. Two "
+    "thirds of the voters must agree, and regulators of the whole chain may veto during the veto window. "
+    "Without --signer, enough signers are chosen automatically. Other members can agree later with `circula "
+    "decide agree`. Requires rules 2.";
 constexpr std::string_view kHowStopsGo =
-    "Half of the voters and a regulator agree, and it counts at once. Each officer signs with `circula sign\n"
-    "FILE --submit`: the last signature sends it.";
+    "Takes effect as soon as half of the voters and a regulator agree. Each officer runs `circula sign FILE "
+    "--submit`, and the last signature submits the draft. Requires rules 2.";
 
 const Command kDecideCommands[] = {
-    {"decide list", "What is open: who has agreed, who is missing, when it counts", kListOptions,
-     &with_session<list_decisions>, "--all"},
-    {"decide show", "Explain a decision", kIdOptions, &with_session<show_decision>, "4f0c1a2b"},
-    {"decide agree", "Agree to a decision; of a regulator: have no objection", kIdOptions,
+    {"decide list", "List open proposals and their approvals", kListOptions, &with_session<list_decisions>,
+     "--all"},
+    {"decide show", "Show a proposal and its status", kIdOptions, &with_session<show_decision>, "4f0c1a2b"},
+    {"decide agree", "Agree to a proposal, or waive a regulator's veto", kIdOptions,
      &with_session<[](const Session& session, const Arguments& arguments) {
        return answer_decision(session, arguments, "vote");
      }>,
      "4f0c1a2b"},
-    {"decide veto", "Object to a decision, as a regulator of the whole chain: it ends", kVetoOptions,
+    {"decide veto", "Veto a proposal (regulator of the whole chain)", kVetoOptions,
      &with_session<[](const Session& session, const Arguments& arguments) {
        return answer_decision(session, arguments, "veto");
      }>,
      "4f0c1a2b --reason 'no contract with the bank'"},
-    {"decide enact", "Carry out what enough have agreed to", kIdOptions,
+    {"decide enact", "Enact an approved proposal after its veto window", kIdOptions,
      &with_session<[](const Session& session, const Arguments& arguments) {
        return answer_decision(session, arguments, "enact");
      }>,
      "4f0c1a2b"},
-    {"decide admit", "An institution joins the chain", kAdmitOptions, &draft_proposal<propose_admission>,
+    {"decide admit", "Propose admitting an institution", kAdmitOptions, &draft_proposal<propose_admission>,
      "registrar.member.json -o admit.json", kHowItGoes},
-    {"decide standing", "Change what an institution is, and for which region and industry", kStandingOptions,
+    {"decide standing", "Propose changing an institution's roles or scope", kStandingOptions,
      &draft_proposal<propose_standing>,
      "@harbour --kind registrar,arbitrator --region 35 --registrar-code FJ", kHowItGoes},
-    {"decide release", "An institution leaves the chain", kReleaseOptions, &draft_proposal<propose_release>,
-     "@harbour --successor @river", kHowItGoes},
-    {"decide bank", "Appoint or replace the settlement bank of an exchange for a currency", kBankOptions,
+    {"decide release", "Propose that an institution leave the chain", kReleaseOptions,
+     &draft_proposal<propose_release>, "@harbour --successor @river", kHowItGoes},
+    {"decide bank", "Propose an exchange's settlement bank for a currency", kBankOptions,
      &draft_proposal<propose_bank>, "exchange-a CNY bank-02 -o bank.json", kHowItGoes},
-    {"decide holidays", "Which days of a year count as working days", kHolidaysOptions,
+    {"decide holidays", "Propose a year's holidays and working days", kHolidaysOptions,
      &draft_proposal<propose_holidays>,
      "2027 2027-01-01,2027-02-05/2027-02-11 --workdays 2027-02-20 -o h.json", kHowItGoes},
-    {"decide parameter", "Change a period or limit of the chain", kParameterOptions,
+    {"decide parameter", "Propose changing a time limit or threshold", kParameterOptions,
      &draft_proposal<propose_parameter>, "veto-window 72h", kHowItGoes},
-    {"decide currency", "Add a currency that the program does not know", kCurrencyOptions,
-     &draft_proposal<propose_currency>, "XYZ --decimals 2", kHowItGoes},
-    {"decide region", "Let a region count as a part of another one, too", kRegionOptions,
+    {"decide currency", "Propose adding a currency", kCurrencyOptions, &draft_proposal<propose_currency>,
+     "XYZ --decimals 2", kHowItGoes},
+    {"decide region", "Propose an additional parent for a region", kRegionOptions,
      &draft_proposal<propose_region>, "370116 --within 3712", kHowItGoes},
-    {"decide stop", "Stop a type of records for a while, in an emergency", kStopOptions,
-     &draft_proposal<propose_stop>, "HOLD --for 12h", kHowStopsGo},
-    {"decide resume", "Lift a stop before it ends", kResumeOptions, &draft_proposal<propose_resumption>,
-     "HOLD", kHowStopsGo},
+    {"decide stop", "Propose an emergency stop of a record type", kStopOptions, &draft_proposal<propose_stop>,
+     "HOLD --for 12h", kHowStopsGo},
+    {"decide resume", "Propose lifting an emergency stop early", kResumeOptions,
+     &draft_proposal<propose_resumption>, "HOLD", kHowStopsGo},
 };
 
 }  // namespace

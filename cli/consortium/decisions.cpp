@@ -1,11 +1,14 @@
 #include "cli/consortium/decisions.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/consortium/member_plan.h"
 #include "cli/records/drafting.h"
 #include "cli/records/proposing_record.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
@@ -93,7 +96,7 @@ Result<boost::json::object> try_to_enact(NodeClient& client, Names& names, const
   auto status = client.get("/v1/status");
   if (!status) return status.error();
   auto chain = crypto::fixed_from_hex<Digest>(text_at(*status, "chain_id"), "chain id");
-  if (!chain) return error(Code::E_FORMAT, "the node names no chain");
+  if (!chain) return error(Code::E_FORMAT, "the node returned no valid chain id");
   auto proposer = names.fields("org/" + decision.proposed_by);
   if (!proposer) return proposer.error();
   std::string officer;
@@ -102,7 +105,7 @@ Result<boost::json::object> try_to_enact(NodeClient& client, Names& names, const
       officer = text_at(object_in(key), "public_key");
   }
   const auto author = crypto::fixed_from_hex<PublicKey>(officer, "officer");
-  if (!author) return error(Code::E_FORMAT, decision.proposed_by + " has no officer");
+  if (!author) return error(Code::E_FORMAT, fmt::format("{} has no officer key", decision.proposed_by));
   proto::Record record;
   record.set_author(std::string(author->text()));
   record.set_created_at_ms(council.time_ms);
@@ -126,7 +129,7 @@ std::string_view status_text(Status status) {
 std::string when_text(const Decision& decision, const Council& council, Names& names) {
   std::string when = earliest_text(names, council, decision.demand, decision.agreed, decision.window_ends_ms);
   if (when != "at once") return when;
-  return "now: `circula decide enact " + decision.id.substr(0, 8) + "` carries it out";
+  return fmt::format("now: run `circula decide enact {}`", decision.id.substr(0, 8));
 }
 
 }  // namespace
@@ -151,9 +154,9 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
   const bool is_hex =
       std::ranges::all_of(id, [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
   if (id.size() < kDigitsMin || !is_hex)
-    return error(Code::E_USAGE,
-                 "a decision is named by the id that `circula decide list` shows, or its first " +
-                     std::to_string(kDigitsMin) + " digits, not \"" + text + "\"");
+    return error(Code::E_USAGE, fmt::format("invalid decision id \"{}\"; use at least the first {} digits of "
+                                            "an id from `circula decide list`",
+                                            text, kDigitsMin));
   auto all = all_decisions(client, council, name);
   if (!all) return all.error();
   std::vector<Decision*> found;
@@ -162,8 +165,9 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
   }
   if (found.size() == 1) return std::move(*found.front());
   if (found.empty())
-    return error(Code::E_NOT_FOUND, "no decision " + text + ": `circula decide list --all` shows them");
-  return error(Code::E_USAGE, "several decisions begin with " + text + ": type more of the id");
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("decision {} not found; see `circula decide list --all`", text));
+  return error(Code::E_USAGE, fmt::format("several decision ids begin with {}; give more digits", text));
 }
 
 Result<void> read_proposal(NodeClient& client, const Council& council, const NameOf& name,
@@ -195,32 +199,39 @@ Result<void> look_whether_outdated(NodeClient& client, Names& names, const Counc
   return {};
 }
 
+std::string decision_row(const std::string& label, const std::string& text, std::size_t margin,
+                         std::size_t width) {
+  constexpr std::size_t kLabelColumns = 9;
+  const std::size_t column = margin + kLabelColumns;
+  return std::string(margin, ' ') + align_left(label, kLabelColumns) +
+         sentence_rows(text, {column, column, width}) + "\n";
+}
+
 std::string state_rows(const Decision& decision, const Council& council, Names& names, const NameOf& name,
                        std::size_t margin, std::size_t width) {
   std::string rows;
   const auto add = [&](const std::string& head, const std::string& text) {
-    const std::string begin = std::string(margin, ' ') + head;
-    rows += begin + sentence_rows(text, {begin.size(), begin.size(), width}) + "\n";
+    rows += decision_row(head, text, margin, width);
   };
-  add("agreed   ", decision.agreed.empty() ? "nobody" : names_text(names, decision.agreed));
+  add(tr("agreed"), decision.agreed.empty() ? tr("nobody") : names_text(names, decision.agreed));
   switch (decision.status) {
     case Status::kOpen: {
       const Missing absent = missing(names, council, decision.demand, decision.agreed);
-      if (!absent.empty()) add("missing  ", missing_text(absent, names));
-      add("counts   ", when_text(decision, council, names));
+      if (!absent.empty()) add(tr("missing"), missing_text(absent, names));
+      add(tr("when"), translated(when_text(decision, council, names)));
       break;
     }
     case Status::kEnacted:
-      add("counts   ", "it has been carried out");
+      add(tr("status"), tr("enacted"));
       break;
     case Status::kVetoed:
-      add("ended    ", name(decision.vetoed_by) + " has objected: " + decision.why);
+      add(tr("status"), tr("vetoed by {}: {}", name(decision.vetoed_by), decision.why));
       break;
     case Status::kExpired:
-      add("ended    ", "not enough agreed in time; propose it again");
+      add(tr("status"), tr("expired without enough approvals; propose it again"));
       break;
     case Status::kOutdated:
-      add("ended    ", "it cannot count any more: " + decision.why);
+      add(tr("status"), tr("can no longer take effect: {}", decision.why));
       break;
   }
   return rows;

@@ -55,4 +55,8 @@ struct Decision {
 [[nodiscard]] boost::json::object decision_json(const Decision& decision, const Council& council,
                                                 Names& names);
 
+// A labelled row that lines up with state_rows().
+[[nodiscard]] std::string decision_row(const std::string& label, const std::string& text, std::size_t margin,
+                                       std::size_t width);
+
 }  // namespace circula::cli

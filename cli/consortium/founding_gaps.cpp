@@ -1,5 +1,6 @@
 #include "cli/consortium/founding_gaps.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <map>
 
@@ -45,10 +46,10 @@ class Gaps {
 
   void look_at_registrars() {
     const auto registrars = all_of(proto::ORG_KIND_REGISTRAR);
-    if (registrars.empty()) add("Nobody can certify anything: there is no registrar", kAdmit);
+    if (registrars.empty()) add("No certificate can be issued: there is no registrar", kAdmit);
     for (const auto* registrar : registrars) {
       if (registrar->registrar_code().empty())
-        add(name(*registrar) + " cannot issue certificates: it has no registrar code",
+        add(fmt::format("{} cannot issue certificates: it has no registrar code", name(*registrar)),
             "decide standing ORG --registrar-code CODE");
     }
   }
@@ -57,15 +58,15 @@ class Gaps {
     for (const auto* exchange : exchanges) {
       // Its deals are numbered by it, or by a part of its organisation code.
       if (exchange->oid().starts_with("lei:") && exchange->registrar_code().empty())
-        add("Nothing can be traded at " + name(*exchange) +
-                ": its organisation code is an LEI, and it has no "
-                "code of its own for the numbers of deals",
+        add(fmt::format("Nothing can be traded at {}: an exchange identified by an LEI needs a registrar "
+                        "code to number its deals",
+                        name(*exchange)),
             "decide standing ORG --registrar-code CODE");
     }
     if (exchanges.size() == 1)
-      add("If " + name(*exchanges.front()) +
-              " loses its last officer key, nobody can vouch for a new one: that "
-              "takes a second exchange",
+      add(fmt::format("If {} loses its last officer key, the key cannot be replaced: recovery requires a "
+                      "second exchange",
+                      name(*exchanges.front())),
           kAdmit);
   }
   void look_at_banks() {
@@ -77,25 +78,25 @@ class Gaps {
     }
     for (const auto* exchange : all_of(proto::ORG_KIND_EXCHANGE)) {
       if (std::ranges::find(banks, exchange->oid(), &proto::SettlementBank::exchange) == banks.end())
-        add("No deal can be settled at " + name(*exchange) + ": it has no settlement bank", kAppoint);
+        add(fmt::format("No deal can be settled at {}: it has no settlement bank", name(*exchange)),
+            kAppoint);
     }
   }
   void look_at_others() {
     if (all_of(proto::ORG_KIND_ARBITRATOR).empty())
-      add("No contract can be signed: each names an arbitrator, and there is none", kAdmit);
+      add("No contract can be signed: there is no arbitrator", kAdmit);
     const auto may_object = [](const proto::GenesisOrganisation& organisation) {
       return ledger::may_veto(organisation.kinds(), organisation.profile().region(),
                               organisation.profile().industry());
     };
     if (std::ranges::none_of(genesis_.organisations(), may_object))
-      add("Nobody can object to what the voters decide, so it counts at once: there is no regulator of all "
-          "regions and "
+      add("Decisions take effect at once and cannot be vetoed: no regulator covers all regions and "
           "industries",
           kAdmit);
     if (all_of(proto::ORG_KIND_REGULATOR).empty())
-      add("No type of records can be stopped in an emergency: that takes a regulator", kAdmit);
+      add("No record type can be stopped in an emergency: there is no regulator", kAdmit);
     if (all_of(proto::ORG_KIND_AUDITOR).empty())
-      add("Nobody may read the whole ledger to audit it: there is no auditor", kAdmit);
+      add("The whole ledger cannot be audited: there is no auditor", kAdmit);
   }
   void look_at_calendar() {
     const std::int32_t year =
@@ -105,8 +106,7 @@ class Gaps {
         return ledger::civil_date(static_cast<ledger::DayNumber>(day)).year == wanted;
       });
       if (!has_holidays)
-        add("Working days of " + std::to_string(wanted) +
-                " are all from Monday to Friday: it has no holidays",
+        add(fmt::format("Every weekday of {} is a working day: no holidays are set", wanted),
             "decide holidays YEAR DATES");
     }
   }
@@ -114,8 +114,10 @@ class Gaps {
     const std::uint32_t voters = ledger::voter_count(genesis_.configuration());
     const std::uint32_t needed = ledger::finality_quorum(voters, genesis_.parameters().finality_extra());
     if (voters < 4)
-      add("Nothing becomes final while " + std::string(needed == voters ? "one voter is" : "two voters are") +
-              " away, and none may lie; four voters stand one that fails or lies",
+      add(needed == voters ? "Finality stops if one voter is down, and no Byzantine fault is tolerated; four "
+                             "voters tolerate one faulty node"
+                           : "Finality stops if two voters are down, and no Byzantine fault is tolerated; "
+                             "four voters tolerate one faulty node",
           "voter add INVITE --vote");
     std::map<std::string, std::uint32_t> nodes;
     for (const auto& member : genesis_.configuration().members()) {
@@ -124,8 +126,7 @@ class Gaps {
     for (const auto& organisation : genesis_.organisations()) {
       const std::uint32_t own = nodes[organisation.oid()];
       if (own < 2 || own <= voters - needed) continue;  // fewer than a third
-      add("Without " + name(organisation) + " nothing becomes final: it runs " + std::to_string(own) +
-              " of " + std::to_string(voters) + " voters",
+      add(fmt::format("Finality depends on {}: it runs {} of {} voters", name(organisation), own, voters),
           "voter add INVITE --vote");
     }
   }

@@ -2,6 +2,7 @@
 // signs the draft between the two (sign_command.cpp).
 //
 // The draft is a genesis file with the signatures so far, so that it can travel, and be merged, in any order.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
@@ -9,7 +10,9 @@
 #include "cli/consortium/founding_gaps.h"
 #include "cli/consortium/node_setup.h"
 #include "cli/records/genesis_view.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/member.h"
 #include "cli/shell/quoted_text.h"
@@ -72,8 +75,9 @@ Result<const NamedMember*> find_member(const std::vector<NamedMember>& members, 
     known.insert(known.end(), member.names.begin(), member.names.end());
     there += (there.empty() ? "" : ", ") + member.names.front();
   }
-  return error(Code::E_NOT_FOUND, "no member file is called \"" + wanted + "\"" +
-                                      ledger::nearest_name_hint(wanted, known) + "; there are " + there);
+  return error(Code::E_NOT_FOUND,
+               fmt::format("no member file matches \"{}\" (available: {})", wanted, there) +
+                   ledger::nearest_name_hint(wanted, known));
 }
 
 Result<void> add_nodes(const std::vector<NamedMember>& members, const std::vector<std::string>& wanted,
@@ -83,9 +87,10 @@ Result<void> add_nodes(const std::vector<NamedMember>& members, const std::vecto
     if (!found) return found.error();
     const MemberFile& member = (*found)->member;
     if (member.address.empty()) {
-      return error(Code::E_USAGE,
-                   name + " gave no address for its node: `circula org init --address`, or \"address\" in " +
-                       (*found)->path);
+      return error(
+          Code::E_USAGE,
+          fmt::format("{} has no node address; use `circula org init --address`, or set \"address\" in {}",
+                      name, (*found)->path));
     }
     const auto address = node::parse_host_port(member.address, "node.address");
     if (!address)
@@ -111,8 +116,8 @@ std::vector<std::string> doubtful_addresses(const proto::Genesis& genesis) {
   for (const proto::AddressHint& hint : genesis.addresses()) {
     const auto [other, is_new] = first.emplace(hint.address(), hint.node_id());
     if (!is_new)
-      doubts.push_back("nodes " + std::to_string(other->second) + " and " + std::to_string(hint.node_id()) +
-                       " have the same address, " + hint.address());
+      doubts.push_back(
+          tr("nodes {} and {} have the same address, {}", other->second, hint.node_id(), hint.address()));
     if (hint.address().starts_with("127.") || hint.address().starts_with("[::1]") ||
         hint.address().starts_with("localhost:"))
       on_loopback += (on_loopback.empty() ? "" : ", ") + std::to_string(hint.node_id());
@@ -120,8 +125,7 @@ std::vector<std::string> doubtful_addresses(const proto::Genesis& genesis) {
       ++elsewhere;
   }
   if (!on_loopback.empty() && elsewhere > 0)
-    doubts.push_back("the address of node " + on_loopback +
-                     " leads back to the machine that calls it: nodes elsewhere do not find it");
+    doubts.push_back(tr("other machines cannot reach the loopback address of these nodes: {}", on_loopback));
   return doubts;
 }
 
@@ -133,7 +137,8 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
     const auto equals = text.find('=');
     const auto slash = text.rfind('/');
     if (equals == std::string::npos || slash == std::string::npos || slash < equals) {
-      return error(Code::E_USAGE, "--settlement-bank EXCHANGE=BANK/CCY, not \"" + text + "\"");
+      return error(Code::E_USAGE,
+                   fmt::format("--settlement-bank must have the form EXCHANGE=BANK/CCY, not \"{}\"", text));
     }
     auto exchange = find_member(members, text.substr(0, equals));
     if (!exchange) return exchange.error();
@@ -141,8 +146,8 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
     if (!bank) return bank.error();
     const std::pair venue((*exchange)->member.organisation.oid(), text.substr(slash + 1));
     if (!banks.emplace(venue, (*bank)->member.organisation.oid()).second)
-      return error(Code::E_USAGE,
-                   "two settlement banks of " + text.substr(0, equals) + " for " + venue.second);
+      return error(Code::E_USAGE, fmt::format("{} has two settlement banks for {}; specify only one",
+                                              text.substr(0, equals), venue.second));
   }
   for (const auto& [venue, bank] : banks) {
     proto::SettlementBank& appointed = *genesis.add_settlement_banks();
@@ -156,11 +161,11 @@ Result<void> add_settlement_banks(const std::vector<NamedMember>& members,
 Result<std::uint64_t> founding_time_ms(const Arguments& arguments, proto::Clock clock) {
   if (arguments.has("time")) {
     if (clock != proto::CLOCK_SCRIPTED) {
-      return error(Code::E_USAGE, "--time is for scripted chains; a wall clock begins now");
+      return error(Code::E_USAGE, "--time requires --clock scripted");
     }
     auto time = time_option(arguments, "time");
     if (!time) return time.error();
-    if (*time < 0) return error(Code::E_USAGE, "--time is before 1970 in UTC");
+    if (*time < 0) return error(Code::E_USAGE, "--time must not be before 1970 (UTC)");
     return static_cast<std::uint64_t>(*time) * 1000;
   }
   return node::wall_ms();
@@ -173,7 +178,8 @@ Result<std::string> origin_of(const Arguments& arguments, const proto::Genesis& 
       genesis.profile() == proto::PROFILE_REHEARSAL || genesis.clock() == proto::CLOCK_SCRIPTED;
   std::string origin = arguments.text("origin");
   if (origin.empty()) {
-    if (!rehearsal) return error(Code::E_USAGE, "--origin is needed: a name such as ledger.example.org/main");
+    if (!rehearsal)
+      return error(Code::E_USAGE, "a production chain requires --origin, such as ledger.example.org/main");
     origin = "circula.invalid/" + crypto::to_hex(crypto::random_fixed<crypto::ShortId>().view()).substr(0, 8);
   }
   if (rehearsal && origin.find(kMark) == std::string::npos) origin += "/" + std::string(kMark);
@@ -187,7 +193,8 @@ Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::str
   for (const std::string& text : arguments.list(option)) {
     const auto range = parse_days(text);
     if (!range) return error(Code::E_USAGE, "--" + std::string(option) + ": " + range.error().detail);
-    if (range->first < 0) return error(Code::E_USAGE, "--" + std::string(option) + ": days from 1970 on");
+    if (range->first < 0)
+      return error(Code::E_USAGE, fmt::format("the dates in --{} must not be before 1970", option));
     for (ledger::DayNumber day = range->first; day <= range->last; ++day) {
       const bool is_weekday = ledger::WorkCalendar().is_working_day(day);
       if (range->first == range->last || is_weekday == (option == "holidays")) days.insert(day);
@@ -211,11 +218,11 @@ Result<void> choose_rules(const Arguments& arguments, proto::Genesis& genesis) {
   auto number = arguments.number("rules", ledger::kProductionRules);
   if (!number) return number.error();
   if (*number == 0 || *number > ledger::kNewestRules)
-    return error(Code::E_USAGE, "--rules is 1 to " + std::to_string(ledger::kNewestRules) + ", not " +
-                                    std::to_string(*number));
-  if (!ledger::are_rules_approved(genesis, *number))
     return error(Code::E_USAGE,
-                 ledger::unapproved_rules_text(*number) + "; omit --rules, or add --profile rehearsal");
+                 fmt::format("--rules must be 1 to {}, not {}", ledger::kNewestRules, *number));
+  if (!ledger::are_rules_approved(genesis, *number))
+    return error(Code::E_USAGE, fmt::format("{}; omit --rules, or add --profile rehearsal",
+                                            ledger::unapproved_rules_text(*number)));
   genesis.set_rules(static_cast<std::uint32_t>(*number));
   if (*number > 1)
     *genesis.mutable_configuration()->mutable_rules() = ledger::founding_rules(genesis.rules());
@@ -226,9 +233,10 @@ Result<void> add_terms(const Arguments& arguments, proto::Genesis& genesis) {
   const std::string profile = arguments.text("profile", "production");
   const std::string clock = arguments.text("clock", "wall");
   if (profile != "production" && profile != "rehearsal")
-    return error(Code::E_USAGE, "--profile is production or rehearsal, not \"" + profile + "\"");
+    return error(Code::E_USAGE,
+                 fmt::format("--profile must be production or rehearsal, not \"{}\"", profile));
   if (clock != "wall" && clock != "scripted")
-    return error(Code::E_USAGE, "--clock is wall or scripted, not \"" + clock + "\"");
+    return error(Code::E_USAGE, fmt::format("--clock must be wall or scripted, not \"{}\"", clock));
   genesis.set_format(ledger::kFormatVersion);
   genesis.set_profile(profile == "production" ? proto::PROFILE_PRODUCTION : proto::PROFILE_REHEARSAL);
   genesis.set_clock(clock == "wall" ? proto::CLOCK_WALL : proto::CLOCK_SCRIPTED);
@@ -276,8 +284,9 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
     const auto first = std::ranges::find(*members, organisation.oid(), [](const NamedMember& other) {
       return other.member.organisation.oid();
     });
-    return error(Code::E_USAGE, first->path + " and " + member.path + " are both of " + organisation.oid() +
-                                    ", " + quoted_text(organisation.profile().name()) + ": leave one out");
+    return error(Code::E_USAGE,
+                 fmt::format("{} and {} both describe {} ({}); omit one of them", first->path, member.path,
+                             organisation.oid(), quoted_text(organisation.profile().name())));
   }
   for (const auto& [oid, organisation] : by_oid) *message.add_organisations() = *organisation;
   auto genesis = ledger::Genesis::decode(ledger::serialise_canonical(message));
@@ -298,34 +307,33 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
   std::string gap_rows;
   for (const Gap& gap : founding_gaps(genesis->message())) {
     const std::string decision = "circula " + std::string(gap.decision);
-    gap_rows +=
-        "  " + sentence_rows(gap.what, {2, 2, shell.terminal().width()}) + "\n      " + decision + "\n";
+    gap_rows += "  " + sentence_rows(translated(gap.what), {2, 2, shell.terminal().width()}) + "\n      " +
+                decision + "\n";
     gaps.push_back(boost::json::object{{"what", gap.what}, {"decision", decision}});
   }
   if (!gap_rows.empty()) {
-    gap_rows = "\nwhat this consortium cannot do yet, and which decision changes that\n" + gap_rows;
-    const std::string comes = "`circula decide` comes with rules 2, ";
+    gap_rows = tr("\nLimitations of this consortium, and the commands that remove them\n") + gap_rows;
+
     if (ledger::is_production(genesis->message()))
       gap_rows += "  " +
-                  advice_rows(comes +
-                                  "which are not approved for production chains: include every institution "
-                                  "that you need in the genesis",
+                  advice_rows(tr("`circula decide` requires rules 2, which are not approved for production "
+                                 "chains: include every institution that you need in the genesis"),
                               {2, 2, shell.terminal().width()}) +
                   "\n";
     else if (genesis->message().rules() == 1)
-      gap_rows += "  " + comes + "and `circula rules` shows how the chain gets there\n";
+      gap_rows += tr("  `circula decide` requires rules 2: see `circula rules` for the upgrade\n");
   }
   for (const std::string& doubt : doubtful_addresses(genesis->message()))
     shell.terminal().complain(shell.terminal().attention() + " " + doubt + "\n");
-  std::string next = "\n" + *path + ": each founder signs it, one after the other or each a copy\n  " +
-                     shell.terminal().command({"sign", *path}) + "\n";
+  std::string next = tr("\n{}: each founder must sign this file or a copy of it\n  {}\n", *path,
+                        shell.terminal().command({"sign", *path}));
   shell.answer("genesis_draft",
                {{"draft", *path},
                 {"chain_id", crypto::to_hex(genesis->chain_id().view())},
                 {"fingerprint", genesis->fingerprint()},
                 {"founders", std::move(founders)},
                 {"gaps", std::move(gaps)}},
-               "members, by the fingerprint of their files\n" + text + "\n" +
+               tr("Fingerprints of the member files\n") + text + "\n" +
                    genesis_summary(*genesis, shell.terminal().width()) + gap_rows + next);
   return 0;
 }
@@ -347,7 +355,7 @@ Result<std::optional<NodeReady>> set_up_own_node(Shell& shell, const ledger::Gen
 Result<int> finish(Shell& shell, const Arguments& arguments) {
   // A chain is founded once: a mistyped home would leave this founder without its node.
   if (auto home = shell.home(); arguments.has("home") && home && !exists(home->directory))
-    return error(Code::E_NOT_FOUND, "there is no home " + home->directory);
+    return error(Code::E_NOT_FOUND, fmt::format("the home {} does not exist", home->directory));
   ledger::GenesisFile all;
   for (const std::string& path : arguments.list("DRAFT")) {
     auto text = read_text(path);
@@ -355,7 +363,7 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
     auto file = ledger::read_genesis_file(*text);
     if (!file) return error(file.error().code, path + ": " + file.error().detail, file.error().field);
     if (!all.genesis.empty() && file->genesis != all.genesis)
-      return error(Code::E_DRAFT, path + " is a draft of another genesis");
+      return error(Code::E_DRAFT, fmt::format("{} is a draft of another genesis", path));
     all.genesis = file->genesis;
     all.signatures.insert(file->signatures.begin(), file->signatures.end());
   }
@@ -365,20 +373,20 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("output", "genesis.json");
   const std::string policy = ledger::parent_directory(path) + "/policy.txt";
   if (exists(path))
-    return error(Code::E_FILE, path + " is there already; a chain is founded once. `circula node join " +
-                                   path + "` begins with it");
+    return error(Code::E_FILE,
+                 fmt::format("{} already exists; to start a node on that chain, run `circula node join {}`",
+                             path, path));
   if (auto written = write_text_once(policy, ledger::policy_file(*genesis)); !written) return written.error();
   if (auto written = write_text(path, ledger::write_genesis_file(all)); !written) return written.error();
   const std::string id = crypto::to_hex(genesis->chain_id().view());
-  std::string next = "\nevery other founder gets " + path +
-                     ", and starts its node with it: " + shell.terminal().command({"node", "join", path}) +
-                     "\n";
+  std::string next = tr("\nSend {} to the other founders. Each starts its node with: {}\n", path,
+                        shell.terminal().command({"node", "join", path}));
   const auto own = set_up_own_node(shell, all);
   if (!own)
-    shell.terminal().complain(shell.terminal().attention() +
-                              " the files of this home's node were not made: " + own.error().detail + "\n");
+    shell.terminal().complain(tr("{} Cannot create the files of this home's node: {}\n",
+                                 shell.terminal().attention(), own.error().detail));
   else if (*own)
-    next = "\n" + (*own)->text + "  start it    " + shell.next_command({"node", "run"}) + "\n" + next;
+    next = "\n" + (*own)->text + tr("  Start the node: {}\n", shell.next_command({"node", "run"})) + next;
   shell.answer("genesis",
                {{"genesis", path},
                 {"policy", policy},
@@ -386,40 +394,42 @@ Result<int> finish(Shell& shell, const Arguments& arguments) {
                 {"fingerprint", genesis->fingerprint()},
                 {"origin", genesis->message().origin()},
                 {"config", own && *own ? (*own)->config : ""}},
-               "chain        " + id + "\nfingerprint  " + genesis->fingerprint() +
-                   " (compare it by telephone)\ngenesis      " + path + "\npolicy       " + policy +
-                   " (for everybody who verifies)\n" + next);
+               aligned_rows({{tr("chain"), id},
+                             {tr("fingerprint"), tr("{} (compare it by telephone)", genesis->fingerprint())},
+                             {tr("genesis"), path},
+                             {tr("policy"), tr("{} (needed to verify proofs)", policy)}},
+                            0) +
+                   next);
   return 0;
 }
 
 constexpr Option kAssembleOptions[] = {
-    {"MEMBER", "", "member.json files of all organisations", Take::kList, true},
-    {"--voters", "NAMES", "Who runs a voting node, in the order of the node ids", Take::kList, true},
-    {"--learners", "NAMES", "Who runs a node that does not vote", Take::kList},
-    {"--settlement-bank", "BANK", "EXCHANGE=BANK/CCY: the bank keeps the money of the exchange's customers",
-     Take::kList},
-    {"--profile", "PROFILE", "production (default) or rehearsal: the waiting periods"},
-    {"--clock", "CLOCK", "wall (default) or scripted"},
-    {"--origin", "NAME", "The log's name, a URL without scheme"},
-    {"--time", "TIME", "Of a scripted chain: the time of its genesis"},
-    {"--finality-extra", "N", "Cosignatures above the quorum"},
-    {"--rules", "N", "Of execution: 1 (default), or 2 for scripted and rehearsal chains"},
-    {"--holidays", "DATES", "Weekdays without work, 2026-05-01,2026-10-01/2026-10-07", Take::kList},
-    {"--workdays", "DATES", "Weekend days with work", Take::kList},
-    {"--generated-keys", "", "Mark that keys come from a seed: never for production", Take::kFlag},
-    {"-o,--output", "FILE", "Default: genesis.draft.json"},
+    {"MEMBER", "", "The member.json file of each organisation", Take::kList, true},
+    {"--voters", "NAMES", "Members that run voters, in order of node id", Take::kList, true},
+    {"--learners", "NAMES", "Members that run learners", Take::kList},
+    {"--settlement-bank", "BANK", "Appoint an exchange's settlement bank, as EXCHANGE=BANK/CCY", Take::kList},
+    {"--profile", "PROFILE", "Use the waiting periods for production (default) or rehearsal"},
+    {"--clock", "CLOCK", "Ledger clock: wall (real time, the default) or scripted (advances on command)"},
+    {"--origin", "NAME", "Name the chain, as a URL without a scheme"},
+    {"--time", "TIME", "Start a scripted clock at TIME"},
+    {"--finality-extra", "N", "Require N cosignatures beyond the quorum"},
+    {"--rules", "N", "Rules version: 1 (default), or 2 for scripted and rehearsal chains"},
+    {"--holidays", "DATES", "Weekday holidays, such as 2026-05-01,2026-10-01/2026-10-07", Take::kList},
+    {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},
+    {"--generated-keys", "", "Mark the keys as generated from a seed (never for production)", Take::kFlag},
+    {"-o,--output", "FILE", "Write the draft to FILE (default: genesis.draft.json)"},
 };
 constexpr Option kFinishOptions[] = {
-    {"DRAFT", "", "The draft, or the drafts that founders signed apart", Take::kList, true},
-    {"-o,--output", "FILE", "Default: genesis.json; policy.txt is written beside it"},
+    {"DRAFT", "", "Signed draft, or the founders' separately signed copies", Take::kList, true},
+    {"-o,--output", "FILE",
+     "Write the genesis to FILE, and policy.txt to the same directory (default: genesis.json)"},
 };
 
 const Command kGenesisCommands[] = {
-    {"genesis assemble", "Make a draft genesis out of member files", kAssembleOptions, &assemble,
+    {"genesis assemble", "Assemble a genesis draft from member files", kAssembleOptions, &assemble,
      "*.member.json --voters a,b,c,d --profile production --origin ledger.example.org/main"},
-    {"genesis finish",
-     "Check that all founders signed; write genesis.json, policy.txt and the own node's files",
-     kFinishOptions, &finish, "genesis.draft.json -o genesis.json"},
+    {"genesis finish", "Write the signed genesis, trust policy and node files", kFinishOptions, &finish,
+     "genesis.draft.json -o genesis.json"},
 };
 
 }  // namespace

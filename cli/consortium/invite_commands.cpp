@@ -1,5 +1,6 @@
 // node init|invite|join: how a node that is not in genesis comes to follow the chain. What it may do there is
 // for the members to decide (voter_commands.cpp).
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -7,6 +8,7 @@
 #include "cli/consortium/node_setup.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/member.h"
 #include "cli/shell/quoted_text.h"
@@ -31,7 +33,8 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   auto member = read_member(home->path("member.json"));
   if (!member) return member.error();
   const std::string path = arguments.text("dir") + "/member.json";
-  if (exists(path)) return error(Code::E_FILE, path + " is there already; keys are made once");
+  if (exists(path))
+    return error(Code::E_FILE, fmt::format("{} already exists; choose another --dir for a new node", path));
   auto address = typed_address(shell, arguments, "address");
   if (!address) return address.error();
   auto node = make_node_keys(shell, arguments.text("dir"));
@@ -40,8 +43,8 @@ Result<int> init(Shell& shell, const Arguments& arguments) {
   member->address = std::move(*address);
   if (auto written = write_text(path, write_member(*member)); !written) return written.error();
   shell.answer("member", {{"member", path}, {"address", member->address}},
-               path + "\n  send it to somebody who runs a node: " +
-                   shell.terminal().command({"node", "invite", "member.json"}) + "\n");
+               tr("{}\n  Send this file to a node operator, who runs: {}\n", path,
+                  shell.terminal().command({"node", "invite", "member.json"})));
   return 0;
 }
 
@@ -57,7 +60,7 @@ Result<void> check_new_keys(Names& names, const ledger::proto::Configuration& me
         in_use || names.fields("unique/node_key/" + crypto::to_hex(crypto::sha256(*key).view()));
     if (used)
       return error(Code::E_KEY_REUSED,
-                   "a node of the chain has or had these keys: `circula node init` makes others");
+                   "these keys belong to a current or former node; create new ones with `circula node init`");
   }
   return {};
 }
@@ -145,8 +148,10 @@ Result<int> invite(Shell& shell, const Arguments& arguments) {
   auto member = read_member(arguments.text("MEMBER"));
   if (!member) return member.error();
   if (member->address.empty())
-    return error(Code::E_USAGE, arguments.text("MEMBER") + " does not say where the node will listen: " +
-                                    "`circula node init --address HOST:PORT`");
+    return error(
+        Code::E_USAGE,
+        fmt::format("{} has no node address; create the file with `circula node init --address HOST:PORT`",
+                    arguments.text("MEMBER")));
   auto genesis_text = read_text(config->genesis.string());
   if (!genesis_text) return genesis_text.error();
   auto genesis_file = ledger::read_genesis_file(*genesis_text);
@@ -167,7 +172,7 @@ Result<int> invite(Shell& shell, const Arguments& arguments) {
   const std::string own = given->empty() ? own_address(*config, *genesis) : *given;
   if (own.empty())
     return error(Code::E_USAGE,
-                 "where can others reach the node that invites? Say it with --address HOST:PORT");
+                 "the inviting node's public address is unknown; specify it with --address HOST:PORT");
   auto id = free_node_id(names, *members, *config, invites);
   if (!id) return id.error();
 
@@ -189,11 +194,12 @@ Result<int> invite(Shell& shell, const Arguments& arguments) {
   const std::string text = node::write_invite(file);
   if (auto written = write_text(invites + "/" + number + ".json", text); !written) return written.error();
   if (auto written = write_text(path, text); !written) return written.error();
-  shell.answer("invite", {{"invite", path}, {"node_id", *id}, {"expires_at_ms", file.invite.expires_at_ms()}},
-               path + ": node " + number + " of " + quoted_text(member->organisation.profile().name()) +
-                   " may follow the chain for 24 hours, or until it is a member\n  there    " +
-                   shell.terminal().command({"node", "join", path}) + "\n  a member " +
-                   shell.next_command({"voter", "add", path}) + "\n");
+  shell.answer(
+      "invite", {{"invite", path}, {"node_id", *id}, {"expires_at_ms", file.invite.expires_at_ms()}},
+      tr("{}: node {} of {} may follow the chain for 24 hours, or until it is a member\n  On the new node: "
+         "{}\n  To propose its membership: {}\n",
+         path, number, quoted_text(member->organisation.profile().name()),
+         shell.terminal().command({"node", "join", path}), shell.next_command({"voter", "add", path})));
   return 0;
 }
 
@@ -211,26 +217,28 @@ Result<NewNode> read_new_node(const Home& home, const std::string& path, const s
     auto node = founding_node(home, directory, *founded);
     if (!node) return node.error();
     if (*node) return std::move(**node);
-    return error(
-        Code::E_KEY_FILE,
-        "none of the nodes in " + path + " has the keys of this home, " + home.directory +
-            ": name the home that `circula org init` made with --home, or ask for the right genesis. An "
-            "organisation without a node names that of another one: `circula context set --node URL`");
+    return error(Code::E_KEY_FILE,
+                 fmt::format("no node in {} uses the keys in {}; check the genesis file, or use --home to "
+                             "select the home that `circula org init` created\nIf your organisation runs no "
+                             "node, connect to another member's with `circula context set --node URL`",
+                             path, home.directory));
   }
   auto file = node::read_invite(*text);
   if (!file && text->find("circula-invite-") == std::string::npos)
-    return error(Code::E_FORMAT, path +
-                                     " is neither an invite, as `circula node invite` writes it, nor a "
-                                     "genesis of `circula genesis finish`");
+    return error(
+        Code::E_FORMAT,
+        fmt::format(
+            "{} is neither an invite from `circula node invite` nor a genesis from `circula genesis finish`",
+            path));
   if (!file) return named(file.error());
   google::protobuf::RepeatedPtrField<ledger::proto::Member> guest;
   *guest.Add() = file->invite.guest();
   auto own = own_member(home, directory, guest);
   if (!own) return own.error();
   if (!*own)
-    return error(Code::E_KEY_FILE,
-                 "neither " + directory + "/keys nor " + home.directory +
-                     " has the keys that are invited: name the directory of `circula node init` with --dir");
+    return error(Code::E_KEY_FILE, fmt::format("neither {}/keys nor {} contains the invited keys; use --dir "
+                                               "to select the directory that `circula node init` created",
+                                               directory, home.directory));
   return NewNode{
       std::move(file->genesis),       std::move(*text),
       file->invite.address(),         {file->invite.neighbours().begin(), file->invite.neighbours().end()},
@@ -254,8 +262,8 @@ Result<int> join(Shell& shell, const Arguments& arguments) {
                   {"node_id", node->node_id},
                   {"fingerprint", genesis->fingerprint()},
                   {"url", ready->url}},
-                 ready->text + "  start it    " +
-                     shell.terminal().command({"node", "run", "--config", ready->config}) + "\n");
+                 ready->text + tr("  Start the node: {}\n",
+                                  shell.terminal().command({"node", "run", "--config", ready->config})));
     return 0;
   }
   shell.terminal().note(ready->text);
@@ -263,33 +271,33 @@ Result<int> join(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kInitOptions[] = {
-    {"--dir", "DIR", "Where the node will live", Take::kValue, true},
-    {"--address", "HOST:PORT", "Where it will listen for the others", Take::kValue, true},
+    {"--dir", "DIR", "Create the node in DIR", Take::kValue, true},
+    {"--address", "HOST:PORT", "Address at which peers will reach the node", Take::kValue, true},
 };
 constexpr Option kInviteOptions[] = {
-    {"MEMBER", "", "member.json of `org init` or `node init`", Take::kValue, true},
+    {"MEMBER", "", "The new node's member.json, from `org init` or `node init`", Take::kValue, true},
     {"--config", "FILE",
-     "Configuration of the running node that invites (default: node/node.toml in the home)"},
+     "Configuration of the inviting node, which must be running (default: node/node.toml in the home)"},
     {"--address", "HOST:PORT",
-     "Where that node can be reached, when others call it otherwise than it listens"},
-    {"-o,--output", "FILE", "Default: node-N.invite.json"},
+     "Public address of the inviting node, if it differs from the listening address"},
+    {"-o,--output", "FILE", "Write the invite to FILE (default: node-N.invite.json)"},
 };
 constexpr Option kJoinOptions[] = {
-    {"INVITE", "", "The invite; a founder's node has the genesis instead", Take::kValue, true},
-    {"--dir", "DIR", "Where the node lives (default: node/ in the home)"},
-    {"--listen", "HOST:PORT", "IP address and port for other nodes (default: as the invite says)"},
-    {"--no-run", "", "Write its files and do not start it", Take::kFlag},
+    {"INVITE", "", "Invite file, or the genesis for a founder's node", Take::kValue, true},
+    {"--dir", "DIR", "Node directory (default: node/ in the home)"},
+    {"--listen", "HOST:PORT", "Listen for peers on this IP address and port (default: from the invite)"},
+    {"--no-run", "", "Write the node's files without starting it", Take::kFlag},
 };
 
 const Command kInviteCommands[] = {
-    {"node init", "Make the keys of one more node of this organisation", kInitOptions, &init,
+    {"node init", "Create the keys for an additional node", kInitOptions, &init,
      "--dir second-node --address node2.example.org:7400"},
-    {"node invite", "Let another node follow the chain until the members have decided about it",
-     kInviteOptions, &invite, "member.json"},
-    {"node join", "Follow a chain by an invite or as a founder, and run until told to stop", kJoinOptions,
-     &join, "node-6.invite.json --dir second-node",
-     "It writes the node's configuration, and tells the home which node and chain its commands are for.\n"
-     "Later `node run` is enough."},
+    {"node invite", "Invite a new node to follow the chain as a guest", kInviteOptions, &invite,
+     "member.json"},
+    {"node join", "Set up and run a node from an invite or a genesis", kJoinOptions, &join,
+     "node-6.invite.json --dir second-node",
+     "Writes the node's configuration and connects the home to this node and chain. To start the node again "
+     "later, use `circula node run`."},
 };
 
 }  // namespace

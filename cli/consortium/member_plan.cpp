@@ -1,8 +1,11 @@
 #include "cli/consortium/member_plan.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/consortium/council.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "ledger/format/json_view.h"
 
 namespace circula::cli {
@@ -45,24 +48,26 @@ Result<MemberPlan> plan_change(Names& names, const ledger::proto::MemberChange& 
   plan.when =
       missing(names, *council, demand, plan.signers).empty()
           ? earliest_text(names, *council, demand, plan.signers, council->time_ms + council->veto_window_ms)
-          : "when others have agreed, too: these officers are not enough";
+          : "after more members agree: these officers are not enough";
   return plan;
 }
 
 std::string quorums_text(const Configuration& members, std::uint32_t finality_extra) {
   const std::uint32_t voters = ledger::voter_count(members);
-  const auto of_all = " of " + std::to_string(voters);
-  return "ordered by " + std::to_string(voters / 2 + 1) + of_all + " voters, final with " +
-         std::to_string(ledger::finality_quorum(voters, finality_extra)) + of_all + ", decided by " +
-         std::to_string(ledger::decision_quorum(voters)) + of_all;
+
+  return fmt::format("ordered by {} of {} voters, final with {} of {}, decided by {} of {}", voters / 2 + 1,
+                     voters, ledger::finality_quorum(voters, finality_extra), voters,
+                     ledger::decision_quorum(voters), voters);
 }
 
 std::string plan_text(const MemberPlan& plan, Names& names) {
   std::string signers;
   for (const std::string& oid : plan.signers) signers += (signers.empty() ? "" : ", ") + names.described(oid);
-  return "now      " + quorums_text(plan.now, plan.finality_extra) + "\nafter    " +
-         quorums_text(plan.next, plan.finality_extra) + "\nofficers " + signers + "\nwhen     " + plan.when +
-         "\n";
+  return aligned_rows({{tr("now"), translated(quorums_text(plan.now, plan.finality_extra))},
+                       {tr("after"), translated(quorums_text(plan.next, plan.finality_extra))},
+                       {tr("officers"), signers},
+                       {tr("when"), translated(plan.when)}},
+                      0);
 }
 
 boost::json::object plan_json(const MemberPlan& plan) {

@@ -1,8 +1,10 @@
 // node run, config check: a node as a process and its configuration.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
@@ -14,7 +16,7 @@ namespace circula::cli {
 namespace {
 
 constexpr Option kRunOptions[] = {
-    {"--config", "FILE", "The node's configuration, TOML (default: node/node.toml in the home)"},
+    {"--config", "FILE", "Node configuration in TOML (default: node/node.toml in the home)"},
 };
 
 Result<int> run(Shell& shell, const Arguments& arguments) {
@@ -23,14 +25,14 @@ Result<int> run(Shell& shell, const Arguments& arguments) {
   if (!home) return home.error();
   const std::string config = home->path("node/node.toml");
   if (exists(config)) return node::run_node(config, CIRCULA_VERSION, pages());
-  return error(Code::E_FILE, "no " + config +
-                                 ": `circula node join genesis.json` writes it, or name another one with "
-                                 "--config");
+  return error(Code::E_FILE, fmt::format("{} does not exist; create it with `circula node join "
+                                         "genesis.json`, or select another file with --config",
+                                         config));
 }
 
 constexpr std::string_view kRunDetails =
-    "It has no answer, so --json changes nothing. Its log goes to stderr, a JSON object a line unless\n"
-    "log.format says otherwise.";
+    "The node logs to stderr, one JSON object per line unless log.format selects another format. --json has "
+    "no effect.";
 
 std::string all_keys_text() {
   std::string text;
@@ -40,8 +42,8 @@ std::string all_keys_text() {
   for (const node::ConfigKey& key : node::config_keys()) {
     std::string name(key.name);
     name.resize(name_column, ' ');
-    text += "  " + name + std::string(key.kind) +
-            (key.fallback.empty() ? "" : ", " + std::string(key.fallback)) + ": " + std::string(key.meaning) +
+    text += "  " + name + translated(key.kind) +
+            (key.fallback.empty() ? "" : ", " + std::string(key.fallback)) + ": " + translated(key.meaning) +
             "\n";
   }
   return text;
@@ -67,16 +69,18 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
     faults.push_back(boost::json::object{
         {"code", std::string(ledger::name(fault.code))}, {"field", fault.field}, {"detail", fault.detail}});
     text += terminal.bad() + " " + (fault.field.empty() ? "" : fault.field + ": ") +
-            sentence_rows(fault.detail, {fault.field.size() + 4, 2, terminal.width()}) + "\n";
+            sentence_rows(translated(fault.detail), {fault.field.size() + 4, 2, terminal.width()}) + "\n";
   }
   for (const std::string& warning : checked.warnings) {
     warnings.emplace_back(warning);
-    text += terminal.attention() + " " + warning + "\n";  // unfolded: it may end with a command to paste
+    // Unfolded: it may end with a command to paste.
+    text += terminal.attention() + " " + translated(warning) + "\n";
   }
   const bool is_valid = checked.faults.empty();
-  text += is_valid ? terminal.good() + " " + path + " is valid: node " +
-                         std::to_string(reading.config.node_id) + "\nkeys and defaults\n" + all_keys_text()
-                   : path + ": the node would not start\n";
+  text += is_valid ? tr("{} {} is valid: node {}\nSettings and defaults\n", terminal.good(), path,
+                        reading.config.node_id) +
+                         all_keys_text()
+                   : tr("{}: the node would not start\n", path);
   shell.answer("config",
                {{"file", path},
                 {"node_id", reading.config.node_id},
@@ -89,13 +93,12 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kCheckOptions[] = {
-    {"FILE", "", "The node's configuration, TOML (default: node/node.toml in the home)"}};
+    {"FILE", "", "Node configuration in TOML (default: node/node.toml in the home)"}};
 
 const Command kNodeCommands[] = {
-    {"config check", "Could a node start with this configuration? Also lists all keys", kCheckOptions, check,
+    {"config check", "Check a node's configuration and list all settings", kCheckOptions, check,
      "D/1/node.toml"},
-    {"node run", "Run a node until it is told to stop", kRunOptions, run, "--config D/1/node.toml",
-     kRunDetails},
+    {"node run", "Run a node in the foreground", kRunOptions, run, "--config D/1/node.toml", kRunDetails},
 };
 
 }  // namespace

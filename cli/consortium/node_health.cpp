@@ -4,17 +4,24 @@
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
+
+std::string status_row(const std::string& label, const std::string& text) {
+  constexpr std::size_t kLabelColumns = 12;
+  return align_left(label, kLabelColumns) + text + "\n";
+}
 
 std::string findings_text(Terminal& terminal, const boost::json::object& status) {
   const std::size_t width = terminal.width();
   std::string text;
   for (const boost::json::value& item : array_at(status, "findings")) {
     const boost::json::object& finding = object_in(item);
-    text += terminal.attention() + " " + sentence_rows(text_at(finding, "text"), {2, 2, width}) + "\n    " +
-            sentence_rows(text_at(finding, "remedy"), {4, 4, width}) + "\n";
+    text += terminal.attention() + " " + sentence_rows(translated(text_at(finding, "text")), {2, 2, width}) +
+            "\n    " + sentence_rows(translated(text_at(finding, "remedy")), {4, 4, width}) + "\n";
     // Not folded: it is to be copied.
     if (finding.contains("command")) text += "      " + shown_sentence(text_at(finding, "command")) + "\n";
   }
@@ -25,15 +32,17 @@ std::string summary_text(Terminal& terminal, const boost::json::object& status) 
   if (!status.contains("summary")) return {};
   const boost::json::object& summary = object_at(status, "summary");
   const std::string state = text_at(summary, "state");
+  const char* language = output_language() == Language::kChinese ? "zh" : "en";
   return (state == "running"                         ? terminal.good()
           : state == "at_risk" || state == "unknown" ? terminal.attention()
                                                      : terminal.bad()) +
-         " " + sentence_rows(text_at(summary, "en"), {2, 2, terminal.width()}) + "\n";
+         " " + sentence_rows(text_at(summary, language), {2, 2, terminal.width()}) + "\n";
 }
 
 std::string survives_text(const boost::json::object& status) {
   if (!status.contains("survives")) return {};
-  return "failures    " + shown_sentence(text_at(object_at(status, "survives"), "text")) + "\n";
+  return status_row(tr("failures"),
+                    shown_sentence(translated(text_at(object_at(status, "survives"), "text"))));
 }
 
 bool does_not_count(const boost::json::object& status, std::uint64_t node) {

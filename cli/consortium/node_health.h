@@ -10,6 +10,9 @@
 
 namespace circula::cli {
 
+// A labelled line of `circula status`.
+[[nodiscard]] std::string status_row(const std::string& label, const std::string& text);
+
 // The chain in one sentence: how many more failures are survived, or what to do now.
 [[nodiscard]] std::string summary_text(Terminal& terminal, const boost::json::object& status);
 // Each with what mends it; empty when nothing is wrong.

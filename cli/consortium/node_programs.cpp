@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
@@ -19,15 +20,16 @@ std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& st
     NodeProgram& program = programs[number_at(node, "node_id")];
     const std::string version = text_at(node, "program");
     if (version.empty() && is_guest) {
-      program.text = "unknown to a guest";
+      program.text = tr("not visible to a guest");
       continue;
     }
     if (version.empty() && !flag_at(node, "up")) {
-      program.text = "unknown while it is down";
+      program.text = tr("unknown (offline)");
       continue;
     }
     program.text =
-        (version.empty() ? "older than 0.2" : shown_sentence(version)) + ", rules " + text_at(node, "rules");
+        tr("{}, supports rules {}", (version.empty() ? tr("older than 0.2") : shown_sentence(version)),
+           text_at(node, "rules"));
     program.is_behind = version.empty() || number_at(node, "rules") < newest;
   }
   return programs;

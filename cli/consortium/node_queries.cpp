@@ -9,6 +9,7 @@
 #include "cli/records/submission.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/time_option.h"
@@ -23,13 +24,14 @@ std::string programs_text(Terminal& terminal, const boost::json::object& status)
   std::map<std::pair<bool, std::string>, std::string> nodes;
   for (const auto& [id, program] : node_programs(status)) {
     std::string& listed = nodes[{program.is_behind, program.text}];
-    listed += (listed.empty() ? "nodes " : ", ") + std::to_string(id);
+    listed += (listed.empty() ? "" : ", ") + std::to_string(id);
   }
   std::string text;
   for (const auto& [program, listed] : nodes) {
-    text += (text.empty() ? "programs    " : "            ") + program.second + ": " +
-            (nodes.size() == 1 ? "all nodes" : listed) +
-            (program.first ? "  " + terminal.attention() + " behind" : "") + "\n";
+    text += status_row(text.empty() ? tr("versions") : "",
+                       (nodes.size() == 1 ? tr("{}: all nodes", program.second)
+                                          : tr("{}: nodes {}", program.second, listed)) +
+                           (program.first ? tr("  {} needs an upgrade", terminal.attention()) : ""));
   }
   return text;
 }
@@ -37,45 +39,50 @@ std::string programs_text(Terminal& terminal, const boost::json::object& status)
 // How many there are and how they do. A guest sees only the node that invited it.
 std::string others_text(Terminal& terminal, const boost::json::object& status) {
   if (text_at(status, "role") == "guest")
-    return "voters      " + text_at(status, "voters") +
-           "; how they are, the node says that invited this one\n";
-  return "voters      " + text_at(status, "voters_up") + " of " + text_at(status, "voters") +
-         " up, finality needs " + text_at(status, "finality_quorum") + "; learners " +
-         text_at(status, "learners_up") + " of " + text_at(status, "learners") + " up\n" +
+    return status_row(tr("voters"),
+                      tr("{}; query the inviting node for their status", text_at(status, "voters")));
+  return status_row(tr("voters"), tr("{} of {} up, finality needs {}", text_at(status, "voters_up"),
+                                     text_at(status, "voters"), text_at(status, "finality_quorum"))) +
+         status_row(tr("learners"),
+                    tr("{} of {} up", text_at(status, "learners_up"), text_at(status, "learners"))) +
          (status.contains("summary") ? "" : survives_text(status)) + programs_text(terminal, status);
 }
 
 std::string status_text(Terminal& terminal, const boost::json::object& status) {
-  const std::string of_itself =
-      does_not_count(status, number_at(status, "node")) ? terminal.bad() + " does not count as a voter" : "";
+  const std::string of_itself = does_not_count(status, number_at(status, "node"))
+                                    ? tr("{} excluded from the quorum", terminal.bad())
+                                    : "";
   const bool ready = flag_at(status, "ready");
   const std::string role = text_at(status, "role");
   // Who follows need not see the voters.
   const bool quorum = role == "learner" || role == "guest" ||
                       number_at(status, "voters_up") >= number_at(status, "finality_quorum");
-  std::string text =
-      summary_text(terminal, status) +
-      (!of_itself.empty() ? of_itself
-       : ready && quorum  ? terminal.good() + " ready"
-                          : terminal.bad() + " not ready") +
-      "  node " + text_at(status, "node") + " (" + role + ")  " +
-      (number_at(status, "leader") == 0 ? "no leader" : "leader " + text_at(status, "leader")) + "  term " +
-      text_at(status, "term") + "\n";
+  std::string text = summary_text(terminal, status) +
+                     (!of_itself.empty() ? of_itself
+                      : ready && quorum  ? terminal.good() + tr(" ready")
+                                         : terminal.bad() + tr(" not ready")) +
+                     tr("  node {} ({})  {}  Raft term {}\n", text_at(status, "node"), role,
+                        (number_at(status, "leader") == 0 ? tr("no leader")
+                                                          : tr("leader: node {}", text_at(status, "leader"))),
+                        text_at(status, "term"));
   text += findings_text(terminal, status);
-  text += "origin      " + text_at(status, "origin") + "  " + text_at(status, "fingerprint") + "\n";
-  if (flag_at(status, "rehearsal")) text += "            REHEARSAL: not for business\n";
-  text += "clock       " + text_at(status, "clock") + "  " + text_at(status, "ledger_time") + "\n";
+  text += status_row(tr("origin"), text_at(status, "origin"));
+  if (flag_at(status, "rehearsal")) text += status_row("", tr("REHEARSAL: for testing only"));
+  text += status_row(tr("fingerprint"), text_at(status, "fingerprint"));
+  text += status_row(tr("clock"),
+                     tr("{}, ledger time {}", text_at(status, "clock"), text_at(status, "ledger_time")));
   text += others_text(terminal, status);
   const auto& checkpoint = object_at(status, "checkpoint");
-  text += "height      " + text_at(status, "executed_height") + "  entries " + text_at(status, "log_size") +
-          "  final to " + text_at(checkpoint, "height") + " (size " + text_at(checkpoint, "size") + ")\n";
-  text += "durability  " + text_at(status, "durability") + "\n";
-  for (const char* key : {"not_ready", "why_in_doubt", "why_not_final", "why_not_leader"}) {
-    if (const std::string why = text_at(status, key); !why.empty()) {
-      std::string name(key);
-      std::replace(name.begin(), name.end(), '_', ' ');
-      text += name + ": " + why + "\n";
-    }
+  text += status_row(tr("height"), tr("{} (log entries: {})", text_at(status, "executed_height"),
+                                      text_at(status, "log_size"))) +
+          status_row(tr("final"), tr("up to block {} (log entries: {})", text_at(checkpoint, "height"),
+                                     text_at(checkpoint, "size")));
+  text += status_row(tr("durability"), text_at(status, "durability"));
+  for (const auto& [key, label] :
+       {std::pair("not_ready", tr("not ready")), std::pair("why_in_doubt", tr("unconfirmed")),
+        std::pair("why_not_final", tr("not final")), std::pair("why_not_leader", tr("not leader"))}) {
+    if (const std::string why = text_at(status, key); !why.empty())
+      text += status_row(label, translated(why));
   }
   return text;
 }
@@ -95,9 +102,9 @@ Result<int> clock(Shell& shell, const Arguments&) {
   if (!client) return client.error();
   auto answer = client->get("/v1/clock");
   if (!answer) return answer.error();
-  const std::string text = text_at(*answer, "ledger_time") + "  " + text_at(*answer, "clock") +
-                           " clock, periods of " + text_at(*answer, "profile") + ", height " +
-                           text_at(*answer, "height") + "\n";
+  const std::string text =
+      tr("{}  {} clock, {} profile, height {}\n", text_at(*answer, "ledger_time"), text_at(*answer, "clock"),
+         text_at(*answer, "profile"), text_at(*answer, "height"));
   shell.answer("clock", *answer, text);
   return 0;
 }
@@ -133,7 +140,7 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
   auto now = client->get("/v1/clock");
   if (!now) return now.error();
   if (text_at(*now, "clock") != "scripted") {
-    return error(Code::E_TYPE, "this chain has a wall clock; only scripted chains are advanced by records");
+    return error(Code::E_TYPE, "this chain uses a wall clock; only a scripted clock can be advanced");
   }
   if (auto one = at_most_one(arguments, {"--to", "--by"}); !one) return one.error();
   auto by = parse_duration_ms(arguments.text("by"));
@@ -145,9 +152,13 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
     if (!time) return time.error();
     to_ms = static_cast<std::uint64_t>(std::max<std::int64_t>(*time, 0)) * 1000;
   }
-  if (to_ms <= at_ms) return error(Code::E_USAGE, "where to? Give --to TIME after ledger time, or --by 3d");
+  if (to_ms <= at_ms)
+    return error(
+        Code::E_USAGE,
+        "specify a time after the current ledger time, with --to TIME or a duration such as --by 3d");
   auto chain = crypto::fixed_from_hex<Digest>(home->settings.chain_id, "chain id");
-  if (!chain) return error(Code::E_USAGE, "the home has no chain: `circula context set --chain HEX`");
+  if (!chain)
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   while (at_ms < to_ms) {
     at_ms = std::min(at_ms + kStepMaxMs, to_ms);
     auto moved = move_clock(shell, *client, *home, *chain, at_ms);
@@ -155,7 +166,7 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
   }
   (void)shell.tell(
       "clock", {{"ledger_time_ms", std::to_string(at_ms)}, {"ledger_time", ledger::format_time_ms(at_ms)}},
-      "ledger time is " + ledger::format_time_ms(at_ms) + "\n");
+      tr("Ledger time is now {}\n", ledger::format_time_ms(at_ms)));
   return 0;
 }
 
@@ -174,9 +185,9 @@ Result<int> rejections(Shell& shell, const Arguments&) {
     const boost::json::object& row = object_in(item);
     const std::string field = text_at(row, "field").empty() ? "" : " (" + text_at(row, "field") + ")";
     text += text_at(row, "wall") + "  " + text_at(row, "code") + "  " +
-            shown_sentence(text_at(row, "detail") + field) + "\n";
+            shown_sentence(translated(text_at(row, "detail")) + field) + "\n";
   }
-  if (text.empty()) text = "nothing was refused since the node started\n";
+  if (text.empty()) text = tr("The node has refused no records since it started.\n");
   shell.answer("rejections", *answer, text);
   return 0;
 }
@@ -194,48 +205,46 @@ Result<int> evidence(Shell& shell, const Arguments& arguments) {
     const std::string path = arguments.text("output", id.substr(0, 16) + ".evidence.json");
     if (auto written = write_text(path, *file); !written) return written.error();
     shell.answer("evidence_file", {{"file", path}},
-                 path + "\n  anybody can check it: " + shell.next_command({"verify", path}) + "\n");
+                 tr("{}\n  Verify the evidence offline: {}\n", path, shell.next_command({"verify", path})));
     return 0;
   }
-  if (arguments.has("output"))
-    return error(Code::E_USAGE, "-o is for one piece of evidence: its ID is missing");
+  if (arguments.has("output")) return error(Code::E_USAGE, "-o requires the ID of the evidence to save");
   auto answer = client->get("/v1/evidence");
   if (!answer) return answer.error();
   std::string text;
   for (const boost::json::value& item : array_at(*answer, "evidence")) {
     const boost::json::object& row = object_in(item);
-    text += text_at(row, "id") + "  node " + text_at(row, "signer") + "  " + text_at(row, "reason") + "\n";
+    text += text_at(row, "id") + tr("  node {}  ", text_at(row, "signer")) +
+            translated(text_at(row, "reason")) + "\n";
   }
-  if (text.empty()) text = "the node holds nothing against anybody\n";
+  if (text.empty()) text = tr("The node has no evidence of misconduct.\n");
   shell.answer("evidence", *answer, text);
   return 0;
 }
 
 constexpr Option kEvidenceOptions[] = {
-    {"ID", "", "One piece of it"},
-    {"-o,--output", "FILE", "Where it is written (default: ID.evidence.json)"},
+    {"ID", "", "Id of the evidence to save"},
+    {"-o,--output", "FILE", "Write the evidence to FILE (default: ID.evidence.json)"},
 };
 constexpr Option kAdvanceOptions[] = {
-    {"--to", "TIME", "A date or time"},
-    {"--by", "TIME", "90m, 12h, 30d"},
+    {"--to", "TIME", "Advance to this date or time"},
+    {"--by", "TIME", "Advance by a duration, such as 90m, 12h or 30d"},
 };
 
+constexpr std::string_view kOperatorOnly = "Requires access to the node's operator listener.";
+
 const Command kNodeQueryCommands[] = {
-    {"status",
-     "The chain as the node sees it: leader, voters, programs, height, checkpoint",
-     {},
-     &status,
-     "--json"},
-    {"clock", "Ledger time", {}, &clock, "--json"},
-    {"clock advance", "Move the time of a scripted chain (39 CLOCK), as a founding exchange", kAdvanceOptions,
-     &advance, "--by 3d"},
-    {"evidence", "What the node holds against members who broke the rules (operator's listener)",
-     kEvidenceOptions, &evidence, "--ctx exchange-a"},
+    {"status", "Show the health of the node and the chain", {}, &status, "--json"},
+    {"clock", "Show the ledger time", {}, &clock, "--json"},
+    {"clock advance", "Advance a scripted clock (founding exchange)", kAdvanceOptions, &advance, "--by 3d"},
+    {"evidence", "List or save evidence of node misconduct", kEvidenceOptions, &evidence, "--ctx exchange-a",
+     kOperatorOnly},
     {"rejections",
-     "What the node refused lately, and why (operator's listener)",
+     "List the records that the node recently refused",
      {},
      &rejections,
-     "--ctx exchange-a"},
+     "--ctx exchange-a",
+     kOperatorOnly},
 };
 
 }  // namespace

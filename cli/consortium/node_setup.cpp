@@ -1,11 +1,14 @@
 #include "cli/consortium/node_setup.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/json.hpp>
 
+#include "cli/shell/columns.h"
 #include "cli/shell/free_port.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
@@ -130,8 +133,10 @@ Result<std::optional<OwnMember>> own_member(
 Result<NodeReady> set_up_node(const Home& home, const NewNode& node, const NodePlace& place) {
   const std::string config = place.directory + "/node.toml";
   if (exists(config))
-    return error(Code::E_FILE, config + " is there already, and `circula node run --config " + config +
-                                   "` goes on with it; for another chain or invite move it away first");
+    return error(Code::E_FILE,
+                 fmt::format("{} already exists; start that node with `circula node run --config {}`, or "
+                             "move the file away to use another chain or invite",
+                             config, config));
   auto genesis = ledger::Genesis::decode(node.genesis.genesis);
   if (!genesis) return genesis.error();
   auto listeners = choose_listeners(node, *genesis, place.listen);
@@ -140,10 +145,11 @@ Result<NodeReady> set_up_node(const Home& home, const NewNode& node, const NodeP
   if (auto written = write_files(node, *genesis, place.directory, toml); !written) return written.error();
   if (auto settled = settle_home(home, *genesis, place.directory, *listeners); !settled)
     return settled.error();
-  return NodeReady{config, "http://" + listeners->http,
-                   "node " + std::to_string(node.node_id) + " follows " + genesis->message().origin() +
-                       "\n  fingerprint " + genesis->fingerprint() + " (compare it by telephone)\n" +
-                       "  its files   " + place.directory + "\n"};
+  return NodeReady{
+      config, "http://" + listeners->http,
+      tr("Node {} is set up for {}\n", node.node_id, genesis->message().origin()) +
+          aligned_rows({{tr("fingerprint"), tr("{} (compare it by telephone)", genesis->fingerprint())},
+                        {tr("directory"), place.directory}})};
 }
 
 Result<std::optional<NewNode>> founding_node(const Home& home, const std::string& directory,

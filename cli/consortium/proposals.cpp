@@ -1,5 +1,6 @@
 #include "cli/consortium/proposals.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -59,7 +60,8 @@ Result<void> put_kinds(const std::vector<std::string>& typed, google::protobuf::
   for (const std::string& text : typed) {
     const auto found = std::ranges::find(names, text);
     if (found == names.end())
-      return error(Code::E_USAGE, "--kind: no \"" + text + "\"" + ledger::nearest_name_hint(text, names));
+      return error(Code::E_USAGE, fmt::format("unknown value \"{}\" for --{}", text, "kind") +
+                                      ledger::nearest_name_hint(text, names));
     chosen.insert(known->value(static_cast<int>(found - names.begin()) + 1)->number());
   }
   kinds.Assign(chosen.begin(), chosen.end());
@@ -102,19 +104,21 @@ Result<void> add_dates(const YearOfDays& of, const std::string& text, bool weekd
   for (const DayNumber end : {range->first, range->last}) {
     const std::int32_t year = ledger::civil_date(end).year;
     if (year == of.year) continue;
-    return error(Code::E_USAGE, ledger::format_date(end) + " is not in " + std::to_string(of.year) +
-                                    ": each year has a decision of its own, `circula decide holidays " +
-                                    std::to_string(year) + " …`");
+    return error(Code::E_USAGE,
+                 fmt::format("{} is not in {}; propose it separately with `circula decide holidays {} …`",
+                             ledger::format_date(end), of.year, year));
   }
   for (DayNumber day = range->first; day <= range->last; ++day) {
     if (ledger::WorkCalendar().is_working_day(day) == weekdays) {
       days.insert(day);
     } else if (range->first == range->last) {
-      return error(Code::E_USAGE,
-                   text + " is a " + weekday_text(day) +
-                       (weekdays ? ", and free anyway: leave it out. Days at weekends with work "
-                                   "stand behind --workdays, with commas and no blanks"
-                                 : ", and a working day anyway: leave it out"));
+      return error(
+          Code::E_USAGE,
+          weekdays
+              ? fmt::format("{} is a {}, which is already a day off; omit it, or to make it a working day, "
+                            "list it in --workdays (comma-separated, without spaces)",
+                            text, weekday_text(day))
+              : fmt::format("{} is a {}, which is already a working day; omit it", text, weekday_text(day)));
     }
   }
   return {};
@@ -147,8 +151,8 @@ Result<std::set<DayNumber>> changed_days(const YearOfDays& of, const std::set<Da
   }
   for (const DayNumber day : days) {
     if (day > of.today || now.contains(day)) continue;
-    return error(Code::E_USAGE, ledger::format_date(day) + " has begun or passed: days from " +
-                                    ledger::format_date(of.today + 1) + " on can change");
+    return error(Code::E_USAGE, fmt::format("{} is not in the future; only dates from {} can be changed",
+                                            ledger::format_date(day), ledger::format_date(of.today + 1)));
   }
   days.insert(now.begin(), now.upper_bound(of.today));
   return days;
@@ -163,9 +167,8 @@ Result<std::uint32_t> type_of(const std::string& text) {
       names.emplace_back(type.name);
     }
   }
-  return error(Code::E_USAGE, "no type of records is called \"" + text + "\"" +
-                                  ledger::nearest_name_hint(wanted, names) +
-                                  "; docs/reference/records lists them");
+  return error(Code::E_USAGE, fmt::format("unknown record type \"{}\" (see docs/reference/records)", text) +
+                                  ledger::nearest_name_hint(wanted, names));
 }
 
 // The type, and the end of its present stop.
@@ -235,8 +238,8 @@ Proposed propose_release(const Typed& typed) {
 Proposed propose_bank(const Typed& typed) {
   const std::string currency = in_capitals(typed.arguments.text("CURRENCY"));
   if (currency.size() != 3 || !std::ranges::all_of(currency, [](char c) { return c >= 'A' && c <= 'Z'; }))
-    return error(Code::E_USAGE, "a currency such as CNY stands between exchange and bank, not \"" +
-                                    typed.arguments.text("CURRENCY") + "\"");
+    return error(Code::E_USAGE, fmt::format("the second argument must be a currency such as CNY, not \"{}\"",
+                                            typed.arguments.text("CURRENCY")));
   auto exchange = typed.names.organisation(typed.arguments.text("EXCHANGE"));
   if (!exchange) return exchange.error();
   auto bank = typed.names.organisation(typed.arguments.text("BANK"));
@@ -257,10 +260,11 @@ Proposed propose_holidays(const Typed& typed) {
   const auto year = crypto::u64_from_decimal(text);
   if (!year || text.size() != 4)
     return error(Code::E_USAGE,
-                 "first the year: `circula decide holidays 2027 2027-01-01,…`, not \"" + text + "\"");
+                 fmt::format("the first argument must be a year such as 2027, not \"{}\"", text));
   const YearOfDays of{static_cast<std::int32_t>(*year),
                       ledger::day_of(static_cast<ledger::Seconds>(typed.council.time_ms / 1000))};
-  if (of.year < ledger::civil_date(of.today).year) return error(Code::E_USAGE, text + " is over");
+  if (of.year < ledger::civil_date(of.today).year)
+    return error(Code::E_USAGE, fmt::format("the year {} is in the past", text));
   auto parameters = read_fields<proto::Parameters>(typed.names, "config/parameters");
   if (!parameters) return parameters.error();
   const auto holidays = days_in(of.year, parameters->holidays());
@@ -270,8 +274,11 @@ Proposed propose_holidays(const Typed& typed) {
   auto worked = changed_days(of, workdays, typed.arguments.list("workdays"), false);
   if (!worked) return worked.error();
   if (*free == holidays && *worked == workdays)
-    return error(Code::E_USAGE, "nothing would change: name the holidays of " + text +
-                                    ", such as 2027-10-01/2027-10-07, or \"none\"");
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "nothing would change; list the holidays of {}, such as 2027-10-01/2027-10-07, or \"none\"",
+            text));
   proto::Proposal proposal;
   proto::CalendarChange& change = *proposal.mutable_calendar();
   change.set_year(static_cast<std::uint32_t>(*year));
@@ -311,7 +318,7 @@ Proposed propose_parameter(const Typed& typed) {
   }
   std::string all;
   for (const std::string& known : names) all += (all.empty() ? "" : ", ") + known;
-  return error(Code::E_USAGE, "these parameters can change: " + all + "; not \"" + name + "\"" +
+  return error(Code::E_USAGE, fmt::format("unknown parameter \"{}\" (available: {})", name, all) +
                                   ledger::nearest_name_hint(name, names));
 }
 
@@ -341,12 +348,12 @@ Proposed propose_stop(const Typed& typed) {
   const std::uint64_t max_ms = number_at(*parameters, "stop_max_ms");
   auto wanted = parse_duration_ms(typed.arguments.text("for"));
   if (!wanted) return wanted.error();
-  if (typed.arguments.has("for") && *wanted == 0) return error(Code::E_USAGE, "--for is a time such as 12h");
+  if (typed.arguments.has("for") && *wanted == 0)
+    return error(Code::E_USAGE, "--for must be a positive duration, such as 12h");
   if (*wanted > max_ms) {
-    return error(Code::E_USAGE,
-                 "a stop lasts at most " + duration_text(max_ms) +
-                     " on this chain, and can be decided again; `circula decide parameter stop-max` "
-                     "changes that");
+    return error(Code::E_USAGE, fmt::format("--for exceeds this chain's limit of {}; renew the stop later, "
+                                            "or raise the limit with `circula decide parameter stop-max`",
+                                            duration_text(max_ms)));
   }
   const std::uint64_t longest_ms = max_ms > 2 * kClocksDifferMs ? max_ms - kClocksDifferMs : max_ms;
   const std::uint64_t until_ms =
@@ -361,7 +368,8 @@ Proposed propose_resumption(const Typed& typed) {
   auto change = present_stop(typed);
   if (!change) return change.error();
   if (change->before_ms() == 0)
-    return error(Code::E_USAGE, "records of type " + typed.arguments.text("TYPE") + " are not stopped");
+    return error(Code::E_USAGE,
+                 fmt::format("records of type {} are not stopped", typed.arguments.text("TYPE")));
   proto::Proposal proposal;
   *proposal.mutable_stop() = std::move(*change);
   return proposal;

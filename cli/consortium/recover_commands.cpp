@@ -1,10 +1,12 @@
 // recover plan|check|apply|accept: going on after a majority of the voters is lost for good
 // (ledger/format/recovery.h). The officers sign in between, with `circula sign`.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/recovery_view.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
@@ -55,7 +57,7 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
     if (node == "none") continue;
     const auto number = crypto::u64_from_decimal(node);
     if (!number || *number > UINT16_MAX)
-      return error(Code::E_USAGE, "--lost takes node ids, not \"" + node + "\"");
+      return error(Code::E_USAGE, fmt::format("--lost must list node ids, not \"{}\"", node));
     lost.insert(static_cast<std::uint32_t>(*number));
   }
   auto planned = node::Recovery(stopped->genesis, stopped->config).plan(lost);
@@ -64,16 +66,17 @@ Result<int> plan(Shell& shell, const Arguments& arguments) {
   const auto there = exists(path) ? read_text(path) : Result<std::string>(std::string{});
   const auto earlier = there ? node::read_recovery(*there) : Result<node::proto::RecoveryPlan>(there.error());
   if (earlier && earlier->configuration().recovery().approvals_size() > 0)
-    return error(Code::E_FILE, path + " is there already and has signatures: name another file with -o");
+    return error(Code::E_FILE,
+                 fmt::format("{} already exists and has signatures; choose another file with -o", path));
   if (auto written = write_text(path, node::write_recovery(*planned)); !written) return written.error();
-  answer_plan(shell, path, *planned,
-              recovery_text(shell, *planned) + path +
-                  ": first at every other node that is left, while it is down\n  " +
-                  shell.terminal().command({"recover", "check", path, "--config", "node.toml"}) +
-                  "\nthen officers of two organisations sign it, " +
-                  shell.terminal().command({"sign", path}) + ", and here\n  " +
-                  shell.terminal().command({"recover", "apply", path, "--config", arguments.text("config")}) +
-                  "\n");
+  answer_plan(
+      shell, path, *planned,
+      recovery_text(shell, *planned) +
+          tr("{}: plan saved\n1. Stop every other surviving node, and check the plan there:\n  {}\n2. Have "
+             "officers of two organisations sign it:\n  {}\n3. Apply it on this node:\n  {}\n",
+             path, shell.terminal().command({"recover", "check", path, "--config", "node.toml"}),
+             shell.terminal().command({"sign", path}),
+             shell.terminal().command({"recover", "apply", path, "--config", arguments.text("config")})));
   return 0;
 }
 
@@ -83,10 +86,10 @@ Result<int> check_recovery(Shell& shell, const Arguments& arguments) {
   auto plan = read_plan(arguments);
   if (!plan) return plan.error();
   if (auto done = node::Recovery(stopped->genesis, stopped->config).check(*plan); !done) return done.error();
-  answer_plan(shell, arguments.text("FILE"), *plan,
-              "node " + std::to_string(stopped->config.node_id) + " can follow node " +
-                  std::to_string(plan->survivor()) + " from block " + std::to_string(plan->height()) +
-                  ": leave it down until it has accepted the recovery\n");
+  answer_plan(
+      shell, arguments.text("FILE"), *plan,
+      tr("Node {} can follow node {} from block {}. Keep it stopped until it has accepted the recovery.\n",
+         stopped->config.node_id, plan->survivor(), plan->height()));
   return 0;
 }
 
@@ -101,7 +104,9 @@ Result<int> apply(Shell& shell, const Arguments& arguments) {
     shell.terminal().note(recovery_text(shell, *plan));
     return error(
         Code::E_USAGE,
-        "the nodes that are left out must never run again. If that is sure: --confirm \"" + words + "\"");
+        fmt::format(
+            "the excluded nodes must never run again; if you are certain of this, add --confirm \"{}\"",
+            words));
   }
   auto key = open_key_file(shell, (stopped->config.keys_dir / "node.pem").string());
   if (!key) return key.error();
@@ -111,10 +116,10 @@ Result<int> apply(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("output", arguments.text("FILE"));
   if (auto written = write_text(path, node::write_recovery(*plan)); !written) return written.error();
   answer_plan(shell, path, *plan,
-              "node " + std::to_string(plan->survivor()) + " goes on alone from block " +
-                  std::to_string(plan->height()) + ": start it\n" + path +
-                  ": at every other node that is left, while it is down\n  " +
-                  shell.terminal().command({"recover", "accept", path, "--config", "node.toml"}) + "\n");
+              tr("Node {} is the only voter from block {}. Start it now.\nCopy {} to every other surviving "
+                 "node, and run this before starting it:\n  {}\n",
+                 plan->survivor(), plan->height(), path,
+                 shell.terminal().command({"recover", "accept", path, "--config", "node.toml"})));
   return 0;
 }
 
@@ -123,49 +128,53 @@ Result<int> accept(Shell& shell, const Arguments& arguments) {
   if (!stopped) return stopped.error();
   auto plan = read_plan(arguments);
   if (!plan) return plan.error();
-  auto agreed = shell.terminal().confirm(recovery_text(shell, *plan),
-                                         "Follow node " + std::to_string(plan->survivor()) + "?");
+  auto agreed =
+      shell.terminal().confirm(recovery_text(shell, *plan), tr("Follow node {}?", plan->survivor()));
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("not accepted");
   if (auto done = node::Recovery(stopped->genesis, stopped->config).accept(*plan); !done) return done.error();
   answer_plan(shell, arguments.text("FILE"), *plan,
-              "node " + std::to_string(stopped->config.node_id) + " follows node " +
-                  std::to_string(plan->survivor()) + " from block " + std::to_string(plan->height()) +
-                  ": start it\n");
+              tr("Node {} follows node {} from block {}. Start it now.\n", stopped->config.node_id,
+                 plan->survivor(), plan->height()));
   return 0;
 }
 
 constexpr Option kRecoveryPlanOptions[] = {
-    {"--config", "FILE", "Configuration of the node that is to go on; it is down", Take::kValue, true},
-    {"--lost", "IDS", "Nodes that will never come back; `none` if this is the only voter", Take::kList, true},
-    {"-o,--output", "FILE", "Default: recovery.json"},
+    {"--config", "FILE", "Configuration of the voter that will continue, which must be stopped", Take::kValue,
+     true},
+    {"--lost", "IDS", "Ids of the permanently lost nodes, or `none` if this is the only voter", Take::kList,
+     true},
+    {"-o,--output", "FILE", "Write the plan to FILE (default: recovery.json)"},
 };
 constexpr Option kRecoveryCheckOptions[] = {
-    {"FILE", "", "The plan, before it is applied", Take::kValue, true},
-    {"--config", "FILE", "Configuration of a node that is to follow; it is down", Take::kValue, true},
+    {"FILE", "", "Recovery plan that has not been applied yet", Take::kValue, true},
+    {"--config", "FILE", "Configuration of another surviving node, which must be stopped", Take::kValue,
+     true},
 };
 constexpr Option kApplyOptions[] = {
-    {"FILE", "", "The plan, with two signatures", Take::kValue, true},
-    {"--config", "FILE", "Configuration of the node that goes on; it is down", Take::kValue, true},
-    {"--confirm", "WORDS", "\"without 2, 3, 4\": the nodes that are given up"},
-    {"-o,--output", "FILE", "Default: the same file"},
+    {"FILE", "", "Recovery plan with two signatures", Take::kValue, true},
+    {"--config", "FILE", "Configuration of the voter that will continue, which must be stopped", Take::kValue,
+     true},
+    {"--confirm", "WORDS", "Confirm the excluded nodes, as in \"without 2, 3, 4\""},
+    {"-o,--output", "FILE", "Write the result to FILE (default: the input file)"},
 };
 constexpr Option kAcceptOptions[] = {
-    {"FILE", "", "The recovery, once it is applied", Take::kValue, true},
-    {"--config", "FILE", "Configuration of a node that is to follow; it is down", Take::kValue, true},
+    {"FILE", "", "Recovery file written by `recover apply`", Take::kValue, true},
+    {"--config", "FILE", "Configuration of another surviving node, which must be stopped", Take::kValue,
+     true},
 };
 constexpr std::string_view kRecoveryDetails =
-    "For the day when a majority of the voters is gone for good, and not before: what they alone knew is\n"
-    "lost. docs/operations/runbook.md has the steps.";
+    "Use this only if a majority of the voters is permanently lost. Records stored only on those voters are "
+    "lost with them. See docs/operations/runbook.md for the procedure.";
 
 const Command kRecoverCommands[] = {
-    {"recover plan", "Without a majority: let one voter go on alone", kRecoveryPlanOptions, &plan,
+    {"recover plan", "Plan to continue the chain from one surviving voter", kRecoveryPlanOptions, &plan,
      "--config D/1/node.toml --lost 2,3,4", kRecoveryDetails},
-    {"recover check", "See whether another node knows more than the voter that is to go on",
-     kRecoveryCheckOptions, &check_recovery, "recovery.json --config D/5/node.toml", kRecoveryDetails},
-    {"recover apply", "Write the signed recovery into the chain of the voter that goes on", kApplyOptions,
-     &apply, "recovery.json --config D/1/node.toml --confirm \"without 2, 3, 4\"", kRecoveryDetails},
-    {"recover accept", "Let another node follow a recovery", kAcceptOptions, &accept,
+    {"recover check", "Check that another node is not ahead of the plan", kRecoveryCheckOptions,
+     &check_recovery, "recovery.json --config D/5/node.toml", kRecoveryDetails},
+    {"recover apply", "Apply a signed recovery plan to the surviving voter", kApplyOptions, &apply,
+     "recovery.json --config D/1/node.toml --confirm \"without 2, 3, 4\"", kRecoveryDetails},
+    {"recover accept", "Accept a recovery on another surviving node", kAcceptOptions, &accept,
      "recovery.json --config D/5/node.toml", kRecoveryDetails},
 };
 

@@ -1,13 +1,16 @@
 // up, down: a whole consortium on this machine (cli/consortium/cluster.h).
 #include <sys/wait.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <thread>
 
 #include "cli/client/node_client.h"
 #include "cli/consortium/cluster.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
@@ -110,7 +113,8 @@ Result<bool> is_ready(Shell& shell, const Cluster& cluster, const ClusterNode& n
   for (const boost::json::value& item : array_at(*status, "findings")) {
     const boost::json::object& finding = object_in(item);
     if (text_at(finding, "finding") == "disk_full")
-      return error(Code::E_DISK_FULL, text_at(finding, "text") + " (storage.reserve_bytes in node.toml)");
+      return error(Code::E_DISK_FULL,
+                   fmt::format("{} (storage.reserve_bytes in node.toml)", text_at(finding, "text")));
   }
   // A learner need not know who leads: it pulls what is committed from anybody.
   if (!flag_at(*status, "ready") || (role != "learner" && number_at(*status, "leader") == 0)) return false;
@@ -129,7 +133,7 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     if (const auto ended = started.ended()) {
       const ClusterNode& node = begun[ended->at];
       return error(ended->exit_code == exit_code(Code::E_CONNECT) ? Code::E_CONNECT : Code::E_UNAVAILABLE,
-                   "node " + std::to_string(node.id) + " ended:\n" + last_lines(log_file(cluster, node)));
+                   fmt::format("node {} exited:\n{}", node.id, last_lines(log_file(cluster, node))));
     }
     const auto is_next = is_ready(shell, cluster, cluster.nodes[ready]);
     if (!is_next) return is_next.error();
@@ -139,8 +143,8 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     }
     if (Clock::now() > deadline) {
       const ClusterNode& late = cluster.nodes[ready];
-      return error(Code::E_TIMEOUT, "node " + std::to_string(late.id) + " was not ready in 60 s; see " +
-                                        log_file(cluster, late));
+      return error(Code::E_TIMEOUT, fmt::format("node {} was not ready within 60 s; see {}", late.id,
+                                                log_file(cluster, late)));
     }
     std::this_thread::sleep_for(kPoll);
   }
@@ -183,8 +187,7 @@ Result<void> move_taken_ports(Terminal& terminal, Cluster& cluster) {
   auto moved = settle_ports(cluster);
   if (!moved) return moved.error();
   for (const auto& [before, now] : *moved) {
-    terminal.note("  " + terminal.attention() + " port " + std::to_string(before) + " is now " +
-                  std::to_string(now));
+    terminal.note(tr("  {} port {} changed to {}", terminal.attention(), before, now));
   }
   return {};
 }
@@ -213,10 +216,9 @@ Result<Running> bring_up(Shell& shell, const std::string& directory, const Clust
   const Progress progress = [&](const std::string& step, const std::string& text) {
     const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
     began = Clock::now();
-    std::string name = step;
-    name.resize(9, ' ');
-    terminal.note("  " + terminal.good() + " " + name + " " + text + "  (" + std::to_string(took.count()) +
-                  " ms)");
+    constexpr std::size_t kStepColumns = 10;
+    terminal.note("  " + terminal.good() + " " + align_left(step, kStepColumns) + text +
+                  tr("  ({} ms)", took.count()));
   };
   Running running;
   running.founded = !is_cluster(directory);
@@ -227,9 +229,8 @@ Result<Running> bring_up(Shell& shell, const std::string& directory, const Clust
   }
   auto begun = start_until_ready(shell, *cluster, outlives, started);
   if (!begun) return begun.error();
-  progress("nodes", std::to_string(begun->nodes) + " started, " +
-                        std::to_string(cluster->nodes.size() - begun->nodes) + " were running; node " +
-                        std::to_string(begun->leader) + " leads");
+  progress(tr("nodes"), tr("{} started, {} already running; node {} is the leader", begun->nodes,
+                           cluster->nodes.size() - begun->nodes, begun->leader));
   running.leader = begun->leader;
   running.cluster = std::move(*cluster);
   return running;
@@ -256,21 +257,24 @@ boost::json::object running_json(const Running& running) {
 }
 
 std::string running_text(Shell& shell, const Running& running, const std::string& context) {
-  std::string text = running.cluster.origin + "  durability fsync\n";
+  std::vector<std::vector<std::string>> rows;
   for (const ClusterNode& node : running.cluster.nodes) {
-    text += "  node " + std::to_string(node.id) + "  " + (node.voter ? "voter    " : "learner  ") +
-            node.url() + "  " + node.member + (node.id == running.leader ? "  (leader)" : "") + "\n";
+    rows.push_back({tr("node {}", node.id), node.voter ? tr("voter") : tr("learner"), node.url(),
+                    node.id == running.leader ? tr("{}  (leader)", node.member) : node.member});
   }
-  text += "  trust policy  " + running.cluster.directory + "/policy.txt\n";
+  std::string text = tr("{} is running (durability: fsync)\n", running.cluster.origin) + aligned_rows(rows) +
+                     tr("Trust policy, for verifying proofs: {}/policy.txt\n", running.cluster.directory);
   if (!context.empty())
-    text += "context " + context + " selected; others: " + shell.next_command({"context", "list"}) + "\n";
+    text += tr("Commands now act as \"{}\". List the other organisations: {}\n", context,
+               shell.next_command({"context", "list"}));
   // A file that is there wherever this is pasted.
   const std::string content = exists("README.md") ? "README.md" : running.cluster.directory + "/policy.txt";
-  std::vector<std::string> next{"submit", "asset", "--title", "Bus GPS", "--content", content};
+  std::vector<std::string> next{"submit", "asset", "--title", tr("Bus GPS"), "--content", content};
   // Where no context is selected it would go to the chain of whoever has a home here.
   if (context.empty()) next.insert(next.end(), {"--home", running.cluster.home("provider")});
-  return text + "next: " + (context.empty() ? shell.terminal().command(next) : shell.next_command(next)) +
-         "\nstop: " + shell.terminal().command({"down", "--dir", running.cluster.directory}) + "\n";
+  return text + tr("Next, register an asset: {}\nStop the nodes: {}\n",
+                   context.empty() ? shell.terminal().command(next) : shell.next_command(next),
+                   shell.terminal().command({"down", "--dir", running.cluster.directory}));
 }
 
 Result<ClusterPlan> plan_of(const Arguments& arguments) {
@@ -303,16 +307,16 @@ Result<void> check_same_plan(const std::string& directory, const Arguments& argu
         std::pair("profile", cluster->profile), std::pair("clock", cluster->clock),
         std::pair("rules", std::to_string(cluster->rules))}) {
     if (!arguments.has(option) || arguments.text(option) == there) continue;
-    return error(Code::E_USAGE, "the consortium in " + directory + " was founded with --" + option + " " +
-                                    there + ", not " + arguments.text(option) +
-                                    "; leave the option out, or found another one in another --dir");
+    return error(Code::E_USAGE, fmt::format("the consortium in {} was founded with --{} {}, not {}; omit the "
+                                            "option, or create a new consortium in another --dir",
+                                            directory, option, there, arguments.text(option)));
   }
   return {};
 }
 
 // Waits in the foreground; a node that ends is told of, and the others go on.
 void wait_for_interrupt(Shell& shell) {
-  shell.terminal().note("Ctrl-C stops all nodes");
+  shell.terminal().note(tr("Press Ctrl-C to stop all nodes."));
   while (!interrupted()) {
     while (waitpid(-1, nullptr, WNOHANG) > 0) {
     }
@@ -340,11 +344,11 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
     if (plan->profile == "production" && plan->clock == "wall")
       return error(
           Code::E_USAGE,
-          "what one machine founds is for trying: give --clock scripted with --profile production, or "
-          "found with others by `circula org init` and `circula genesis assemble`");
+          "`circula up` creates only test chains, so --profile production requires --clock scripted; to "
+          "found a production chain, use `circula org init` and `circula genesis assemble`");
     if (auto fit = check_founding_place(*directory); !fit) return fit.error();
-    shell.terminal().note("making a consortium in " + *directory + ": organisations, keys, genesis, " +
-                          std::to_string(plan->voters + plan->learners) + " nodes; some seconds");
+    shell.terminal().note(
+        tr("Creating a {}-node test consortium in {}", plan->voters + plan->learners, *directory));
   }
   auto lock = ledger::DirectoryLock::take(ledger::system_disk(), *directory);
   if (!lock) {
@@ -357,12 +361,12 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
   if (!running) return running.error();
   std::string context = "provider";
   if (auto selected = select_contexts(shell.base_directory(), running->cluster); !selected) {
-    shell.terminal().note("contexts could not be saved (" + selected.error().detail + "); use --home " +
-                          running->cluster.home("provider"));
+    shell.terminal().note(tr("Cannot save the contexts ({}); use --home {}", selected.error().detail,
+                             running->cluster.home("provider")));
     context.clear();
   } else if (!*selected) {
     shell.terminal().note(
-        "you have a home here, and commands go on to act in it: give --ctx provider for this one");
+        tr("Commands still use your existing home. Add --ctx provider to use this consortium."));
     context.clear();
   }
   shell.answer("up", running_json(*running), running_text(shell, *running, context));
@@ -373,7 +377,7 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
   wait_for_interrupt(shell);
   (void)stop_processes(running_nodes(running->cluster), kStopPatience);
   started.keep();
-  shell.terminal().note("stopped");
+  shell.terminal().note(tr("All nodes stopped."));
   return kInterrupted;
 }
 
@@ -385,42 +389,44 @@ Result<int> down(Shell& shell, const Arguments& arguments) {
   auto directory = absolute_path(arguments.text("dir", "circula-net"));
   if (!directory) return directory.error();
   if (!is_cluster(*directory))
-    return error(Code::E_NOT_FOUND, "no consortium that `circula up` has made in " + *directory +
-                                        ". A node that `circula node run` started ends "
-                                        "with Ctrl-C, or with `kill` and its process id");
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("{} contains no consortium created by `circula up`; to stop a node started with "
+                             "`circula node run`, press Ctrl-C or `kill` its process",
+                             *directory));
   auto cluster = read_cluster(*directory);
   if (!cluster) return cluster.error();
   const auto processes = running_nodes(*cluster);
   const std::size_t killed = stop_processes(processes, kStopPatience);
   shell.answer("down", {{"dir", *directory}, {"stopped", processes.size()}, {"killed", killed}},
-               std::to_string(processes.size()) + (processes.size() == 1 ? " node" : " nodes") + " stopped" +
-                   (killed == 0 ? "" : ", " + std::to_string(killed) + " of them by force") +
-                   "\nagain: " + shell.terminal().command({"up", "--dir", *directory}) + "\n");
+               (processes.size() == 1 ? tr("1 node stopped\n") : tr("{} nodes stopped\n", processes.size())) +
+                   (killed == 0 ? "" : tr("Killed after a timeout: {}\n", killed)) +
+                   tr("Start again: {}\n", shell.terminal().command({"up", "--dir", *directory})));
   return 0;
 }
 
 constexpr Option kUpOptions[] = {
-    {"--dir", "DIR", "Where everything goes (circula-net)"},
-    {"--voters", "N", "Exchanges with a voting node (4)"},
-    {"--learners", "N", "Nodes that do not vote: regulator, auditor, bank (1)"},
-    {"--profile", "PROFILE", "rehearsal (default) or production: the waiting periods"},
-    {"--clock", "CLOCK", "wall (default) or scripted"},
-    {"--time", "TIME", "Of a scripted chain: the time of its genesis"},
-    {"--rules", "N", "Of execution (default: the newest); with 1 a step to newer ones can be rehearsed"},
-    {"--market", "", "With the institutions of a national market: 48 exchanges, 32 regulators and more",
+    {"--dir", "DIR", "Directory of the consortium (default: circula-net)"},
+    {"--voters", "N", "Start N voters, each run by an exchange (default: 4)"},
+    {"--learners", "N", "Start N learners, run by the regulator, auditor and bank (default: 1)"},
+    {"--profile", "PROFILE", "Use the waiting periods for rehearsal (default) or production"},
+    {"--clock", "CLOCK", "Ledger clock: wall (real time, the default) or scripted (advances on command)"},
+    {"--time", "TIME", "Start a scripted clock at TIME"},
+    {"--rules", "N", "Rules version; use 1 to rehearse an upgrade (default: the latest)"},
+    {"--market", "", "Create the institutions of a national market, including 48 exchanges and 32 regulators",
      Take::kFlag},
-    {"--foreground", "", "Stay, and stop all nodes on Ctrl-C, SIGTERM or a closed terminal", Take::kFlag},
+    {"--foreground", "", "Stay in the foreground, and stop all nodes on Ctrl-C, SIGTERM or hangup",
+     Take::kFlag},
 };
-constexpr Option kDownOptions[] = {{"--dir", "DIR", "The directory of `up` (circula-net)"}};
+constexpr Option kDownOptions[] = {{"--dir", "DIR", "Directory of the consortium (default: circula-net)"}};
 
 const Command kUpCommands[] = {
-    {"up", "Make or start a whole consortium on this machine", kUpOptions, &up,
+    {"up", "Create or start a test consortium on this machine", kUpOptions, &up,
      "--dir D --voters 4 --learners 1",
-     "An organisation of each kind gets a home with keys below DIR/homes; exchanges run the voters, the\n"
-     "regulator the first learner. The genesis is made by `org init`, `genesis assemble`, `sign` and "
-     "`genesis\n"
-     "finish`, as members do. Run again, it starts what is down and overwrites nothing."},
-    {"down", "Stop the nodes of a consortium", kDownOptions, &down, "--dir D"},
+     "Creates organisations of every kind, each with its keys in a home under DIR/homes. Exchanges run the "
+     "voters, and the regulator runs the first learner. The chain is founded with the same commands that "
+     "real members use: `org init`, `genesis assemble`, `sign` and `genesis finish`.\n\nIf the consortium "
+     "already exists, the command starts any stopped nodes and overwrites nothing."},
+    {"down", "Stop the nodes of a test consortium", kDownOptions, &down, "--dir D"},
 };
 
 }  // namespace

@@ -8,7 +8,9 @@
 #include "cli/consortium/node_programs.h"
 #include "cli/records/record_kind.h"
 #include "cli/records/record_words.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "ledger/format/json_view.h"
@@ -20,19 +22,17 @@ namespace {
 std::string members_text(Terminal& terminal, const ledger::proto::Configuration& members,
                          const boost::json::object& status, Names& names) {
   std::map<std::uint64_t, NodeProgram> programs = node_programs(status);
-  std::size_t column = 0;
-  for (const auto& [id, program] : programs) column = std::max(column, program.text.size() + 2);
-  std::string text;
+  std::vector<std::vector<std::string>> rows;
   for (const ledger::proto::Member& member : members.members()) {
-    NodeProgram& program = programs[member.node_id()];
-    program.text.resize(column, ' ');
-    text +=
-        "  " + std::to_string(member.node_id()) + (ledger::votes(member) ? "  voter    " : "  learner  ") +
-        program.text + names.described(member.oid()) +
-        (program.is_behind ? "  " + terminal.attention() + " behind" : "") +
-        (does_not_count(status, member.node_id()) ? "  " + terminal.bad() + " does not count" : "") + "\n";
+    const NodeProgram& program = programs[member.node_id()];
+    std::string owner = names.described(member.oid());
+    if (program.is_behind) owner += tr("  {} needs an upgrade", terminal.attention());
+    if (does_not_count(status, member.node_id()))
+      owner += tr("  {} excluded from the quorum", terminal.bad());
+    rows.push_back({std::to_string(member.node_id()), ledger::votes(member) ? tr("voter") : tr("learner"),
+                    program.text, owner});
   }
-  return text;
+  return aligned_rows(rows);
 }
 
 Result<int> list(Shell& shell, const Arguments&) {
@@ -53,8 +53,8 @@ Result<int> list(Shell& shell, const Arguments&) {
   if (!status) return status.error();
 
   std::string text = members_text(shell.terminal(), *now, *status, names);
-  text +=
-      quorums_text(*now, extra) + "\n" + survives_text(*status) + findings_text(shell.terminal(), *status);
+  text += translated(quorums_text(*now, extra)) + "\n" + survives_text(*status) +
+          findings_text(shell.terminal(), *status);
   boost::json::object answer = ledger::json_view(*now);
   answer["nodes"] = array_at(*status, "nodes");
   answer["findings"] = array_at(*status, "findings");
@@ -62,8 +62,7 @@ Result<int> list(Shell& shell, const Arguments&) {
   if (next && next->contains("configuration")) {
     ledger::proto::Configuration after;
     if (auto read = ledger::message_from_json(next->at("configuration"), after); !read) return read.error();
-    text +=
-        "under way: " + std::to_string(after.members_size()) + " nodes; " + quorums_text(after, extra) + "\n";
+    text += tr("Pending change: {} nodes; {}\n", after.members_size(), quorums_text(after, extra));
     answer["next"] = ledger::json_view(after).at("members");
   }
   shell.answer("voters", answer, text);
@@ -109,14 +108,14 @@ Result<int> change(Shell& shell, const RecordKind& kind, const Arguments& argume
 }
 
 constexpr std::string_view kDetails =
-    "Each officer signs with `circula sign FILE --submit`: the last signature sends it. Without --signer "
-    "the\n"
-    "officers are chosen that are enough; who has not signed may agree later: `circula decide agree`.";
+    "Writes a draft. Each officer runs `circula sign FILE --submit`, and the last signature submits it. "
+    "Without --signer, enough signers are chosen automatically. Other members can agree later with `circula "
+    "decide agree`.";
 
 constexpr Option kPlanOptions[] = {
-    {"--signer", "ORG", "Whose officers sign, beside the author's", Take::kList},
-    {"--dry-run", "", "Only say what it would come to", Take::kFlag},
-    {"-o,--output", "FILE", "The draft (default: node-….draft.json)"},
+    {"--signer", "ORG", "Add an officer of ORG as a signer", Take::kList},
+    {"--dry-run", "", "Preview the proposal without writing a draft", Take::kFlag},
+    {"-o,--output", "FILE", "Write the draft to FILE (default: node-….draft.json)"},
 };
 
 struct VoterCommand {
@@ -137,11 +136,7 @@ std::span<const Command> voter_commands() {
   static const auto made = [] {
     static std::vector<std::vector<Option>> options;
     std::vector<Command> rows{
-        {"voter list",
-         "Who runs nodes and which programs, how many must agree, and which change is under way",
-         {},
-         &list,
-         "--json"}};
+        {"voter list", "List the nodes, quorums and any pending change", {}, &list, "--json"}};
     options.reserve(std::size(kChanges));
     for (const VoterCommand& command : kChanges) {
       const RecordKind& kind = kind_of(command.kind);

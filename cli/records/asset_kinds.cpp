@@ -1,10 +1,12 @@
 // Records 6 ASSET_REGISTER, 8 CERTIFY and 11 RIGHTS.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/records/asset_description.h"
 #include "cli/records/data_digest_file.h"
 #include "cli/records/record_kind.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
@@ -22,7 +24,8 @@ Result<boost::json::object> content_digest(Making& making, const std::string& pa
                                : make_salted_digest(path, salt);
   if (!digest) return digest.error();
   if (salted)
-    making.shell.terminal().note("salt of the content in " + salt + ": keep it, it never goes to the ledger");
+    making.shell.terminal().note(
+        tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt));
   return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest->view())}};
 }
 
@@ -46,7 +49,7 @@ Result<boost::json::array> sources(Making& making) {
 
 Result<void> describe_data(Making& making) {
   if (!making.arguments.has("title") || !making.arguments.has("content"))
-    return error(Code::E_USAGE, "an asset needs --title and --content, or --from-file with all fields");
+    return error(Code::E_USAGE, "an asset requires --title and --content, or --from-file with all fields");
   const std::string path = making.arguments.text("content");
   auto content = content_digest(making, path);
   if (!content) return content.error();
@@ -98,8 +101,10 @@ Result<void> open_tables(Making& making) {
     auto shares = shares_of(making.names, right, making.arguments.list("holders"));
     if (!shares) return shares.error();
     if (shares->empty()) {
-      return error(Code::E_USAGE, std::string("who holds the right ") + right + "? Give --" + right +
-                                      " @org=1000000, or --holders for all three");
+      return error(
+          Code::E_USAGE,
+          fmt::format("the {} right has no holders; use --{} @org=1000000, or --holders for all three rights",
+                      right, right));
     }
     making.body[right] = std::move(*shares);
   }
@@ -114,14 +119,15 @@ Result<void> move_shares(Making& making) {
   if (!ppm) return ppm.error();
   std::vector<std::string> texts = arguments.list("to");
   if (texts.size() == 1 && texts.front().find('=') == std::string::npos) {
-    if (*ppm == 0) return error(Code::E_USAGE, "how much? Give --ppm N (1,000,000 is all)");
+    if (*ppm == 0) return error(Code::E_USAGE, "the share is missing; use --ppm N (1000000 is 100%)");
     texts.front() += "=" + std::to_string(*ppm);
   }
   auto to = shares_of(making.names, "to", texts);
   if (!to) return to.error();
   std::uint64_t sum = 0;
   for (const boost::json::value& share : *to) sum += number_at(object_in(share), "ppm");
-  if (*ppm != 0 && *ppm != sum) return error(Code::E_USAGE, "--ppm is not the sum of what the others get");
+  if (*ppm != 0 && *ppm != sum)
+    return error(Code::E_USAGE, fmt::format("--ppm is {}, but the shares in --to total {}", *ppm, sum));
   making.body["to"] = std::move(*to);
   making.body["ppm"] = sum;
   if (making.body.contains("price_minor")) making.body["currency"] = arguments.text("currency", "CNY");
@@ -132,65 +138,78 @@ Result<void> give_up_shares(Making& making) {
   for (const char* option : {"contract", "price-minor"}) {
     if (making.arguments.has(option))
       return error(Code::E_USAGE,
-                   "a surrender has no contract and no price: `circula draft transfer` has them");
+                   "a surrender cannot have a contract or a price; use `circula draft transfer`");
   }
   return move_shares(making);
 }
 
-constexpr Field kAsset = {"ASSET", "", "as-…", "subject", Form::kAnyObject, kNeeded};
-constexpr Field kNote = {"--note", "TEXT", "At most 200 bytes", "note"};
+constexpr Field kAsset = {"ASSET", "", "Asset id (as-…)", "subject", Form::kAnyObject, kNeeded};
+constexpr Field kNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "note"};
 
 constexpr Field kAssetFields[] = {
-    {"--title", "TEXT", "Title, at most 200 bytes", "title", Form::kName},
-    {"--content", "FILE", "The data, of which only the digest goes to the ledger"},
-    {"--summary", "TEXT", "At most 2,000 bytes", "summary"},
-    {"--class", "CLASS", "enterprise (default), public, personal, mixed", "asset_class", Form::kText,
-     "enterprise"},
-    {"--form", "FORM", "dataset (default), resource, model, index, report", "form", Form::kText, "dataset"},
-    {"--grade", "N", "1 (default) to 4 general, 5 important", "grade", Form::kNumber, "1"},
-    {"--personal", "KIND", "none (default), anonymised, deidentified, ...; salted unless the first two",
+    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "title", Form::kName},
+    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest"},
+    {"--summary", "TEXT", "Describe the data (at most 2,000 bytes)", "summary"},
+    {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
+     Form::kText, "enterprise"},
+    {"--form", "FORM", "Form of the data: dataset (default), resource, model, index or report", "form",
+     Form::kText, "dataset"},
+    {"--grade", "N", "Security grade: 1 to 4 for general data, 5 for important data (default: 1)", "grade",
+     Form::kNumber, "1"},
+    {"--personal", "KIND",
+     "Personal information, such as none (default), anonymised or deidentified. The digest is salted except "
+     "for none and anonymised",
      "personal_information", Form::kText, "none"},
-    {"--persons", "N", "Persons in the data: 100, 1000, 10000, 100000 or 1000000", "data_subjects_bucket",
-     Form::kNumber},
-    {"--industry", "CODE", "GB/T 4754", "industry"},
-    {"--region", "CODE", "GB/T 2260", "region"},
+    {"--persons", "N", "Approximate number of people in the data: 100, 1000, 10000, 100000 or 1000000",
+     "data_subjects_bucket", Form::kNumber},
+    {"--industry", "CODE", "Industry code (GB/T 4754)", "industry"},
+    {"--region", "CODE", "Region code (GB/T 2260)", "region"},
     {"--rows", "N", "Number of rows", "rows", Form::kNumber},
-    {"--update", "RHYTHM", "once (default), day, week, month, stream", "update", Form::kText, "once"},
-    {"--rights", "RIGHTS", "Rights claimed: H,U,O (default all)", "rights_claimed", Form::kRights, "H,U,O"},
-    {"--source", "SOURCE", "collected, public, bought, authorised, or derived:as-…", "", Form::kTexts},
-    {"--from-file", "FILE", "The whole body as JSON instead", "", Form::kBody},
+    {"--update", "RHYTHM", "Update frequency: once (default), day, week, month or stream", "update",
+     Form::kText, "once"},
+    {"--rights", "RIGHTS", "Claim the rights to hold (H), use (U) or operate (O) (default: H,U,O)",
+     "rights_claimed", Form::kRights, "H,U,O"},
+    {"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…", "",
+     Form::kTexts},
+    {"--from-file", "FILE", "Read the record body from a JSON file instead of the options", "", Form::kBody},
 };
 constexpr Field kNoticeFields[] = {kAsset};
 constexpr Field kIssueFields[] = {
     kAsset,
-    {"--valid-to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "valid_to", Form::kTime,
-     kNeeded},
-    {"--holders", "@ORG=PPM", "Who holds all three rights, in ppm summing to 1,000,000", "", Form::kTexts},
-    {"--holding", "@ORG=PPM", "Who holds right H", "holding", Form::kShares},
-    {"--use", "@ORG=PPM", "Who holds right U", "use", Form::kShares},
-    {"--operation", "@ORG=PPM", "Who holds right O", "operation", Form::kShares},
-    {"--beside", "REASON", "Why, when others have titles to the same data (since rules 2)"},
-    {"--national-no", "NUMBER", "Of the national register (since rules 2)"},
-    {"--remark", "TEXT", "Terms of exercise, seizures (since rules 2)", "", Form::kTexts},
+    {"--valid-to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
+     "valid_to", Form::kTime, kNeeded},
+    {"--holders", "@ORG=PPM", "Holders of all three rights; the shares must total 1000000 ppm", "",
+     Form::kTexts},
+    {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},
+    {"--use", "@ORG=PPM", "Holders of the right to use (U)", "use", Form::kShares},
+    {"--operation", "@ORG=PPM", "Holders of the right to operate (O)", "operation", Form::kShares},
+    {"--beside", "REASON", "Justify certifying data that already has another title (requires rules 2)"},
+    {"--national-no", "NUMBER", "National registration number (requires rules 2)"},
+    {"--remark", "TEXT", "Add a remark, such as a condition or a seizure (requires rules 2)", "",
+     Form::kTexts},
 };
 constexpr Field kRefuseFields[] = {
     kAsset,
-    {"--reason", "REASON", "description, source, rights, privacy, objection, withdrawn", "reason",
+    {"--reason", "REASON",
+     "Reason for refusal: description (default), source, rights, privacy, objection or withdrawn", "reason",
      Form::kText, "description"},
     kNote,
 };
 constexpr Field kRevokeFields[] = {
     kAsset,
-    {"--reason", "REASON", "ruling, order, falsehood", "reason", Form::kText, "falsehood"},
+    {"--reason", "REASON", "Reason for revocation: ruling, order or falsehood (default)", "reason",
+     Form::kText, "falsehood"},
     kNote,
-    {"--document", "FILE", "The ruling, order or proof: its digest goes to the ledger", "document",
+    {"--document", "FILE", "Ruling, order or evidence; the ledger stores only its digest", "document",
      Form::kFile},
 };
-constexpr Field kTakers = {"--to", "@ORG", "Who takes; several as @a=PPM,@b=PPM", "", Form::kTexts, kNeeded};
-constexpr Field kRight = {"--right", "RIGHT", "H, U or O", "right", Form::kRight, kNeeded};
-constexpr Field kPart = {"--ppm", "N", "How much of 1,000,000"};
+constexpr Field kTakers = {"--to", "@ORG",       "Recipient, or several as @a=PPM,@b=PPM",
+                           "",     Form::kTexts, kNeeded};
+constexpr Field kRight = {"--right", "RIGHT",      "Right to hold (H), use (U) or operate (O)",
+                          "right",   Form::kRight, kNeeded};
+constexpr Field kPart = {"--ppm", "N", "Share in parts per million: 250000 is 25%"};
 constexpr Field kGiver = {
-    "--from",        "@ORG", "Who gives (default: the own organisation)", "from", Form::kOrganisation,
+    "--from",        "@ORG", "Current holder (default: your organisation)", "from", Form::kOrganisation,
     kOwnOrganisation};
 constexpr Field kSurrenderFields[] = {
     kAsset,
@@ -199,9 +218,9 @@ constexpr Field kSurrenderFields[] = {
     kPart,
     kGiver,
     // Options of 0.1, which the record never had a place for.
-    {"--contract", "CT", "Refused: a surrender fulfils no contract"},
-    {"--price-minor", "N", "Refused: a surrender has no price"},
-    {"--currency", "CCY", "Ignored"},
+    {"--contract", "CT", "Not allowed: a surrender has no contract"},
+    {"--price-minor", "N", "Not allowed: a surrender has no price"},
+    {"--currency", "CCY", "Ignored: a surrender has no price"},
 };
 constexpr Field kTransferFields[] = {
     kAsset,
@@ -209,30 +228,34 @@ constexpr Field kTransferFields[] = {
     kRight,
     kPart,
     kGiver,
-    {"--contract", "CT", "The contract that it fulfils", "contract", Form::kAnyObject},
+    {"--contract", "CT", "Contract that the transfer fulfils", "contract", Form::kAnyObject},
     {"--price-minor", "N", "Price in minor units", "price_minor", Form::kNumber},
-    {"--currency", "CCY", "Of the price (CNY)"},
+    {"--currency", "CCY", "Currency of the price (default: CNY)"},
 };
 
 constexpr RecordKind kAssetKinds[] = {
-    {"asset", "Register an asset (6 ASSET_REGISTER)", 6, "description", kCdoFirst, kAssetFields,
+    {"asset", "Apply to register a data asset", 6, "description", kCdoFirst, kAssetFields,
      "--title \"Bus GPS\" --content gps.csv --rights H,U,O", &describe_data},
-    {"certify notice", "Publish an application (8 CERTIFY)", 8, "notice", kOfficerFirst, kNoticeFields,
+    {"transfer", "Transfer a share of a right", 11, "transfer", kCdoFirst, kTransferFields,
+     "as-7k2m4q --to @vendor-b --right O --ppm 250000", &move_shares},
+    {"surrender", "Surrender a share of a right to other holders", 11, "surrender", kCdoFirst,
+     kSurrenderFields, "as-7k2m4q --to @vendor-b --right U --ppm 1000", &give_up_shares},
+};
+
+constexpr RecordKind kCertificateKinds[] = {
+    {"certify notice", "Give public notice of an application", 8, "notice", kOfficerFirst, kNoticeFields,
      "as-7k2m4q --home D/homes/registrar"},
-    {"certify issue", "Certify: open the tables of all three rights", 8, "issue", kOfficerFirst, kIssueFields,
+    {"certify issue", "Issue a certificate and register the holders", 8, "issue", kOfficerFirst, kIssueFields,
      "as-7k2m4q --valid-to 2030-01-01 --holders @provider=1000000", &open_tables},
     {"certify refuse", "Refuse an application", 8, "refuse", kOfficerFirst, kRefuseFields,
      "as-7k2m4q --reason source --note \"no proof of collection\""},
     {"certify revoke", "Revoke a certificate", 8, "revoke", kOfficerFirst, kRevokeFields,
      "as-7k2m4q --reason ruling --document ruling.pdf"},
-    {"transfer", "Move shares of a right (11 RIGHTS)", 11, "transfer", kCdoFirst, kTransferFields,
-     "as-7k2m4q --to @vendor-b --right O --ppm 250000", &move_shares},
-    {"surrender", "Give shares of a right up to other holders", 11, "surrender", kCdoFirst, kSurrenderFields,
-     "as-7k2m4q --to @vendor-b --right U --ppm 1000", &give_up_shares},
 };
 
 }  // namespace
 
-KindGroup asset_kinds() { return {"Data and titles", kAssetKinds}; }
+KindGroup asset_kinds() { return {"Register and transfer titles", kAssetKinds}; }
+KindGroup certificate_kinds() { return {"Examine and certify titles (registrar)", kCertificateKinds}; }
 
 }  // namespace circula::cli

@@ -1,5 +1,6 @@
 #include "cli/records/chain_parameter.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/records/drafting.h"
@@ -73,7 +74,7 @@ ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, cons
   if (parameter.unit == Unit::kTime) {
     const auto time_ms = parse_duration_ms(number + typed_unit);
     if (!time_ms) return time_ms.error();
-    if (number.empty()) return error(ledger::Code::E_USAGE, "a time such as 72h is expected");
+    if (number.empty()) return error(ledger::Code::E_USAGE, "expected a duration such as 72h");
     return static_cast<std::int64_t>(*time_ms);
   }
   if (parameter.unit == Unit::kAmount) {
@@ -82,14 +83,14 @@ ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, cons
     if (amount) return amount;
     return error(
         ledger::Code::E_USAGE,
-        amount.error().detail +
-            ". It is written in yuan; in other currencies the same number of their smallest units counts");
+        fmt::format("{}; enter the limit in yuan (other currencies use the same number of minor units)",
+                    amount.error().detail));
   }
   const auto days = crypto::u64_from_decimal(number);
   const bool is_unit =
       typed_unit.empty() || typed_unit == "day" || typed_unit == "days" || typed_unit.starts_with("working");
   if (!days || *days > UINT32_MAX || !is_unit)
-    return error(ledger::Code::E_USAGE, "a number of days is expected, such as 7");
+    return error(ledger::Code::E_USAGE, "expected a number of days, such as 7");
   return static_cast<std::int64_t>(*days);
 }
 

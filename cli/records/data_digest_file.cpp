@@ -1,5 +1,6 @@
 #include "cli/records/data_digest_file.h"
 
+#include <fmt/core.h>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -21,14 +22,14 @@ constexpr std::size_t kSaltFileBytesMax = 128;   // 64 hex characters and a line
 constexpr std::size_t kPartBytes = 1024 * 1024;  // data may be larger than memory
 
 ledger::Result<void> read_parts(const std::string& path, const std::function<void(crypto::ByteView)>& take) {
-  if (std::filesystem::is_directory(path)) return error(Code::E_FILE, path + " is a directory");
+  if (std::filesystem::is_directory(path)) return error(Code::E_FILE, fmt::format("{} is a directory", path));
   std::ifstream file(path, std::ios::binary);
-  if (!file) return error(Code::E_FILE, "open " + path + ": it cannot be read");
+  if (!file) return error(Code::E_FILE, fmt::format("cannot open {}", path));
   std::string part(kPartBytes, '\0');
   while (file.read(part.data(), static_cast<std::streamsize>(part.size())) || file.gcount() > 0) {
     take(crypto::as_bytes(std::string_view(part).substr(0, static_cast<std::size_t>(file.gcount()))));
   }
-  if (file.bad()) return error(Code::E_FILE, "read " + path + ": the disk failed");
+  if (file.bad()) return error(Code::E_FILE, fmt::format("I/O error while reading {}", path));
   return {};
 }
 

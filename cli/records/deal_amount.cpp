@@ -1,5 +1,6 @@
 #include "cli/records/deal_amount.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/shell/amount.h"
@@ -13,8 +14,10 @@ Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, cons
   if (!fields) return fields.error();
   const std::string currency = text_at(*fields, "currency");
   if (text.find_first_of(". ") == std::string::npos) {
-    return error(Code::E_USAGE, "\"" + text + "\" can be read in two ways: name its currency, \"" + text +
-                                    " " + currency + "\", or all its decimals");
+    return error(
+        Code::E_USAGE,
+        fmt::format("the amount \"{}\" is ambiguous; add the currency (\"{} {}\") or all decimal places",
+                    text, text, currency));
   }
   const auto minor = parse_amount(text, currency);
   if (!minor) return minor.error();

@@ -2,11 +2,13 @@
 //
 // A salted digest is HMAC-SHA-256 under a salt of its own, which stays with the submitter: FILE.salt, 32
 // bytes in hex. Destroying the salt makes the digest say nothing.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/data_digest_file.h"
 #include "cli/records/typed_reference.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
@@ -25,7 +27,8 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
     if (arguments.has("salted")) {
       salt_path = path + ".salt";
       if (exists(salt_path)) {
-        return error(Code::E_FILE, salt_path + " is there already: a salt belongs to one record only");
+        return error(Code::E_FILE,
+                     fmt::format("{} already exists; each record needs its own salt", salt_path));
       }
       digest = make_salted_digest(path, salt_path);
     } else {
@@ -36,7 +39,7 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
     boost::json::object row{{"file", path}, {"digest", hex}, {"salted", arguments.has("salted")}};
     if (!salt_path.empty()) row["salt"] = salt_path;
     rows.push_back(std::move(row));
-    text += hex + "  " + path + (salt_path.empty() ? "" : "  (salt in " + salt_path + ", keep it)") + "\n";
+    text += hex + "  " + path + (salt_path.empty() ? "" : tr("  (keep the salt in {})", salt_path)) + "\n";
   }
   shell.answer("digests", {{"digests", std::move(rows)}}, text);
   return 0;
@@ -55,10 +58,9 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
   }
   shell.answer(
       "digest_check", {{"file", path}, {"matches", same}, {"computed", crypto::to_hex(digest->view())}},
-      same
-          ? shell.terminal().good() + " " + path + " is what the digest names\n"
-          : shell.terminal().bad() + " " + path + " has the digest " + crypto::to_hex(digest->view()) + "\n");
-  if (!same) return error(Code::E_PROOF, path + " is not what the digest names");
+      same ? tr("{} {} matches the digest\n", shell.terminal().good(), path)
+           : tr("{} {} has the digest {}\n", shell.terminal().bad(), path, crypto::to_hex(digest->view())));
+  if (!same) return error(Code::E_PROOF, fmt::format("{} does not match the digest", path));
   return 0;
 }
 
@@ -74,24 +76,25 @@ Result<int> evaluate(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kMakeOptions[] = {
-    {"FILE", "", "Files; with --reference texts, or file:PATH", Take::kList, true},
-    {"--salted", "", "For anything that may touch persons; the salt is written to FILE.salt", Take::kFlag},
-    {"--reference", "", "As --reference and --account of records take it", Take::kFlag},
+    {"FILE", "", "Files to hash; with --reference, text or file:PATH", Take::kList, true},
+    {"--salted", "", "Salt the digest to protect personal information, and write the salt to FILE.salt",
+     Take::kFlag},
+    {"--reference", "", "Hash the value as the --reference and --account options of records do", Take::kFlag},
 };
 constexpr Option kCheckOptions[] = {
-    {"FILE", "", "The file", Take::kValue, true},
-    {"DIGEST", "", "64 hex characters", Take::kValue, true},
-    {"--salt", "FILE", "The salt of a salted digest"},
+    {"FILE", "", "File to check", Take::kValue, true},
+    {"DIGEST", "", "Expected digest (64 hex digits)", Take::kValue, true},
+    {"--salt", "FILE", "Read the digest's salt from FILE"},
 };
 constexpr Option kEvaluateOptions[] = {
-    {"FILE", "", "Agreements and events (format revenue-cases), - for stdin", Take::kValue, true},
+    {"FILE", "", "Agreements and events in the revenue-cases format, or - for stdin", Take::kValue, true},
 };
 
 const Command kDigestCommands[] = {
-    {"revenue evaluate", "Share income by agreements in a file; no ledger is asked", kEvaluateOptions,
-     &evaluate, "cases.json", "Prints the same document with `expected` computed in every case."},
-    {"digest make", "Digests of files, plain or salted", kMakeOptions, &make, "gps.csv --salted"},
-    {"digest check", "Is a file what a digest names?", kCheckOptions, &check,
+    {"revenue evaluate", "Calculate revenue shares offline from a file", kEvaluateOptions, &evaluate,
+     "cases.json", "Prints the input document with the `expected` field of each case filled in."},
+    {"digest make", "Compute plain or salted digests of files", kMakeOptions, &make, "gps.csv --salted"},
+    {"digest check", "Check a file against a digest", kCheckOptions, &check,
      "gps.csv HEX --salt gps.csv.salt"},
 };
 

@@ -7,7 +7,9 @@
 #include "cli/records/genesis_view.h"
 #include "cli/records/rules_plan.h"
 #include "cli/records/shown_draft.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/text_view.h"
@@ -43,13 +45,19 @@ Result<Content> content_of(const TextFile& file, Result<Content> (*read)(std::st
   return content;
 }
 
+std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer) {
+  constexpr std::size_t kLabelColumns = 9;
+  return (has_signed ? terminal.good() : terminal.attention()) + " " +
+         align_left(has_signed ? tr("signed") : tr("missing"), kLabelColumns) + signer + "\n";
+}
+
 Result<int> show_rules_plan(Shell& shell, const TextFile& file) {
   auto plan = content_of(file, &read_rules_plan);
   if (!plan) return plan.error();
   const std::string chain = crypto::to_hex(plan->chain_id.view());
-  std::string text = "chain: " + chain + "\n" + rules_plan_text(*plan);
+  std::string text = tr("chain: {}\n", chain) + rules_plan_text(*plan);
   for (const auto& [key, signature] : plan->signatures)
-    text += shell.terminal().good() + " signed   " + crypto::to_hex(key.view()) + "\n";
+    text += signature_row(shell.terminal(), true, crypto::to_hex(key.view()));
   shell.answer("rules_plan",
                {{"chain_id", chain},
                 {"rules", ledger::json_view(plan->rules)},
@@ -63,9 +71,9 @@ Result<int> show_genesis(Shell& shell, const ledger::GenesisFile& file) {
   auto genesis = ledger::Genesis::decode(file.genesis);
   if (!genesis) return genesis.error();
   const std::string chain = crypto::to_hex(genesis->chain_id().view());
-  std::string text = "chain: " + chain + "\n" + genesis_details(*genesis, shell.terminal().width());
+  std::string text = tr("chain: {}\n", chain) + genesis_details(*genesis, shell.terminal().width());
   for (const auto& [key, signature] : file.signatures)
-    text += shell.terminal().good() + " signed   " + crypto::to_hex(key.view()) + "\n";
+    text += signature_row(shell.terminal(), true, crypto::to_hex(key.view()));
   shell.answer("genesis_draft",
                {{"chain_id", chain},
                 {"fingerprint", genesis->fingerprint()},
@@ -91,20 +99,18 @@ Result<int> show_draft(Shell& shell, const Arguments& arguments) {
   Informant informant(shell);
   std::string text = informant.rows_of(*records);
   if (!text.empty()) text += "\n";
-  text += "chain: " + crypto::to_hex(draft->chain_id.view()) + "\n";
+  text += tr("chain: {}\n", crypto::to_hex(draft->chain_id.view()));
   const auto ids = draft->record_ids();
   for (std::size_t at = 0; at < records->size(); ++at) {
     boost::json::object view = record_view((*records)[at]);
-    text += "record: " + crypto::to_hex(ids[at].view()) + "\n" + text_view(view, shell.terminal().width(), 2);
+    text += tr("record: {}\n", crypto::to_hex(ids[at].view())) + text_view(view, shell.terminal().width(), 2);
     view["record"] = crypto::to_hex(ids[at].view());
     shown.push_back(std::move(view));
   }
   boost::json::array signers;
   for (const PublicKey& key : *required) {
     const bool has_signed = draft->signatures.contains(key);
-    text +=
-        (has_signed ? shell.terminal().good() + " signed   " : shell.terminal().attention() + " missing  ") +
-        informant.signer(*draft, key) + "\n";
+    text += signature_row(shell.terminal(), has_signed, translated(informant.signer(*draft, key)));
     signers.push_back(boost::json::object{{"key", crypto::to_hex(key.view())}, {"signed", has_signed}});
   }
   boost::json::object forecast;
@@ -114,8 +120,7 @@ Result<int> show_draft(Shell& shell, const Arguments& arguments) {
       text += forecast_text(*dry, informant.telling(), shell.terminal().width());
       forecast = std::move(*dry);
     } else {
-      text += "  what would happen now is not known: " + std::string(ledger::name(dry.error().code)) + " " +
-              dry.error().detail + "\n";
+      text += tr("  Dry run unavailable: {} {}\n", ledger::name(dry.error().code), dry.error().detail);
     }
   }
   shell.answer("draft",
@@ -149,7 +154,7 @@ Result<int> merge_plans(Shell& shell, const std::vector<TextFile>& files, const 
   if (auto written = write_text(out, write_rules_plan(*merged)); !written) return written.error();
   const std::size_t count = merged->signatures.size();
   shell.answer("merged", {{"draft", out}, {"signatures", count}},
-               out + ": " + std::to_string(count) + " signatures\n");
+               tr("{}: merged (signatures: {})\n", out, count));
   return 0;
 }
 
@@ -163,24 +168,22 @@ Result<int> merge(Shell& shell, const Arguments& arguments) {
   if (auto written = write_text(out, write_draft(*merged)); !written) return written.error();
   auto missing = merged->missing();
   if (!missing) return missing.error();
-  shell.answer("merged",
-               {{"draft", out}, {"signatures", merged->signatures.size()}, {"missing", missing->size()}},
-               out + ": " + std::to_string(merged->signatures.size()) + " signatures, " +
-                   std::to_string(missing->size()) + " missing\n");
+  shell.answer(
+      "merged", {{"draft", out}, {"signatures", merged->signatures.size()}, {"missing", missing->size()}},
+      tr("{}: merged (signatures: {}, missing: {})\n", out, merged->signatures.size(), missing->size()));
   return 0;
 }
 
-constexpr Option kDraftShowOptions[] = {{"FILE", "", "The draft", Take::kValue, true}};
+constexpr Option kDraftShowOptions[] = {{"FILE", "", "Draft file", Take::kValue, true}};
 constexpr Option kMergeOptions[] = {
-    {"FILE", "", "Drafts of the same records, or plans for the same rules", Take::kList, true},
-    {"-o,--output", "FILE", "Default: the first one"},
+    {"FILE", "", "Signed copies of the same draft or rules upgrade plan", Take::kList, true},
+    {"-o,--output", "FILE", "Write the result to FILE (default: the first input file)"},
 };
 
 const Command kDraftCommands[] = {
-    {"draft show",
-     "Every field of a draft, decoded from its bytes, who has signed, and what would happen now",
-     kDraftShowOptions, &show_draft, "transfer.draft.json"},
-    {"draft merge", "Put the signatures of several copies together", kMergeOptions, &merge,
+    {"draft show", "Show a draft's fields, signatures and dry run", kDraftShowOptions, &show_draft,
+     "transfer.draft.json"},
+    {"draft merge", "Merge the signatures from copies of a draft", kMergeOptions, &merge,
      "a.draft.json b.draft.json -o both.draft.json"},
 };
 

@@ -1,5 +1,6 @@
 #include "cli/records/draft_file.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -51,14 +52,18 @@ Result<void> check_signatures(const DraftFile& draft) {
   for (const auto& [key, signature] : draft.signatures) {
     const std::string hex = crypto::to_hex(key.view());
     if (!std::binary_search(required->begin(), required->end(), key)) {
-      return error(Code::E_SIG, "a signature by " + hex + ", which none of the records names", "signatures");
+      return error(Code::E_SIG,
+                   fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
+                   "signatures");
     }
     const crypto::VerifyJob job{key, bytes, signature};
     if (!crypto::verify_batch({&job, 1})[0]) {
-      return error(Code::E_SIG,
-                   "the signature by " + draft.describe(key) + " is not for these bytes and this chain: " +
-                       "the draft was altered after it was signed, or is of another chain",
-                   "signatures");
+      return error(
+          Code::E_SIG,
+          fmt::format(
+              "invalid signature by {}: the draft was altered after signing, or belongs to another chain",
+              draft.describe(key)),
+          "signatures");
     }
   }
   return {};
@@ -69,7 +74,8 @@ Result<void> check_signatures(const DraftFile& draft) {
 Result<std::vector<proto::Record>> DraftFile::decode() const {
   std::vector<proto::Record> decoded;
   for (const Bytes& bytes : records) {
-    if (bytes.size() > ledger::kRecordBytesMax) return error(Code::E_SIZE, "a record has at most 32 KiB");
+    if (bytes.size() > ledger::kRecordBytesMax)
+      return error(Code::E_SIZE, "the record exceeds the limit of 32 KiB");
     auto record = ledger::parse_canonical<proto::Record>(bytes, Code::E_CANONICAL);
     if (!record) return record.error();
     decoded.push_back(std::move(*record));
@@ -85,7 +91,7 @@ Result<std::vector<PublicKey>> DraftFile::required() const {
     std::vector<std::string> named(record.signers().begin(), record.signers().end());
     named.push_back(record.author());
     for (const std::string& bytes : named) {
-      if (bytes.size() != PublicKey::kSize) return malformed("a key has 32 bytes", "records");
+      if (bytes.size() != PublicKey::kSize) return malformed("a key must be 32 bytes long", "records");
       keys.insert(PublicKey::from(crypto::as_bytes(bytes)));
     }
   }
@@ -113,8 +119,8 @@ Result<void> DraftFile::sign(const crypto::SigningKey& key) {
   if (!std::binary_search(keys->begin(), keys->end(), key.public_key())) {
     std::string who;
     for (const PublicKey& wanted : *keys) who += (who.empty() ? "" : ", ") + describe(wanted);
-    return error(Code::E_DRAFT, "the draft does not ask for the key " +
-                                    crypto::to_hex(key.public_key().view()) + "; it asks for " + who);
+    return error(Code::E_DRAFT, fmt::format("key {} is not a signer of this draft, which requires {}",
+                                            crypto::to_hex(key.public_key().view()), who));
   }
   signatures[key.public_key()] = key.sign(signing_bytes());
   return {};
@@ -126,7 +132,7 @@ Result<Bytes> DraftFile::seal() const {
   if (!absent->empty()) {
     std::string who;
     for (const PublicKey& key : *absent) who += (who.empty() ? "" : ", ") + describe(key);
-    return error(Code::E_DRAFT, "not signed by " + who, "signatures");
+    return error(Code::E_DRAFT, fmt::format("the draft is not signed by {}", who), "signatures");
   }
   proto::Envelope envelope;
   envelope.set_suite(ledger::kSuiteEd25519);
@@ -192,10 +198,10 @@ bool looks_like_draft(std::string_view text) {
 
 Result<DraftFile> read_draft(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
-  if (!parsed) return malformed("not a draft: " + parsed.error().detail, parsed.error().field);
+  if (!parsed) return malformed(fmt::format("not a draft: {}", parsed.error().detail), parsed.error().field);
   const auto* object = parsed->if_object();
   if (object == nullptr || text_of(*object, "format") != kFormat) {
-    return malformed("not a draft: \"format\": \"" + std::string(kFormat) + "\" is expected", "format");
+    return malformed(fmt::format("not a draft: \"format\" must be \"{}\"", kFormat), "format");
   }
   DraftFile draft;
   auto chain = crypto::fixed_from_hex<Digest>(text_of(*object, "chain_id"), "chain id");
@@ -204,7 +210,7 @@ Result<DraftFile> read_draft(std::string_view text) {
   const boost::json::value* records = object->if_contains("records");
   if (records == nullptr || !records->is_array() || records->get_array().empty() ||
       records->get_array().size() > ledger::kEnvelopeRecordsMax) {
-    return malformed("a list of 1 to 4,096 records is expected", "records");
+    return malformed("expected a list of 1 to 4,096 records", "records");
   }
   for (const boost::json::value& item : records->get_array()) {
     auto bytes =
@@ -219,7 +225,8 @@ Result<DraftFile> read_draft(std::string_view text) {
   // An altered record may no longer be canonical; where it was signed, that is an altered signature first.
   if (auto good = check_signatures(draft); !good) {
     if (good.error().code == Code::E_CANONICAL && !draft.signatures.empty()) {
-      return error(Code::E_SIG, "the signed bytes were altered: " + good.error().detail, "records");
+      return error(Code::E_SIG, fmt::format("the signed bytes were altered: {}", good.error().detail),
+                   "records");
     }
     return good.error();
   }
@@ -227,8 +234,8 @@ Result<DraftFile> read_draft(std::string_view text) {
 }
 
 Result<DraftFile> merge_drafts(const DraftFile& left, const DraftFile& right) {
-  if (left.chain_id != right.chain_id) return error(Code::E_DRAFT, "the drafts are of different chains");
-  if (left.records != right.records) return error(Code::E_DRAFT, "the drafts hold different records");
+  if (left.chain_id != right.chain_id) return error(Code::E_DRAFT, "the drafts belong to different chains");
+  if (left.records != right.records) return error(Code::E_DRAFT, "the drafts contain different records");
   DraftFile merged = left;
   merged.signatures.insert(right.signatures.begin(), right.signatures.end());
   merged.oid_hints.insert(right.oid_hints.begin(), right.oid_hints.end());

@@ -1,5 +1,6 @@
 #include "cli/records/drafting.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -8,6 +9,7 @@
 #include "cli/client/subject_path.h"
 #include "cli/records/shown_draft.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
@@ -34,8 +36,8 @@ std::string bytes_text(const PublicKey& key) { return std::string(key.text()); }
 Result<Bytes> encode_body(const RecordInput& input) {
   const ledger::RecordType* type = ledger::rule_book().find_record_type(input.type, input.version);
   if (type == nullptr) {
-    return error(Code::E_TYPE, "this program knows no record type " + std::to_string(input.type) +
-                                   " version " + std::to_string(input.version));
+    return error(Code::E_TYPE, fmt::format("this binary does not support record type {} version {}",
+                                           input.type, input.version));
   }
   const auto message = ledger::new_message(*type->body());
   if (auto read = ledger::message_from_json(input.body, *message); !read) return read.error();
@@ -61,7 +63,8 @@ Result<ChainTime> chain_time(NodeClient& client, const Home& home) {
     id = text_at(*status, "chain_id");
   }
   auto chain = crypto::fixed_from_hex<Digest>(id, "chain id");
-  if (!chain) return error(Code::E_CHAIN, "no chain id known: `circula context set --chain HEX`");
+  if (!chain)
+    return error(Code::E_CHAIN, "this home has no chain id; set it with `circula context set --chain HEX`");
   time.chain_id = *chain;
   return time;
 }
@@ -75,7 +78,7 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
         return key.key;
       }
     }
-    return error(Code::E_KEY_FILE, "no key \"" + options.author_key + "\" in " + home.path("keys"));
+    return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", options.author_key, home.path("keys")));
   }
   auto found = key_for(home, input.author_usages);
   if (!found) return found.error();
@@ -98,7 +101,9 @@ Result<void> set_expectations(const std::vector<std::string>& texts, Names& name
     const auto equals = text.find('=');
     auto version = crypto::u64_from_decimal(
         equals == std::string::npos ? std::string_view{} : std::string_view(text).substr(equals + 1));
-    if (!version) return error(Code::E_USAGE, "--expect SUBJECT=VERSION, not \"" + text + "\"");
+    if (!version)
+      return error(Code::E_USAGE,
+                   fmt::format("--expect must have the form SUBJECT=VERSION, not \"{}\"", text));
     auto path = subject_path(names, text.substr(0, equals), "");
     if (!path) return path.error();
     auto subject = subject_key(names, *path);
@@ -162,8 +167,8 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
     const auto keys = candidates(home, directory, oid, usages);
     if (!keys) {
       // "a regulator of region 31" names nobody: the author chooses with --signer.
-      shell.terminal().note("signature needed: " + oid + " (" + keys.error().detail +
-                            "); name one with --signer");
+      shell.terminal().note(tr("A signature is required from {} ({}). Choose the signer with --signer.", oid,
+                               keys.error().detail));
       continue;
     }
     const auto signs = [&](const PublicKey& key) { return key == author || signers.contains(key); };
@@ -177,8 +182,8 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
       --left;
     }
     if (left > 0) {
-      shell.terminal().note("signature needed: " + oid + " has too few keys on the ledger, " +
-                            std::to_string(left) + " more must sign");
+      shell.terminal().note(
+          tr("{} has too few keys on the ledger. Signatures still required: {}", oid, left));
     }
   }
   return added;
@@ -197,7 +202,7 @@ Result<std::uint64_t> parse_duration_ms(std::string_view text) {
   auto number = crypto::u64_from_decimal(text.substr(0, text.size() - 1));
   constexpr std::uint64_t kNumberMax = 1'000'000;
   if (unit_ms == 0 || !number || *number > kNumberMax) {
-    return error(Code::E_USAGE, "a time such as 90m, 12h or 30d, not \"" + std::string(text) + "\"");
+    return error(Code::E_USAGE, fmt::format("expected a duration such as 90m, 12h or 30d, not \"{}\"", text));
   }
   return *number * unit_ms;
 }
@@ -221,10 +226,10 @@ Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, 
 std::string forecast_text(const boost::json::object& dry_run, const Telling& telling, std::size_t width) {
   if (dry_run.empty()) return {};
   const std::string code = text_at(dry_run, "code");
-  if (code == "E_OK") return "  now it would succeed\n";
+  if (code == "E_OK") return tr("  Dry run: the record would succeed.\n");
   const std::string field = text_at(dry_run, "field");
-  const std::string sentence = "now it would be refused: " + code + " " +
-                               with_names(text_at(dry_run, "detail"), telling) +
+  const std::string sentence = tr("Dry run: the record would be refused: {} {}", code,
+                                  with_names(text_at(dry_run, "detail"), telling)) +
                                (field.empty() ? "" : " (" + field + ")");
   return "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
 }
@@ -233,22 +238,23 @@ Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string
   const bool was_signed = is_signed_draft(path);
   if (auto written = write_text(path, write_draft(drafted.draft)); !written) return written.error();
   if (was_signed)
-    shell.terminal().note(shell.terminal().attention() + " " + path +
-                          " replaces a draft that had signatures: they do not count for this one");
+    shell.terminal().note(tr("{} {} replaces a signed draft. All signers must sign again.",
+                             shell.terminal().attention(), path));
   auto required = drafted.draft.required();
   if (!required) return required.error();
-  std::string text = intro.text + path + "\n";
+  std::string text =
+      intro.text + path + "\n" + tr("  Draft saved. Submit it after every signer has signed.\n");
   boost::json::array signers;
   const Informant informant(shell);
   for (const PublicKey& key : *required) {
-    text += "  must sign: " + informant.signer(drafted.draft, key) + "\n";
+    text += tr("  Required signer: {}\n", informant.signer(drafted.draft, key));
     const auto hint = drafted.draft.oid_hints.find(key);
     signers.push_back(
         boost::json::object{{"key", crypto::to_hex(key.view())},
                             {"oid", hint == drafted.draft.oid_hints.end() ? std::string{} : hint->second}});
   }
   text += forecast_text(drafted.dry_run, informant.telling(), shell.terminal().width());
-  text += "  next: " + shell.next_command({"sign", path}) + "\n";
+  text += tr("  Next: {}\n", shell.next_command({"sign", path}));
   boost::json::object answer = std::move(intro.more);
   answer["draft"] = path;
   answer["record"] = crypto::to_hex(drafted.draft.record_ids().front().view());

@@ -48,10 +48,9 @@ Result<void> name_decision(Making& making) {
   constexpr std::size_t kIdDigits = 32;
   const std::string id = making.arguments.text("DECISION");
   if (id.size() < kIdDigits)
-    return error(
-        Code::E_USAGE,
-        "a decision is named by the record that proposed it: 64 hex digits; `circula decide` takes the "
-        "beginning, too");
+    return error(Code::E_USAGE,
+                 "DECISION must be the id of the proposing record (64 hex digits); `circula decide` also "
+                 "accepts a prefix");
   const std::string decision = id.substr(0, kIdDigits);
   making.body["decision"] = decision;
   // All but those about nodes are of version 2.
@@ -60,50 +59,50 @@ Result<void> name_decision(Making& making) {
 }
 
 constexpr Field kAddFields[] = {
-    {"INVITE", "", "The invite of the node", "", Form::kText, kNeeded},
-    {"--vote", "", "Add it as a voter; otherwise it only follows", "", Form::kFlag},
+    {"INVITE", "", "Invite file of the new node", "", Form::kText, kNeeded},
+    {"--vote", "", "Add the node as a voter instead of a learner", "", Form::kFlag},
 };
 constexpr Field kReplaceFields[] = {
-    {"NODE", "", "Node id of the voter that is to leave", "", Form::kText, kNeeded},
-    {"INVITE", "", "The invite of the node that takes its place", "", Form::kText, kNeeded},
-    {"--silent", "", "It has not acknowledged for 24 hours: whoever signs attests it", "silent", Form::kFlag},
+    {"NODE", "", "Id of the voter to replace", "", Form::kText, kNeeded},
+    {"INVITE", "", "Invite file of the new node", "", Form::kText, kNeeded},
+    {"--silent", "", "Attest, by signing, that the voter has not responded for 24 hours", "silent",
+     Form::kFlag},
 };
-constexpr Field kPromoteFields[] = {
-    {"NODE", "", "Node id; several at once", "promote", Form::kNumbers, kNeeded}};
-constexpr Field kRemoveFields[] = {
-    {"NODE", "", "Node id; several at once", "remove", Form::kNumbers, kNeeded}};
-constexpr Field kDecision = {"DECISION", "", "The record that proposed it", "", Form::kText, kNeeded};
+constexpr Field kPromoteFields[] = {{"NODE", "", "One or more node ids", "promote", Form::kNumbers, kNeeded}};
+constexpr Field kRemoveFields[] = {{"NODE", "", "One or more node ids", "remove", Form::kNumbers, kNeeded}};
+constexpr Field kDecision = {"DECISION", "",          "Id of the record that proposed the decision",
+                             "",         Form::kText, kNeeded};
 constexpr Field kDecisionFields[] = {kDecision};
-constexpr Field kVetoFields[] = {kDecision, {"--reason", "TEXT", "Public", "reason", Form::kText, kNeeded}};
+constexpr Field kVetoFields[] = {
+    kDecision, {"--reason", "TEXT", "Give the reason, which is public", "reason", Form::kText, kNeeded}};
 
 constexpr std::string_view kWhoDecides =
-    "Two thirds of the voters agree: by signing this record (--signer @org), or later with\n"
-    "`circula decide agree`. A regulator without region and industry may object for 48 hours of\n"
-    "ledger time, unless all of them agree. Nodes that do not vote need their owner and an exchange that "
-    "runs a\n"
-    "voter. Who decides, and what is under way: `circula voter list`.";
+    "Two thirds of the voters must agree, either by signing this record (--signer @org) or later with "
+    "`circula decide agree`. Regulators of the whole chain then have 48 hours of ledger time to veto, unless "
+    "they all agree. A learner needs only the approval of its owner and of an exchange that runs a voter. "
+    "`circula voter list` shows the voters and any pending change.";
 
 constexpr RecordKind kGovernKinds[] = {
-    {"node add", "An invited node becomes a member", 37, "propose.members", kOfficers, kAddFields,
+    {"node add", "Propose adding an invited node", 37, "propose.members", kOfficers, kAddFields,
      "node-6.invite.json --signer @exchange-b", &add_node, kWhoDecides},
-    {"node replace", "An invited node takes the place of a voter", 37, "propose.members", kOfficers,
+    {"node replace", "Propose replacing a voter with an invited node", 37, "propose.members", kOfficers,
      kReplaceFields, "4 node-6.invite.json --signer @exchange-b", &replace_node, kWhoDecides},
-    {"node promote", "Make a learner a voter", 37, "propose.members", kOfficers, kPromoteFields,
+    {"node promote", "Propose promoting a learner to voter", 37, "propose.members", kOfficers, kPromoteFields,
      "5 --signer @exchange-b,@exchange-c", nullptr, kWhoDecides},
-    {"node remove", "Remove a node", 37, "propose.members", kOfficers, kRemoveFields,
+    {"node remove", "Propose removing a node", 37, "propose.members", kOfficers, kRemoveFields,
      "4 --signer @exchange-b,@exchange-c", nullptr, kWhoDecides},
-    {"node withdraw", "Withdraw a pending change of members", 37, "propose.members", kOfficers,
+    {"node withdraw", "Withdraw a pending membership change", 37, "propose.members", kOfficers,
      std::span<const Field>{}, "--signer @exchange-b,@exchange-c", nullptr, kWhoDecides},
-    {"decision agree", "Agree to what is proposed, or have no objection", 37, "vote", kOfficers,
+    {"decision agree", "Agree to a proposal, or waive a regulator's veto", 37, "vote", kOfficers,
      kDecisionFields, "4f0c...", &name_decision},
-    {"decision veto", "Object, as a regulator of the whole chain", 37, "veto", kOfficers, kVetoFields,
+    {"decision veto", "Veto a proposal (regulator of the whole chain)", 37, "veto", kOfficers, kVetoFields,
      "4f0c... --reason 'no contract with the operator'", &name_decision},
-    {"decision enact", "Enact what all have agreed to, when its time has come", 37, "enact", kOfficers,
+    {"decision enact", "Enact an approved proposal after its veto window", 37, "enact", kOfficers,
      kDecisionFields, "4f0c...", &name_decision},
 };
 
 }  // namespace
 
-KindGroup govern_kinds() { return {"Decisions", kGovernKinds}; }
+KindGroup govern_kinds() { return {"Govern the consortium", kGovernKinds}; }
 
 }  // namespace circula::cli

@@ -5,44 +5,47 @@ namespace circula::cli {
 namespace {
 
 constexpr Field kAgreementFields[] = {
-    {"FILE", "", "The body as JSON; @names stand for oids", "", Form::kBody, kNeeded}};
+    {"FILE", "", "JSON file with the record body; an @alias can replace an oid", "", Form::kBody, kNeeded}};
 constexpr Field kSettleFields[] = {
-    {"CONTRACT", "", "ct-…", "contract", Form::kAnyObject, kNeeded},
-    {"--amount-minor", "N", "Minor units, at most the milestone's", "amount_minor", Form::kNumber, kNeeded},
-    {"--accepted-at", "TIME", "Off the exchange: when it was accepted, the event's time", "accepted_at",
-     Form::kTime},
-    {"--milestone", "N", "Default 1", "milestone", Form::kNumber, "1"},
-    {"--invoice", "FILE", "Its digest goes to the ledger", "invoice", Form::kFile, kNeeded},
+    {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kAnyObject, kNeeded},
+    {"--amount-minor", "N", "Amount in minor units, up to the milestone's amount", "amount_minor",
+     Form::kNumber, kNeeded},
+    {"--accepted-at", "TIME", "Time of acceptance, which dates the revenue event (reported deals only)",
+     "accepted_at", Form::kTime},
+    {"--milestone", "N", "Milestone number (default: 1)", "milestone", Form::kNumber, "1"},
+    {"--invoice", "FILE", "Invoice; the ledger stores only its digest", "invoice", Form::kFile, kNeeded},
 };
 constexpr Field kRefundFields[] = {
-    {"EVENT", "", "ev-…", "event", Form::kAnyObject, kNeeded},
-    {"--amount-minor", "N", "Minor units", "amount_minor", Form::kNumber, kNeeded},
-    {"--reason", "REASON", "agreed (default), ruling, recall, duplicate", "reason", Form::kText, "agreed"},
+    {"EVENT", "", "Revenue event id (ev-…)", "event", Form::kAnyObject, kNeeded},
+    {"--amount-minor", "N", "Amount in minor units", "amount_minor", Form::kNumber, kNeeded},
+    {"--reason", "REASON", "Reason for the refund: agreed (default), ruling, recall or duplicate", "reason",
+     Form::kText, "agreed"},
 };
 constexpr Field kCloseFields[] = {
-    {"AGREEMENT", "", "ag-…", "agreement", Form::kAnyObject, kNeeded},
-    {"--from", "DATE", "First day", "from", Form::kTime, kNeeded},
-    {"--to", "DATE", "The day after the last", "to", Form::kTime, kNeeded},
+    {"AGREEMENT", "", "Revenue agreement id (ag-…)", "agreement", Form::kAnyObject, kNeeded},
+    {"--from", "DATE", "First day of the period", "from", Form::kTime, kNeeded},
+    {"--to", "DATE", "First day after the period", "to", Form::kTime, kNeeded},
 };
 
 constexpr RecordKind kIncomeKinds[] = {
-    {"agreement", "Register or end a revenue agreement (26 AGREEMENT)", 26, "", kCdoFirst, kAgreementFields,
+    {"agreement", "Register or end a revenue agreement", 26, "", kCdoFirst, kAgreementFields,
      "agreement.json", nullptr,
-     "{\"register\": {\"version\": 1, \"product\": \"as-…\", \"currency\": \"CNY\", \"terms\": "
-     "{\"rounding\":\n"
-     "\"largest_remainder\", \"steps\": [{\"split\": {\"payees\": [{\"party\": \"@a\", \"share_ppm\": "
-     "1000000}]}}]}}}"},
-    {"settle", "Settle a milestone: income is shared; on the exchange as the exchange (23 SETTLE)", 23, "",
-     kFinanceFirst, kSettleFields, "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", nullptr,
-     "On the exchange the ledger knows when it was accepted. Off it both sides say so, with --accepted-at."},
-    {"refund", "Give back some of a revenue event (24 REFUND)", 24, "", kFinanceFirst, kRefundFields,
+     "Example of FILE:\n"
+     R"({"register": {"version": 1, "product": "as-…", "currency": "CNY",
+  "terms": {"rounding": "largest_remainder", "steps": [
+    {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})"},
+    {"settle", "Settle a milestone and share its revenue", 23, "", kFinanceFirst, kSettleFields,
+     "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", nullptr,
+     "The exchange settles its own trades, using the acceptance time on the ledger. For a reported deal, "
+     "both parties confirm that time with --accepted-at."},
+    {"refund", "Refund all or part of a revenue event", 24, "", kFinanceFirst, kRefundFields,
      "ev-9p3v7c --amount 250.00 --reason agreed"},
-    {"close", "Close a period: guarantees are settled (28 PERIOD_CLOSE)", 28, "", kCdoFirst, kCloseFields,
+    {"close", "Close a period and settle its guarantees", 28, "", kCdoFirst, kCloseFields,
      "ag-2n6t5w --from 2023-05-01 --to 2023-06-01"},
 };
 
 }  // namespace
 
-KindGroup income_kinds() { return {"Income", kIncomeKinds}; }
+KindGroup income_kinds() { return {"Share revenue", kIncomeKinds}; }
 
 }  // namespace circula::cli

@@ -1,5 +1,6 @@
 #include "cli/records/known_outcome.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <optional>
@@ -92,8 +93,9 @@ Result<void> check_not_refused(NodeClient& client, const DraftFile& draft) {
   }
   const std::string why = text_at(forecast, "detail");
   return error(*code_of(forecast),
-               "nothing was sent, since the ledger would refuse it" + (why.empty() ? "" : ": " + why) +
-                   "; --anyway sends it all the same",
+               fmt::format("nothing was sent, because the ledger would refuse the record: {}; use --anyway "
+                           "to submit it regardless",
+                           why.empty() ? text_at(forecast, "code") : why),
                text_at(forecast, "field"));
 }
 
@@ -110,16 +112,18 @@ Result<void> check_not_repeated(NodeClient& client, const DraftFile& draft) {
     const std::string own_id = crypto::to_hex(ids[at].view().first(ledger::ObjectId::kSize));
     const auto same = find_same_payout(client, order, own_id);
     if (!same && leaves_the_check_open(same.error())) {
-      return error(same.error().code, "nothing was sent: the check for a duplicate payout failed (" +
-                                          same.error().detail + "); retry, or skip the check with --again");
+      return error(same.error().code, fmt::format("nothing was sent: the check for a duplicate payout failed "
+                                                  "({}); retry, or skip the check with --again",
+                                                  same.error().detail));
     }
     if (!same || !*same) continue;  // also without an account, or offline
     const boost::json::object& fields = object_at(**same, "fields");
-    return error(Code::E_USAGE, "nothing was sent: the same payout was ordered at " +
-                                    text_at(fields, "ordered_at") + ", and its money is " +
-                                    (text_at(fields, "status") == "paid" ? "paid" : "on its way") +
-                                    " (`circula show " + short_id(text_at(**same, "id")) +
-                                    "`); --again orders a second one");
+    return error(Code::E_USAGE,
+                 fmt::format("nothing was sent: an identical payout was ordered at {} and is {} (`circula "
+                             "show {}`); use --again to order another",
+                             text_at(fields, "ordered_at"),
+                             (text_at(fields, "status") == "paid" ? "already paid" : "awaiting payment"),
+                             short_id(text_at(**same, "id"))));
   }
   return {};
 }

@@ -24,43 +24,51 @@ Result<void> name_lent(Making& making) {
 }
 
 constexpr Field kGrantFields[] = {
-    {"WHAT", "", "as-… or pd-… with right O, or gr-… that may be passed on", "", Form::kText, kNeeded},
-    {"--licensee", "@ORG", "Who may use it; signs as well", "licensee", Form::kOrganisation, kNeeded},
-    {"--acts", "ACTS", "view, query, download, process, train, derive, redistribute, operate", "terms.acts",
-     Form::kEnums, kNeeded},
-    {"--purposes", "CODES", "Such as research", "terms.purposes", Form::kCodes, kNeeded},
-    {"--to", "TIME", "Exclusive end, no later than the title's", "terms.to", Form::kTime, kNeeded},
-    {"--from", "TIME", "It begins then (at once)", "terms.from", Form::kTime},
-    {"--territory", "CODES", "Regions of GB/T 2260; without, the whole country", "terms.territory",
-     Form::kCodes},
-    {"--modes", "MODES", "file (default), api, report, sandbox, tee, mpc, federated", "terms.modes",
-     Form::kEnums, "file"},
-    {"--exclusivity", "KIND", "none (default), sole: no other licensee, exclusive: nor the holders",
+    {"WHAT", "",
+     "Asset or product that you may operate (as-…, pd-…), or a licence that allows sublicensing (gr-…)", "",
+     Form::kText, kNeeded},
+    {"--licensee", "@ORG", "Licensee, who must also sign", "licensee", Form::kOrganisation, kNeeded},
+    {"--acts", "ACTS", "Permitted acts: view, query, download, process, train, derive, redistribute, operate",
+     "terms.acts", Form::kEnums, kNeeded},
+    {"--purposes", "CODES",
+     "Permitted purposes, as codes such as research,traffic-planning. A code has 1 to 32 characters from "
+     "a-z0-9._-",
+     "terms.purposes", Form::kCodes, kNeeded},
+    {"--to", "TIME", "End of the licence, exclusive; no later than the end of the title", "terms.to",
+     Form::kTime, kNeeded},
+    {"--from", "TIME", "Start of the licence (default: now)", "terms.from", Form::kTime},
+    {"--territory", "CODES", "Permitted regions, as GB/T 2260 codes (default: the whole country)",
+     "terms.territory", Form::kCodes},
+    {"--modes", "MODES", "Delivery mode: file (default), api, report, sandbox, tee, mpc, federated",
+     "terms.modes", Form::kEnums, "file"},
+    {"--exclusivity", "KIND",
+     "Exclusivity: none (default), sole (excludes other licensees) or exclusive (also excludes the holders)",
      "terms.exclusivity", Form::kText, "none"},
-    {"--uses-max", "N", "Unlimited if not given", "terms.uses_max", Form::kNumber},
+    {"--uses-max", "N", "Limit the number of uses (default: unlimited)", "terms.uses_max", Form::kNumber},
     {"--retention-days", "N",
-     "Days after its end in which the data must be deleted; if not given, they may be kept",
+     "Require deletion within N days after the licence ends (default: the data may be kept)",
      "terms.retention_days", Form::kNumber},
-    {"--onward", "N", "How often it may be passed on, at most 4 (0)", "terms.onward_depth", Form::kNumber},
-    {"--royalty-ppm", "N", "Of the gross income of what is made of it, for the title", "royalty_ppm",
+    {"--onward", "N", "Allow N levels of sublicensing, at most 4 (default: 0)", "terms.onward_depth",
+     Form::kNumber},
+    {"--royalty-ppm", "N", "Royalty on the gross income of derived products, in ppm", "royalty_ppm",
      Form::kNumber},
 };
 constexpr Field kTakeBackFields[] = {
-    {"LICENCE", "", "gr-…", "grant", Form::kObject, kNeeded},
-    {"--reason", "TEXT", "At most 200 bytes", "reason", Form::kText, kNeeded},
+    {"LICENCE", "", "Licence id (gr-…)", "grant", Form::kObject, kNeeded},
+    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded},
 };
 
 constexpr RecordKind kLicenceKinds[] = {
-    {"licence grant", "Lend a title without a sale, or pass a licence on (12 LICENCE)", 12, "grant",
-     kOfficerFirst, kGrantFields,
+    {"licence grant", "Grant a licence or sublicence without a sale", 12, "grant", kOfficerFirst,
+     kGrantFields,
      "as-7k2m4q --licensee @vendor-b --acts derive --purposes research --to 2028-06-30 --royalty-ppm 50000",
      &name_lent},
-    {"licence revoke", "End a licence before its time, with all that was passed on from it", 12, "revoke",
-     kOfficerFirst, kTakeBackFields, "gr-3f8s1v --reason \"used for something else\""},
+    {"licence revoke", "Revoke a licence and all its sublicences", 12, "revoke", kOfficerFirst,
+     kTakeBackFields, "gr-3f8s1v --reason \"unlicensed use\""},
 };
 
 }  // namespace
 
-KindGroup licence_kinds() { return {"Licences without a sale, since rules 2", kLicenceKinds}; }
+KindGroup licence_kinds() { return {"License data", kLicenceKinds, 2}; }
 
 }  // namespace circula::cli

@@ -1,4 +1,5 @@
 // Records 14 PRODUCT, 15 LISTING and 16 ORDER.
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <boost/json.hpp>
@@ -45,7 +46,10 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
   if (colon != std::string::npos) {
     const auto weight = crypto::u64_from_decimal(std::string_view(text).substr(colon + 1));
     if (!weight || *weight > kWholePpm)
-      return error(Code::E_USAGE, "--input AS:WEIGHT, a weight up to 1,000,000, not \"" + text + "\"");
+      return error(
+          Code::E_USAGE,
+          fmt::format("--input must have the form AS:WEIGHT with a weight of at most 1000000, not \"{}\"",
+                      text));
     row["weight_ppm"] = *weight;
   }
   if (*kind == "asset" && at == std::string::npos) return Input{*id, std::move(row)};
@@ -55,7 +59,10 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
     if (given) version = *given;
   }
   if (*kind != "product" || version == 0)
-    return error(Code::E_USAGE, "--input as-… or, with its version, pd-…@1, not \"" + text + "\"");
+    return error(
+        Code::E_USAGE,
+        fmt::format("--input must be an asset (as-…) or a product with its version (pd-…@1), not \"{}\"",
+                    text));
   row["version"] = version;
   auto product = names.fields("product/" + *id);
   if (!product) return product.error();
@@ -82,7 +89,7 @@ Result<void> describe_product(Making& making) {
   const Arguments& arguments = making.arguments;
   for (const char* needed : {"title", "kind", "input", "process"}) {
     if (!arguments.has(needed))
-      return error(Code::E_USAGE, std::string("a product needs --") + needed + ", or FILE with all fields");
+      return error(Code::E_USAGE, fmt::format("a product requires --{}, or FILE with all fields", needed));
   }
   auto home = making.shell.home();
   if (!home) return home.error();
@@ -117,7 +124,7 @@ Result<void> put_price(Making& making) {
   if (__builtin_mul_overflow(number_at(*listing, "price_minor"), number_at(making.body, "quantity"),
                              &total) ||
       total > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()))
-    return error(Code::E_USAGE, "--quantity: the total leaves 64 bits");
+    return error(Code::E_USAGE, "--quantity is too large: the total overflows 64 bits");
   if (!making.body.contains("price_version"))
     making.body["price_version"] = number_at(*listing, "price_version");
   if (!making.body.contains("total_minor")) making.body["total_minor"] = total;
@@ -125,24 +132,26 @@ Result<void> put_price(Making& making) {
 }
 
 constexpr Field kProductFields[] = {
-    {"FILE", "", "The body as JSON, in place of the flags", "", Form::kBody},
-    {"--title", "TEXT", "At most 200 bytes", "description.title", Form::kName},
-    {"--kind", "KIND", "dataset, api, report, index, model, tool, service, privacy_compute",
+    {"FILE", "", "Read the record body from a JSON file instead of the options", "", Form::kBody},
+    {"--title", "TEXT", "Name the product (at most 200 bytes)", "description.title", Form::kName},
+    {"--kind", "KIND", "Product type: dataset, api, report, index, model, tool, service or privacy_compute",
      "description.kind"},
-    {"--input", "AS[:WEIGHT]", "What it is made of: as-…:400000 or pd-…@1:400000; without weights equally",
-     "", Form::kTexts},
-    {"--process", "FILE", "How it is made; its digest goes to the ledger", "description.process",
-     Form::kFile},
-    {"--schema", "FILE", "Of its data; its digest goes to the ledger", "description.schema", Form::kFile},
-    {"--grade", "N", "1 to 5, at least that of each input (1)", "description.grade", Form::kNumber, "1"},
-    {"--personal", "KIND", "none (default) or anonymised", "description.personal_information", Form::kText,
-     "none"},
-    {"--unit", "UNIT", "file (default), call, row, mb, seat, month", "description.unit", Form::kText, "file"},
-    {"--availability-ppm", "N", "What is promised of the service", "description.sla.availability_ppm",
-     Form::kNumber},
-    {"--latency-ms", "N", "What is promised of the service", "description.sla.latency_ms", Form::kNumber},
+    {"--input", "AS[:WEIGHT]",
+     "Input and its weight in ppm: as-…:400000 or pd-…@1:400000 (default: equal weights)", "", Form::kTexts},
+    {"--process", "FILE", "Description of the processing; the ledger stores only its digest",
+     "description.process", Form::kFile},
+    {"--schema", "FILE", "Data schema; the ledger stores only its digest", "description.schema", Form::kFile},
+    {"--grade", "N", "Security grade, 1 to 5 and no lower than any input's (default: 1)", "description.grade",
+     Form::kNumber, "1"},
+    {"--personal", "KIND", "Personal information: none (default) or anonymised",
+     "description.personal_information", Form::kText, "none"},
+    {"--unit", "UNIT", "Pricing unit: file (default), call, row, mb, seat or month", "description.unit",
+     Form::kText, "file"},
+    {"--availability-ppm", "N", "Promised availability in ppm: 999000 is 99.9%",
+     "description.sla.availability_ppm", Form::kNumber},
+    {"--latency-ms", "N", "Promised latency in milliseconds", "description.sla.latency_ms", Form::kNumber},
 };
-constexpr Field kProduct = {"PRODUCT", "", "pd-…", "product", Form::kObject, kNeeded};
+constexpr Field kProduct = {"PRODUCT", "", "Product id (pd-…)", "product", Form::kObject, kNeeded};
 constexpr auto kVersionFields = [] {
   auto fields = std::to_array(kProductFields);
   fields.front() = kProduct;
@@ -150,74 +159,89 @@ constexpr auto kVersionFields = [] {
 }();
 constexpr Field kRetireFields[] = {kProduct};
 constexpr Field kListFields[] = {
-    {"PRODUCT", "", "pd-…, certified", "product", Form::kObject, kNeeded},
-    {"--exchange", "@ORG", "Where it is offered", "exchange", Form::kOrganisation, kNeeded},
-    {"--agreement", "AG", "By which its income is shared", "agreement", Form::kObject, kNeeded},
-    {"--offer", "FILE", "The offer's text; its digest goes to the ledger", "offer", Form::kFile, kNeeded},
-    {"--price-minor", "N", "Of one unit, in minor units; without, it is free", "price_minor", Form::kNumber},
-    {"--currency", "CCY", "The agreement's (CNY)", "currency", Form::kText, "CNY"},
-    {"--version", "N", "Of the product (the newest)", "product_version", Form::kNumber},
-    {"--purposes", "CODES", "What it may be bought for; without, anything", "purposes", Form::kCodes},
-    {"--from", "TIME", "Takes orders from then on (at once)", "from", Form::kTime},
-    {"--to", "TIME", "Takes orders before then (without end)", "to", Form::kTime},
+    {"PRODUCT", "", "Id of a certified product (pd-…)", "product", Form::kObject, kNeeded},
+    {"--exchange", "@ORG", "List the product at this exchange", "exchange", Form::kOrganisation, kNeeded},
+    {"--agreement", "AG", "Share the income under this revenue agreement", "agreement", Form::kObject,
+     kNeeded},
+    {"--offer", "FILE", "Offer document; the ledger stores only its digest", "offer", Form::kFile, kNeeded},
+    {"--price-minor", "N", "Unit price in minor units (default: free)", "price_minor", Form::kNumber},
+    {"--currency", "CCY", "Currency, which must match the agreement (default: CNY)", "currency", Form::kText,
+     "CNY"},
+    {"--version", "N", "Product version (default: the latest)", "product_version", Form::kNumber},
+    {"--purposes", "CODES",
+     "Permitted purposes, as codes such as research,traffic-planning. A code has 1 to 32 characters from "
+     "a-z0-9._- (default: any purpose)",
+     "purposes", Form::kCodes},
+    {"--from", "TIME", "Accept orders from TIME (default: now)", "from", Form::kTime},
+    {"--to", "TIME", "Stop accepting orders at TIME (default: never)", "to", Form::kTime},
 };
-constexpr Field kListing = {"LISTING", "", "ls-…", "listing", Form::kObject, kNeeded};
-constexpr Field kReason = {"--reason", "TEXT", "At most 200 bytes", "reason"};
+constexpr Field kListing = {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded};
+constexpr Field kReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
 constexpr Field kPriceFields[] = {
     kListing,
-    {"--price-minor", "N", "The new price; placed orders keep theirs", "price_minor", Form::kNumber, kNeeded},
+    {"--price-minor", "N", "New unit price in minor units; existing orders keep their price", "price_minor",
+     Form::kNumber, kNeeded},
 };
 constexpr Field kListingFields[] = {kListing};
 constexpr Field kListingReasonFields[] = {kListing, kReason};
 constexpr Field kPlaceFields[] = {
     kListing,
-    {"--open-until", "TIME", "Answered and contracted before then", "open_until", Form::kTime, kNeeded},
-    {"--quantity", "N", "Default 1", "quantity", Form::kNumber, "1"},
-    {"--purpose", "CODE", "One of the listing's, if it names any", "purpose"},
-    {"--territory", "CODE", "Where it will be used: a region of GB/T 2260", "territory"},
-    {"--price-version", "N", "The price that you saw (the present one)", "price_version", Form::kNumber},
-    {"--total-minor", "N", "What you expect to pay (price times quantity)", "total_minor", Form::kNumber},
+    {"--open-until", "TIME", "Deadline for accepting the order and signing the contract", "open_until",
+     Form::kTime, kNeeded},
+    {"--quantity", "N", "Number of units (default: 1)", "quantity", Form::kNumber, "1"},
+    {"--purpose", "CODE",
+     "Purpose, as a code such as traffic-planning (1 to 32 characters from a-z0-9._-). If the listing "
+     "specifies purposes, choose one of them",
+     "purpose"},
+    {"--territory", "CODE", "Region of use, as a GB/T 2260 code", "territory"},
+    {"--price-version", "N", "Require this version of the price (default: the current one)", "price_version",
+     Form::kNumber},
+    {"--total-minor", "N", "Expected total in minor units (default: price times quantity)", "total_minor",
+     Form::kNumber},
 };
-constexpr Field kOrder = {"ORDER", "", "or-…", "order", Form::kObject, kNeeded};
+constexpr Field kOrder = {"ORDER", "", "Purchase order id (or-…)", "order", Form::kObject, kNeeded};
 constexpr Field kOrderFields[] = {kOrder};
 constexpr Field kOrderReasonFields[] = {kOrder, kReason};
 
 // Who holds a quorum of right O is known, whom of them the exchange means is not.
 constexpr std::string_view kBegunByExchange =
-    "A draft that the exchange begins names the seller: --signer @provider.";
+    "If the exchange creates the draft, it must name the seller, as in --signer @provider.";
 
 constexpr RecordKind kMarketKinds[] = {
-    {"product", "Register a product of certified assets (14 PRODUCT)", 14, "register", kCdoFirst,
-     kProductFields, "--title \"Traffic index\" --kind index --input as-7k2m4q --process process.md",
-     &describe_product},
-    {"product version", "The next version of a product", 14, "version", kCdoFirst, kVersionFields,
+    {"product", "Register a product made from certified data", 14, "register", kCdoFirst, kProductFields,
+     "--title \"Traffic index\" --kind index --input as-7k2m4q --process process.md", &describe_product},
+    {"product version", "Register a new version of a product", 14, "version", kCdoFirst, kVersionFields,
      "pd-3c9x2m --title \"Traffic index\" --kind index --input as-7k2m4q --process process-2.md",
      &describe_next_version},
-    {"product retire", "Retire a product: no new versions, no new sales", 14, "retire", kCdoFirst,
+    {"product retire", "Retire a product, ending new versions and sales", 14, "retire", kCdoFirst,
      kRetireFields, "pd-3c9x2m"},
-    {"listing list", "Offer a product at an exchange, which signs too (15 LISTING)", 15, "list", kCdoFirst,
-     kListFields, "pd-3c9x2m --exchange @exchange-a --agreement ag-2n6t5w --price 10000.00 --offer offer.pdf",
+    {"listing list", "List a product for sale (seller and exchange)", 15, "list", kCdoFirst, kListFields,
+     "pd-3c9x2m --exchange @exchange-a --agreement ag-2n6t5w --price 10000.00 --offer offer.pdf",
      &complete_offer},
-    {"listing price", "Change the price; seller and exchange sign", 15, "price", kCdoFirst, kPriceFields,
+    {"listing price", "Change a listing's price (seller and exchange)", 15, "price", kCdoFirst, kPriceFields,
      "ls-6w4y8k --price 12000.00", nullptr, kBegunByExchange},
-    {"listing suspend", "Take no orders for a while; seller or exchange", 15, "suspend", kCdoFirst,
+    {"listing suspend", "Suspend a listing (seller or exchange)", 15, "suspend", kCdoFirst,
      kListingReasonFields, "ls-6w4y8k --reason \"new version under way\""},
-    {"listing resume", "Take orders again; seller and exchange sign", 15, "resume", kCdoFirst, kListingFields,
+    {"listing resume", "Resume a listing (seller and exchange)", 15, "resume", kCdoFirst, kListingFields,
      "ls-6w4y8k", nullptr, kBegunByExchange},
-    {"listing delist", "End the offer; seller or exchange", 15, "delist", kCdoFirst, kListingReasonFields,
+    {"listing delist", "End a listing (seller or exchange)", 15, "delist", kCdoFirst, kListingReasonFields,
      "ls-6w4y8k --reason \"replaced\""},
-    {"order place", "Order from a listing, as the buyer (16 ORDER)", 16, "place", kCdoOrFinance, kPlaceFields,
+};
+
+constexpr RecordKind kOrderKinds[] = {
+    {"order place", "Place a purchase order (buyer)", 16, "place", kCdoOrFinance, kPlaceFields,
      "ls-6w4y8k --purpose traffic-planning --open-until 2023-06-01", &put_price},
-    {"order accept", "Accept an order, as the seller", 16, "accept", kCdoOrFinance, kOrderFields,
+    {"order accept", "Accept a purchase order (seller)", 16, "accept", kCdoOrFinance, kOrderFields,
      "or-5t7r3n"},
-    {"order reject", "Reject an order, as the seller", 16, "reject", kCdoOrFinance, kOrderReasonFields,
+    {"order reject", "Reject a purchase order (seller)", 16, "reject", kCdoOrFinance, kOrderReasonFields,
      "or-5t7r3n --reason \"sold out\""},
-    {"order cancel", "Take an open order back, as the buyer", 16, "cancel", kCdoOrFinance, kOrderFields,
+    {"order cancel", "Cancel an open purchase order (buyer)", 16, "cancel", kCdoOrFinance, kOrderFields,
      "or-5t7r3n"},
 };
 
 }  // namespace
 
-KindGroup market_kinds() { return {"Products and the market", kMarketKinds}; }
+KindGroup market_kinds() { return {"Manage products and listings", kMarketKinds}; }
+KindGroup order_kinds() { return {trade_kinds().heading, kOrderKinds}; }
 
 }  // namespace circula::cli

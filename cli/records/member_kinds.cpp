@@ -1,4 +1,5 @@
 // Records 1 ORG and 2 KEY.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
@@ -29,7 +30,8 @@ Result<std::string> put_new_key(Making& making) {
   auto home = making.shell.home();
   if (!home) return home.error();
   auto chain = crypto::fixed_from_hex<crypto::Digest>(home->settings.chain_id, "chain id");
-  if (!chain) return error(Code::E_USAGE, "the home has no chain: `circula context set --chain HEX`");
+  if (!chain)
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   auto keys = list_keys(*home);
   if (!keys) return keys.error();
   for (const StoredKey& stored : *keys) {
@@ -41,7 +43,8 @@ Result<std::string> put_new_key(Making& making) {
     making.body["possession"] = crypto::to_hex(key->sign(statement).view());
     return stored.usage;
   }
-  return error(Code::E_KEY_FILE, "no key \"" + name + "\" in the home: `circula key new " + name + "` first");
+  return error(Code::E_KEY_FILE,
+               fmt::format("no key \"{}\" in this home; create it with `circula key new {}`", name, name));
 }
 
 Result<void> add_key(Making& making) {
@@ -58,73 +61,77 @@ Result<void> replace_key(Making& making) {
   return {};
 }
 
-constexpr Field kMember = {"ORG", "", "@alias or oid", "oid", Form::kOrganisation, kNeeded};
-constexpr Field kWhy = {"--reason", "TEXT", "At most 200 bytes", "reason"};
-constexpr Field kRegion = {"--region", "CODE", "GB/T 2260", "profile.region"};
-constexpr Field kIndustry = {"--industry", "CODE", "GB/T 4754", "profile.industry"};
+constexpr Field kMember = {"ORG", "", "Organisation (@alias or oid)", "oid", Form::kOrganisation, kNeeded};
+constexpr Field kWhy = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
+constexpr Field kRegion = {"--region", "CODE", "Region code (GB/T 2260)", "profile.region"};
+constexpr Field kIndustry = {"--industry", "CODE", "Industry code (GB/T 4754)", "profile.industry"};
 
 constexpr Field kRegisterFields[] = {
-    {"--oid", "OID", "Code of the new organisation", "oid", Form::kText, kNeeded},
-    {"--name", "NAME", "Its name", "profile.name", Form::kName, kNeeded},
-    {"--kind", "KIND", "provider, buyer, merchant, broker, ...", "kinds", Form::kTexts, kNeeded},
-    {"--first-key", "HEX", "Its first officer key: `circula key show NAME` there", "first_key", Form::kText,
-     kNeeded},
-    {"--possession", "HEX", "`circula key show NAME --possession OID` there", "possession", Form::kText,
-     kNeeded},
+    {"--oid", "OID", "Unified social credit code of the new organisation", "oid", Form::kText, kNeeded},
+    {"--name", "NAME", "Name of the organisation", "profile.name", Form::kName, kNeeded},
+    {"--kind", "KIND", "Roles, such as provider, buyer, merchant or broker", "kinds", Form::kTexts, kNeeded},
+    {"--first-key", "HEX", "New officer key, from `circula key show NAME` in the organisation's home",
+     "first_key", Form::kText, kNeeded},
+    {"--possession", "HEX",
+     "Proof of possession, from `circula key show NAME --possession OID` in the organisation's home",
+     "possession", Form::kText, kNeeded},
     kRegion,
     kIndustry,
 };
 constexpr Field kUpdateFields[] = {
-    {"--name", "NAME", "The name", "profile.name", Form::kName}, kRegion, kIndustry};
+    {"--name", "NAME", "Name of the organisation", "profile.name", Form::kName}, kRegion, kIndustry};
 constexpr Field kSuspendFields[] = {kMember, kWhy};
 constexpr Field kMemberFields[] = {kMember};
 constexpr Field kKeyAddFields[] = {
-    {"NAME", "", "A key of the home", "", Form::kText, kNeeded},
-    {"--not-before", "TIME", "Valid from", "not_before_s", Form::kSeconds},
-    {"--not-after", "TIME", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "not_after_s",
-     Form::kSeconds},
+    {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
+    {"--not-before", "TIME", "Start of validity", "not_before_s", Form::kSeconds},
+    {"--not-after", "TIME", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
+     "not_after_s", Form::kSeconds},
 };
 constexpr Field kRotateFields[] = {
-    {"NAME", "", "The new key, of the home", "", Form::kText, kNeeded},
-    {"--replaces", "HEX", "The old public key", "replaces", Form::kText, kNeeded},
-    {"--overlap-until", "TIME", "Keep the old key valid before this time", "overlap_until_s", Form::kSeconds},
+    {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
+    {"--replaces", "HEX", "Public key to replace", "replaces", Form::kText, kNeeded},
+    {"--overlap-until", "TIME", "Keep the old key valid until TIME", "overlap_until_s", Form::kSeconds},
 };
 constexpr Field kKeyRevokeFields[] = {
-    {"HEX", "", "The public key", "public_key", Form::kText, kNeeded},
+    {"HEX", "", "Public key to revoke", "public_key", Form::kText, kNeeded},
     kWhy,
-    {"--compromised-since", "TIME", "From when others may have had it", "compromised_since_s",
-     Form::kSeconds},
+    {"--compromised-since", "TIME", "Earliest time at which the key may have been compromised",
+     "compromised_since_s", Form::kSeconds},
 };
 constexpr Field kRecoverFields[] = {
-    {"ORG", "", "@alias or oid of who has lost its officer keys", "oid", Form::kOrganisation, kNeeded},
-    {"--public-key", "HEX", "The new officer key: `circula key show NAME` there", "public_key", Form::kText,
+    {"ORG", "", "Organisation that lost its officer keys (@alias or oid)", "oid", Form::kOrganisation,
      kNeeded},
-    {"--possession", "HEX", "`circula key show NAME --possession OID` there", "possession", Form::kText,
-     kNeeded},
+    {"--public-key", "HEX", "New officer key, from `circula key show NAME` in the organisation's home",
+     "public_key", Form::kText, kNeeded},
+    {"--possession", "HEX",
+     "Proof of possession, from `circula key show NAME --possession OID` in the organisation's home",
+     "possession", Form::kText, kNeeded},
 };
 
 constexpr RecordKind kMemberKinds[] = {
-    {"org register", "Admit an organisation, as an exchange (1 ORG)", 1, "register", kOfficerFirst,
-     kRegisterFields,
+    {"org register", "Admit an organisation (exchange)", 1, "register", kOfficerFirst, kRegisterFields,
      "--oid 91310000MA1FL5HN02 --name \"New Data Ltd\" --kind provider --first-key HEX --possession HEX"},
-    {"org update", "Change what the own organisation says of itself", 1, "update", kOfficerFirst,
-     kUpdateFields, "--name \"New name\"", &keep_profile},
+    {"org update", "Update your organisation's profile", 1, "update", kOfficerFirst, kUpdateFields,
+     "--name \"New name\"", &keep_profile},
     {"org suspend", "Suspend an organisation", 1, "suspend", kOfficerFirst, kSuspendFields,
      "@broker --reason \"audit of 2023-05\""},
-    {"org reinstate", "Lift a suspension", 1, "reinstate", kOfficerFirst, kMemberFields, "@broker"},
-    {"org exit", "Leave, with the exchange's consent", 1, "exit", kOfficerFirst, kMemberFields, "@broker"},
-    {"key add", "Register a key of the home (2 KEY)", 2, "add", kOfficerFirst, kKeyAddFields,
+    {"org reinstate", "Reinstate a suspended organisation", 1, "reinstate", kOfficerFirst, kMemberFields,
+     "@broker"},
+    {"org exit", "End a membership, with the exchange's consent", 1, "exit", kOfficerFirst, kMemberFields,
+     "@broker"},
+    {"key add", "Register a key from this home", 2, "add", kOfficerFirst, kKeyAddFields,
      "finance2 --not-after 2026-01-01", &add_key},
     {"key rotate", "Replace a key", 2, "rotate", kOfficerFirst, kRotateFields,
      "officer2 --replaces HEX --overlap-until 2023-07-01", &replace_key},
     {"key revoke", "Revoke a key", 2, "revoke", kOfficerFirst, kKeyRevokeFields,
      "HEX --reason \"laptop lost\" --compromised-since 2023-05-01T08:00:00+08:00"},
-    {"key recover", "Vouch for a lost organisation's new officer key, as two officers of an exchange", 2,
-     "recover", kOfficerFirst, kRecoverFields, "@vendor-b --public-key HEX --possession HEX"},
+    {"key recover", "Replace a lost officer key (two exchange officers)", 2, "recover", kOfficerFirst,
+     kRecoverFields, "@vendor-b --public-key HEX --possession HEX"},
 };
 
 }  // namespace
 
-KindGroup member_kinds() { return {"Members and keys", kMemberKinds}; }
+KindGroup member_kinds() { return {"Manage members and keys", kMemberKinds}; }
 
 }  // namespace circula::cli

@@ -1,4 +1,5 @@
 // Records 18 FUNDS_IN, 19 HOLD and 29 PAYOUT. Settling is in income_kinds.cpp.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/payout_accounts.h"
@@ -28,7 +29,7 @@ Result<void> hold_all(Making& making) {
   const std::uint64_t milestone = number_at(making.body, "milestone");
   const auto& milestones = array_at(*state, "milestones");
   if (milestone < 1 || milestone > milestones.size())
-    return error(Code::E_NOT_FOUND, contract + " has no milestone " + std::to_string(milestone));
+    return error(Code::E_NOT_FOUND, fmt::format("{} has no milestone {}", contract, milestone));
   making.body["amount_minor"] = number_at(object_in(milestones[milestone - 1]), "amount_minor");
   return {};
 }
@@ -48,9 +49,8 @@ Result<void> order_payout(Making& making) {
   if (!*rules_2) {
     return reference.empty() ? Result<void>()
                              : error(Code::E_USAGE,
-                                     "--reference needs rules 2, which this chain does not have yet: "
-                                     "leave it out, and look at `circula statement --account` before "
-                                     "you repeat an order");
+                                     "--reference requires rules 2, which this chain does not use yet; omit "
+                                     "it, and check `circula statement --account` before repeating a payout");
   }
   if (auto chosen = choose_payout_account(making); !chosen || reference.empty()) return chosen;
   auto digest = reference_digest(reference);
@@ -104,116 +104,126 @@ Result<void> correct_deposit(Making& making) {
   return {};
 }
 
-constexpr Field kAmount = {"--amount-minor", "N", "Minor units", "amount_minor", Form::kNumber, kNeeded};
-constexpr Field kExchange = {"--exchange", "@ORG", "At which it has the account (the one that admitted it)"};
-constexpr Field kCurrency = {"--currency", "CCY", "CNY", "currency", Form::kText, "CNY"};
-constexpr Field kBankReference = {
-    "--reference",    "TEXT",           "The bank's text, or file:PATH, by its digest",
-    "bank_reference", Form::kReference, kNeeded};
-constexpr Field kHeldContract = {"CONTRACT", "", "ct-…", "contract", Form::kObject, kNeeded};
-constexpr Field kHeldMilestone = {"--milestone", "N", "Default 1", "milestone", Form::kNumber, "1"};
+constexpr Field kAmount = {"--amount-minor", "N",           "Amount in minor units",
+                           "amount_minor",   Form::kNumber, kNeeded};
+constexpr Field kExchange = {"--exchange", "@ORG",
+                             "Exchange that keeps the account (default: the one that admitted the member)"};
+constexpr Field kCurrency = {"--currency", "CCY", "Currency (default: CNY)", "currency", Form::kText, "CNY"};
+constexpr Field kBankReference = {"--reference",
+                                  "TEXT",
+                                  "Bank reference, as text or file:PATH; the ledger stores only its digest",
+                                  "bank_reference",
+                                  Form::kReference,
+                                  kNeeded};
+constexpr Field kHeldContract = {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kObject, kNeeded};
+constexpr Field kHeldMilestone = {"--milestone", "N",           "Milestone number (default: 1)",
+                                  "milestone",   Form::kNumber, "1"};
 
 constexpr Field kFundsFields[] = {
-    {"ORG", "", "@alias or oid of whose money it is", "oid", Form::kOrganisation, kNeeded},
+    {"ORG", "", "Account owner (@alias or oid)", "oid", Form::kOrganisation, kNeeded},
     kExchange,
     kAmount,
     kBankReference,
-    {"--value-date", "DATE", "When the bank received it", "value_date", Form::kTime, kNeeded},
+    {"--value-date", "DATE", "Date on which the bank received the money", "value_date", Form::kTime, kNeeded},
     kCurrency,
-    {"--guarantee-fund", "", "Into the exchange's guarantee fund; ORG is the exchange", "guarantee_fund",
-     Form::kFlag},
+    {"--guarantee-fund", "", "Credit the exchange's guarantee fund; ORG must be the exchange",
+     "guarantee_fund", Form::kFlag},
 };
 constexpr Field kHoldFields[] = {
     kHeldContract,
-    {"--expires", "TIME", "At least the last delivery date, the acceptance days and 5 days", "expires",
-     Form::kTime, kNeeded},
+    {"--expires", "TIME",
+     "Expiry of the hold, no earlier than the delivery deadline plus the acceptance period plus 5 days",
+     "expires", Form::kTime, kNeeded},
     kHeldMilestone,
-    {"--amount-minor", "N", "Minor units (the milestone's)", "amount_minor", Form::kNumber},
+    {"--amount-minor", "N", "Amount in minor units (default: the milestone's amount)", "amount_minor",
+     Form::kNumber},
 };
 constexpr Field kReleaseFields[] = {kHeldContract, kHeldMilestone};
 constexpr Field kPayoutFields[] = {
     kAmount,
     {"--account", "TEXT",
-     "A registered account, such as \"ICBC 4711\"; or any text, or file:PATH, by its digest", "account",
-     Form::kReference, kNeeded},
+     "Registered bank account, such as \"ICBC 4711\". Any other text or file:PATH is stored as a digest",
+     "account", Form::kReference, kNeeded},
     kExchange,
     kCurrency,
-    {"--payee", "@ORG", "Default: the own organisation", "payee", Form::kOrganisation, kOwnOrganisation},
-    {"--reference", "TEXT",
-     "The payee's own name for this payout, or file:PATH: an order with it counts once", "",
-     Form::kReference},
+    {"--payee", "@ORG", "Payee (default: your organisation)", "payee", Form::kOrganisation, kOwnOrganisation},
+    {"--reference", "TEXT", "Your own unique reference, as text or file:PATH, to prevent a duplicate payout",
+     "", Form::kReference},
 };
-constexpr Field kEndedFields[] = {{"PAYOUT", "", "po-…", "payout", Form::kObject, kNeeded}, kBankReference};
+constexpr Field kEndedFields[] = {{"PAYOUT", "", "Payout id (po-…)", "payout", Form::kObject, kNeeded},
+                                  kBankReference};
 
 // Of records since rules 2, whose functions read all options.
 constexpr Field kDepositCorrectFields[] = {
-    {"DEPOSIT", "", "de-…, or the record that made it", "", Form::kText, kNeeded},
-    {"--owner", "@ORG", "Whose money it is (as before)"},
-    {"--amount", "AMOUNT", "What came in, such as 9000.00 (as before)"},
-    {"--guarantee-fund", "", "It is for the exchange's guarantee fund", "", Form::kFlag},
-    {"--never-came", "", "There is no such money", "", Form::kFlag},
-    {"--reason", "TEXT", "For the exchange and its regulator", "", Form::kText, kNeeded},
+    {"DEPOSIT", "", "Id of the deposit (de-…) or of its record", "", Form::kText, kNeeded},
+    {"--owner", "@ORG", "Correct owner (default: unchanged)"},
+    {"--amount", "AMOUNT", "Correct amount, such as 9000.00 (default: unchanged)"},
+    {"--guarantee-fund", "", "Credit the exchange's guarantee fund", "", Form::kFlag},
+    {"--never-came", "", "Reverse the deposit because the money never arrived", "", Form::kFlag},
+    {"--reason", "TEXT", "Explain the correction to the exchange and its regulator", "", Form::kText,
+     kNeeded},
 };
-constexpr Field kAccountName = {"ACCOUNT", "",          "Bank and last four digits: \"ICBC 4711\"",
-                                "",        Form::kText, kNeeded};
+constexpr Field kAccountName = {
+    "ACCOUNT", "", "Bank name and last four digits, such as \"ICBC 4711\"", "", Form::kText, kNeeded};
 constexpr Field kAccountDetails = {
-    "--details", "FILE",      "Text with the account's details, which stays here; FILE.salt lies beside it",
-    "",          Form::kText, kNeeded};
-constexpr Field kPlaceCurrency = {"--currency", "CCY", "CNY", "", Form::kText, "CNY"};
-constexpr Field kOwnPayee = {"--payee", "@ORG",      "Default: the own organisation",
+    "--details",
+    "FILE",
+    "Text file with the account details, which are not uploaded; the salt is in FILE.salt",
+    "",
+    Form::kText,
+    kNeeded};
+constexpr Field kPlaceCurrency = {"--currency", "CCY", "Currency (default: CNY)", "", Form::kText, "CNY"};
+constexpr Field kOwnPayee = {"--payee", "@ORG",      "Payee (default: your organisation)",
                              "",        Form::kText, kOwnOrganisation};
 constexpr Field kAccountRegisterFields[] = {
     kAccountDetails,
-    {"--bank", "NAME", "That holds the account", "", Form::kText, kNeeded},
-    {"--last-four", "DIGITS", "The last four digits of its number", "", Form::kText, kNeeded},
+    {"--bank", "NAME", "Name of the account's bank", "", Form::kText, kNeeded},
+    {"--last-four", "DIGITS", "Last four digits of the account number", "", Form::kText, kNeeded},
     kExchange,
     kPlaceCurrency,
     kOwnPayee,
 };
 constexpr Field kAccountConfirmFields[] = {
-    kAccountName,    {"--payee", "@ORG", "Whose account it is", "", Form::kText, kNeeded},
+    kAccountName,    {"--payee", "@ORG", "Account owner (@alias or oid)", "", Form::kText, kNeeded},
     kAccountDetails, kExchange,
     kPlaceCurrency,
 };
 constexpr Field kAccountWithdrawFields[] = {kAccountName, kExchange, kPlaceCurrency, kOwnPayee};
 
 constexpr RecordKind kMoneyKinds[] = {
-    {"funds-in", "Say that money has come in, as the settlement bank (18 FUNDS_IN)", 18, "", kFinanceFirst,
-     kFundsFields,
+    {"funds-in", "Record a deposit (settlement bank)", 18, "", kFinanceFirst, kFundsFields,
      "@buyer --exchange @exchange-a --amount 10000.00 --reference T-20230502-17 --value-date "
      "2023-05-02",
      &find_exchange},
-    {"deposit correct", "Say what a deposit should have said, as the settlement bank (since rules 2)", 18,
-     "correct", kFinanceFirst, kDepositCorrectFields,
-     "de-7k2m4x --owner @vendor-b --reason 'account number misread'", &correct_deposit,
-     "What was given to the wrong one is taken back. The part that it has spent the bank pays itself, and\n"
-     "is owed it."},
-    {"hold place", "Reserve the money for a milestone, as the buyer (19 HOLD)", 19, "place", kFinanceFirst,
-     kHoldFields, "ct-4h8d2x --milestone 1 --expires 2023-07-15", &hold_all},
-    {"hold release", "Free it again: the seller, or the buyer before delivery starts", 19, "release",
-     kFinanceFirst, kReleaseFields, "ct-4h8d2x --milestone 1"},
-    {"payout order", "Ask the settlement bank to pay out what is available (29 PAYOUT)", 29, "order",
-     kFinanceFirst, kPayoutFields, "--exchange @exchange-a --amount 5000.00 --account 'ICBC 4711'",
-     &order_payout},
-    {"payout paid", "Say that it was paid, as the settlement bank", 29, "paid", kFinanceFirst, kEndedFields,
+    {"deposit correct", "Correct a deposit (settlement bank)", 18, "correct", kFinanceFirst,
+     kDepositCorrectFields, "de-7k2m4x --owner @vendor-b --reason 'account number misread'", &correct_deposit,
+     "Reverses the incorrect credit. If the recipient has spent part of it, the bank covers that part and "
+     "the recipient owes it to the bank. Requires rules 2."},
+    {"hold place", "Reserve the money for a milestone (buyer)", 19, "place", kFinanceFirst, kHoldFields,
+     "ct-4h8d2x --milestone 1 --expires 2023-07-15", &hold_all},
+    {"hold release", "Release a hold (seller, or buyer before delivery)", 19, "release", kFinanceFirst,
+     kReleaseFields, "ct-4h8d2x --milestone 1"},
+    {"payout order", "Request a payout to a bank account", 29, "order", kFinanceFirst, kPayoutFields,
+     "--exchange @exchange-a --amount 5000.00 --account 'ICBC 4711'", &order_payout},
+    {"payout paid", "Record a completed payout (settlement bank)", 29, "paid", kFinanceFirst, kEndedFields,
      "po-8m3q6z --reference T-20230620-4"},
-    {"payout returned", "Say that it came back, as the settlement bank", 29, "returned", kFinanceFirst,
+    {"payout returned", "Record a returned payout (settlement bank)", 29, "returned", kFinanceFirst,
      kEndedFields, "po-8m3q6z --reference T-20230621-9"},
-    {"payout-account register", "Register a bank account to be paid to, as an officer (since rules 2)", 29,
-     "register", kOfficerFirst, kAccountRegisterFields, "--details icbc.txt --bank ICBC --last-four 4711",
+    {"payout-account register", "Register a bank account for payouts (officer)", 29, "register",
+     kOfficerFirst, kAccountRegisterFields, "--details icbc.txt --bank ICBC --last-four 4711",
      &register_account,
-     "The ledger gets the bank's name, the last four digits and a salted digest. Give the settlement bank\n"
-     "the details and FILE.salt: it confirms them, and a day later (on a trial market at once) the account "
-     "counts."},
-    {"payout-account confirm", "Confirm that its details are those that you have, as the settlement bank", 29,
-     "confirm", kFinanceFirst, kAccountConfirmFields, "'ICBC 4711' --payee @vendor-b --details icbc.txt",
-     &confirm_account},
-    {"payout-account withdraw", "Have nothing paid to it any more, as the payee or the bank", 29, "withdraw",
-     kFinanceFirst, kAccountWithdrawFields, "'ICBC 4711'", &withdraw_account},
+     "The ledger stores the bank's name, the last four digits and a salted digest. Send the account details "
+     "and FILE.salt to the settlement bank. The account becomes usable one day after the bank confirms it "
+     "(immediately on a rehearsal chain). Requires rules 2."},
+    {"payout-account confirm", "Confirm a payout account (settlement bank)", 29, "confirm", kFinanceFirst,
+     kAccountConfirmFields, "'ICBC 4711' --payee @vendor-b --details icbc.txt", &confirm_account,
+     "Requires rules 2."},
+    {"payout-account withdraw", "Withdraw a payout account (payee or bank)", 29, "withdraw", kFinanceFirst,
+     kAccountWithdrawFields, "'ICBC 4711'", &withdraw_account, "Requires rules 2."},
 };
 
 }  // namespace
 
-KindGroup money_kinds() { return {"Money", kMoneyKinds}; }
+KindGroup money_kinds() { return {"Deposit, reserve and pay out money", kMoneyKinds}; }
 
 }  // namespace circula::cli

@@ -14,8 +14,9 @@ Result<void> take_body(Making& making) {
   if (!version) return version.error();
   constexpr std::uint64_t kNumberMax = 65'535;  // both are u16 in the log
   if (!type || *type > kNumberMax || *version > kNumberMax)
-    return error(Code::E_USAGE,
-                 "TYPE and --type-version are numbers up to 65,535; `circula version` lists them");
+    return error(
+        Code::E_USAGE,
+        "TYPE and --type-version must be numbers up to 65535; `circula version` lists the record types");
   auto body = body_from_file(arguments.text("FILE"), making.names);
   if (!body) return body.error();
   making.record.type = static_cast<std::uint32_t>(*type);
@@ -27,13 +28,14 @@ Result<void> take_body(Making& making) {
 
 constexpr Field kRecordFields[] = {
     {"TYPE", "", "Number of the record type", "", Form::kText, kNeeded},
-    {"FILE", "", "The body as JSON; @names stand for oids", "", Form::kText, kNeeded},
-    {"--type-version", "N", "Default 1", "", Form::kNumber, "1"},
-    {"--author-usage", "USAGE", "Usage of the author's key (cdo, officer)", "", Form::kTexts, "cdo,officer"},
+    {"FILE", "", "JSON file with the record body; an @alias can replace an oid", "", Form::kText, kNeeded},
+    {"--type-version", "N", "Version of the record type (default: 1)", "", Form::kNumber, "1"},
+    {"--author-usage", "USAGE", "Key usages for the author, in order of preference (default: cdo,officer)",
+     "", Form::kTexts, "cdo,officer"},
 };
 
 constexpr RecordKind kOtherKinds[] = {
-    {"record", "Any record type from a JSON body", 0, "", kCdoFirst, kRecordFields,
+    {"record", "Create a record of any type from a JSON body", 0, "", kCdoFirst, kRecordFields,
      "11 body.json --author-usage cdo", &take_body},
 };
 

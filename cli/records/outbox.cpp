@@ -101,7 +101,7 @@ std::optional<std::string> find_in_outbox(const Home& home, const Bytes& envelop
 Result<void> remove_from_outbox(const OutboxEntry& entry) {
   ledger::DiskCalls& disk = ledger::system_disk();
   if (disk.unlink(entry.path) != 0 && exists(entry.path)) {
-    return error(Code::E_FILE, ledger::disk_error("remove", entry.path).detail);
+    return error(Code::E_FILE, ledger::disk_error("cannot remove {}", entry.path).detail);
   }
   auto synced = ledger::sync_directory(disk, ledger::parent_directory(entry.path));
   if (!synced) return error(Code::E_FILE, synced.error().detail);

@@ -1,9 +1,11 @@
 #include "cli/records/payout_accounts.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/records/typed_reference.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/typed_text.h"
@@ -62,7 +64,8 @@ std::vector<PayoutAccount> accounts_named(const std::vector<PayoutAccount>& acco
 }
 
 Error several_named(const std::string& words, const std::vector<PayoutAccount>& found) {
-  return error(Code::E_USAGE, quoted_text(words) + " may be any of " + account_list(found) + ": name one");
+  return error(Code::E_USAGE, fmt::format("{} matches several accounts; choose one of {}", quoted_text(words),
+                                          account_list(found)));
 }
 
 // The only one that they name.
@@ -74,8 +77,10 @@ Result<PayoutAccount> only_account_named(Making& making, const std::string& word
   if (found.size() > 1) return several_named(words, found);
   const std::string payee = making.names.described(text_at(making.body, "payee"));
   return error(Code::E_USAGE,
-               payee + " has registered no account " + quoted_text(words) +
-                   (accounts->registered.empty() ? "" : ", but " + account_list(accounts->registered)));
+               fmt::format("{} has no registered account {}", payee, quoted_text(words)) +
+                   (accounts->registered.empty()
+                        ? ""
+                        : "; " + fmt::format("registered accounts: {}", account_list(accounts->registered))));
 }
 
 // Payee, exchange and currency, as all records about accounts have them.
@@ -102,9 +107,10 @@ Result<AccountDetails> read_account_details(const std::string& path) {
   if (!form) return form.error();
   AccountDetails details{*form, path + ".salt", {}};
   if (!exists(details.salt_path)) {
-    return error(Code::E_FILE, details.salt_path +
-                                   " is missing: `payout-account register` makes it for the payee, "
-                                   "who gives it to its bank");
+    return error(
+        Code::E_FILE,
+        fmt::format("{} is missing; ask the payee for this file, which `payout-account register` created",
+                    details.salt_path));
   }
   auto text = read_text(details.salt_path);
   if (!text) return text.error();
@@ -121,8 +127,8 @@ Result<AccountDetails> read_account_details(const std::string& path) {
 Result<void> check_last_four(const AccountDetails& details, const std::string& last_four,
                              const std::string& path) {
   if (details.form.find(one_form(last_four)) != std::string::npos) return {};
-  return error(Code::E_USAGE, path + " has no " + quoted_text(last_four) +
-                                  " in it: these are the details of another account");
+  return error(Code::E_USAGE, fmt::format("{} does not contain {}; check that it describes the right account",
+                                          path, quoted_text(last_four)));
 }
 
 }  // namespace
@@ -145,9 +151,10 @@ Result<void> register_account(Making& making) {
   making.body["bank_name"] = making.arguments.text("bank");
   making.body["last_four"] = last_four;
   if (!making.shell.json())
-    making.shell.terminal().note("Give your settlement bank " + salt_path +
-                                 ": with it and the details it confirms the account, which counts a day "
-                                 "later (on a trial market at once).");
+    making.shell.terminal().note(
+        tr("Send {} and the account details to your settlement bank. The account becomes usable one day "
+           "after the bank confirms it (immediately on a rehearsal chain).",
+           salt_path));
   return {};
 }
 
@@ -160,15 +167,15 @@ Result<void> confirm_account(Making& making) {
   if (!details) return details.error();
   const std::string payee = making.names.described(text_at(making.body, "payee"));
   if (text_at(object_at(*account, "account"), "digest") != text_at(details->digest, "digest")) {
-    return error(Code::E_USAGE, "the details in " + path + " are not those that " + payee +
-                                    " registered as " + quoted_text(account_name(*account)) +
-                                    ": ask it by a way that you know, and confirm nothing until they agree");
+    return error(Code::E_USAGE, fmt::format("the details in {} differ from those that {} registered as {}; "
+                                            "contact the payee through a trusted channel before confirming",
+                                            path, payee, quoted_text(account_name(*account))));
   }
   if (auto same = check_last_four(*details, text_at(*account, "last_four"), path); !same) return same;
   making.body["account"] = details->digest;
   if (!making.shell.json())
-    making.shell.terminal().note("The details in " + path + " are those that " + payee + " registered as " +
-                                 quoted_text(account_name(*account)) + ".");
+    making.shell.terminal().note(tr("The details in {} match those that {} registered as {}.", path, payee,
+                                    quoted_text(account_name(*account))));
   return {};
 }
 
@@ -192,16 +199,18 @@ Result<void> choose_payout_account(Making& making) {
   }
   // As a text of its own it could reach the account that nothing is to be paid to.
   if (!accounts_named(accounts->withdrawn, words).empty()) {
-    return error(Code::E_USAGE, quoted_text(words) +
-                                    " has been withdrawn: name another account, or register " +
-                                    "it again with `circula submit payout-account register`");
+    return error(Code::E_USAGE, fmt::format("{} has been withdrawn; choose another account, or register it "
+                                            "again with `circula submit payout-account register`",
+                                            quoted_text(words)));
   }
   if (making.shell.json()) return {};  // stderr is read by programs then, and paid_to says it
-  const std::string others =
-      accounts->registered.empty() ? "" : " (those are " + account_list(accounts->registered) + ")";
-  making.shell.terminal().complain(making.shell.terminal().attention() + " " + quoted_text(words) +
-                                   " is no registered account" + others +
-                                   ": the bank is told so, and pays to what it knows by this text\n");
+  const std::string others = accounts->registered.empty()
+                                 ? ""
+                                 : tr("  Registered accounts: {}\n", account_list(accounts->registered));
+  making.shell.terminal().complain(tr("{} {} is not a registered account. The bank will be warned, and must "
+                                      "identify the account from this text.\n",
+                                      making.shell.terminal().attention(), quoted_text(words)) +
+                                   others);
   return {};
 }
 

@@ -1,5 +1,7 @@
 #include "cli/records/payout_freeze.h"
 
+#include <fmt/core.h>
+
 #include "cli/client/node_client.h"
 #include "ledger/money/frozen.h"
 
@@ -15,8 +17,10 @@ std::string payout_freeze_warning(const WordedBody& payout) {
     accounts.set_exchange(text_at(order.fields(), "exchange"));
     accounts.set_currency(text_at(order.fields(), "currency"));
     if (!ledger::covers(accounts, venue)) continue;
-    return "the payee's account is FROZEN by regulatory order " + order.code("reg_order") + " of " +
-           order.organisation("regulator") + "; consult the regulator before transferring the money";
+    return fmt::format(
+        "the payee's account is FROZEN by regulatory order {} of {}; consult the regulator before "
+        "transferring the money",
+        order.code("reg_order"), order.organisation("regulator"));
   }
   return {};
 }

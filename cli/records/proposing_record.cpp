@@ -1,8 +1,10 @@
 #include "cli/records/proposing_record.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/decision_view.h"
+#include "cli/shell/language.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
@@ -40,9 +42,9 @@ Answer answer_of(const proto::Record& record) {
   proto::Resolution body;
   (void)body.ParseFromString(record.body());
   const auto hex = [](const std::string& id) { return crypto::to_hex(crypto::as_bytes(id)); };
-  if (body.has_vote()) return {hex(body.vote().decision()), "Agree to this?"};
-  if (body.has_veto()) return {hex(body.veto().decision()), "Object to this, so that it ends?"};
-  return {hex(body.enact().decision()), "Carry this out?"};
+  if (body.has_vote()) return {hex(body.vote().decision()), "Agree to this proposal?"};
+  if (body.has_veto()) return {hex(body.veto().decision()), "Veto this proposal?"};
+  return {hex(body.enact().decision()), "Enact this proposal?"};
 }
 
 // Without the end of its last row.
@@ -60,15 +62,16 @@ Result<proto::Record> proposing_record(NodeClient& client, const std::string& id
     const Error& why = answer.error();
     if (why.code != Code::E_NOT_PARTY && why.code != Code::E_KEY_UNKNOWN) return why;
     return error(why.code,
-                 "the node does not show you the record that proposed this, so what it says of it cannot be "
-                 "checked: ask a node with this version of circula (--url), or sign the proposer's draft");
+                 "cannot verify the proposal, because the node denies access to its record; use --url to "
+                 "query a node that runs this version of circula, or sign the proposer's draft");
   }
   const auto bytes = crypto::from_base64url(text_at(*answer, "bytes"));
   proto::Record record;
   if (!bytes || !crypto::to_hex(crypto::leaf_hash(*bytes).view()).starts_with(id) ||
       !record.ParseFromString(std::string(crypto::as_text(*bytes))) || !proposes(record)) {
-    return error(Code::E_PROOF, "the node shows another record than the one that proposed decision " + id +
-                                    ": nothing was signed; ask another node (--url)");
+    return error(Code::E_PROOF, fmt::format("the node returned the wrong record for decision {}, so nothing "
+                                            "was signed; use --url to query another node",
+                                            id));
   }
   return record;
 }
@@ -92,11 +95,11 @@ Result<void> show_decisions(Shell& shell, NodeClient& client, const Home& home, 
   for (const proto::Record& record : *records) {
     if (record.type() != kGovernType) continue;
     const bool is_proposal = proposes(record);
-    const Answer answer = is_proposal ? Answer{{}, "Propose this?"} : answer_of(record);
+    const Answer answer = is_proposal ? Answer{{}, "Submit this proposal?"} : answer_of(record);
     auto proposal = is_proposal ? Result<proto::Record>(record) : proposing_record(client, answer.decision);
     if (!proposal) return proposal.error();
     auto agreed = shell.terminal().confirm_typed(proposal_text(*proposal, home, shell.terminal().width()),
-                                                 answer.question);
+                                                 translated(answer.question));
     if (!agreed) return agreed.error();
     if (!*agreed) return declined("not signed");
   }

@@ -1,4 +1,5 @@
 // draft KIND and submit KIND for every kind of record, submit DRAFT, submit --resume.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <deque>
 
@@ -10,6 +11,7 @@
 #include "cli/records/typed_reference.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "ledger/values/nearest_name.h"
@@ -19,25 +21,28 @@ namespace {
 
 // Several markets may have a bank, and a name means the one of the present context.
 std::string send_this(const Home& home) {
-  return home.context.empty() ? "Send this?" : "Send this as " + home.context + "?";
+  return home.context.empty() ? tr("Send this?") : tr("Send this as {}?", home.context);
 }
 
 constexpr Option kDraftingOptions[] = {
-    {"--key", "KEY", "The author's key: name or public key in the home"},
-    {"--signer", "ORG", "A further signer: @org, @org:usage or a public key", Take::kList},
-    {"--on-behalf", "OID", "The organisation that it acts for, when not the author's own"},
-    {"--expires-in", "TIME", "90m, 12h, 30d (default: 7 days, on a scripted clock 30)"},
-    {"--expect", "SUBJECT=N", "Only if the subject still has this version", Take::kList},
-    {"--no-dry-run", "", "Do not ask the node who must sign and what would happen", Take::kFlag},
+    {"--key", "KEY", "Use this key from the home as the author (name or public key)"},
+    {"--signer", "ORG", "Add a signer: @org, @org:usage or a public key", Take::kList},
+    {"--on-behalf", "OID", "Act on behalf of another organisation"},
+    {"--expires-in", "TIME",
+     "Set the record's lifetime, such as 90m or 12h (default: 7d, or 30d on a scripted clock)"},
+    {"--expect", "SUBJECT=N", "Execute only if SUBJECT is still at version N", Take::kList},
+    {"--no-dry-run", "", "Skip the dry run that finds the required signers and predicts the outcome",
+     Take::kFlag},
 };
 constexpr Option kOutputOption[] = {
-    {"-o,--output", "FILE", "The draft (default: KIND.draft.json)"},
+    {"-o,--output", "FILE", "Write the draft to FILE (default: KIND.draft.json)"},
 };
-constexpr Option kWait = {"--wait", "STATUS", "final (default), ordered or pending"};
-constexpr Option kAgain = {
-    "--again", "", "Also when the same was just done, or waits in the outbox: a second deal", Take::kFlag};
-constexpr Option kAnyway = {"--anyway", "", "Also what the ledger would refuse", Take::kFlag};
-constexpr Option kTimeout = {"--timeout", "SECONDS", "How long to wait (30)"};
+constexpr Option kWait = {"--wait", "STATUS", "Wait until the record is final (default), ordered or pending"};
+constexpr Option kAgain = {"--again", "",
+                           "Submit a second record even if an identical one is recent or still in the outbox",
+                           Take::kFlag};
+constexpr Option kAnyway = {"--anyway", "", "Submit even if the dry run predicts a refusal", Take::kFlag};
+constexpr Option kTimeout = {"--timeout", "SECONDS", "Stop waiting after SECONDS (default: 30)"};
 constexpr Option kWaitOptions[] = {kWait, kAgain, kAnyway, kTimeout};
 
 DraftingOptions drafting_options(const Arguments& arguments) {
@@ -54,7 +59,8 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
   SubmitOptions options;
   options.wait = arguments.text("wait", "final");
   if (options.wait != "final" && options.wait != "ordered" && options.wait != "pending") {
-    return error(Code::E_USAGE, "--wait is final, ordered or pending, not \"" + options.wait + "\"");
+    return error(Code::E_USAGE,
+                 fmt::format("--wait must be final, ordered or pending, not \"{}\"", options.wait));
   }
   auto seconds = arguments.number("timeout", 30);
   if (!seconds) return seconds.error();
@@ -143,7 +149,8 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
   auto chain = crypto::fixed_from_hex<Digest>(home->settings.chain_id, "chain id");
-  if (!chain) return error(Code::E_USAGE, "the home has no chain: `circula context set --chain HEX`");
+  if (!chain)
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   const OutboxContent outbox = read_outbox(*home, *chain);
   auto client = NodeClient::make(shell);
   if (!client) return client.error();
@@ -157,7 +164,7 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
   Result<int> result = 0;
   const auto fails = [&](const std::string& what, const Error& problem) {
     text += shell.terminal().bad() + " " + what + std::string(ledger::name(problem.code)) + " " +
-            problem.detail + "\n";
+            translated(problem.detail) + "\n";
     failed.push_back(boost::json::object{{"code", ledger::name(problem.code)}, {"detail", problem.detail}});
     result = problem;
   };
@@ -178,7 +185,7 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
     answers.push_back(sent->answer);
     all_sent.emplace_back(&entry, std::move(*sent));
   }
-  if (text.empty()) text = "the outbox is empty\n";
+  if (text.empty()) text = tr("The outbox is empty.\n");
   if (shell.tell("resumed", {{"envelopes", std::move(answers)}, {"failed", std::move(failed)}}, text)) {
     for (const auto& [entry, sent] : all_sent) close_entry(shell, *entry, sent);
   }
@@ -189,7 +196,8 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
   if (auto one = at_most_one(arguments, {"DRAFT", "--resume"}); !one) return one.error();
   if (arguments.has("resume")) return resume(shell, arguments);
   if (!arguments.has("DRAFT")) {
-    return error(Code::E_USAGE, "what to submit? A draft file, or a kind: circula submit asset --help");
+    return error(Code::E_USAGE,
+                 "specify a draft file or a kind of record; `circula submit --help` lists the kinds");
   }
   const std::string path = arguments.text("DRAFT");
   if (!exists(path) && path.find_first_of("./") == std::string::npos) {
@@ -197,7 +205,7 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
     for (const KindGroup& group : record_kinds()) {
       for (const RecordKind& kind : group.kinds) kinds.emplace_back(kind.path.substr(0, kind.path.find(' ')));
     }
-    return error(Code::E_USAGE, "\"" + path + "\" is no draft file and no kind of record" +
+    return error(Code::E_USAGE, fmt::format("\"{}\" is neither a draft file nor a kind of record", path) +
                                     ledger::nearest_name_hint(path, kinds));
   }
   auto text = read_text(path);
@@ -224,8 +232,8 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kSubmitOptions[] = {
-    {"DRAFT", "", "A draft, or a plan for new rules, that all have signed"},
-    {"--resume", "", "Send again what a crash or a time-out left in the outbox", Take::kFlag},
+    {"DRAFT", "", "Fully signed draft or rules upgrade plan"},
+    {"--resume", "", "Resend records left in the outbox by a crash or timeout", Take::kFlag},
     kWait,
     kAgain,
     kAnyway,
@@ -234,12 +242,20 @@ constexpr Option kSubmitOptions[] = {
 
 const Command kSubmit{
     "submit",
-    "Send a complete draft and wait until it is final",
+    "Submit a record and wait until it is final",
     kSubmitOptions,
     &submit,
     "transfer.draft.json --wait final",
-    "The signed envelope is written to the outbox before its first byte is sent; whatever happens, `circula\n"
-    "submit --resume` finishes it and never signs again. The receipt is written to the home's receipts."};
+    "Submit a signed draft, or use a subcommand to create, sign and submit a record in one step. If other "
+    "organisations must sign, start with `circula draft`.\n\nThe signed record is saved in the outbox before "
+    "it is sent. After a failure, `circula submit --resume` completes the submission without creating a "
+    "duplicate. The receipt is saved under receipts/ in the home."};
+
+std::string kind_details(const KindGroup& group, const RecordKind& kind) {
+  std::string details(kind.details);
+  if (group.rules == 1) return details;
+  return details + (details.empty() ? "" : "\n") + fmt::format("Requires rules {}.", group.rules);
+}
 
 // Rows whose texts and options live as long as the program.
 struct MadeCommands {
@@ -257,14 +273,15 @@ struct MadeCommands {
   }
   void add(const KindGroup& group, const RecordKind& kind) {
     const std::string path(kind.path);
+    const std::string_view details = keep(kind_details(group, kind));
     rows.push_back(
         {keep("submit " + path), kind.summary, keep(kind, kWaitOptions),
          [&kind](Shell& shell, const Arguments& arguments) { return submit_kind(shell, kind, arguments); },
-         kind.example, kind.details, group.heading});
+         kind.example, details, group.heading});
     rows.push_back(
-        {keep("draft " + path), keep("Draft: " + std::string(kind.summary)), keep(kind, kOutputOption),
+        {keep("draft " + path), kind.summary, keep(kind, kOutputOption),
          [&kind](Shell& shell, const Arguments& arguments) { return begin_draft(shell, kind, arguments); },
-         kind.example, kind.details, group.heading});
+         kind.example, details, group.heading});
   }
 };
 

@@ -2,6 +2,7 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <boost/json.hpp>
@@ -114,9 +115,10 @@ Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& ar
 }  // namespace
 
 std::span<const KindGroup> record_kinds() {
-  static const std::array kGroups{asset_kinds(),  title_kinds(),  licence_kinds(), market_kinds(),
-                                  trade_kinds(),  income_kinds(), money_kinds(),   member_kinds(),
-                                  govern_kinds(), other_kinds()};
+  static const std::array kGroups{asset_kinds(),   title_kinds(),  certificate_kinds(), registrar_kinds(),
+                                  licence_kinds(), market_kinds(), order_kinds(),       trade_kinds(),
+                                  money_kinds(),   income_kinds(), member_kinds(),      regulation_kinds(),
+                                  govern_kinds(),  other_kinds()};
   return kGroups;
 }
 
@@ -125,9 +127,10 @@ std::vector<Option> options_of(const RecordKind& kind) {
   for (const Field& field : kind.fields) {
     Option option = option_of(field);
     if (is_amount(field)) {
-      options.push_back(
-          {readable_name(field), "AMOUNT",
-           option.required ? "Such as 9000000.00 (this or the next is needed)" : "Such as 12000.00"});
+      options.push_back({readable_name(field), "AMOUNT",
+                         option.required
+                             ? "Decimal amount, such as 12000.00 (this option or the next is required)"
+                             : "Decimal amount, such as 12000.00 (alternative to the next option)"});
       option.required = false;  // either will do
     }
     options.push_back(option);
@@ -143,8 +146,8 @@ Result<void> check_amounts(const RecordKind& kind, const Arguments& arguments) {
     if (field.otherwise != kNeeded || arguments.has(argument_name(field)) ||
         arguments.has(readable.substr(2)))
       continue;
-    return error(Code::E_USAGE, "how much? Give " + std::string(readable) + " 9000000.00, or " +
-                                    std::string(field.name) + " in minor units");
+    return error(Code::E_USAGE, fmt::format("the amount is missing; use {} 12000.00, or {} in minor units",
+                                            readable, field.name));
   }
   return {};
 }
@@ -184,7 +187,8 @@ const FieldDescriptor* find_field(const RecordKind& kind, std::string_view fills
 Result<boost::json::object> body_from_file(const std::string& path, Names& names) {
   auto value = read_json(path);
   if (!value) return value.error();
-  if (!value->is_object()) return error(Code::E_FORMAT, path + ": a body is a JSON object");
+  if (!value->is_object())
+    return error(Code::E_FORMAT, fmt::format("{}: the record body must be a JSON object", path));
   if (auto resolved = names.resolve_aliases(*value); !resolved) return resolved.error();
   return std::move(value->get_object());
 }

@@ -54,15 +54,20 @@ struct RecordKind {
   std::uint32_t version = 1;  // of the record
 };
 
-// The kinds of a room, and the heading under which the help of `draft` and `submit` has them.
+// Related kinds, and their heading in the help of `draft` and `submit`. Adjacent groups may share a heading.
 struct KindGroup {
   std::string_view heading;
   std::span<const RecordKind> kinds;
+  std::uint32_t rules = 1;  // the rules version that every kind in the group requires
 };
 [[nodiscard]] KindGroup asset_kinds();
 [[nodiscard]] KindGroup title_kinds();
+[[nodiscard]] KindGroup certificate_kinds();
+[[nodiscard]] KindGroup registrar_kinds();
+[[nodiscard]] KindGroup regulation_kinds();
 [[nodiscard]] KindGroup licence_kinds();
 [[nodiscard]] KindGroup market_kinds();
+[[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();
 [[nodiscard]] KindGroup income_kinds();
 [[nodiscard]] KindGroup money_kinds();

@@ -1,5 +1,6 @@
 #include "cli/records/rules_plan.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
@@ -27,8 +28,8 @@ Result<void> check_plan_signatures(const RulesPlan& plan) {
     const crypto::VerifyJob job{key, text, signature};
     if (!crypto::verify_batch({&job, 1}).front())
       return error(Code::E_SIG,
-                   "the signature by " + crypto::to_hex(key.view()) +
-                       " is not for these rules and this chain: the plan was altered after it was signed",
+                   fmt::format("invalid signature by {}: the plan was altered after signing",
+                               crypto::to_hex(key.view())),
                    "signatures");
   }
   return {};
@@ -66,7 +67,7 @@ bool looks_like_rules_plan(std::string_view text) {
 
 Result<RulesPlan> read_rules_plan(std::string_view text) {
   if (!looks_like_rules_plan(text))
-    return no_plan("not a plan for new rules: `circula rules plan` writes one", "format");
+    return no_plan("not a rules upgrade plan; create one with `circula rules plan`", "format");
   const boost::json::object object = ledger::parse_json(text)->get_object();
   auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(object, "chain_id"), "chain id");
   if (!chain) return no_plan(chain.error().detail, "chain_id");
@@ -74,7 +75,8 @@ Result<RulesPlan> read_rules_plan(std::string_view text) {
   if (!bytes) return no_plan(bytes.error().detail, "rules");
   auto rules = ledger::parse_canonical<ledger::proto::RulesInForce>(*bytes, Code::E_DRAFT);
   if (!rules) return no_plan(rules.error().detail, "rules");
-  if (!rules->approvals().empty()) return no_plan("signatures stand beside the rules", "rules");
+  if (!rules->approvals().empty())
+    return no_plan("signatures belong in \"signatures\", not in \"rules\"", "rules");
   auto signatures = read_signatures(object);
   if (!signatures) return signatures.error();
   RulesPlan plan{*chain, std::move(*rules), std::move(*signatures)};

@@ -4,6 +4,8 @@
 #include <set>
 
 #include "cli/client/names.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
@@ -12,15 +14,20 @@
 namespace circula::cli {
 namespace {
 
+std::string rules_row(const std::string& label, const std::string& text) {
+  constexpr std::size_t kLabelColumns = 11;
+  return align_left(label, kLabelColumns) + text + "\n";
+}
+
 std::string agreed_text(Names& names, const boost::json::object& agreed) {
   std::set<std::string> organisations;
   for (const boost::json::value& officer : array_at(agreed, "signed"))
     organisations.insert(names.described(text_at(object_in(officer), "oid")));
   std::string signed_for;
   for (const std::string& one : organisations) signed_for += (signed_for.empty() ? "" : ", ") + one;
-  return "agreed     rules " + text_at(agreed, "number") + " from " + text_at(agreed, "from") +
-         " on, signed for " + signed_for + "\nwaits for  " + shown_sentence(text_at(agreed, "waits_for")) +
-         "\n";
+  return rules_row(tr("agreed"), tr("rules {} from {}, signed by {}", text_at(agreed, "number"),
+                                    text_at(agreed, "from"), signed_for)) +
+         rules_row(tr("waits for"), shown_sentence(translated(text_at(agreed, "waits_for"))));
 }
 
 // How the chain gets to the next rules, when the node's program has them and nobody has planned the step.
@@ -30,26 +37,27 @@ std::string next_text(Shell& shell, NodeClient& client, const boost::json::objec
   const auto status = client.get("/v1/status");
   if (!status) return {};
   if (next > ledger::kProductionRules && !flag_at(*status, "rehearsal"))
-    return "next       " + ledger::unapproved_rules_text(next) + "\n";
-  return "next       rules " + std::to_string(next) + ": `" +
-         shell.next_command({"rules", "plan", std::to_string(next)}) + "` begins the step\n";
+    return rules_row(tr("next"), translated(ledger::unapproved_rules_text(next)));
+  return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", next,
+                                  shell.next_command({"rules", "plan", std::to_string(next)})));
 }
 
 Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::json::object>& rules) {
   if (!rules && rules.error().code == Code::E_NOT_FOUND)
-    return error(
-        Code::E_NOT_FOUND,
-        "the node's program is older than 0.2 and knows of no other rules: ask another node with --url");
+    return error(Code::E_NOT_FOUND,
+                 "the node runs a version older than 0.2, which cannot upgrade the rules; use --url to query "
+                 "another node");
   if (!rules) return rules.error();
   auto home = shell.home();
   if (!home) return home.error();
   Names names(client, *home);
   const boost::json::object& agreed = object_at(*rules, "agreed");
   shell.answer("rules", *rules,
-               "in force   rules " + text_at(*rules, "in_force") + "; the node's program has them up to " +
-                   text_at(*rules, "known") + "\n" +
-                   (agreed.empty() ? "agreed     nothing else\n" + next_text(shell, client, *rules)
-                                   : agreed_text(names, agreed)));
+               rules_row(tr("in force"), tr("rules {}; the node supports up to rules {}",
+                                            text_at(*rules, "in_force"), text_at(*rules, "known"))) +
+                   (agreed.empty()
+                        ? rules_row(tr("agreed"), tr("no pending upgrade")) + next_text(shell, client, *rules)
+                        : agreed_text(names, agreed)));
   return 0;
 }
 

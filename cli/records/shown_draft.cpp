@@ -1,9 +1,11 @@
 #include "cli/records/shown_draft.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/proposing_record.h"
 #include "cli/records/sent_today.h"
+#include "cli/shell/language.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
@@ -19,8 +21,8 @@ std::string sent_before(Shell& shell, const std::vector<ledger::proto::Record>& 
   if (!home) return {};
   for (const ledger::proto::Record& record : records) {
     if (const auto sent = find_sent_today(*home, record))
-      return "The same was sent at " + ledger::format_time_ms(sent->created_at_ms) + " (record " +
-             sent->id.substr(0, 16) + "…), and it counts: this would be a second one.";
+      return tr("An identical record succeeded at {} (record {}…). This would be a second one.",
+                ledger::format_time_ms(sent->created_at_ms), sent->id.substr(0, 16));
   }
   return {};
 }
@@ -57,8 +59,8 @@ std::string signer_text(const DraftFile& draft, const PublicKey& key, const Tell
   constexpr std::size_t kShown = 16;
   const std::string hex = crypto::to_hex(key.view());
   const auto hint = draft.oid_hints.find(key);
-  if (hint == draft.oid_hints.end() || !ledger::check_oid(hint->second)) return "the key " + hex;
-  return telling.organisation(hint->second) + ", with the key " + hex.substr(0, kShown) + "…";
+  if (hint == draft.oid_hints.end() || !ledger::check_oid(hint->second)) return fmt::format("key {}", hex);
+  return fmt::format("{}, with the key {}…", telling.organisation(hint->second), hex.substr(0, kShown));
 }
 
 void note_words(Shell& shell, const Telling& telling, const DraftFile& draft) {

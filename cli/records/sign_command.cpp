@@ -1,5 +1,6 @@
 // sign FILE: signs a draft of records or of a genesis, a recovery or a plan for new rules after showing what
 // it says, decoded from the bytes.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -11,6 +12,7 @@
 #include "cli/records/submission.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
@@ -34,7 +36,8 @@ Result<std::vector<crypto::SigningKey>> keys_to_sign(Shell& shell, const Home& h
     keys.push_back(std::move(*key));
     return keys;
   }
-  if (!exists(home.directory)) return error(Code::E_NOT_FOUND, "there is no home " + home.directory, "home");
+  if (!exists(home.directory))
+    return error(Code::E_NOT_FOUND, fmt::format("the home {} does not exist", home.directory), "home");
   auto stored = list_keys(home);
   if (!stored) return stored.error();
   for (const StoredKey& candidate : *stored) {
@@ -45,8 +48,11 @@ Result<std::vector<crypto::SigningKey>> keys_to_sign(Shell& shell, const Home& h
     keys.push_back(std::move(*key));
   }
   if (keys.empty()) {
-    return error(Code::E_DRAFT, "no key in " + home.path("keys") +
-                                    " is asked for: select the context that has it, or name it with --key");
+    return error(
+        Code::E_DRAFT,
+        fmt::format(
+            "no key in {} is a required signer; select a signer's context with --ctx, or a key with --key",
+            home.path("keys")));
   }
   return keys;
 }
@@ -64,7 +70,7 @@ Result<std::string> write_signed(const Arguments& arguments, const std::string& 
 }
 
 Result<void> ask(Shell& shell, const std::string& shown) {
-  auto agreed = shell.terminal().confirm(shown, "Sign this?");
+  auto agreed = shell.terminal().confirm(shown, tr("Sign this?"));
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("not signed");
   return {};
@@ -75,10 +81,10 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   if (!home) return home.error();
   auto file = ledger::read_genesis_file(text);
   if (!file) {
-    return error(
-        Code::E_DRAFT,
-        arguments.text("FILE") + " is neither a draft of records nor of a genesis: " + file.error().detail,
-        file.error().field);
+    return error(Code::E_DRAFT,
+                 fmt::format("{} is neither a record draft nor a genesis draft: {}", arguments.text("FILE"),
+                             file.error().detail),
+                 file.error().field);
   }
   auto genesis = ledger::Genesis::decode(file->genesis);
   if (!genesis) return genesis.error();
@@ -94,7 +100,7 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   }
   const std::string every_field = shell.terminal().command({"draft", "show", arguments.text("FILE")});
   if (auto agreed = ask(shell, genesis_summary(*genesis, shell.terminal().width()) +
-                                   "every key and number: " + every_field + "\n");
+                                   tr("Show all keys and parameters: {}\n", every_field));
       !agreed)
     return agreed.error();
   auto keys = keys_to_sign(shell, *home, arguments, officers);
@@ -102,8 +108,8 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   boost::json::array signed_by;
   for (const crypto::SigningKey& key : *keys) {
     if (std::find(officers.begin(), officers.end(), key.public_key()) == officers.end()) {
-      return error(Code::E_DRAFT, "the key " + crypto::to_hex(key.public_key().view()) +
-                                      " is no officer's key of a founder of this genesis");
+      return error(Code::E_DRAFT, fmt::format("key {} is not an officer key of a founder in this genesis",
+                                              crypto::to_hex(key.public_key().view())));
     }
     file->signatures[key.public_key()] = key.sign(ledger::genesis_statement(genesis->chain_id()));
     signed_by.emplace_back(crypto::to_hex(key.public_key().view()));
@@ -111,18 +117,18 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
   auto path = write_signed(arguments, text, ledger::write_genesis_file(*file));
   if (!path) return path.error();
   const std::size_t count = file->signatures.size();
-  shell.answer("signed",
-               {{"draft", *path},
-                {"chain_id", crypto::to_hex(genesis->chain_id().view())},
-                {"fingerprint", genesis->fingerprint()},
-                {"signed_by", std::move(signed_by)},
-                {"signatures", count},
-                {"founders", founders.size()}},
-               "signed " + *path + ": " + std::to_string(count) + " of " + std::to_string(founders.size()) +
-                   " founders\n" +
-                   (count < founders.size()
-                        ? "  hand it on to the next one, or send it to whoever assembled it\n"
-                        : "  complete: " + shell.next_command({"genesis", "finish", *path}) + "\n"));
+  shell.answer(
+      "signed",
+      {{"draft", *path},
+       {"chain_id", crypto::to_hex(genesis->chain_id().view())},
+       {"fingerprint", genesis->fingerprint()},
+       {"signed_by", std::move(signed_by)},
+       {"signatures", count},
+       {"founders", founders.size()}},
+      tr("Signed {}: {} of {} founders\n", *path, count, founders.size()) +
+          (count < founders.size()
+               ? tr("  Send the file to the next founder, or return it to the founder that assembled it.\n")
+               : tr("  Fully signed. Next: {}\n", shell.next_command({"genesis", "finish", *path}))));
   return 0;
 }
 
@@ -149,24 +155,25 @@ Result<int> sign_recovery(Shell& shell, const Arguments& arguments, const std::s
   if (!path) return path.error();
   const int count = plan->configuration().recovery().approvals_size();
   shell.answer("signed", {{"draft", *path}, {"signatures", count}},
-               "signed " + *path + ": " + std::to_string(count) + " of 2 officers\n");
+               tr("Signed {}: {} of 2 officers\n", *path, count));
   return 0;
 }
 
 Result<void> check_own_chain(const Home& home, const Digest& chain_id) {
   const std::string& chain = home.settings.chain_id;
   if (chain.empty())
-    return error(Code::E_USAGE,
-                 "this home is on no chain: `circula context set --chain HEX` says for which it signs");
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   if (chain == crypto::to_hex(chain_id.view())) return {};
-  return error(Code::E_CHAIN,
-               "the draft is for chain " + crypto::to_hex(chain_id.view()) + ", this home is on " + chain);
+  return error(Code::E_CHAIN, fmt::format("the draft is for chain {}, but this home uses chain {}",
+                                          crypto::to_hex(chain_id.view()), chain));
 }
 
 // Which officers count is for the chain to say, when the plan is submitted.
 Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::string& text) {
   if (arguments.has("submit"))
-    return error(Code::E_USAGE, "a plan for new rules is sent by `circula submit`, when all have signed");
+    return error(Code::E_USAGE,
+                 "--submit does not apply to a rules upgrade plan; run `circula submit` after all officers "
+                 "have signed");
   auto home = shell.home();
   if (!home) return home.error();
   auto plan = read_rules_plan(text);
@@ -180,8 +187,8 @@ Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::stri
   if (!path) return path.error();
   const std::size_t count = plan->signatures.size();
   shell.answer("signed", {{"draft", *path}, {"signatures", count}},
-               "signed " + *path + ": " + std::to_string(count) + (count == 1 ? " officer" : " officers") +
-                   "\n  when all have signed: " + shell.next_command({"submit", *path}) + "\n");
+               tr("Signed {} (signatures: {})\n  After all officers have signed: {}\n", *path, count,
+                  shell.next_command({"submit", *path})));
   return 0;
 }
 
@@ -202,17 +209,18 @@ Result<void> ask_despite_view(Shell& shell, const std::string& shown, const std:
   Terminal& terminal = shell.terminal();
   if (!terminal.has_person()) {
     return error(Code::E_DRAFT,
-                 "not signed: the readable \"view\" in " + path +
-                     " was edited, and says something else than the bytes that a signature is "
-                     "for. `circula draft show` shows these; `circula draft merge` on this file "
-                     "alone writes the view anew, and then it can be signed");
+                 fmt::format("not signed: the readable \"view\" in {} was edited and differs from the bytes "
+                             "to be signed; inspect the real contents with `circula draft show`, then run "
+                             "`circula draft merge` on this file alone to regenerate the view",
+                             path));
   }
-  const std::string warning = "The readable \"view\" in " + path +
-                              " was edited: it says something else than what is shown here, which is what a "
-                              "signature is for.";
+  const std::string warning =
+      tr("The readable \"view\" in {} was edited. Your signature covers the contents shown above, which "
+         "differ from that view.",
+         path);
   if (!terminal.ask_person(
           shown + "\n" + terminal.attention() + " " + sentence_rows(warning, {2, 2, terminal.width()}),
-          "Sign what is shown here all the same?"))
+          tr("Sign the contents shown above anyway?")))
     return declined("not signed");
   return {};
 }
@@ -249,18 +257,20 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
   std::string next;
   for (const PublicKey& key : *missing) {
     absent.emplace_back(crypto::to_hex(key.view()));
-    next += "  still to sign: " + informant.signer(*draft, key) + "\n";
+    next += tr("  Still to sign: {}\n", informant.signer(*draft, key));
   }
+  if (!missing->empty())
+    next += tr("  Pass the file to each remaining signer to sign with `circula sign`.\n");
   if (missing->empty() && arguments.has("submit")) {
     auto client = NodeClient::make(shell);
     if (!client) return client.error();
     if (auto good = check_before_sending(*client, *draft, {}); !good) return good.error();
     return submit_draft(shell, *client, *draft, {});
   }
-  if (next.empty()) next = "  complete: " + shell.next_command({"submit", *path}) + "\n";
+  if (next.empty()) next = tr("  Fully signed. Next: {}\n", shell.next_command({"submit", *path}));
   shell.answer("signed",
                {{"draft", *path}, {"signed_by", std::move(signed_by)}, {"missing", std::move(absent)}},
-               "signed " + *path + "\n" + next);
+               tr("Signed {}\n", *path) + next);
   return 0;
 }
 
@@ -274,16 +284,15 @@ Result<int> sign(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kSignOptions[] = {
-    {"FILE", "", "A draft of records or of a genesis, a recovery, or a plan for new rules", Take::kValue,
-     true},
-    {"--key", "KEY", "Name, path or public key (default: the keys of the home that are asked for)"},
-    {"-o,--output", "FILE", "Default: the same file"},
-    {"--submit", "", "Send it when this was the last signature", Take::kFlag},
+    {"FILE", "", "Record draft, genesis draft, recovery plan or rules upgrade plan", Take::kValue, true},
+    {"--key", "KEY",
+     "Sign with this key: a name, path or public key (default: all required keys in the home)"},
+    {"-o,--output", "FILE", "Write the result to FILE (default: the input file)"},
+    {"--submit", "", "Submit the draft if this is the last signature", Take::kFlag},
 };
 
 const Command kSignCommands[] = {
-    {"sign", "Show a draft, decoded from its bytes, and sign it", kSignOptions, &sign,
-     "transfer.draft.json --home D/homes/vendor-b"},
+    {"sign", "Review and sign a draft", kSignOptions, &sign, "transfer.draft.json --home D/homes/vendor-b"},
 };
 
 }  // namespace

@@ -25,9 +25,10 @@ Result<Signatures> read_signatures(const boost::json::object& file) {
   Signatures signatures;
   const boost::json::value* list = file.if_contains("signatures");
   if (list == nullptr) return signatures;
-  if (!list->is_array()) return malformed_list("a list is expected");
+  if (!list->is_array()) return malformed_list("expected a list");
   for (const boost::json::value& item : list->get_array()) {
-    if (!item.is_object()) return malformed_list("a signature is {\"key\", \"signature\"}");
+    if (!item.is_object())
+      return malformed_list("a signature must be an object with \"key\" and \"signature\"");
     auto key = crypto::fixed_from_hex<crypto::PublicKey>(text_at(item.get_object(), "key"), "key");
     auto signature = crypto::to_fixed<crypto::Signature>(
         crypto::from_base64(text_at(item.get_object(), "signature")), "signature");

@@ -2,7 +2,9 @@
 
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <algorithm>
+#include <atomic>
 #include <boost/json.hpp>
 #include <csignal>
 #include <optional>
@@ -12,7 +14,10 @@
 #include "cli/records/known_outcome.h"
 #include "cli/records/record_words.h"
 #include "cli/records/shown_draft.h"
+#include "cli/shell/catalogue.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
@@ -64,7 +69,7 @@ Result<void> check_receipt(Shell& shell, const std::string& receipt, boost::json
   if (!policy) return policy.error();
   const auto verdict = ledger::verify_receipt(receipt, *policy);
   if (auto good = verdict.result(); !good) return good.error();
-  const Error another = error(Code::E_PROOF, "it shows another record or outcome");
+  const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(verdict.receipt->record).view()) != text_at(row, "record"))
     return another;
   if (outcome_in(row) == Code::E_REPLAY) {
@@ -82,13 +87,13 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
                            const ledger::Envelope& envelope, boost::json::object& answer) {
   boost::json::value* list = answer.if_contains("records");
   if (list == nullptr || !list->is_array() || list->get_array().size() != envelope.records().size())
-    return error(Code::E_UNAVAILABLE, "the node does not say what became of each record");
+    return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
   bool is_settled = true;
   for (std::size_t at = 0; at < envelope.records().size(); ++at) {
     boost::json::value& item = list->get_array()[at];
     if (!item.is_object() ||
         text_at(item.get_object(), "record") != crypto::to_hex(envelope.records()[at].id.view()))
-      return error(Code::E_UNAVAILABLE, "the node tells of other records");
+      return error(Code::E_UNAVAILABLE, "the node reported on different records");
     boost::json::object& row = item.get_object();
     const auto outcome = outcome_in(row);
     if (outcome == Code::E_EARLY || outcome == Code::E_EXPIRED) {
@@ -157,11 +162,22 @@ bool has_expired(NodeClient& client, const ledger::Envelope& envelope) {
   });
 }
 
+// Translated in advance, because a signal handler must not allocate.
+std::atomic<const char*> interruption_text{""};
+
+void prepare_interruption_text() {
+  constexpr const char* kEnglish =
+      "\nStopped waiting. The record may be in the ledger: run `circula submit --resume` to find out "
+      "safely.\n";
+  interruption_text = kEnglish;
+  if (output_language() == Language::kEnglish) return;
+  static const std::string kChinese = chinese_catalogue().translate(kEnglish);
+  interruption_text = kChinese.c_str();
+}
+
 void tell_and_end(int number) {
-  constexpr std::string_view kText =
-      "\nNo longer waiting. It may be in the ledger: `circula submit --resume` finds out, and does nothing "
-      "twice.\n";
-  (void)!write(STDERR_FILENO, kText.data(), kText.size());
+  const std::string_view text = interruption_text.load();
+  (void)!write(STDERR_FILENO, text.data(), text.size());
   std::signal(number, SIG_DFL);
   std::raise(number);
 }
@@ -169,7 +185,9 @@ void tell_and_end(int number) {
 // While it lives, Ctrl-C ends the program with what its user has to know.
 class InterruptedWait {
  public:
-  InterruptedWait() : before_(std::signal(SIGINT, SIG_IGN)) {
+  InterruptedWait() {
+    prepare_interruption_text();
+    before_ = std::signal(SIGINT, SIG_IGN);
     std::signal(SIGINT, before_ == SIG_DFL ? &tell_and_end : before_);
   }
   ~InterruptedWait() { std::signal(SIGINT, before_); }
@@ -177,13 +195,18 @@ class InterruptedWait {
   InterruptedWait& operator=(const InterruptedWait&) = delete;
 
  private:
-  void (*before_)(int);
+  void (*before_)(int) = nullptr;
 };
+
+std::string submission_row(const std::string& label, const std::string& value) {
+  constexpr std::size_t kLabelColumns = 9;
+  return "  " + align_left(label, kLabelColumns) + value + "\n";
+}
 
 void remove_entry(Shell& shell, const OutboxEntry& entry) {
   if (auto gone = remove_from_outbox(entry); !gone)
-    shell.terminal().complain("warning: what is done with stays in the outbox: " + gone.error().detail +
-                              "\n");
+    shell.terminal().complain(
+        tr("warning: cannot remove a completed submission from the outbox: {}\n", gone.error().detail));
 }
 
 }  // namespace
@@ -215,8 +238,9 @@ Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Tell
   }
   if (others.empty()) return {};
   return error(Code::E_DRAFT,
-               "others must sign this, too: " + others +
-                   ". Begin with `circula draft` in place of `circula submit`, and each signs the file",
+               fmt::format("other signatures are required: {}; use `circula draft` instead of `circula "
+                           "submit`, then have each party sign the file",
+                           others),
                "signatures");
 }
 
@@ -240,8 +264,10 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
         const auto settled = keep_receipts(shell, client, home, *entry.envelope, *answer);
         if (!settled) {
           last = settled.error();
-          last.detail = "the node says that it is final, and does not prove it: " + last.detail +
-                        "; `circula submit --resume` asks for it again";
+          last.detail = fmt::format(
+              "the node reports the record as final but gave no valid proof: {}; retry with `circula submit "
+              "--resume`",
+              last.detail);
           return last;
         }
         if (!*settled) (*answer)["outbox"] = entry.path;
@@ -252,11 +278,11 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
         lift_first_record(*answer);
         return Sent{std::move(*answer)};
       }
-      last = error(Code::E_TIMEOUT, "reached \"" + status + "\", waits for " + text_at(*answer, "waits_for"));
+      last = error(Code::E_TIMEOUT, fmt::format("the record is \"{}\" and is waiting for {}", status,
+                                                text_at(*answer, "waits_for")));
     } else if (is_passing(answer.error())) {
       last = answer.error();
-      if (!told)
-        shell.terminal().note("waiting: " + std::string(ledger::name(last.code)) + " " + last.detail);
+      if (!told) shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
       told = true;
     } else if (expired && !is_of_address(answer.error().code)) {
       remove_entry(shell, entry);
@@ -270,9 +296,10 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
     std::this_thread::sleep_for(kAskAgainPause);
   }
   last.detail +=
-      "; it may be in the ledger all the same: `circula submit --resume` finds out, and does nothing "
-      "twice (it is kept in " +
-      entry.path + ")";
+      "; " +
+      fmt::format(
+          "the record may be in the ledger: run `circula submit --resume` to find out safely (saved in {})",
+          entry.path);
   return last;
 }
 
@@ -288,7 +315,8 @@ Result<void> outcome_of(const boost::json::object& answer) {
     const auto code = outcome_in(row);
     if (code == Code::E_OK) continue;
     return error(code.value_or(Code::E_TYPE),
-                 "record " + text_at(row, "record").substr(0, 16) + "… is in the log with this outcome" +
+                 fmt::format("record {}… was refused, and the refusal is in the log",
+                             text_at(row, "record").substr(0, 16)) +
                      (text_at(row, "detail").empty() ? "" : ": " + text_at(row, "detail")),
                  text_at(row, "field"));
   }
@@ -312,8 +340,10 @@ Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draf
   if (!envelope) return envelope.error();
   if (!options.again) {
     if (const auto sent = find_in_outbox(*home, *envelope, draft.chain_id))
-      return error(Code::E_USAGE, "the same was signed before, and may be in the ledger (" + *sent +
-                                      "): `circula submit --resume` finds out; --again makes a second one");
+      return error(Code::E_USAGE,
+                   fmt::format("an identical record was signed before and may be in the ledger ({}); run "
+                               "`circula submit --resume` to find out, or use --again to submit a second one",
+                               *sent));
   }
   auto entry = put_in_outbox(*home, *envelope, draft.chain_id);
   if (!entry) return entry.error();
@@ -346,22 +376,27 @@ void add_words(const ledger::Envelope& envelope, const Telling& telling, boost::
 std::string submission_text(const Terminal& terminal, const Home& home, const boost::json::object& answer) {
   std::string text;
   std::string remedy =
-      "when the voters have changed, `circula policy renew`, and then `circula submit --resume`";
+      tr("If the voters have changed, run `circula policy renew`, then `circula submit --resume`.");
   const std::string status = text_at(answer, "status");
   for (const boost::json::value& item : array_at(answer, "records")) {
     if (!item.is_object()) continue;
     const boost::json::object& row = object_in(item);
     const bool good = number_at(row, "outcome") == 0;
     const bool proven = text_at(row, "not_verified").empty();
-    text += (!good    ? terminal.bad()
-             : proven ? terminal.good()
-                      : terminal.attention()) +
-            " " + status + "  " + (text_at(row, "id").empty() ? text_at(row, "code") : text_at(row, "id")) +
-            "  entry " + text_at(row, "index") + "  block " + text_at(answer, "height") + "\n";
+    text += tr("{} {}  {}  entry {}  block {}\n",
+               (!good    ? terminal.bad()
+                : proven ? terminal.good()
+                         : terminal.attention()),
+               status, (text_at(row, "id").empty() ? text_at(row, "code") : text_at(row, "id")),
+               text_at(row, "index"), text_at(answer, "height"));
     if (const std::string says = text_at(row, "says"); !says.empty())
-      text += "  " + sentence_rows((good ? "" : "Not done: ") + says + ".", {2, 4, terminal.width()}) + "\n";
-    text += "  record   " + text_at(row, "record") + "\n";
-    if (!home.context.empty()) text += "  as       " + home.context + "\n";
+      text += "  " +
+              sentence_rows((good ? "" : tr("Not executed: ")) + says + ".", {2, 4, terminal.width()}) + "\n";
+    if (good && status == "final" && flag_at(row, "verified"))
+      text += tr("  The record succeeded and is final: a quorum of voters has confirmed it.\n");
+    if (status != "final") text += tr("  Not final yet. Run `circula submit --resume` to get the receipt.\n");
+    text += submission_row(tr("record"), text_at(row, "record"));
+    if (!home.context.empty()) text += submission_row(tr("context"), home.context);
     const std::string receipt = text_at(row, "receipt");
     if (!receipt.empty() && !receipt.starts_with("/v1/")) {
       std::vector<std::string> verify{"verify", receipt};
@@ -370,18 +405,19 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
         const auto whole = absolute_path(path);
         verify.insert(verify.end(), {"--policy", whole ? *whole : path});
       }
-      text += "  receipt  " + receipt + "\n  check it without any node: " + terminal.command(verify) + "\n";
+      text += submission_row(tr("receipt"), receipt) +
+              tr("  Verify the receipt offline: {}\n", terminal.command(verify));
       if (const std::string why = text_at(row, "not_verified"); !why.empty())
-        text += terminal.attention() + " only the node says that it is final: " + why + "\n";
+        text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why);
     }
     if (const std::string why = text_at(row, "not_kept"); !why.empty()) {
-      text += terminal.attention() + " its receipt could not be written: " + why + "\n";
-      remedy = "when there is room for it, `circula submit --resume`";
+      text += tr("{} The receipt could not be written: {}\n", terminal.attention(), why);
+      remedy = tr("When the receipt can be written, run `circula submit --resume`.");
     }
   }
   if (const std::string kept = text_at(answer, "outbox"); !kept.empty())
-    text += "  it stays in " + kept + ": " + remedy + "\n";
-  if (text.empty()) text = status + "  envelope " + text_at(answer, "envelope") + "\n";
+    text += tr("  The record stays in the outbox: {}\n  {}\n", kept, remedy);
+  if (text.empty()) text = tr("{}  envelope {}\n", status, text_at(answer, "envelope"));
   return text;
 }
 

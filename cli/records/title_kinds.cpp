@@ -1,4 +1,5 @@
 // What rules 2 bring to titles: records 6 and 8 of version 2, 7 ASSET_UPDATE, 9 OBJECTION and 33 REG_ORDER.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/records/asset_description.h"
@@ -56,7 +57,8 @@ Result<void> name_data(Making& making, const std::string& title) {
   if (!state) return state.error();
   const std::string grouped = text_at(*state, "grouped");
   const std::string data = grouped.empty() ? text_at(*state, "data") : grouped;
-  if (data.empty()) return error(Code::E_USAGE, "a product is listed with no others: name the data, as-…");
+  if (data.empty())
+    return error(Code::E_USAGE, "a product cannot be grouped with other titles; specify an asset (as-…)");
   making.body["data"] = data;
   return {};
 }
@@ -90,11 +92,12 @@ Result<void> check_fits(const Arguments& arguments, bool is_title) {
   for (const std::string_view option : {"all-titles", "with-products", "exchange", "currency"}) {
     const bool fits = is_title == (option == "all-titles" || option == "with-products");
     if (arguments.has(option) && !fits)
-      return error(Code::E_USAGE, "--" + std::string(option) + " is for " +
-                                      (is_title ? "the money of an organisation" : "titles: as-… or pd-…"));
+      return error(Code::E_USAGE, is_title
+                                      ? fmt::format("--{} applies only to an organisation's money", option)
+                                      : fmt::format("--{} applies only to titles (as-… or pd-…)", option));
   }
   if (!arguments.has("currency") || arguments.has("exchange")) return {};
-  return error(Code::E_USAGE, "an account is at an exchange: add --exchange, or leave --currency out");
+  return error(Code::E_USAGE, "--currency requires --exchange to identify the account");
 }
 
 // An asset or product, all titles to its data, an organisation, or its account at one exchange.
@@ -125,116 +128,138 @@ Result<void> name_target(Making& making) {
   return {};
 }
 
-constexpr Field kTitle = {"TITLE", "", "as-… or pd-…", "subject", Form::kAnyObject, kNeeded};
-constexpr Field kAssetTitle = {"ASSET", "", "as-…", "subject", Form::kAnyObject, kNeeded};
-constexpr Field kRequest = {"REQUEST", "", "tr-…", "title_request", Form::kObject, kNeeded};
-constexpr Field kObjectionId = {"OBJECTION", "", "ob-…", "objection", Form::kObject, kNeeded};
-constexpr Field kWhy = {"--reason", "TEXT", "At most 200 bytes", "reason", Form::kText, kNeeded};
-constexpr Field kEvidence = {"--evidence", "FILE", "What shows it: its digest goes to the ledger", "evidence",
-                             Form::kFile};
+constexpr Field kTitle = {"TITLE",          "",     "Asset or product id (as-… or pd-…)", "subject",
+                          Form::kAnyObject, kNeeded};
+constexpr Field kAssetTitle = {"ASSET", "", "Asset id (as-…)", "subject", Form::kAnyObject, kNeeded};
+constexpr Field kRequest = {"REQUEST", "", "Request id (tr-…)", "title_request", Form::kObject, kNeeded};
+constexpr Field kObjectionId = {"OBJECTION", "", "Objection id (ob-…)", "objection", Form::kObject, kNeeded};
+constexpr Field kWhy = {"--reason", "TEXT",      "Give the reason (at most 200 bytes)",
+                        "reason",   Form::kText, kNeeded};
+constexpr Field kEvidence = {"--evidence", "FILE", "Supporting evidence; the ledger stores only its digest",
+                             "evidence", Form::kFile};
 
 constexpr Field kApplyFields[] = {
-    {"--title", "TEXT", "At most 40 characters", "title", Form::kName},
-    {"--content", "FILE", "The data, of which only the digest goes to the ledger"},
-    {"--summary", "TEXT", "At most 400 characters", "summary"},
-    {"--applicants", "@ORGS", "All who apply, with oneself; each signs", "", Form::kTexts, kOwnOrganisation},
-    {"--basis", "BASIS", "own (default), agreement, derived, published, fused, entrusted", "/basis"},
-    {"--replaces-nothing", "", "Published data: what is made of them takes no place of the source's products",
+    {"--title", "TEXT", "Name the asset (at most 40 characters)", "title", Form::kName},
+    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest"},
+    {"--summary", "TEXT", "Describe the data (at most 400 characters)", "summary"},
+    {"--applicants", "@ORGS", "All applicants, including your organisation; each must sign", "", Form::kTexts,
+     kOwnOrganisation},
+    {"--basis", "BASIS", "Legal basis: own (default), agreement, derived, published, fused or entrusted",
+     "/basis"},
+    {"--replaces-nothing", "",
+     "Declare that products of this published data do not substitute for the source's products",
      "/replaces_nothing", Form::kFlag},
-    {"--partners", "@ORGS", "Fused data: who else made them", "", Form::kTexts},
-    {"--restrictions", "TEXT", "On users, environment, region, resale, export", "/restrictions"},
-    {"--class", "CLASS", "enterprise (default), public, personal, mixed", "asset_class", Form::kText,
-     "enterprise"},
-    {"--form", "FORM", "dataset (default), resource, model, index, report", "form", Form::kText, "dataset"},
-    {"--grade", "N", "1 (default) to 4 general, 5 important", "grade", Form::kNumber, "1"},
-    {"--personal", "KIND", "none (default), anonymised", "personal_information", Form::kText, "none"},
-    {"--industry", "CODE", "GB/T 4754", "industry"},
-    {"--region", "CODE", "GB/T 2260", "region"},
-    {"--update", "RHYTHM", "once (default), day, week, month, stream", "update", Form::kText, "once"},
-    {"--rights", "RIGHTS", "Rights claimed: H,U,O (default all)", "rights_claimed", Form::kRights, "H,U,O"},
-    {"--source", "SOURCE", "collected, public, bought, authorised, or derived:as-…", "", Form::kTexts},
+    {"--partners", "@ORGS", "Other contributors to fused data", "", Form::kTexts},
+    {"--restrictions", "TEXT", "Restrict users, environment, region, resale or export", "/restrictions"},
+    {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
+     Form::kText, "enterprise"},
+    {"--form", "FORM", "Form of the data: dataset (default), resource, model, index or report", "form",
+     Form::kText, "dataset"},
+    {"--grade", "N", "Security grade: 1 to 4 for general data, 5 for important data (default: 1)", "grade",
+     Form::kNumber, "1"},
+    {"--personal", "KIND", "Personal information: none (default) or anonymised", "personal_information",
+     Form::kText, "none"},
+    {"--industry", "CODE", "Industry code (GB/T 4754)", "industry"},
+    {"--region", "CODE", "Region code (GB/T 2260)", "region"},
+    {"--update", "RHYTHM", "Update frequency: once (default), day, week, month or stream", "update",
+     Form::kText, "once"},
+    {"--rights", "RIGHTS", "Claim the rights to hold (H), use (U) or operate (O) (default: H,U,O)",
+     "rights_claimed", Form::kRights, "H,U,O"},
+    {"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…", "",
+     Form::kTexts},
 };
 constexpr Field kChangeFields[] = {
     kAssetTitle,
-    {"--title", "TEXT", "At most 40 characters"},
-    {"--summary", "TEXT", "At most 400 characters"},
-    {"--region", "CODE", "GB/T 2260"},
-    {"--industry", "CODE", "GB/T 4754"},
-    {"--update", "RHYTHM", "once, day, week, month, stream"},
+    {"--title", "TEXT", "Name the asset (at most 40 characters)"},
+    {"--summary", "TEXT", "Describe the data (at most 400 characters)"},
+    {"--region", "CODE", "Region code (GB/T 2260)"},
+    {"--industry", "CODE", "Industry code (GB/T 4754)"},
+    {"--update", "RHYTHM", "Update frequency: once, day, week, month or stream"},
 };
 constexpr Field kRenewFields[] = {
     kTitle,
-    {"--to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "to", Form::kTime, kNeeded}};
+    {"--to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31", "to",
+     Form::kTime, kNeeded}};
 constexpr Field kDeregisterFields[] = {kTitle, kWhy};
 constexpr Field kWithdrawFields[] = {kRequest};
 constexpr Field kAcceptFields[] = {kTitle};
 constexpr Field kExtendFields[] = {kTitle, kWhy};
 constexpr Field kWaiveFields[] = {
-    kTitle, {"--reason", "TEXT", "Why there is no notice period", "waived_because", Form::kText, kNeeded}};
+    kTitle,
+    {"--reason", "TEXT", "Justify waiving the notice period", "waived_because", Form::kText, kNeeded}};
 constexpr Field kNoteFields[] = {
     kTitle,
-    {"--national-no", "NUMBER", "Of the national register", "national_no"},
-    {"--remark", "TEXT", "Terms of exercise, seizures, temporary control; all that hold from now on",
-     "remarks", Form::kTexts},
+    {"--national-no", "NUMBER", "National registration number", "national_no"},
+    {"--remark", "TEXT", "Replace all remarks, such as conditions, seizures or temporary control", "remarks",
+     Form::kTexts},
 };
-constexpr Field kAnswerFields[] = {kRequest, {"--refuse", "REASON", "Instead of signing"}};
+constexpr Field kAnswerFields[] = {kRequest,
+                                   {"--refuse", "REASON", "Refuse the request instead of approving it"}};
 constexpr Field kGroupFields[] = {kAssetTitle,
                                   {"--with", "ASSET", "Another title to the same data", "", {}, kNeeded}};
 constexpr Field kAdoptFields[] = {
-    {"--applicant", "@ORG", "Whose voucher it is", "applicant", Form::kOrganisation, kNeeded},
-    {"--national-no", "NUMBER", "Of the national register", "national_no", Form::kText, kNeeded},
-    {"--valid-to", "DATE", "Exclusive end: 2031-01-01 means valid until 2030-12-31", "valid_to", Form::kTime,
-     kNeeded},
-    {"--extract", "FILE", "What the register showed: its digest goes to the ledger", "extract", Form::kFile,
-     kNeeded},
-    {"--holding", "@ORG=PPM", "Who holds right H"},
-    {"--use", "@ORG=PPM", "Who holds right U"},
-    {"--operation", "@ORG=PPM", "Who holds right O"},
-    {"--title", "TEXT", "Title, at most 200 bytes", "description.title", Form::kName, kNeeded},
-    {"--content", "FILE", "The data, of which only the digest goes to the ledger", "", {}, kNeeded},
-    {"--class", "CLASS", "enterprise (default), public, mixed", "description.asset_class", Form::kText,
-     "enterprise"},
-    {"--form", "FORM", "dataset (default), resource, model, index, report", "description.form", Form::kText,
-     "dataset"},
-    {"--grade", "N", "1 (default) to 4 general, 5 important", "description.grade", Form::kNumber, "1"},
-    {"--personal", "KIND", "none (default), anonymised", "description.personal_information", Form::kText,
-     "none"},
-    {"--update", "RHYTHM", "once (default), day, week, month, stream", "description.update", Form::kText,
-     "once"},
-    {"--rights", "RIGHTS", "Rights of the voucher: H,U,O (default all)", "description.rights_claimed",
-     Form::kRights, "H,U,O"},
+    {"--applicant", "@ORG", "Owner of the external certificate", "applicant", Form::kOrganisation, kNeeded},
+    {"--national-no", "NUMBER", "National registration number", "national_no", Form::kText, kNeeded},
+    {"--valid-to", "DATE", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
+     "valid_to", Form::kTime, kNeeded},
+    {"--extract", "FILE", "Extract from the external register; the ledger stores only its digest", "extract",
+     Form::kFile, kNeeded},
+    {"--holding", "@ORG=PPM", "Holders of the right to hold (H)"},
+    {"--use", "@ORG=PPM", "Holders of the right to use (U)"},
+    {"--operation", "@ORG=PPM", "Holders of the right to operate (O)"},
+    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "description.title", Form::kName, kNeeded},
+    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "", {}, kNeeded},
+    {"--class", "CLASS", "Class of data: enterprise (default), public or mixed", "description.asset_class",
+     Form::kText, "enterprise"},
+    {"--form", "FORM", "Form of the data: dataset (default), resource, model, index or report",
+     "description.form", Form::kText, "dataset"},
+    {"--grade", "N", "Security grade: 1 to 4 for general data, 5 for important data (default: 1)",
+     "description.grade", Form::kNumber, "1"},
+    {"--personal", "KIND", "Personal information: none (default) or anonymised",
+     "description.personal_information", Form::kText, "none"},
+    {"--update", "RHYTHM", "Update frequency: once (default), day, week, month or stream",
+     "description.update", Form::kText, "once"},
+    {"--rights", "RIGHTS", "Rights in the external certificate (default: H,U,O)",
+     "description.rights_claimed", Form::kRights, "H,U,O"},
 };
 
 constexpr Field kObjectFields[] = {
     kTitle,
-    {"--ground", "GROUND", "ownership, source, privacy, content, public_interest", "ground", Form::kText,
-     kNeeded},
-    {"--note", "TEXT", "Why, at most 400 bytes", "note"},
+    {"--ground", "GROUND", "Ground for the objection: ownership, source, privacy, content or public_interest",
+     "ground", Form::kText, kNeeded},
+    {"--note", "TEXT", "Give an explanation (at most 400 bytes)", "note"},
     kEvidence,
 };
-constexpr Field kReplyFields[] = {kObjectionId, {"--note", "TEXT", "At most 400 bytes", "note"}, kEvidence};
+constexpr Field kReplyFields[] = {
+    kObjectionId, {"--note", "TEXT", "Give an explanation (at most 400 bytes)", "note"}, kEvidence};
 constexpr Field kObjectionFields[] = {kObjectionId};
 constexpr Field kResolveFields[] = {
     kObjectionId,
-    {"--uphold", "", "The application or certificate ends", "upheld", Form::kFlag},
-    {"--reason", "TEXT", "At most 400 bytes", "reason", Form::kText, kNeeded},
-    {"--document", "FILE", "The ruling or the file; needed with --uphold", "document", Form::kFile},
+    {"--uphold", "", "Uphold the objection, ending the application or certificate", "upheld", Form::kFlag},
+    {"--reason", "TEXT", "Give an explanation (at most 400 bytes)", "reason", Form::kText, kNeeded},
+    {"--document", "FILE", "Ruling or case file; required with --uphold", "document", Form::kFile},
 };
 constexpr Field kFreezeFields[] = {
-    {"TARGET", "", "as-… or pd-…, or @org: its money", "", {}, kNeeded},
-    {"--all-titles", "", "All titles to the same data", "", Form::kFlag},
-    {"--with-products", "", "Also what was made of the data", "with_products", Form::kFlag},
-    {"--exchange", "@ORG", "Only the account there"},
-    {"--currency", "CCY", "Of that account (CNY)"},
+    {"TARGET",
+     "",
+     "Title to freeze (as-… or pd-…), or @org to freeze an organisation's money",
+     "",
+     {},
+     kNeeded},
+    {"--all-titles", "", "Freeze all titles to the same data", "", Form::kFlag},
+    {"--with-products", "", "Also freeze products made from the data", "with_products", Form::kFlag},
+    {"--exchange", "@ORG", "Freeze only the account at this exchange"},
+    {"--currency", "CCY", "Currency of the account (default: CNY)"},
     kWhy,
-    {"--document", "FILE", "The order on paper: its digest goes to the ledger", "document", Form::kFile,
+    {"--document", "FILE", "Written order; the ledger stores only its digest", "document", Form::kFile,
      kNeeded},
 };
-constexpr Field kUnfreezeFields[] = {{"ORDER", "", "ro-…", "reg_order", Form::kObject, kNeeded}, kWhy};
+constexpr Field kUnfreezeFields[] = {
+    {"ORDER", "", "Regulatory order id (ro-…)", "reg_order", Form::kObject, kNeeded}, kWhy};
 
 constexpr RecordKind kTitleKinds[] = {
     {"title apply",
-     "Apply together, and say what gives the rights (6 ASSET_REGISTER, version 2)",
+     "Apply for a title jointly or with a legal basis",
      6,
      "description",
      kCdoFirst,
@@ -243,15 +268,18 @@ constexpr RecordKind kTitleKinds[] = {
      &apply_together,
      {},
      2},
-    {"title change", "Ask the registrar to change what is said of the data (7 ASSET_UPDATE)", 7, "change",
-     kCdoFirst, kChangeFields, "as-7k2m4q --title \"Bus positions\"", &describe_anew},
-    {"title renew", "Ask for a later end, in the last six months", 7, "renew", kCdoFirst, kRenewFields,
+    {"title change", "Request a change to an asset's description", 7, "change", kCdoFirst, kChangeFields,
+     "as-7k2m4q --title \"Bus positions\"", &describe_anew},
+    {"title renew", "Request renewal in a title's last six months", 7, "renew", kCdoFirst, kRenewFields,
      "as-7k2m4q --to 2036-06-30"},
-    {"title deregister", "Give a title up, with all its holders", 7, "deregister", kCdoFirst,
-     kDeregisterFields, "as-7k2m4q --reason \"the data are gone\""},
-    {"title withdraw", "Take a request back", 7, "withdraw", kCdoFirst, kWithdrawFields, "tr-5w1x8c"},
+    {"title deregister", "Request deregistration of a title (all holders)", 7, "deregister", kCdoFirst,
+     kDeregisterFields, "as-7k2m4q --reason \"data deleted\""},
+    {"title withdraw", "Withdraw a pending request", 7, "withdraw", kCdoFirst, kWithdrawFields, "tr-5w1x8c"},
+};
+
+constexpr RecordKind kRegistrarKinds[] = {
     {"certify accept",
-     "Accept an application for examination (8 CERTIFY, version 2)",
+     "Accept an application for examination",
      8,
      "accept",
      kOfficerFirst,
@@ -261,12 +289,12 @@ constexpr RecordKind kTitleKinds[] = {
      {},
      2},
     {"certify extend",
-     "Examine for as long again",
+     "Double the examination period",
      8,
      "extend",
      kOfficerFirst,
      kExtendFields,
-     "as-7k2m4q --reason \"papers are missing\"",
+     "as-7k2m4q --reason \"documents missing\"",
      nullptr,
      {},
      2},
@@ -281,7 +309,7 @@ constexpr RecordKind kTitleKinds[] = {
      {},
      2},
     {"certify note",
-     "Set the national number and the remarks of a title",
+     "Set a title's national number and remarks",
      8,
      "note",
      kOfficerFirst,
@@ -291,7 +319,7 @@ constexpr RecordKind kTitleKinds[] = {
      {},
      2},
     {"certify answer",
-     "Sign what holders have agreed, such as a transfer, or refuse it",
+     "Approve or refuse a request, such as a transfer",
      8,
      "answer",
      kOfficerFirst,
@@ -301,7 +329,7 @@ constexpr RecordKind kTitleKinds[] = {
      {},
      2},
     {"certify group",
-     "List a title with others to the same data",
+     "Group titles that cover the same data",
      8,
      "group",
      kOfficerFirst,
@@ -311,7 +339,7 @@ constexpr RecordKind kTitleKinds[] = {
      {},
      2},
     {"certify adopt",
-     "Take over a voucher of a registrar outside, as a registrar or an exchange",
+     "Import an external certificate (registrar or exchange)",
      8,
      "adopt",
      kOfficerFirst,
@@ -322,23 +350,27 @@ constexpr RecordKind kTitleKinds[] = {
      &adopt,
      {},
      2},
-    {"objection open", "Object to a title (9 OBJECTION)", 9, "open", kOfficerFirst, kObjectFields,
+};
+
+constexpr RecordKind kRegulationKinds[] = {
+    {"objection open", "Object to an application or a title", 9, "open", kOfficerFirst, kObjectFields,
      "as-7k2m4q --ground ownership --note \"we collected it\""},
-    {"objection reply", "Answer an objection, as an applicant or a holder", 9, "reply", kOfficerFirst,
+    {"objection reply", "Reply to an objection (applicant or holder)", 9, "reply", kOfficerFirst,
      kReplyFields, "ob-9d3k7p --note \"collected in 2020\" --evidence log.csv"},
-    {"objection withdraw", "Take an objection back", 9, "withdraw", kOfficerFirst, kObjectionFields,
+    {"objection withdraw", "Withdraw an objection", 9, "withdraw", kOfficerFirst, kObjectionFields,
      "ob-9d3k7p"},
-    {"objection resolve", "Decide on it, as the registrar, or as a regulator when that one is late", 9,
-     "resolve", kOfficerFirst, kResolveFields, "ob-9d3k7p --reason \"the papers show it\""},
-    {"freeze", "Stop a title or an organisation's money, as a regulator (33 REG_ORDER)", 33, "freeze",
-     kOfficerFirst, kFreezeFields, "as-7k2m4q --with-products --reason inquiry --document order.pdf",
-     &name_target},
-    {"unfreeze", "Lift an order", 33, "unfreeze", kOfficerFirst, kUnfreezeFields,
-     "ro-4h8z2t --reason \"it is over\""},
+    {"objection resolve", "Decide an objection (registrar; regulator if overdue)", 9, "resolve",
+     kOfficerFirst, kResolveFields, "ob-9d3k7p --reason \"ownership is documented\""},
+    {"freeze", "Freeze a title or a member's money (regulator)", 33, "freeze", kOfficerFirst, kFreezeFields,
+     "as-7k2m4q --with-products --reason inquiry --document order.pdf", &name_target},
+    {"unfreeze", "Lift a freeze (regulator)", 33, "unfreeze", kOfficerFirst, kUnfreezeFields,
+     "ro-4h8z2t --reason \"inquiry closed\""},
 };
 
 }  // namespace
 
-KindGroup title_kinds() { return {"Titles, since rules 2", kTitleKinds}; }
+KindGroup title_kinds() { return {asset_kinds().heading, kTitleKinds, 2}; }
+KindGroup registrar_kinds() { return {certificate_kinds().heading, kRegistrarKinds, 2}; }
+KindGroup regulation_kinds() { return {"Handle objections and freezes", kRegulationKinds, 2}; }
 
 }  // namespace circula::cli

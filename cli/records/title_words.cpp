@@ -56,7 +56,8 @@ std::string moved_words(const WordedBody& moved, std::string_view verb) {
 RecordWords transfer_words(const WordedBody& transfer, const WordedBody&) {
   std::string says = moved_words(transfer, "gives");
   says += transfer.minor("price_minor") == 0 ? ", without a price" : ", at " + transfer.amount("price_minor");
-  if (transfer.has("contract")) says += ", as " + transfer.object("contract") + " says";
+  if (!text_at(transfer.fields(), "contract").empty())
+    says += ", as " + transfer.object("contract") + " says";
   const std::string others = others_told(transfer, text_at(transfer.fields(), "subject"));
   return {says, share_told(transfer) + waits_told(transfer) + (others.empty() ? "" : ". " + others)};
 }

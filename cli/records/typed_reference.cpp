@@ -2,6 +2,7 @@
 
 #include <utf8proc.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/locale/encoding_utf.hpp>
 #include <cstdio>
@@ -60,9 +61,11 @@ Result<void> check_stable_characters(std::string_view text) {
     if (!depends_on_unicode_version(point->value)) continue;
     char name[16];
     std::snprintf(name, sizeof name, "U+%04X", static_cast<unsigned>(point->value));
-    return error(Code::E_USAGE,
-                 "the character " + std::string(name) +
-                     " would make the digest depend on the Unicode version: remove or replace it");
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "the character {} would make the digest depend on the Unicode version: remove or replace it",
+            name));
   }
   return {};
 }
@@ -71,10 +74,10 @@ using Form = std::string (*)(std::string_view);  // of UTF-8
 
 Result<std::string> form_of(std::string_view text, Form form) {
   if (crypto::first_invalid_utf8(text))
-    return error(Code::E_USAGE, "this is no UTF-8: type it, or save the file as UTF-8");
+    return error(Code::E_USAGE, "the text is not valid UTF-8; retype it, or save the file as UTF-8");
   if (auto stable = check_stable_characters(text); !stable) return stable.error();
   std::string formed = form(text);
-  if (formed.empty()) return error(Code::E_USAGE, "this is empty: name what it is about");
+  if (formed.empty()) return error(Code::E_USAGE, "the text is empty");
   return formed;
 }
 
@@ -100,8 +103,8 @@ Result<crypto::Digest> digest_of_file(const std::string& path, Form form) {
 Result<crypto::Digest> digest_of(const std::string& text_or_file, Form form) {
   if (text_or_file.starts_with(kFile)) return digest_of_file(text_or_file.substr(kFile.size()), form);
   if (exists(text_or_file)) {
-    return error(Code::E_USAGE,
-                 "\"" + text_or_file + "\" is a file: say file:" + text_or_file + " for what is in it");
+    return error(Code::E_USAGE, fmt::format("\"{}\" is a file; write file:{} to use its contents",
+                                            text_or_file, text_or_file));
   }
   auto formed = form_of(text_or_file, form);
   if (!formed) return formed.error();
@@ -120,7 +123,7 @@ Result<std::string> reference_in_file(const std::string& path) {
   auto formed = form_in_file(path, *bytes, &one_form);
   if (!formed) return formed.error();
   if (*formed) return std::move(**formed);
-  return error(Code::E_USAGE, path + " is no text of at most " + std::to_string(kTextBytesMax) + " bytes");
+  return error(Code::E_USAGE, fmt::format("{} must be a text file of at most {} bytes", path, kTextBytesMax));
 }
 
 Result<crypto::Digest> address_digest(const std::string& text_or_file) {

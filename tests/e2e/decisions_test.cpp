@@ -56,7 +56,7 @@ class Decisions : public Consortium {
     for (const auto& [name, oid] : oids_) assemble.push_back(file(name + ".member.json"));
     const Ended assembled = run(assemble, {});
     ASSERT_EQ(assembled.exit, 0) << assembled.err;
-    EXPECT_NE(assembled.out.find("Nobody can certify anything"), std::string::npos) << assembled.out;
+    EXPECT_NE(assembled.out.find("No certificate can be issued"), std::string::npos) << assembled.out;
     for (const std::string& voter : voters) (void)done(voter, {"sign", draft, "--yes"});
     ASSERT_EQ(run({"genesis", "finish", draft, "-o", file("genesis.json")}, {}).exit, 0);
     for (std::size_t at = 0; at < voters.size(); ++at) {
@@ -81,9 +81,9 @@ class Decisions : public Consortium {
   void decide(Words words, const Words& officers) {
     const std::string draft = file("decision.json");
     words.insert(words.end(), {"-o", draft});
-    ASSERT_NE(done("a", words).find("now it would succeed"), std::string::npos);
+    ASSERT_NE(done("a", words).find("the record would succeed"), std::string::npos);
     for (const std::string& officer : officers) (void)done(officer, {"sign", draft, "--yes", "--submit"});
-    EXPECT_EQ(done("a", {"decide", "list"}), "nothing is open\n");
+    EXPECT_EQ(done("a", {"decide", "list"}), "No proposals are open.\n");
   }
   std::string submit(const std::string& name, Words words) {
     words.insert(words.begin(), "submit");

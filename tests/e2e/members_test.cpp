@@ -30,8 +30,8 @@ TEST_F(Members, a_voter_leaves_and_the_ledger_goes_on) {
         std::pair("/after/quorum", "2"), std::pair("/after/finality_quorum", "2")})
     EXPECT_EQ(value_at(plan.out, figure), number) << figure;
   EXPECT_EQ(value_at(plan.out, "/when"),
-            "2023-04-05T08:00:00+08:00 at the earliest, since @regulator may object until then; at once when "
-            "all of them sign");
+            "2023-04-05T08:00:00+08:00 at the earliest, since @regulator may veto until then; at once if "
+            "they all sign");
 
   const std::string draft = file("leave.json");
   const Ended drafted = as("exchange-a", {"draft", "node", "remove", "4", "--signer", "@exchange-b",

@@ -69,7 +69,7 @@ TEST_F(MoneyMistakes, a_payout_whose_answer_gets_lost_is_not_paid_twice) {
   EXPECT_EQ(order("100", {"--again"}).exit, 0) << "whoever means it orders the same once more";
   const Ended third = as("buyer", {"submit", "payout", "order", "--exchange", "@exchange-a", "--amount",
                                    "1.00", "--account", "account 7", "--again"});
-  EXPECT_NE(third.err.find("The same was sent at "), std::string::npos) << third.err;
+  EXPECT_NE(third.err.find("An identical record succeeded at "), std::string::npos) << third.err;
 }
 
 // The receipt can be had again; what became of the record counts.
@@ -137,7 +137,7 @@ TEST_F(MoneyMistakes, a_payout_names_its_account_and_counts_once) {
   };
   const Ended differs = confirm(file("other.txt"));
   EXPECT_EQ(differs.exit, 2);
-  EXPECT_NE(differs.err.find("are not those that @buyer registered as \"ICBC 4711\""), std::string::npos)
+  EXPECT_NE(differs.err.find("differ from those that @buyer registered as \"ICBC 4711\""), std::string::npos)
       << differs.err;
   write_text(details, "ICBC,  XIAMEN branch\r\naccount 622200004711");  // as the bank has it
   EXPECT_EQ(confirm(details).exit, 0);
@@ -155,11 +155,14 @@ TEST_F(MoneyMistakes, a_payout_names_its_account_and_counts_once) {
   EXPECT_EQ(value_at(shown, "/paid_to/last_four"), "4711") << shown;
   const Ended again = order("ICBC 4711", "Rent  may");
   EXPECT_EQ(value_at(again.err, "/code"), "E_DUPLICATE") << again.err;
-  EXPECT_NE(value_at(again.err, "/detail").find(payout + " has this reference: 1.00 CNY"), std::string::npos)
+  EXPECT_NE(value_at(again.err, "/detail").find(payout + " already has this reference (1.00 CNY"),
+            std::string::npos)
       << again.err;
   const Ended unknown = order("account 7", "rent June", "--yes");
   EXPECT_EQ(unknown.exit, 0) << unknown.err;
-  EXPECT_NE(unknown.err.find("is no registered account (those are \"ICBC 4711\")"), std::string::npos)
+  EXPECT_NE(unknown.err.find("is not a registered account. The bank will be warned, and must identify the "
+                             "account from this text.\n  Registered accounts: \"ICBC 4711\""),
+            std::string::npos)
       << unknown.err;
   const std::string stranger = value_at(order("account 7", "rent July").out, "/id");
   EXPECT_EQ(value_at(as("bank", {"show", stranger, "--json"}).out, "/paid_to/status"), "not registered");
@@ -178,7 +181,7 @@ TEST_F(MoneyMistakes, what_a_rule_would_refuse_is_not_sent) {
   EXPECT_EQ(value_at(early.err, "/code"), "E_NOTICE") << early.err;
   const std::string detail = value_at(early.err, "/detail");
   EXPECT_NE(detail.find("nothing was sent"), std::string::npos) << detail;
-  EXPECT_NE(detail.find("`circula submit certify notice` does"), std::string::npos) << detail;
+  EXPECT_NE(detail.find("start it with `circula submit certify notice`"), std::string::npos) << detail;
   EXPECT_EQ(as("bank", {"show", "bank/@exchange-a/CNY"}).exit, 0) << "a name stands where a code does";
 }
 

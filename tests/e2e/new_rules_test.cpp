@@ -19,7 +19,7 @@ TEST_F(NewRules, are_in_force_once_officers_have_signed_and_records_go_on) {
   for (const char* officer : {"exchange-a", "exchange-b", "regulator"}) sign(officer, plan);
   const Ended early = as("exchange-a", {"submit", plan});
   EXPECT_EQ(early.exit, 4) << early.out;
-  EXPECT_NE(early.err.find("officers of 2 of 4 voters have signed, 3 are needed"), std::string::npos)
+  EXPECT_NE(early.err.find("officers of 2 of 4 voters have signed, but the quorum is 3"), std::string::npos)
       << early.err;
   sign("exchange-c", plan);
   const Ended taken = as("provider", {"submit", plan, "--json"});
@@ -36,7 +36,7 @@ TEST_F(NewRules, are_in_force_once_officers_have_signed_and_records_go_on) {
   (void)submit_asset("after");
   EXPECT_EQ(as("provider", {"history", before}).exit, 0);
   EXPECT_EQ(as("provider", {"rules"}).out,
-            "in force   rules 2; the node's program has them up to 2\nagreed     nothing else\n");
+            "in force   rules 2; the node supports up to rules 2\nagreed     no pending upgrade\n");
   EXPECT_NE(as("exchange-a", {"rules", "plan", "2", "-o", plan}).exit, 0) << "once";
 }
 

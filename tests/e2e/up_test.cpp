@@ -290,7 +290,7 @@ TEST_F(Up, leaves_the_home_of_whoever_tries_it_selected) {
   write_text(variables().at("CIRCULA_HOME") + "/settings.json", R"({"name": "Somebody", "oid": "x"})");
   const Ended up = up_alone({"--voters", "1", "--learners", "0"});
   ASSERT_EQ(up.exit, 0) << up.err;
-  EXPECT_NE(up.err.find("you have a home here"), std::string::npos) << up.err;
+  EXPECT_NE(up.err.find("still use your existing home"), std::string::npos) << up.err;
   EXPECT_NE(up.out.find("--home " + net() + "/homes/provider"), std::string::npos) << up.out;
   EXPECT_EQ(read_text(variables().at("CIRCULA_HOME") + "/contexts.json").find("current"), std::string::npos);
 }

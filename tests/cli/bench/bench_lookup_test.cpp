@@ -58,7 +58,8 @@ TEST(BenchLookup, calls_lost_what_one_node_lacks) {
   const BenchLookup lookup = look_up_at(NodeWithOneEntry("bb"));
   EXPECT_EQ(lookup.lost_count, 1U);
   EXPECT_EQ(lookup.lost,
-            std::vector<std::string>{"node 2: record aa at index 0 with outcome 0: another entry is there"});
+            std::vector<std::string>{
+                "node 2: record aa at index 0 with outcome 0: a different entry has this index"});
 }
 
 TEST(BenchLookup, does_not_ask_a_node_of_another_chain_that_has_the_address_of_a_stopped_one) {

@@ -157,7 +157,7 @@ TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
        }) {
     const std::string text = flat(told("exchange", "decide " + typed + " --dry-run"));
     EXPECT_TRUE(text.starts_with(sentence)) << typed << ": " << text;
-    EXPECT_NE(text.find("now it would succeed"), std::string::npos) << text;
+    EXPECT_NE(text.find("the record would succeed"), std::string::npos) << text;
   }
 }
 
@@ -181,10 +181,9 @@ TEST_F(Deciding, tells_who_has_agreed_who_is_missing_and_when_it_counts) {
   const std::string id = only_id();
   const std::string begun = flat(told("bank", "decide list"));
   EXPECT_NE(begun.find("agreed   @exchange\n"), std::string::npos) << begun;
-  EXPECT_NE(begun.find("missing  1 more of the voters @exchange-2 and @bank\n"), std::string::npos) << begun;
-  EXPECT_NE(
-      begun.find("at the earliest, since @regulator may object until then; at once when all of them sign"),
-      std::string::npos)
+  EXPECT_NE(begun.find("missing  1 more of the voters @exchange-2, @bank\n"), std::string::npos) << begun;
+  EXPECT_NE(begun.find("at the earliest, since @regulator may veto until then; at once if they all sign"),
+            std::string::npos)
       << begun;
   const CommandRun agreed = as("bank", {"decide", "agree", id.substr(0, 8)});
   ASSERT_EQ(agreed.exit, 0) << agreed.err;
@@ -193,21 +192,22 @@ TEST_F(Deciding, tells_who_has_agreed_who_is_missing_and_when_it_counts) {
   EXPECT_NE(early.err.find("E_TOO_SOON"), std::string::npos) << early.err;
   EXPECT_NE(early.err.find("at the earliest, since @regulator may object"), std::string::npos) << early.err;
   const CommandRun last = as("regulator", {"decide", "agree", id});
-  EXPECT_NE(last.err.find("it has been carried out"), std::string::npos) << last.err;
-  EXPECT_EQ(told("bank", "decide list"), "nothing is open\n");
-  EXPECT_NE(told("bank", "decide list --all").find("it has been carried out"), std::string::npos);
+  EXPECT_NE(last.err.find("status   enacted"), std::string::npos) << last.err;
+  EXPECT_EQ(told("bank", "decide list"), "No proposals are open.\n");
+  EXPECT_NE(told("bank", "decide list --all").find("status   enacted"), std::string::npos);
 }
 
 TEST_F(Deciding, ends_with_a_veto_whose_reason_is_told) {
   decide("parameter notice 7", {"exchange"});
   const std::string id = only_id();
-  EXPECT_NE(refused("bank", "decide veto " + id + " --reason no").find("has a veto"), std::string::npos);
-  EXPECT_NE(refused("regulator", "decide veto " + id + " --reason ' '").find("why you object"),
+  EXPECT_NE(refused("bank", "decide veto " + id + " --reason no").find("can veto a decision"),
+            std::string::npos);
+  EXPECT_NE(refused("regulator", "decide veto " + id + " --reason ' '").find("requires a public reason"),
             std::string::npos);
   const CommandRun vetoed = as("regulator", {"decide", "veto", id, "--reason", "too long"});
   ASSERT_EQ(vetoed.exit, 0) << vetoed.err;
   EXPECT_NE(flat(told("bank", "decide show " + id))
-                .find("ended    " + named("regulator") + R"( has objected: "too long")"),
+                .find("status   vetoed by " + named("regulator") + R"(: "too long")"),
             std::string::npos)
       << told("bank", "decide show " + id);
 }
@@ -240,7 +240,7 @@ TEST_F(Deciding, signs_nothing_for_a_decision_whose_record_the_node_forges_or_wi
     lie("/v1/records/", bytes, forged);
     for (const char* command : {"decide show ", "decide agree ", "submit decision agree "}) {
       const std::string text = refused("bank", command + first);
-      EXPECT_NE(text.find("ask another node (--url)"), std::string::npos) << command << text;
+      EXPECT_NE(text.find("use --url to query another node"), std::string::npos) << command << text;
     }
   }
   // As a node with an older program, or one that does not know who asks.
@@ -251,7 +251,8 @@ TEST_F(Deciding, signs_nothing_for_a_decision_whose_record_the_node_forges_or_wi
   EXPECT_NE(refused("bank", "decide agree " + first).find("(--url)"), std::string::npos);
   const CommandRun told_by_the_node = as("bank", {"decide", "show", first});
   EXPECT_EQ(told_by_the_node.exit, 0);
-  EXPECT_NE(told_by_the_node.err.find("as the node tells it"), std::string::npos) << told_by_the_node.err;
+  EXPECT_NE(told_by_the_node.err.find("Reported by the node, unverified"), std::string::npos)
+      << told_by_the_node.err;
   lie_ = nullptr;
   EXPECT_EQ(told("bank", "decide show " + first).find("@bank\nmissing"), std::string::npos);
 }
@@ -261,10 +262,12 @@ TEST_F(Deciding, tells_which_decisions_cannot_count_any_more) {
   decide("parameter notice 7", {"exchange"});
   const std::string id = only_id();
   decide("parameter notice 10", {"exchange", "bank", "regulator"});
-  EXPECT_EQ(told("bank", "decide list"), "nothing is open\n");
+  EXPECT_EQ(told("bank", "decide list"), "No proposals are open.\n");
   const std::string shown = told("bank", "decide show " + id);
-  EXPECT_NE(shown.find("ended    it cannot count any more: it is 10 now: propose it again"),
-            std::string::npos)
+  EXPECT_NE(
+      shown.find("status   can no longer take effect: the current value is 10, but the proposal expects "
+                 "5; propose it again"),
+      std::string::npos)
       << shown;
 }
 
@@ -297,7 +300,7 @@ TEST_F(Deciding, says_when_a_draft_takes_the_place_of_a_signed_one) {
   EXPECT_EQ(drafted(), "");
   EXPECT_EQ(drafted(), "");
   ASSERT_EQ(as("exchange", {"sign", draft, "--yes"}).exit, 0);
-  EXPECT_NE(drafted().find("replaces a draft that had signatures"), std::string::npos);
+  EXPECT_NE(drafted().find("replaces a signed draft"), std::string::npos);
 }
 
 TEST_F(Deciding, is_not_signed_by_a_draft_that_reads_otherwise) {
@@ -334,26 +337,26 @@ TEST_F(Deciding, lifts_a_stop_that_it_made) {
 
 TEST_F(Deciding, shows_the_way_out_of_a_mistake) {
   for (const auto& [typed, way] : std::vector<std::pair<std::string, std::string>>{
-           {"holidays 2023-05-01", "first the year"},
-           {"holidays 2022 2022-05-02", "2022 is over"},
-           {"holidays 2023 2023-03-28", "days from 2023-03-29 on can change"},
+           {"holidays 2023-05-01", "the first argument must be a year"},
+           {"holidays 2022 2022-05-02", "2022 is in the past"},
+           {"holidays 2023 2023-03-28", "only dates from 2023-03-29 can be changed"},
            {"holidays 2023 2024-01-01", "`circula decide holidays 2024 …`"},
            {"holidays 2023 2023-12-29/2024-01-02", "`circula decide holidays 2024 …`"},
            {"holidays 2023 2023-05-06", "2023-05-06 is a Saturday, and free anyway"},
-           {"holidays 2023 2023-05-01 --workdays 2023-05-02", "is a Tuesday, and a working day anyway"},
+           {"holidays 2023 2023-05-01 --workdays 2023-05-02", "is a Tuesday, which is already a working day"},
            {"holidays 2023 2023/5/1", "is no date such as 2027-10-01"},
            {"holidays 2023 2023-05-03/2023-05-01", "ends before it begins"},
-           {"holidays 2023", "nothing would change: name the holidays of 2023"},
-           {"parameter veto 3h", "these parameters can change: notice, veto-window"},
-           {"parameter veto-window 72", "a time such as 90m, 12h or 30d"},
+           {"holidays 2023", "nothing would change; list the holidays of 2023"},
+           {"parameter veto 3h", "available: notice, veto-window"},
+           {"parameter veto-window 72", "a duration such as 90m, 12h or 30d"},
            {"parameter two-finance-above 5 USD", "is no amount in CNY"},
            {"stop HOLDS", "did you mean \"HOLD\"?"},
            {"stop HOLD --for 48h", "at most 24 hours"},
            {"resume HOLD", "are not stopped"},
-           {"bank exchange bank CNY", "a currency such as CNY stands between"},
-           {"bank exchange CNY exchange-2", "is no bank"},
-           {"bank nobody CNY bank", "nobody is called \"@nobody\""},
-           {"release registrar", "name it with --successor"},
+           {"bank exchange bank CNY", "the second argument must be a currency"},
+           {"bank exchange CNY exchange-2", "is not a bank"},
+           {"bank nobody CNY bank", "no organisation is named \"@nobody\""},
+           {"release registrar", "specify the successor with --successor"},
            {"standing registrar --kind arbitratr", "did you mean \"arbitrator\"?"},
            {"show 12", "`circula decide list`"},
        }) {
@@ -397,12 +400,12 @@ TEST_F(DecidingEarly, says_how_the_chain_gets_there) {
   for (const char* typed :
        {"parameter notice 7", "holidays 2023 2023-05-01", "bank exchange CNY bank", "resume HOLD"}) {
     const std::string text = refused("exchange", std::string("decide ") + typed);
-    EXPECT_NE(text.find("from rules 2 on"), std::string::npos) << text;
+    EXPECT_NE(text.find("requires rules 2"), std::string::npos) << text;
     EXPECT_NE(text.find("`circula rules"), std::string::npos) << text;
   }
   const CommandRun listed = as("exchange", {"decide", "list"});
-  EXPECT_EQ(listed.out, "nothing is open\n") << listed.err;
-  EXPECT_NE(listed.err.find("from rules 2 on"), std::string::npos) << listed.err;
+  EXPECT_EQ(listed.out, "No proposals are open.\n") << listed.err;
+  EXPECT_NE(listed.err.find("require rules 2"), std::string::npos) << listed.err;
 }
 
 TEST(DecisionView, keeps_the_text_of_others_in_quotes) {

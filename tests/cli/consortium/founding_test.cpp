@@ -82,7 +82,7 @@ TEST_F(Founding, is_with_rules_1_unless_the_chain_is_for_trying) {
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",
                                  "a",       "--origin", "test.example/chain",     "--rules"};
   for (const auto& [number, reason] : {std::pair("2", "rules 2 are not approved for production"),
-                                       std::pair("9", "--rules is 1 to 2, not 9")}) {
+                                       std::pair("9", "--rules must be 1 to 2, not 9")}) {
     words.emplace_back(number);
     const CommandRun refused = run(words);
     EXPECT_EQ(refused.exit, 2);
@@ -263,18 +263,17 @@ TEST_F(Founding, says_what_the_consortium_cannot_do_yet) {
     return text;
   };
   const std::string bare = gaps({"a", "b", "c"}, "a,b,c", {});
-  for (const char* gap :
-       {"Nobody can certify anything", "No money can be paid in or out", "No deal can be settled",
-        "No contract can be signed", "Nobody can object to what the voters decide", "audit",
-        "Working days of 2026", "Working days of 2027", "while two voters are away"}) {
+  for (const char* gap : {"No certificate can be issued", "No money can be paid in or out",
+                          "No deal can be settled", "No contract can be signed", "cannot be vetoed", "audit",
+                          "Every weekday of 2026", "Every weekday of 2027", "if two voters are down"}) {
     EXPECT_NE(bare.find(gap), std::string::npos) << gap << " in\n" << bare;
   }
   const std::string more = gaps({"a", "b", "c", "d", "regulator", "registrar"}, "a,b,c,d",
                                 {"--rules", "2", "--holidays", "2026-10-01"});
-  for (const char* gap : {"\"Harbour\" cannot issue certificates", "Working days of 2027"}) {
+  for (const char* gap : {"\"Harbour\" cannot issue certificates", "Every weekday of 2027"}) {
     EXPECT_NE(more.find(gap), std::string::npos) << gap << " in\n" << more;
   }
-  for (const char* gap : {"certify anything", "can object", "2026", "voters are away", "of 4 voters"})
+  for (const char* gap : {"No certificate", "vetoed", "2026", "voters are down", "of 4 voters"})
     EXPECT_EQ(more.find(gap), std::string::npos) << gap << " in\n" << more;
 }
 
@@ -292,7 +291,7 @@ TEST(FoundingGaps, tell_of_an_organisation_with_a_third_of_the_voters) {
   }
   const auto gaps = founding_gaps(genesis);
   ASSERT_FALSE(gaps.empty());
-  EXPECT_EQ(gaps.back().what, R"(Without "E1" nothing becomes final: it runs 2 of 6 voters)");
+  EXPECT_EQ(gaps.back().what, R"(Finality depends on "E1": it runs 2 of 6 voters)");
   EXPECT_EQ(std::ranges::count(gaps, gaps.back().decision, &Gap::decision), 1) << "E2 runs one of six";
 }
 
@@ -353,17 +352,16 @@ TEST_F(Founding, gives_each_founder_a_node_that_could_start) {
     const std::string settings = read_text(at(name) + "/settings.json");
     EXPECT_NE(settings.find("node/policy.txt"), std::string::npos) << settings;
     const CommandRun status = run({"status", "--home", at(name)});
-    EXPECT_NE(status.err.find("node run --home " + at(name) + "` starts it"), std::string::npos)
-        << status.err;
+    EXPECT_NE(status.err.find("node run --home " + at(name) + "`"), std::string::npos) << status.err;
   }
   const std::string before = read_text(at("b") + "/node/node.toml");
   const CommandRun again = joined_by("b");
   EXPECT_EQ(again.exit, 9);
-  EXPECT_NE(again.err.find("is there already"), std::string::npos) << again.err;
+  EXPECT_NE(again.err.find("already exists"), std::string::npos) << again.err;
   EXPECT_EQ(read_text(at("b") + "/node/node.toml"), before);
   const CommandRun stranger = joined_by("nobody");
   EXPECT_EQ(stranger.exit, 9);
-  EXPECT_NE(stranger.err.find("has the keys of this home"), std::string::npos) << stranger.err;
+  EXPECT_NE(stranger.err.find("uses the keys in"), std::string::npos) << stranger.err;
 }
 
 // The two finance keys are there so that two people sign.
@@ -389,8 +387,8 @@ TEST_F(Founding, takes_only_addresses_that_others_can_call) {
   for (const auto& [address, reason] :
        {std::pair("0.0.0.0:7400", "no address that others can call"),
         std::pair("[::]:7400", "no address that others can call"),
-        std::pair("127.0.0.1:0", "port 0 stands for"), std::pair("127.0.0.1", "has no port"),
-        std::pair("http://127.0.0.1:80", "is a URL")}) {
+        std::pair("127.0.0.1:0", "port 0 stands for"), std::pair("127.0.0.1", "the port is missing"),
+        std::pair("http://127.0.0.1:80", "a URL is not allowed")}) {
     const CommandRun refused = with_address(address);
     EXPECT_EQ(refused.exit, 2) << address;
     EXPECT_NE(refused.err.find(reason), std::string::npos) << refused.err;

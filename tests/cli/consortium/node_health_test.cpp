@@ -24,7 +24,7 @@ class NodeHealth : public node::testing::ApiServer {
           .remedy =
               "replace it by a new node with a sentence that is longer than a terminal of eighty columns",
           .command = "circula voter replace 1 NEW.invite.json"}},
-        {0, 0, "the next failure of a voter stops the chain"}};
+        {0, 0, "one more voter failure would stop the chain"}};
   }
 
   ledger::test::ScratchDirectory scratch_;
@@ -43,9 +43,9 @@ TEST_F(NodeHealth, findings_stand_first_with_the_command_that_mends_them) {
 
 TEST_F(NodeHealth, a_voter_that_does_not_count_is_not_called_ready) {
   find(1);
-  EXPECT_NE(ask({"status"}).find("\n✘ does not count as a voter  node 1 (leader)"), std::string::npos);
+  EXPECT_NE(ask({"status"}).find("\n✘ excluded from the quorum  node 1 (leader)"), std::string::npos);
   const std::string list = ask({"voter", "list"});
-  EXPECT_NE(list.substr(0, list.find('\n')).find("  ✘ does not count"), std::string::npos) << list;
+  EXPECT_NE(list.substr(0, list.find('\n')).find("  ✘ excluded from the quorum"), std::string::npos) << list;
   EXPECT_NE(list.find("circula voter replace 1 NEW.invite.json\n"), std::string::npos) << list;
 }
 

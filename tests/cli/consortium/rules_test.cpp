@@ -44,9 +44,9 @@ class NewRules : public node::testing::ApiServer {
 
 TEST_F(NewRules, are_planned_signed_and_handed_to_a_node) {
   const std::string before = ask({"rules"}).out;
-  EXPECT_TRUE(
-      before.starts_with("in force   rules 1; the node's program has them up to 2\nagreed     nothing else\n"
-                         "next       rules 2: `circula rules plan 2 "))
+  EXPECT_TRUE(before.starts_with(
+      "in force   rules 1; the node supports up to rules 2\nagreed     no pending upgrade\n"
+      "next       rules 2: start the upgrade with `circula rules plan 2 "))
       << before;
   (void)planned();
   const CommandRun first = sign("exchange", plan_);
@@ -56,12 +56,12 @@ TEST_F(NewRules, are_planned_signed_and_handed_to_a_node) {
       << first.err;
   const CommandRun early = ask({"submit", plan_});
   EXPECT_EQ(early.exit, 5) << early.err;
-  EXPECT_NE(early.err.find("has not signed"), std::string::npos) << early.err;
+  EXPECT_NE(early.err.find("must also sign"), std::string::npos) << early.err;
   ASSERT_EQ(sign("regulator", plan_).exit, 0);
   const CommandRun taken = ask({"submit", plan_});
   EXPECT_EQ(taken.exit, 0) << taken.err;
   EXPECT_NE(taken.out.find("agreed     rules 2 from 2023-"), std::string::npos) << taken.out;
-  EXPECT_NE(taken.out.find("waits for  node 2, whose program is older than 0.2\n"), std::string::npos)
+  EXPECT_NE(taken.out.find("waits for  node 2, whose version is older than 0.2\n"), std::string::npos)
       << taken.out;
   EXPECT_EQ(ask({"rules"}).out, taken.out);
   EXPECT_EQ(boost::json::parse(ask({"rules", "--json"}).out).at("agreed").at("number"), 2);
@@ -95,7 +95,7 @@ TEST_F(NewRules, are_signed_on_copies_that_are_merged) {
 TEST_F(NewRules, are_not_planned_for_another_century) {
   const CommandRun far = ask({"rules", "plan", "2", "--from", "2126-10-01", "-o", plan_});
   EXPECT_NE(far.exit, 0);
-  EXPECT_NE(far.err.find("a plan begins "), std::string::npos) << far.err;
+  EXPECT_NE(far.err.find(" or earlier, because"), std::string::npos) << far.err;
   EXPECT_FALSE(std::filesystem::exists(plan_));
 }
 
@@ -107,9 +107,9 @@ TEST_F(NewRules, are_planned_with_a_word_on_each_node_that_is_not_ready) {
   const std::string text = planned();
   EXPECT_EQ(text.find("node 1"), std::string::npos) << text;
   for (const char* line :
-       {"node 2 has a program older than 0.2: the chain waits until it has circula 0.2.0 or newer\n",
-        "node 3 is down: before it starts again it needs circula 0.2.0 or newer\n",
-        "node 4 has too old a program: it stops with exit code 9 until it has circula 0.2.0 or newer\n"}) {
+       {"node 2 runs a version older than 0.2: the upgrade waits until it runs circula 0.2.0 or newer\n",
+        "node 3 is down: install circula 0.2.0 or newer before restarting it\n",
+        "node 4 runs an outdated version: it will stop with exit code 9 and need circula 0.2.0 or newer\n"}) {
     EXPECT_NE(text.find(line), std::string::npos) << text;
   }
 }
@@ -121,12 +121,14 @@ TEST_F(NewRules, are_the_next_ones_that_this_program_has) {
     EXPECT_FALSE(std::filesystem::exists(plan_));
     return done.err;
   };
-  EXPECT_NE(refused("3").find("the chain has rules 1, and the next are 2, not 3"), std::string::npos);
-  EXPECT_NE(refused("two").find("A number such as 2"), std::string::npos);
+  EXPECT_NE(refused("3").find("the chain uses rules 1, so the next version must be 2, not 3"),
+            std::string::npos);
+  EXPECT_NE(refused("two").find("a number such as 2"), std::string::npos);
   (void)chain.step_to_rules_2();
   backend.finalise();
-  EXPECT_NE(refused("2").find("the chain has rules 2, and the next are 3, not 2"), std::string::npos);
-  EXPECT_NE(refused("3").find("this program has rules up to 2"), std::string::npos);
+  EXPECT_NE(refused("2").find("the chain uses rules 2, so the next version must be 3, not 2"),
+            std::string::npos);
+  EXPECT_NE(refused("3").find("this binary supports up to rules 2"), std::string::npos);
 }
 
 TEST_F(NewRules, are_signed_unaltered_and_for_the_home_s_own_chain) {

@@ -124,7 +124,7 @@ TEST_F(Paying, is_not_done_twice_within_a_day) {
   const CommandRun second = as("buyer", line);
   EXPECT_EQ(second.exit, 2);
   const std::string id(boost::json::parse(first.out).at("id").as_string());
-  EXPECT_NE(second.err.find("is on its way (`circula show " + id.substr(0, 9) + "`); --again"),
+  EXPECT_NE(second.err.find("is awaiting payment (`circula show " + id.substr(0, 9) + "`); use --again"),
             std::string::npos)
       << second.err;
   EXPECT_EQ(chain_.available("buyer"), 89'100'000);
@@ -195,13 +195,14 @@ TEST_F(Paying, that_the_ledger_would_refuse_is_not_sent) {
   EXPECT_EQ(log_size(), before);
   const CommandRun sent = as("buyer", order("--amount 900000.01 --anyway"));
   EXPECT_EQ(sent.exit, 4) << sent.err;
-  EXPECT_NE(sent.out.find("Not done: @buyer is paid"), std::string::npos) << sent.out;
+  EXPECT_NE(sent.out.find("Not executed: @buyer is paid"), std::string::npos) << sent.out;
   EXPECT_GT(log_size(), before);
 }
 
 TEST_F(Paying, takes_an_amount_in_one_way) {
   const auto problem = [&](const std::string& amount) { return as("buyer", order(amount)).err; };
-  EXPECT_NE(problem("--currency CNY").find("how much? Give --amount 9000000.00"), std::string::npos);
+  EXPECT_NE(problem("--currency CNY").find("the amount is missing; use --amount 12000.00"),
+            std::string::npos);
   EXPECT_NE(problem("--amount 1.00 --amount-minor 100").find("either --amount or --amount-minor"),
             std::string::npos);
   EXPECT_NE(problem("--amount 1.5").find("has not the 2 decimals of CNY"), std::string::npos);
@@ -239,7 +240,7 @@ TEST_F(Paying, is_not_signed_by_a_view_that_was_edited) {
   EXPECT_NE(script.err.find("was edited"), std::string::npos) << script.err;
   const CommandRun no = asked("buyer", "sign " + draft + " -y", "n");
   EXPECT_EQ(no.exit, 4);
-  EXPECT_NE(no.err.find("Sign what is shown here all the same?"), std::string::npos) << no.err;
+  EXPECT_NE(no.err.find("Sign the contents shown above anyway?"), std::string::npos) << no.err;
   EXPECT_EQ(as("buyer", "draft merge " + draft).exit, 0);
   EXPECT_EQ(as("buyer", "sign " + draft + " -y").exit, 0) << "with a view of its own bytes";
 }

@@ -119,12 +119,12 @@ TEST_F(BodyFields, refuse_what_has_another_form) {
                R"(--x is a date 2023-05-01 or a time 2023-05-01T08:00:00+08:00, not "soon")"},
            Row{Form::kSeconds, "7",
                R"(--x is a date 2023-05-01 or a time 2023-05-01T08:00:00+08:00, not "7")"},
-           Row{Form::kRight, "R", R"(a right is H (holding), U (use) or O (operation), not "R")"},
+           Row{Form::kRight, "R", R"(the right must be H (holding), U (use) or O (operation), not "R")"},
            Row{Form::kObject, kAssetId,
-               "\"" + kAssetId + "\" is the id of another kind of object (asset); contract is expected"},
-           Row{Form::kReference, " ", "this is empty: name what it is about"},
-           Row{Form::kAddress, "", "this is empty: name what it is about"},
-           Row{Form::kShares, "@a", R"(--x @org=PPM (1,000,000 is all), not "@a")"},
+               "\"" + kAssetId + "\" is the wrong kind of id: expected contract, found asset"},
+           Row{Form::kReference, " ", "the text is empty"},
+           Row{Form::kAddress, "", "the text is empty"},
+           Row{Form::kShares, "@a", R"(--x must have the form @org=PPM (1000000 is 100%), not "@a")"},
        }) {
     EXPECT_EQ(made({"--x", "X", "", "contract", form}, {typed}), "E_USAGE " + problem);
   }
@@ -176,7 +176,8 @@ TEST(BodyField, makes_an_option_that_must_be_given_or_not) {
   EXPECT_TRUE(option_of({"--x", "N", "", "order", Form::kNumber, kNeeded}).required);
   EXPECT_FALSE(option_of({"--x", "N", "", "order", Form::kNumber, "1"}).required);
   const CommandRun without = run({"submit", "refund", "ev-1"});
-  EXPECT_NE(without.err.find("how much? Give --amount 9000000.00, or --amount-minor"), std::string::npos)
+  EXPECT_NE(without.err.find("the amount is missing; use --amount 12000.00, or --amount-minor"),
+            std::string::npos)
       << without.err;
 }
 

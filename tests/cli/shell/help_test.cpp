@@ -90,8 +90,9 @@ TEST(Help, has_the_kinds_of_records_under_headings) {
   for (const char* group : {"submit", "draft"}) {
     const std::string help = run({group, "--help"}).out;
     std::size_t before = 0;
-    for (const std::string part : {"\n\nData and titles\n  ", " transfer ", "\n\nMoney\n  ", " funds-in ",
-                                   "\n\nMembers and keys\n  ", "\n\nOthers\n  ", " record "}) {
+    for (const std::string part :
+         {"\n\nRegister and transfer titles\n  ", " transfer ", "\n\nDeposit, reserve and pay out money\n  ",
+          " funds-in ", "\n\nManage members and keys\n  ", "\n\nOthers\n  ", " record "}) {
       const auto at = help.find(part, before);
       ASSERT_NE(at, std::string::npos) << group << part << "\n" << help;
       before = at;
