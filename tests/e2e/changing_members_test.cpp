@@ -62,7 +62,7 @@ class ChangingMembers : public Consortium {
     ASSERT_TRUE(eventually([&] {
       const Ended listed = run({"voter", "list"}, variables());
       return (listed.out.find(line) != std::string::npos) == votes &&
-             listed.out.find("under way") == std::string::npos;
+             listed.out.find("Pending change") == std::string::npos;
     })) << run({"voter", "list"}, variables()).out;
     ASSERT_TRUE(load_->wait_for_acknowledgements(kBetween, kPatience));
   }

@@ -289,11 +289,11 @@ def upgrade_market(directory, scratch):
     with running(directory) as cluster:
         early = subprocess.run([circula, "rules", "plan", "2", "--from", "2023-08-01", "-o", scratch / "early.json",
                                 "--home", cluster.home("regulator")], capture_output=True, text=True, timeout=PATIENCE)
-        assert early.returncode != 0 and "at the earliest" in early.stderr, early
+        assert early.returncode != 0 and "or later, to give the members time" in early.stderr, early
         cluster.submit_plan(cluster.plan_rules_2())
         for node in cluster.ports:
             eventually(f"node {node} waits for the time of the plan",
-                       lambda: (cluster.ask(node, "/v1/rules")["agreed"] or {}).get("waits_for") == "its time")
+                       lambda: (cluster.ask(node, "/v1/rules")["agreed"] or {}).get("waits_for") == "the scheduled time")
         run("clock", "advance", "--by", "7d", "--home", cluster.home("exchange-a"))
         cluster.wait_for_rules_2(cluster.ports)
         trade(cluster, scratch)

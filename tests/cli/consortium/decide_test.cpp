@@ -190,7 +190,7 @@ TEST_F(Deciding, tells_who_has_agreed_who_is_missing_and_when_it_counts) {
   EXPECT_EQ(told("bank", "decide list").find("missing"), std::string::npos);
   const CommandRun early = as("bank", {"decide", "enact", id});
   EXPECT_NE(early.err.find("E_TOO_SOON"), std::string::npos) << early.err;
-  EXPECT_NE(early.err.find("at the earliest, since @regulator may object"), std::string::npos) << early.err;
+  EXPECT_NE(early.err.find("at the earliest, since @regulator may veto"), std::string::npos) << early.err;
   const CommandRun last = as("regulator", {"decide", "agree", id});
   EXPECT_NE(last.err.find("status   enacted"), std::string::npos) << last.err;
   EXPECT_EQ(told("bank", "decide list"), "No proposals are open.\n");
@@ -248,7 +248,7 @@ TEST_F(Deciding, signs_nothing_for_a_decision_whose_record_the_node_forges_or_wi
     if (path.starts_with("/v1/records/"))
       response = node::Response::problem(ledger::error(ledger::Code::E_NOT_PARTY, "not yours"), "");
   };
-  EXPECT_NE(refused("bank", "decide agree " + first).find("(--url)"), std::string::npos);
+  EXPECT_NE(refused("bank", "decide agree " + first).find("use --url"), std::string::npos);
   const CommandRun told_by_the_node = as("bank", {"decide", "show", first});
   EXPECT_EQ(told_by_the_node.exit, 0);
   EXPECT_NE(told_by_the_node.err.find("Reported by the node, unverified"), std::string::npos)
@@ -342,7 +342,7 @@ TEST_F(Deciding, shows_the_way_out_of_a_mistake) {
            {"holidays 2023 2023-03-28", "only dates from 2023-03-29 can be changed"},
            {"holidays 2023 2024-01-01", "`circula decide holidays 2024 …`"},
            {"holidays 2023 2023-12-29/2024-01-02", "`circula decide holidays 2024 …`"},
-           {"holidays 2023 2023-05-06", "2023-05-06 is a Saturday, and free anyway"},
+           {"holidays 2023 2023-05-06", "2023-05-06 is a Saturday, which is already a day off"},
            {"holidays 2023 2023-05-01 --workdays 2023-05-02", "is a Tuesday, which is already a working day"},
            {"holidays 2023 2023/5/1", "is no date such as 2027-10-01"},
            {"holidays 2023 2023-05-03/2023-05-01", "ends before it begins"},
@@ -351,7 +351,7 @@ TEST_F(Deciding, shows_the_way_out_of_a_mistake) {
            {"parameter veto-window 72", "a duration such as 90m, 12h or 30d"},
            {"parameter two-finance-above 5 USD", "is no amount in CNY"},
            {"stop HOLDS", "did you mean \"HOLD\"?"},
-           {"stop HOLD --for 48h", "at most 24 hours"},
+           {"stop HOLD --for 48h", "limit of 24 hours"},
            {"resume HOLD", "are not stopped"},
            {"bank exchange bank CNY", "the second argument must be a currency"},
            {"bank exchange CNY exchange-2", "is not a bank"},

@@ -55,7 +55,7 @@ TEST(NodeProgramsOfAGuest, are_not_taken_for_old_because_only_its_host_talks_to_
 
 TEST_F(NodePrograms, an_answer_of_an_older_node_has_none) {
   backend.peers.clear();
-  EXPECT_EQ(ask({"status"}).out.find("programs"), std::string::npos);
+  EXPECT_EQ(ask({"status"}).out.find("versions"), std::string::npos);
   EXPECT_TRUE(ask({"voter", "list"}).out.starts_with("  1  voter    ")) << ask({"voter", "list"}).out;
 }
 
