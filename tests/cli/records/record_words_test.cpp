@@ -75,6 +75,16 @@ std::string words(std::uint32_t type, const std::string& body, std::uint32_t ver
   return words.says + (words.told.empty() ? "" : " | " + words.told);
 }
 
+// A node's view of a pending transfer includes its empty fields.
+TEST(RecordWords, omit_the_empty_contract_of_a_transfer) {
+  const Telling node = telling();
+  const WordedBody transfer(
+      {{"subject", kAsset}, {"right", "operation"}, {"from", kSeller}, {"contract", ""}}, node);
+  const auto kind = std::ranges::find(title_words(), "transfer", &WordsOfKind::operation);
+  const std::string says = kind->make(transfer, transfer).says;
+  EXPECT_TRUE(says.ends_with(", without a price")) << says;
+}
+
 TEST(RecordWords, say_who_gives_what_to_whom) {
   const auto with = [](std::string text) {
     for (const auto& [word, value] :
