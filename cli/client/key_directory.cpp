@@ -1,5 +1,6 @@
 #include "cli/client/key_directory.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -19,8 +20,8 @@ Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
   }
   if (!keys.empty()) return keys;
   std::string wanted;
-  for (const std::string& usage : usages) wanted += (wanted.empty() ? "" : " or ") + usage;
-  return error(Code::E_NOT_FOUND, oid + " has no " + wanted + " key on the ledger");
+  for (const std::string& usage : usages) wanted += (wanted.empty() ? "" : "/") + usage;
+  return error(Code::E_NOT_FOUND, fmt::format("{} has no {} key on the ledger", oid, wanted));
 }
 
 Result<PublicKey> KeyDirectory::find(const std::string& oid, const std::vector<std::string>& usages) {

@@ -1,5 +1,6 @@
 #include "cli/client/names.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -95,19 +96,22 @@ Result<std::string> Names::oid(const std::string& typed) {
   if (const auto found = organisations_.find(name); found != organisations_.end()) {
     if (found->second.size() == 1 && from_ == NamesFrom::kLedgerToo) return found->second.front();
     std::string oids;
-    for (const std::string& oid : found->second) oids += " " + oid;
+    for (const std::string& oid : found->second) oids += (oids.empty() ? "" : ", ") + oid;
     if (from_ == NamesFrom::kLedgerToo)
-      return error(Code::E_USAGE, "several organisations are called \"" + text + "\": name one of" + oids);
-    return error(Code::E_USAGE, "\"" + text + "\" is no name in " + home_.path("aliases.json") +
-                                    ", and nothing is signed by a name that only the node tells. It says" +
-                                    oids +
-                                    ": compare that with what you know, and type it in place of the name");
+      return error(Code::E_USAGE,
+                   fmt::format("several organisations are named \"{}\"; specify one of {}", text, oids));
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "\"{}\" is not an alias in {}, and names reported by the node are not trusted for signing. The "
+            "node reports {}; check this code independently, then use it instead of the name",
+            text, home_.path("aliases.json"), oids));
   }
   std::vector<std::string> known;
   for (const auto& [alias, unused] : aliases_) known.push_back(alias);
   for (const auto& [organisation, unused] : organisations_) known.push_back(organisation);
   return error(Code::E_NOT_FOUND,
-               "nobody is called \"" + text + "\"" + ledger::nearest_name_hint(name, known));
+               fmt::format("no organisation is named \"{}\"", text) + ledger::nearest_name_hint(name, known));
 }
 
 Result<std::string> Names::organisation(const std::string& typed) {
@@ -162,7 +166,7 @@ Result<std::string> subject_kind(std::string_view object) {
     if (row.prefix == prefix) return std::string(row.name);
     known += (known.empty() ? "" : ", ") + std::string(row.prefix) + "-…";
   }
-  return error(Code::E_USAGE, "\"" + std::string(object) + "\" is no id of an object: " + known);
+  return error(Code::E_USAGE, fmt::format("\"{}\" is not an object id; expected one of {}", object, known));
 }
 
 Result<std::string> Names::object(const std::string& typed) {
@@ -174,15 +178,16 @@ Result<std::string> Names::object(const std::string& typed) {
   if (!subject) return subject.error();
   std::string whole = text_at(*subject, "id");
   if (whole.starts_with(text) && ledger::parse_object_name(whole)) return whole;
-  return error(Code::E_UNAVAILABLE, "the node takes \"" + text + "\" for another object, \"" + whole + "\"");
+  return error(Code::E_UNAVAILABLE,
+               fmt::format("the node resolved \"{}\" to a different object, \"{}\"", text, whole));
 }
 
 Result<std::string> Names::object(const std::string& typed, std::string_view kind) {
   const std::string text = pasted_id(typed);
   auto found = subject_kind(text);
   if (found && *found != kind) {
-    return error(Code::E_USAGE, "\"" + text + "\" is the id of another kind of object (" + *found + "); " +
-                                    std::string(kind) + " is expected");
+    return error(Code::E_USAGE,
+                 fmt::format("\"{}\" is the wrong kind of id: expected {}, found {}", text, kind, *found));
   }
   return object(text);
 }
@@ -221,9 +226,9 @@ Result<std::string> Names::exchange_of(const std::string& text, const std::strin
   if (exchanges_.size() == 1) return exchanges_.front();
   std::string all;
   for (const std::string& exchange : exchanges_) all += (all.empty() ? "" : ", ") + described(exchange);
-  return error(
-      Code::E_USAGE,
-      described(oid) + " has accounts at every exchange: name one with --exchange. There are " + all);
+  return error(Code::E_USAGE,
+               fmt::format("{} can have accounts at any exchange; use --exchange to select one of {}",
+                           described(oid), all));
 }
 
 Result<void> Names::resolve_aliases(boost::json::value& document) {

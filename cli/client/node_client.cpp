@@ -1,5 +1,6 @@
 #include "cli/client/node_client.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <map>
 #include <thread>
@@ -21,8 +22,10 @@ Result<boost::json::object> object_of(const std::string& target, const std::stri
   boost::system::error_code failed;
   boost::json::value value = boost::json::parse(body, failed);
   if (failed || !value.is_object()) {
-    return error(Code::E_UNAVAILABLE,
-                 "what was answered to " + target + " is no JSON object: is this a node?");
+    return error(
+        Code::E_UNAVAILABLE,
+        fmt::format("the response to {} is not a JSON object; check that the URL points to a Circula node",
+                    target));
   }
   return std::move(value.get_object());
 }
@@ -43,9 +46,10 @@ std::string own_node_hint(const Shell& shell, const Home& home, const std::strin
   const auto config = node::read_config(home.path("node/node.toml"));
   if (!config || !url.ends_with("://" + config->listen_http.text())) return {};
   if (!config->http_certificate.empty() && url.starts_with("http://"))
-    return "\nThe node of this home has a certificate: name it by `" +
-           shell.next_command({"context", "set", "--node", "https://NAME:PORT"}) + "`";
-  return "\nIf the node of this home does not run, `" + shell.next_command({"node", "run"}) + "` starts it";
+    return fmt::format("\nThis home's node uses TLS; set its address with `{}`",
+                       shell.next_command({"context", "set", "--node", "https://NAME:PORT"}));
+  return fmt::format("\nIf this home's node is not running, start it with `{}`",
+                     shell.next_command({"node", "run"}));
 }
 
 bool another_node_may_serve(std::string_view method, std::uint16_t status) {
@@ -74,8 +78,8 @@ Error error_of_problem(std::uint16_t status, std::string_view body) {
   const boost::json::object* problem = failed ? nullptr : value.if_object();
   const auto code = problem == nullptr ? std::nullopt : ledger::code_from_name(text_at(*problem, "code"));
   if (!code) {
-    return error(Code::E_UNAVAILABLE, "the node answered HTTP " + std::to_string(status) + ": " +
-                                          ledger::shown_text(body.substr(0, 200)));
+    return error(Code::E_UNAVAILABLE, fmt::format("the node returned HTTP {}: {}", status,
+                                                  ledger::shown_text(body.substr(0, 200))));
   }
   std::string field;
   if (const auto& fields = array_at(*problem, "fields"); !fields.empty() && fields.front().is_string()) {
@@ -95,7 +99,7 @@ Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
   if (!home) return home.error();
   NodeClient client(shell, std::move(*home));
   client.urls_ = split_urls(url);
-  if (client.urls_.empty()) return error(Code::E_USAGE, "no node's address given");
+  if (client.urls_.empty()) return error(Code::E_USAGE, "no node URL was specified");
   return client;
 }
 
@@ -162,14 +166,15 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   // The address that this client opened is signed, not the one that the node names.
   const std::string origin = http_->origin();
   if (origin != text_at(*challenge, "origin")) {
-    return error(Code::E_SESSION,
-                 "the node calls itself " + text_at(*challenge, "origin") + ", we opened " + origin +
-                     ". If a proxy stands in front of the node, its operator sets http.origin = \"" + origin +
-                     "\" in node.toml and lets the proxy pass the Host header on");
+    return error(
+        Code::E_SESSION,
+        fmt::format("the node reports its origin as {}, but was reached at {}. If it is behind a proxy, its "
+                    "operator must set http.origin = \"{}\" in node.toml and forward the Host header",
+                    text_at(*challenge, "origin"), origin, origin));
   }
   if (!home_.settings.chain_id.empty() && home_.settings.chain_id != text_at(*challenge, "chain_id")) {
-    return error(Code::E_CHAIN, "the node is on chain " + text_at(*challenge, "chain_id") +
-                                    ", this home on " + home_.settings.chain_id);
+    return error(Code::E_CHAIN, fmt::format("the node is on chain {}, but this home is on chain {}",
+                                            text_at(*challenge, "chain_id"), home_.settings.chain_id));
   }
   auto key = open_key_file(*shell_, stored.path);
   if (!key) return key.error();
@@ -247,7 +252,8 @@ Result<boost::json::object> get_object(node::HttpClient& client, const std::stri
   boost::system::error_code failed;
   auto value = boost::json::parse(reply->body, failed);
   if (reply->status != 200 || failed || !value.is_object())
-    return error(Code::E_UNAVAILABLE, target + " answered " + std::to_string(reply->status));
+    return error(Code::E_UNAVAILABLE,
+                 fmt::format("{} returned an unexpected response (HTTP {})", target, reply->status));
   return value.as_object();
 }
 

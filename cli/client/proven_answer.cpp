@@ -1,6 +1,10 @@
 #include "cli/client/proven_answer.h"
 
+#include <fmt/core.h>
+
+#include "cli/client/date_text.h"
 #include "cli/client/subject_path.h"
+#include "cli/shell/language.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -40,15 +44,15 @@ Result<ProvenAnswer> proven_answer(NodeClient& client, const ledger::SubjectKey&
   ProvenAnswer answer{std::move(*verdict.facts), std::move(*bundle), block.entry.time_ms,
                       block.entry.height,        block.index() + 1,  {}};
   const crypto::Checkpoint& checkpoint = answer.facts.checkpoint.checkpoint;
-  answer.by = "checkpoint of size " + std::to_string(checkpoint.size) + " of " + checkpoint.origin +
-              ", as of " + ledger::format_time_ms(answer.as_of_ms);
+  answer.by = fmt::format("checkpoint of size {} of {}, as of {}", checkpoint.size, checkpoint.origin,
+                          ledger::format_time_ms(answer.as_of_ms));
   return answer;
 }
 
 std::string proof_text(const std::string& by) {
-  if (by.empty()) return "not proven: no trust policy (--policy)\n";
-  return "complete and unaltered, but for the time of each line, which the node tells;\nproven against the " +
-         by + "\n";
+  if (by.empty()) return tr("Not proven: no trust policy is configured (--policy).\n");
+  return tr("Complete and unaltered: proven against the {}.\n", translated_with_times(by)) +
+         tr("The time of each line is reported by the node, unverified.\n");
 }
 
 }  // namespace circula::cli

@@ -1,5 +1,6 @@
 #include "cli/client/subject_path.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
@@ -17,7 +18,8 @@ Result<std::string> right_letter(const std::string& text) {
   if (text == "H" || text == "h" || text == "holding") return std::string("H");
   if (text == "U" || text == "u" || text == "use") return std::string("U");
   if (text == "O" || text == "o" || text == "operation") return std::string("O");
-  return error(Code::E_USAGE, "--right is H (holding), U (use) or O (operation), not \"" + text + "\"");
+  return error(Code::E_USAGE,
+               fmt::format("--right must be H (holding), U (use) or O (operation), not \"{}\"", text));
 }
 
 // "bank/@exchange-a/CNY" with the code in place of the name; accounts have both, <oid>@<exchange>.
@@ -59,7 +61,8 @@ Result<std::string> subject_path(Names& names, const std::string& id, const std:
   if (!right.empty()) {
     const auto kind = subject_kind(id);
     if (!kind || (*kind != "asset" && *kind != "product"))
-      return error(Code::E_USAGE, "--right is for an asset or a product by its id, as-… or pd-…, not " + id);
+      return error(Code::E_USAGE,
+                   fmt::format("--right requires an asset id (as-…) or a product id (pd-…), not {}", id));
     auto letter = right_letter(right);
     if (!letter) return letter.error();
     return "right/" + id + "/" + *letter;
@@ -98,7 +101,7 @@ Result<std::string> point_query(const Arguments& arguments) {
     query += "&" + option + "=" + percent_encoded(*point);
   }
   if (arguments.has("as-of") && (arguments.has("from") || arguments.has("to"))) {
-    return error(Code::E_USAGE, "either --as-of, or --from and --to");
+    return error(Code::E_USAGE, "--as-of cannot be combined with --from or --to");
   }
   if (arguments.has("as-of")) {
     auto point = as_of_option(arguments);
@@ -112,7 +115,7 @@ Result<ledger::BundleQuestion> proof_question(const Arguments& arguments) {
   if (auto one = at_most_one(arguments, {"--history", "--from", "--before", "--height"}); !one)
     return one.error();
   if (arguments.has("from") != arguments.has("to"))
-    return error(Code::E_USAGE, "a period has both: --from and --to");
+    return error(Code::E_USAGE, "a period requires both --from and --to");
   const auto from = time_option(arguments, "from"), to = time_option(arguments, "to"),
              before = time_option(arguments, "before");
   const auto height = arguments.number("height");

@@ -1,5 +1,6 @@
 #include "cli/read/asked_events.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <optional>
@@ -7,6 +8,7 @@
 
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
+#include "cli/shell/language.h"
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
@@ -53,7 +55,7 @@ Result<std::uint64_t> events_before(NodeClient& client, const ledger::SubjectKey
   if (!answer) return answer.error();
   // An older proof shows what stood then, or that there was nothing: not where the whole is to be cut.
   if (!answer->facts.value || answer->facts.value->count < count)
-    return error(Code::E_UNAVAILABLE, "the node proves an older state than a moment ago");
+    return error(Code::E_UNAVAILABLE, "the node's second proof is older than its first; try again");
   const auto& last = answer->facts.answer;
   return last.empty() ? 0 : std::min(last.back().seq + 1, count);
 }
@@ -63,7 +65,9 @@ Result<Proven> prove(NodeClient& client, const ledger::SubjectKey& subject, cons
                      const crypto::Policy& policy) {
   auto whole = proven_answer(client, subject, ledger::AskHistory{}, policy);
   if (!whole) return whole.error();
-  if (!whole->facts.value) return error(Code::E_NOT_FOUND, "there is none, proven against the " + whole->by);
+  if (!whole->facts.value)
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("the subject does not exist, as proven against the {}", whole->by));
   std::uint64_t begin = 0, end = whole->facts.value->count;
   for (const auto& [option, bound] :
        {std::pair("as-of", &end), std::pair("from", &begin), std::pair("to", &end)}) {
@@ -107,8 +111,9 @@ Result<boost::json::array> fetch(NodeClient& client, const std::string& path, co
     return one.seq == other.seq && one.leaf() == other.leaf();
   };
   if (std::ranges::equal(*shown, proven.rows, same)) return std::move(*list);
-  return error(Code::E_PROOF, "the node showed " + std::to_string(shown->size()) + " events, and proved " +
-                                  std::to_string(proven.rows.size()) + ", or others");
+  return error(Code::E_PROOF,
+               fmt::format("the node's history does not match its proof (events returned: {}, proven: {})",
+                           shown->size(), proven.rows.size()));
 }
 
 }  // namespace
@@ -132,7 +137,7 @@ Result<AskedEvents> asked_events(NodeClient& client, Names& names, const std::st
                                : client.get_all("/v1/history/" + path + "?limit=1000" + *query, "rows");
   if (!list) return list.error();
   if (!proven)
-    return AskedEvents{std::move(*list), {}, "not proven: " + proven.error().detail + "\n", proven.error()};
+    return AskedEvents{std::move(*list), {}, tr("Not proven: {}\n", proven.error().detail), proven.error()};
   return AskedEvents{std::move(*list), proven->by, proof_text(proven->by), {}};
 }
 

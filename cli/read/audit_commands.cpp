@@ -1,4 +1,5 @@
 // audit, export chain: the whole chain, executed again.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <chrono>
 #include <filesystem>
@@ -8,6 +9,7 @@
 #include "cli/read/documents/document.h"
 #include "cli/read/node_chain.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/checkpoint.h"
@@ -36,12 +38,15 @@ Result<std::string> genesis_path(const Arguments& arguments, const std::string& 
   if (exists(inside) && exists(beside)) {
     const auto one = read_genesis(inside), other = read_genesis(beside);
     if (!one || !other || one->genesis != other->genesis)
-      return error(Code::E_CHAIN,
-                   inside + " and " + beside + " are of two chains: name yours with --genesis");
+      return error(
+          Code::E_CHAIN,
+          fmt::format("{} and {} belong to different chains; choose one with --genesis", inside, beside));
   }
   if (exists(beside)) return beside;
   if (exists(inside)) return inside;
-  return error(Code::E_NOTHING, "no genesis.json in or beside " + directory + ": name it with --genesis");
+  return error(
+      Code::E_NOTHING,
+      fmt::format("no genesis.json in {} or its parent directory; specify it with --genesis", directory));
 }
 
 // A chain out of a file or from a node brings its own genesis, and so proves nothing about the chain that somebody
@@ -51,12 +56,13 @@ Result<void> check_beginning(const std::string& source, const ledger::GenesisFil
   auto founded = read_genesis(genesis);
   if (!founded) return founded.error();
   if (own.genesis == founded->genesis) return {};
-  return error(Code::E_CHAIN, source + " is of another chain: it does not begin with " + genesis);
+  return error(Code::E_CHAIN, fmt::format("{} does not start from the genesis in {}", source, genesis));
 }
 
 Result<ledger::AuditReport> audit_stored(const Arguments& arguments, const std::string& directory,
                                          const ledger::AuditOptions& options) {
-  if (!ledger::holds_a_chain(directory)) return error(Code::E_NOTHING, "nothing to audit in " + directory);
+  if (!ledger::holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("nothing to audit in {}", directory));
   auto path = genesis_path(arguments, directory);
   if (!path) return path.error();
   auto genesis = read_genesis(*path);
@@ -86,13 +92,14 @@ Result<ledger::AuditReport> audit_running(Shell& shell, const Arguments& argumen
   std::string genesis = arguments.text("genesis");
   if (genesis.empty() && !home->settings.genesis.empty()) genesis = home->resolve(home->settings.genesis);
   if (!genesis.empty()) {
-    if (auto same = check_beginning("the node", chain->genesis(), genesis); !same) return same.error();
+    if (auto same = check_beginning("the node's chain", chain->genesis(), genesis); !same)
+      return same.error();
   } else {
     shell.terminal().note(
-        "nothing here says how the chain began: compare its id with what you know, or name "
-        "genesis.json with --genesis");
+        tr("No trusted genesis is configured. Compare the chain id with a trusted source, or specify "
+           "--genesis FILE."));
   }
-  shell.terminal().note("the node's chain has " + std::to_string(chain->height()) + " final blocks");
+  shell.terminal().note(tr("Final blocks on the node: {}", chain->height()));
   auto report = ledger::audit_chain({chain->genesis(), *chain, chain->final_note()}, options);
   if (chain->failure()) return *chain->failure();
   return report;
@@ -117,8 +124,8 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
   if (!exists(path)) {
     // Found now, not after hours.
     if (auto writable = check_writable(path); !writable) return writable.error();
-    shell.terminal().note(path +
-                          " is not there yet: this audit begins with genesis, and keeps there where it ends");
+    shell.terminal().note(
+        tr("{} does not exist yet. This audit starts from genesis and saves its position there.", path));
     return options;
   }
   auto point = ledger::read_audit_point(path);
@@ -134,7 +141,7 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   std::uint64_t blocks_done = 0;
   options->progress = [&](std::uint64_t height) {
     constexpr std::uint64_t kEvery = 10'000;
-    if (height / kEvery != blocks_done / kEvery) shell.terminal().note("block " + std::to_string(height));
+    if (height / kEvery != blocks_done / kEvery) shell.terminal().note(tr("block {}", height));
     blocks_done = height;
   };
   const std::string place = arguments.text("dir", arguments.text("FILE", "the node's chain"));
@@ -149,13 +156,12 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   if (!report->end.empty()) {
     const std::string path = arguments.text("continue");
     if (auto kept = ledger::write_audit_point(path, report->end); !kept) return kept.error();
-    text += "  the next audit goes on from here with --continue " + path + "\n";
+    text += tr("  To resume from here next time, use --continue {}\n", path);
   }
   const std::string json = ledger::audit_json(*report);
   if (wants_document(shell, arguments)) {
     if (report->checkpoint_size == 0)
-      return error(Code::E_FINDINGS,
-                   "there is nothing to prove inside a document: " + std::string(kOneNodesWord));
+      return error(Code::E_FINDINGS, fmt::format("cannot write the audit report: {}", kOneNodesWord));
     auto page = audit_document(shell, report->checkpoint, json);
     if (!page) return page.error();
     shell.terminal().print(*page);
@@ -166,7 +172,7 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
     shell.answer("audit", failed ? boost::json::object{} : std::move(object.get_object()), text);
   }
   if (!report->good()) {
-    return error(Code::E_FINDINGS, std::to_string(report->findings.count()) + " findings in " + place);
+    return error(Code::E_FINDINGS, fmt::format("audit findings in {}: {}", place, report->findings.count()));
   }
   if (is_one_nodes_word(*report)) return error(Code::E_FINDINGS, place + ": " + std::string(kOneNodesWord));
   return 0;
@@ -175,8 +181,9 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
 Result<int> export_chain(Shell& shell, const Arguments& arguments) {
   const std::string directory = arguments.text("dir");
   const std::string path = arguments.text("output");
-  if (path.empty()) return error(Code::E_USAGE, "where to? Give -o FILE");
-  if (!ledger::holds_a_chain(directory)) return error(Code::E_NOTHING, "no chain in " + directory);
+  if (path.empty()) return error(Code::E_USAGE, "an output file is required; specify -o FILE");
+  if (!ledger::holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("no chain in {}", directory));
   auto founded = genesis_path(arguments, directory);
   if (!founded) return founded.error();
   auto genesis = read_genesis(*founded);
@@ -184,33 +191,33 @@ Result<int> export_chain(Shell& shell, const Arguments& arguments) {
   auto blocks = ledger::export_directory(directory, *genesis, path);
   if (!blocks) return blocks.error();
   shell.answer("export", {{"file", path}, {"blocks", *blocks}},
-               path + ": genesis and " + std::to_string(*blocks) + " blocks; check it with: " +
-                   shell.terminal().command({"audit", path, "--genesis", *founded}) + "\n");
+               tr("{}: exported genesis and {} blocks. Audit it with: {}\n", path, *blocks,
+                  shell.terminal().command({"audit", path, "--genesis", *founded})));
   return 0;
 }
 
 constexpr Option kAuditOptions[] = {
-    {"FILE", "", "An exported chain (default: that of the running node)"},
-    {"--dir", "DIR", "Directory of a node that is down"},
-    {"--continue", "FILE", "Go on from where the last audit ended, and keep there where this one does"},
+    {"FILE", "", "Audit this exported chain (default: download the chain from the node)"},
+    {"--dir", "DIR", "Read the chain from a stopped node's directory"},
+    {"--continue", "FILE", "Resume from the position saved in FILE, and save the new position"},
     {"--genesis", "FILE",
-     "What it must begin with (default: in or beside DIR, the context's, or FILE's own)"},
+     "Require this genesis (default: the one in DIR or its parent, in the context, or in the export)"},
     {"--checkpoint", "FILE",
-     "One that you have from elsewhere, or an audit's document: the chain must go on from it"},
+     "Require the chain to extend this checkpoint, or the one in an earlier audit report"},
 };
 constexpr Option kExportOptions[] = {
-    {"--dir", "DIR", "Directory of a node that is down", Take::kValue, true},
-    {"--genesis", "FILE", "Default: genesis.json in the directory or beside it"},
-    {"-o,--output", "FILE", "The exported chain", Take::kValue, true},
+    {"--dir", "DIR", "Read the chain from a stopped node's directory", Take::kValue, true},
+    {"--genesis", "FILE", "Use this genesis (default: genesis.json in DIR or its parent)"},
+    {"-o,--output", "FILE", "Write the chain to FILE", Take::kValue, true},
 };
 
 const Command kAuditCommands[] = {
-    {"audit", "Execute a chain again from genesis and compare every root", kAuditOptions, &audit,
+    {"audit", "Re-execute a chain and compare every root hash", kAuditOptions, &audit,
      "--continue last.audit",
-     "Exit 0 without findings, 8 with findings, when no quorum has signed any of it, or when there is\n"
-     "nothing to audit. A running node gives its chain to regulators of the whole country, to auditors, and\n"
-     "to those who run a node. -o FILE.html writes a report to hand in, with the checkpoint inside."},
-    {"export chain", "Write a node's whole chain into one file for auditors", kExportOptions, &export_chain,
+     "Exits with 0 if there are no findings. Exits with 8 if there are findings, if no block is final, or if "
+     "there is nothing to audit. Only national regulators, auditors and node operators can download the "
+     "chain from a node. -o FILE.html writes a printable report that contains the checkpoint."},
+    {"export chain", "Export a node's chain to one file for auditing", kExportOptions, &export_chain,
      "--dir D/1 -o chain.export"},
 };
 

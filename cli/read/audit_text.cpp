@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <span>
 
+#include "cli/read/terms.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/audit/audit_key_recoveries.h"
@@ -31,11 +34,12 @@ std::string rows_of(const std::string& text, const ledger::AuditReport& report, 
 
 std::string finding_text(const Terminal& terminal, const ledger::AuditFinding& finding,
                          const ledger::AuditReport& report) {
-  std::string text = terminal.bad() + " " + finding.rule + "  block " + std::to_string(finding.height);
-  if (finding.entry) text += ", entry " + std::to_string(*finding.entry);
-  if (finding.time_ms > 0) text += ", " + ledger::format_time_ms(finding.time_ms);
-  text += "\n" + rows_of(finding.text, report, terminal.width());
-  if (!finding.about.empty()) text += rows_of("record " + finding.about, report, terminal.width());
+  std::string text = terminal.bad() + " " + finding.rule + tr("  block {}", finding.height);
+  if (finding.entry) text += tr("  entry {}", *finding.entry);
+  if (finding.time_ms > 0) text += "  " + ledger::format_time_ms(finding.time_ms);
+  text += "\n" + rows_of(translated(finding.text), report, terminal.width());
+  if (!finding.about.empty())
+    text += rows_of(tr("record {}", translated(finding.about)), report, terminal.width());
   return text;
 }
 
@@ -45,22 +49,36 @@ std::string findings_text(const Terminal& terminal, const ledger::AuditReport& r
   for (const ledger::AuditFinding& finding : std::span(kept).first(std::min(kept.size(), kFindingsShown)))
     text += finding_text(terminal, finding, report);
   const std::uint64_t count = report.findings.count();
-  text += terminal.bad() + " " + std::to_string(count) + (count == 1 ? " finding" : " findings");
-  if (count > kFindingsShown) text += ": --json lists them";
-  return text + "; docs/reference/proofs.md says what each rule is\n";
+  text += terminal.bad() +
+          tr(" Findings: {}. The audit rules are described in docs/reference/proofs.md.\n", count);
+  if (count > kFindingsShown)
+    text += tr("  Only the first {} are shown; use --json for more.\n", kFindingsShown);
+  return text;
 }
 
 std::string counts_text(const ledger::AuditReport& report) {
-  std::string text;
-  for (const auto& [name, count] :
-       {std::pair("blocks executed again", report.blocks), std::pair("entries", report.entries),
-        std::pair("records", report.records), std::pair("signatures verified", report.signatures),
-        std::pair("effects", report.effects), std::pair("roots compared", report.roots_compared)}) {
-    std::string line = name;
-    line.resize(24, ' ');
-    text += "  " + line + std::to_string(count) + "\n";
+  std::vector<std::vector<std::string>> rows;
+  const auto add = [&rows](const std::string& label, std::uint64_t count, const std::string& remark = {}) {
+    rows.push_back({label, std::to_string(count), remark});
+  };
+  if (report.continued_from > 0) add(tr("Resumed after block"), report.continued_from);
+  add(tr("Blocks re-executed"), report.blocks);
+  add(tr("Log entries"), report.entries);
+  add(tr("Records"), report.records);
+  add(tr("Signatures verified"), report.signatures);
+  add(tr("Effects"), report.effects);
+  add(tr("Root hashes compared"), report.roots_compared);
+  if (report.checkpoint_size > 0) {
+    add(tr("Final entries"), report.checkpoint_size);
+    if (report.checkpoint_size < report.log_size)
+      add(tr("Entries not yet final"), report.log_size - report.checkpoint_size,
+          tr("signed only by their proposers"));
   }
-  return text;
+  if (report.torn_tails > 0)
+    add(tr("Files with a torn write"), report.torn_tails,
+        tr("truncated; the removed bytes are in quarantine/"));
+  right_align_column(rows, 1);
+  return aligned_rows(rows);
 }
 
 }  // namespace
@@ -70,39 +88,26 @@ bool is_one_nodes_word(const ledger::AuditReport& report) {
 }
 
 std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report, std::uint64_t took_ms) {
-  std::string text = report.origin + "  height " + std::to_string(report.height) + "\n  chain " +
-                     crypto::to_hex(report.chain_id.view()) + "\n";
-  if (report.continued_from > 0)
-    text += "  went on after            block " + std::to_string(report.continued_from) + "\n";
-  text += counts_text(report);
-  if (report.checkpoint_size > 0) {
-    text += "  final checkpoint at      " + std::to_string(report.checkpoint_size) + " entries\n";
-    if (report.checkpoint_size < report.log_size) {
-      text += "  after that               " + std::to_string(report.log_size - report.checkpoint_size) +
-              " entries that only their proposers signed\n";
-    }
-  }
-  if (report.torn_tails > 0) {
-    text +=
-        "  files with a torn end    " + std::to_string(report.torn_tails) + ", cut and kept in quarantine/\n";
-  }
+  std::string text = tr("Audit of {} up to block {}\n", report.origin, report.height) +
+                     tr("  Chain id: {}\n", crypto::to_hex(report.chain_id.view())) + counts_text(report);
   const ledger::AuditList& observed = report.findings.observed();
   std::size_t shown = 0;
   for (const ledger::AuditFinding& one : observed.kept) {
     if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
     ++shown;
     text += terminal.attention() + " " +
-            sentence_rows(one.rule + ": " + with_names(one.text, report), {2, 4, terminal.width()}) + "\n";
+            sentence_rows(with_label(one.rule, with_names(translated(one.text), report)),
+                          {2, 4, terminal.width()}) +
+            "\n";
   }
-  if (observed.count > shown)
-    text += "  " + std::to_string(observed.count - shown) + " more such patterns: --json lists them\n";
+  if (observed.count > shown) text += tr("  Further observations: {} (see --json)\n", observed.count - shown);
   if (report.earlier.count > 0)
-    text += terminal.attention() + " earlier audits had " + std::to_string(report.earlier.count) +
-            (report.earlier.count == 1 ? " finding" : " findings") + " up to there: --json lists them\n";
-  if (is_one_nodes_word(report)) return text + terminal.bad() + " " + std::string(kOneNodesWord) + "\n";
+    text += terminal.attention() + tr(" Findings of earlier audits: {} (see --json)\n", report.earlier.count);
+  if (is_one_nodes_word(report)) return text + terminal.bad() + " " + translated(kOneNodesWord) + "\n";
   if (!report.good()) return text + findings_text(terminal, report);
-  return text + terminal.good() + " no findings" + (report.continued_from > 0 ? " since then, " : ", ") +
-         std::to_string(took_ms) + " ms\n";
+  return text + terminal.good() +
+         (report.continued_from > 0 ? tr(" no findings since the last audit ({} ms)\n", took_ms)
+                                    : tr(" no findings ({} ms)\n", took_ms));
 }
 
 }  // namespace circula::cli

@@ -5,8 +5,10 @@
 #include "cli/client/names.h"
 #include "cli/client/node_client.h"
 #include "cli/client/subject_path.h"
+#include "cli/read/terms.h"
 #include "cli/records/data_digest_file.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 
@@ -19,15 +21,16 @@ constexpr std::uint64_t kShownDefault = 20;
 //     certified as FJ-2023-000042-C, of "River"
 std::string found_rows(const boost::json::object& row) {
   const std::string kind = text_at(row, "kind"), id = shown_sentence(text_at(row, "id"));
-  if (kind == "record") return "record " + id + "\n";
+  if (kind == "record") return tr("record {}\n", id);
   if (kind == "org") return quoted_text(text_at(row, "name")) + "  " + id + "\n";
   std::string text;
   if (const std::string title = text_at(row, "title"); !title.empty()) text = quoted_text(title) + "  ";
-  text += (kind == "asset" || kind == "product" ? "" : code_text(kind) + " ") + short_id(id) + "\n";
-  std::string more = code_text(text_at(row, "status"));
+  text +=
+      (kind == "asset" || kind == "product" ? "" : term_text(kind, "subjects") + " ") + short_id(id) + "\n";
+  std::string more = term_text(text_at(row, "status"));
   if (const std::string number = text_at(row, "certificate"); !number.empty())
-    more += " as " + code_text(number);
-  if (const std::string name = text_at(row, "name"); !name.empty()) more += ", of " + quoted_text(name);
+    more += tr("  certificate {}", code_text(number));
+  if (const std::string name = text_at(row, "name"); !name.empty()) more += "  " + quoted_text(name);
   return text_at(row, "status").empty() ? text : text + "    " + more + "\n";
 }
 
@@ -40,7 +43,8 @@ Result<std::string> question_of(const Arguments& arguments) {
   }
   std::string words;
   for (const std::string& word : arguments.list("WORDS")) words += (words.empty() ? "" : " ") + word;
-  if (words.empty()) return error(Code::E_USAGE, "what is to be found? Give words, a number or --file FILE");
+  if (words.empty())
+    return error(Code::E_USAGE, "nothing to search for; specify words, a number or --file FILE");
   return words;
 }
 
@@ -60,11 +64,11 @@ Result<int> find(Shell& shell, const Arguments& arguments) {
   for (const boost::json::value& row : array_at(*answer, "found")) text += found_rows(object_in(row));
   if (text.empty()) {
     text = arguments.has("file")
-               ? "nobody has a title to this file; salted digests cannot be looked up\n"
-               : "nothing public has all of that in its name; try fewer words, or a part of one\n";
+               ? tr("No title matches this file. Titles with salted digests cannot be found this way.\n")
+               : tr("No public name matches all the words. Try fewer or shorter words.\n");
   }
   if (answer->contains("next"))
-    text += "there are more: add a word, or `--limit " + std::to_string(10 * *limit) + "`\n";
+    text += tr("More results are available: add a word, or use `--limit {}`.\n", 10 * *limit);
   shell.answer("found", *answer, text);
   return 0;
 }

@@ -1,5 +1,6 @@
 #include "cli/read/given_file.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <fstream>
 #include <optional>
@@ -41,23 +42,23 @@ struct OtherRow {
   std::string_view way_out;
 };
 constexpr OtherRow kOtherFormats[] = {
-    {"circula-draft-1", "a draft that waits for signatures", "`circula sign FILE` shows it"},
-    {"circula-rules-1", "a plan for new rules that waits for signatures", "`circula sign FILE` shows it"},
-    {"circula-genesis-1", "the genesis of a chain", "give it with --genesis, beside the file to verify"},
-    {"circula-member-1", "what an organisation tells of itself before a founding",
-     "`circula genesis assemble` takes it"},
+    {"circula-draft-1", "a draft awaiting signatures", "view it with `circula sign {}`"},
+    {"circula-rules-1", "a rules upgrade plan awaiting signatures", "view it with `circula sign {}`"},
+    {"circula-genesis-1", "a genesis file", "pass it with --genesis, in addition to the file to verify"},
+    {"circula-member-1", "a founding member's profile", "pass it to `circula genesis assemble`"},
 };
 constexpr OtherRow kOtherBeginnings[] = {
-    {"circula/v1/chain\n", "an exported chain", "`circula audit FILE` executes it again"},
-    {"# Trust policy of ", "a trust policy", "give it with --policy, beside the file to verify"},
-    {"# as of log size ", "a trust policy", "give it with --policy, beside the file to verify"},
-    {"log ", "a trust policy", "give it with --policy, beside the file to verify"},
-    {"-----BEGIN ", "a key or a certificate", "keep it where it was"},
-    {"PK\x03\x04", "a ZIP archive or an office document", "unpack it; a table proves nothing itself"},
-    {"\x1F\x8B", "packed with gzip", "`gunzip` unpacks it"},
-    {"%PDF", "a PDF", "it proves nothing itself: ask for the proof file that belongs to it"},
-    {"\xFF\xFE", "text in UTF-16", "ask for the file as it was made, as an attachment that nobody opened"},
-    {"<", "a web page", "the download went wrong: ask for the file again"},
+    {"circula/v1/chain\n", "an exported chain", "audit it with `circula audit {}`"},
+    {"# Trust policy of ", "a trust policy", "pass it with --policy, in addition to the file to verify"},
+    {"# as of log size ", "a trust policy", "pass it with --policy, in addition to the file to verify"},
+    {"log ", "a trust policy", "pass it with --policy, in addition to the file to verify"},
+    {"-----BEGIN ", "a key or a certificate", "specify a proof file instead"},
+    {"PK\x03\x04", "a ZIP archive or an office document",
+     "extract the proof file, or ask the sender for one"},
+    {"\x1F\x8B", "a gzip archive", "decompress it with `gunzip`"},
+    {"%PDF", "a PDF file", "ask for the corresponding proof file"},
+    {"\xFF\xFE", "text in UTF-16", "ask for the original file as an unopened attachment"},
+    {"<", "a web page", "the download may have failed, so ask for the file again"},
 };
 
 std::string_view without_mark(std::string_view head) {
@@ -74,12 +75,12 @@ std::string_view format_named(std::string_view head) {
 
 ledger::Error other_file(const std::string& path, std::string_view name, std::string_view way_out) {
   std::string way(way_out);
-  if (const auto at = way.find("FILE"); at != std::string::npos) way.replace(at, 4, path);
-  return error(Code::E_PROOF, path + " is " + std::string(name) + ", and proves nothing here: " + way);
+  if (const auto at = way.find("{}"); at != std::string::npos) way.replace(at, 2, path);
+  return error(Code::E_PROOF, fmt::format("cannot verify {}, which is {}; {}", path, name, way));
 }
 
 constexpr std::string_view kAskForProof =
-    "ask for a receipt or a bundle, which `circula proof ID -o proof.json` writes";
+    "ask for a receipt or bundle created with `circula proof ID -o proof.json`";
 
 // A signed note with a tree's size in its second line.
 bool is_checkpoint(std::string_view head) {
@@ -100,31 +101,29 @@ ledger::Result<ProofRow> recognise(const std::string& path, std::string_view beg
     if (row.mark == format) return other_file(path, row.name, row.way_out);
   }
   if (head.starts_with(crypto::TlogProof::kFirstLine))
-    return ProofRow{{}, ProofKind::kLogProof, "a tlog-proof", crypto::TlogProof::kMaxBytes};
+    return ProofRow{{}, ProofKind::kLogProof, "a tlog-proof file", crypto::TlogProof::kMaxBytes};
   if (is_checkpoint(head)) return ProofRow{{}, ProofKind::kCheckpoint, "a checkpoint", crypto::kMaxNoteBytes};
   if (head.starts_with('<') && has_known_document_version(head))
     return ProofRow{{}, ProofKind::kDocument, "a document", kDocumentBytesMax};
   if (head.starts_with('<') && head.find("\"circula-document-") != std::string_view::npos)
-    return other_file(path, "a document of a form that this program does not know",
-                      "a later program may verify it");
+    return other_file(path, "a document of an unknown version", "try a newer version of circula");
   for (const OtherRow& row : kOtherBeginnings) {
     if (head.starts_with(row.mark)) return other_file(path, row.name, row.way_out);
   }
-  if (head.empty()) return error(Code::E_PROOF, path + " is empty: ask for it again");
+  if (head.empty()) return error(Code::E_PROOF, fmt::format("{} is empty; ask for a new copy", path));
   if (!format.empty())
-    return other_file(path, "of the format " + std::string(format) + ", which this program does not know",
-                      "a later program may verify it");
+    return other_file(path, fmt::format("in the unknown format {}", format),
+                      "try a newer version of circula");
   if (head.starts_with("{\"schema\":\"circula."))
-    return other_file(path, "what a command answered with --json", kAskForProof);
-  return other_file(path, "neither a receipt, nor a bundle, nor evidence", kAskForProof);
+    return other_file(path, "the --json output of a command", kAskForProof);
+  return other_file(path, "not a receipt, a bundle or evidence", kAskForProof);
 }
 
 ledger::Error too_large(const std::string& path, const ProofRow& row) {
   constexpr std::size_t kMiB = std::size_t{1024} * 1024;
   const std::string limit = row.bytes_max < kMiB ? std::to_string(row.bytes_max / 1024) + " KiB"
                                                  : std::to_string(row.bytes_max / kMiB) + " MiB";
-  return error(Code::E_PROOF, path + " begins like " + std::string(row.name) +
-                                  ", and is too large for one: " + "that has at most " + limit);
+  return error(Code::E_PROOF, fmt::format("{} is too large for {}; the limit is {}", path, row.name, limit));
 }
 
 }  // namespace
@@ -137,12 +136,13 @@ ledger::Result<GivenFile> read_given_file(const std::string& path) {
   // A directory opens, and cannot be read.
   if (text.empty() && !in.eof()) {
     auto why = read_text(path, kHeadBytes);
-    return why ? error(Code::E_FILE, path + " cannot be read") : why.error();
+    return why ? error(Code::E_FILE, fmt::format("cannot read {}", path)) : why.error();
   }
   auto row = recognise(path, text);
   if (!row) return row.error();
   if (const std::string proof = path.substr(0, path.rfind('.')); path == details_path(proof))
-    return other_file(path, "the names and times in " + proof, "`circula verify " + proof + "` reads both");
+    return other_file(path, fmt::format("the details file of {}", proof),
+                      fmt::format("`circula verify {}` reads both", proof));
   if (const auto bytes = file_bytes(path); bytes && *bytes > row->bytes_max) return too_large(path, *row);
   if (in) {
     auto rest = read_stream(in, path, row->bytes_max);

@@ -1,10 +1,13 @@
 #include "cli/read/held_rights.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
 
+#include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
+#include "cli/shell/language.h"
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "ledger/format/json_view.h"
@@ -63,7 +66,9 @@ Result<std::optional<Certificate>> certificate_of(NodeClient& client, Names& nam
     auto answer = proven_answer(client, subject, ledger::AskState{}, *policy);
     if (!answer) return answer.error();
     if (!answer->facts.value || !certificate.state.ParseFromString(answer->facts.value->fields))
-      return error(Code::E_PROOF, "the node names certificate " + certificate.number + ", and proves none");
+      return error(Code::E_PROOF,
+                   fmt::format("the node reports certificate {}, but its proof does not contain it",
+                               certificate.number));
     certificate.at = static_cast<ledger::Seconds>(answer->as_of_ms / 1000);
   } else {
     const auto fields = names.fields(subject);
@@ -93,11 +98,12 @@ Result<std::string> as_of_text(Names& names, const Arguments& arguments) {
   if (!arguments.has("as-of")) return std::string();
   const auto bound = as_of_option(arguments);
   if (!bound) return bound.error();
-  const std::string requested = (bound->and_at ? "" : "the end of ") + arguments.text("as-of");
+  const std::string date = date_text(arguments.text("as-of"));
+  const std::string requested = bound->and_at ? date : tr("the end of {}", date);
   const auto now = static_cast<ledger::Seconds>(names.time_ms() / 1000);
   if (const auto time = ledger::parse_time(bound->text); time && *time > now)
-    return "  as of " + ledger::format_time(now) + " (the ledger has not reached " + requested + ")";
-  return "  as of " + requested;
+    return tr("  as of {} (the ledger has not reached {})", date_text(ledger::format_time(now)), requested);
+  return tr("  as of {}", requested);
 }
 
 Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
@@ -107,8 +113,9 @@ Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
   if (!lines) return lines.error();
   // A node that named another one, or none, would hide that this one is revoked.
   if (!lines->empty() && (!certificate || certificate->number != lines->front().certificate))
-    return error(Code::E_PROOF, "the right was given by certificate " + lines->front().certificate +
-                                    ", and the node names " + (certificate ? certificate->number : "none"));
+    return error(Code::E_PROOF,
+                 fmt::format("the right was registered under certificate {}, but the node reports {}",
+                             lines->front().certificate, certificate ? certificate->number : "(none)"));
   boost::json::array entries;
   std::map<std::uint64_t, std::string> times;
   for (std::size_t at = 0; at < lines->size(); ++at) {
@@ -132,7 +139,7 @@ Result<HeldRight> held_right(Names& names, const boost::json::array& rows,
   right.text =
       title_text(
           *lines, [&times](std::uint64_t entry) { return times.at(entry); }, names_for_people(names)) +
-      (stands ? "  holders\n" : "  last holders\n") + holders_text(holders, names_for_people(names));
+      (stands ? tr("  Holders\n") : tr("  Last holders\n")) + holders_text(holders, names_for_people(names));
   return right;
 }
 

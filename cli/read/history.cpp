@@ -9,9 +9,12 @@
 #include "cli/client/subject_path.h"
 #include "cli/read/asked_events.h"
 #include "cli/read/documents/asked_document.h"
+#include "cli/read/fields_text.h"
 #include "cli/read/held_rights.h"
+#include "cli/read/reported_status.h"
+#include "cli/read/terms.h"
 #include "cli/read/title_restriction.h"
-#include "cli/records/record_words.h"
+#include "cli/shell/language.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
 
@@ -37,7 +40,8 @@ struct HistoryReader {
 };
 
 std::string standing_text(const std::optional<Certificate>& certificate, Names& names) {
-  return certificate ? certificate->text(names_for_people(names)) + "\n" : "No certificate has been given.\n";
+  return certificate ? certificate->text(names_for_people(names)) + "\n"
+                     : tr("No certificate has been issued.\n");
 }
 
 Result<void> answer_right(const HistoryReader& reader, const std::string& path, const AskedEvents& events) {
@@ -55,9 +59,8 @@ Result<void> answer_right(const HistoryReader& reader, const std::string& path, 
   answer.insert(right->json.begin(), right->json.end());
   const std::string object = path.substr(path.find('/') + 1, path.rfind('/') - path.find('/') - 1);
   reader.shell.answer("title", answer,
-                      "The right " + std::string(right_text(path.back())) + " " +
-                          names_for_people(reader.names)(object) + *as_of + "\n" +
-                          standing_text(*certificate, reader.names) + right->text + events.proof);
+                      as_sentence(right_text(path.back(), names_for_people(reader.names)(object))) + *as_of +
+                          "\n" + standing_text(*certificate, reader.names) + right->text + events.proof);
   return {};
 }
 
@@ -80,7 +83,7 @@ Result<void> add_rights(const HistoryReader& reader, const std::string& path, co
     if (!right) return right.error();
     right->json["right"] = std::string(1, letter);
     rights.push_back(std::move(right->json));
-    text += "The right " + std::string(right_text(letter)) + " it (" + letter + ")\n" + right->text;
+    text += right_heading(letter) + "\n" + right->text;
   }
   answer["rights"] = std::move(rights);
   return {};
@@ -99,19 +102,20 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
   for (boost::json::value& item : events.rows) {
     if (!item.is_object()) continue;
     boost::json::object& row = item.get_object();
+    std::string name = text_at(row, "name");
     // What an event says is read here, out of the bytes that are proven.
     if (const auto effect = crypto::from_base64url(text_at(row, "bytes"))) {
       const boost::json::object view =
           ledger::effect_view(*effect, {.with_defaults = false, .kinds = {}, .kind_of = &kind_of});
+      name = effect_term(view);
       row["name"] = text_at(view, "name");
       row["fields"] = object_at(view, "fields");
     }
-    text += "entry " + text_at(row, "index") + "  " + text_at(row, "time") + "  " + text_at(row, "name") +
-            "\n" +
-            text_view(object_at(row, "fields"), reader.shell.terminal().width(), 2,
-                      field_words(currency_named(row, currency), names_for_people(reader.names)));
+    text += tr("entry {}", text_at(row, "index")) + "  " + text_at(row, "time") + "  " + name + "\n" +
+            fields_text(object_at(row, "fields"), reader.shell.terminal().width(), 2,
+                        currency_named(row, currency), names_for_people(reader.names));
     if (text_at(row, "name") == "deposit corrected" && text_at(object_at(row, "fields"), "oid").empty())
-      text += "  the money never came\n";
+      text += tr("  The deposit was reversed: the bank never received the funds.\n");
   }
   boost::json::object answer{
       {"subject", path}, {"count", events.rows.size()}, {"proven_by", events.proven_by}};
@@ -119,7 +123,7 @@ Result<void> answer_events(const HistoryReader& reader, const std::string& path,
       !reader.arguments.has("to")) {
     if (auto added = add_rights(reader, path, events, answer, text); !added) return added.error();
     if (!reader.arguments.has("as-of"))
-      text += title_rows(reader.names, path.substr(path.find('/') + 1), reader.shell.terminal().width());
+      text += reported_title(reader.names, path.substr(path.find('/') + 1), reader.shell.terminal().width());
     const auto restriction = add_restriction(reader.client, reader.names, path, answer);
     if (!restriction) return restriction.error();
     text += *restriction;

@@ -14,7 +14,7 @@ Result<ledger::Genesis> known_genesis(Shell& shell, const Arguments& arguments) 
     if (!home->settings.genesis.empty()) path = home->resolve(home->settings.genesis);
   }
   if (path.empty())
-    return error(Code::E_USAGE, "members are checked against genesis: name it with --genesis FILE");
+    return error(Code::E_USAGE, "verifying membership requires the genesis; specify --genesis FILE");
   auto text = read_text(path);
   if (!text) return text.error();
   auto file = ledger::read_genesis_file(*text);

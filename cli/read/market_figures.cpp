@@ -4,7 +4,10 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "cli/read/terms.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/signing.h"
 #include "ledger/values/object_id.h"
@@ -180,11 +183,57 @@ boost::json::object counts_json(const std::map<std::string, std::uint64_t>& coun
   return object;
 }
 
+std::string list_or_none(const std::vector<std::string>& items) {
+  return items.empty() ? term_text("none") : enumerated(items);
+}
+
 std::string amounts_text(const std::map<std::string, std::int64_t>& amounts) {
-  std::string text;
-  for (const auto& [currency, minor] : amounts)
-    text += (text.empty() ? "" : ", ") + amount_text(minor, currency);
-  return text.empty() ? "nothing" : text;
+  std::vector<std::string> items;
+  items.reserve(amounts.size());
+  for (const auto& [currency, minor] : amounts) items.push_back(amount_text(minor, currency));
+  return list_or_none(items);
+}
+
+std::string market_section(const std::string& heading, std::vector<std::vector<std::string>> rows) {
+  right_align_column(rows, 1);
+  return "\n" + heading + "\n" + (rows.empty() ? "  " + term_text("none") + "\n" : aligned_rows(rows));
+}
+
+template <class Label>
+std::string counts_section(const std::string& heading, const std::map<std::string, std::uint64_t>& counts,
+                           const Label& label) {
+  std::vector<std::vector<std::string>> rows;
+  rows.reserve(counts.size());
+  for (const auto& [name, count] : counts) rows.push_back({label(name), std::to_string(count)});
+  return market_section(heading, std::move(rows));
+}
+
+std::string registrations_section(const MarketFigures& figures) {
+  std::uint64_t certified = 0, dormant = 0;
+  std::vector<std::string> idle;
+  for (const auto& [province, assets] : figures.provinces) {
+    certified += assets.certified;
+    dormant += assets.dormant;
+    if (assets.dormant == assets.certified) idle.push_back(province);
+  }
+  return market_section(tr("Registrations"), {{tr("Products"), std::to_string(figures.products)},
+                                              {tr("Certified assets"), std::to_string(certified)},
+                                              {tr("  of which dormant"), std::to_string(dormant)}}) +
+         (idle.empty() ? "" : tr("  Provinces with only dormant assets: {}\n", enumerated(idle)));
+}
+
+std::string venue_section(Names& names, const std::string& venue, const VenueFigures& sums) {
+  const auto slash = venue.find('/');
+  const auto amount = [&](std::int64_t minor) { return amount_text(minor, venue.substr(slash + 1)); };
+  return market_section(tr("Funds at {}", names.display(venue.substr(0, slash))),
+                        {{tr("Available funds"), amount(sums.available_minor)},
+                         {tr("Holds"), amount(sums.held_minor)},
+                         {tr("Payouts in transit"), amount(sums.transit_minor)},
+                         {tr("Guarantee fund"), amount(sums.fund_minor)},
+                         {tr("Suspense"), amount(sums.suspense_minor)},
+                         {tr("Total"), amount(sums.claimed_minor())},
+                         {tr("Settlement bank balance"), amount(sums.bank_minor),
+                          sums.bank_minor == sums.claimed_minor() ? "" : tr("DOES NOT ADD UP")}});
 }
 
 }  // namespace
@@ -200,7 +249,7 @@ Result<MarketFigures> market_figures(NodeClient& client) {
     figures->height = *after;
     if (*before == *after) return figures;
   }
-  return error(Code::E_UNAVAILABLE, "the ledger goes on too fast for figures of one height: ask again");
+  return error(Code::E_UNAVAILABLE, "the ledger changed while the figures were being collected; try again");
 }
 
 boost::json::object market_json(Names& names, const MarketFigures& figures) {
@@ -235,38 +284,22 @@ boost::json::object market_json(Names& names, const MarketFigures& figures) {
 }
 
 std::string market_text(Names& names, const MarketFigures& figures) {
-  std::string text = "The market at height " + std::to_string(figures.height) + "\n  institutions ";
-  for (const auto& [kind, count] : figures.institutions) text += " " + kind + " " + std::to_string(count);
-  text += "\n  products      " + std::to_string(figures.products) + " registered; listed:";
-  for (const auto& [exchange, count] : figures.listed)
-    text += " " + names.display(exchange) + " " + std::to_string(count);
-  if (figures.listed.empty()) text += " none";
-  std::uint64_t certified = 0, dormant = 0;
-  std::string asleep;
-  for (const auto& [province, assets] : figures.provinces) {
-    certified += assets.certified;
-    dormant += assets.dormant;
-    if (assets.dormant == assets.certified) asleep += " " + province;
-  }
-  text += "\n  data          " + std::to_string(certified) + " assets certified, " + std::to_string(dormant) +
-          " of them dormant" + (asleep.empty() ? "" : "; provinces that use none of theirs:" + asleep);
-  text += "\n  contracts    ";
-  for (const auto& [status, count] : figures.contracts) text += " " + status + " " + std::to_string(count);
-  if (figures.contracts.empty()) text += " none";
-  text += "\n  trades        " + std::to_string(figures.trades) +
-          " settled: " + amounts_text(figures.settled_minor) +
-          "; given back: " + amounts_text(figures.refunded_minor) + "\n";
+  const auto term = [](const std::string& name) { return as_sentence(term_text(name)); };
+  std::string text = tr("Market summary at block {}\n", figures.height);
+  text += counts_section(tr("Members by role"), figures.institutions, term);
+  text += registrations_section(figures);
+  text += counts_section(tr("Listings by exchange"), figures.listed,
+                         [&names](const std::string& oid) { return names.display(oid); });
+  text += counts_section(tr("Contracts"), figures.contracts, term);
+  text += market_section(tr("Trades"), {{tr("Number of sales"), std::to_string(figures.trades)},
+                                        {tr("Gross sales"), amounts_text(figures.settled_minor)},
+                                        {tr("Amount refunded"), amounts_text(figures.refunded_minor)}});
+  std::vector<std::vector<std::string>> income;
+  income.reserve(figures.income_minor.size());
   for (const auto& [kind, amounts] : figures.income_minor)
-    text += "  income        " + kind + ": " + amounts_text(amounts) + "\n";
-  for (const auto& [venue, sums] : figures.venues) {
-    const std::string currency = venue.substr(venue.find('/') + 1);
-    const auto amount = [&](std::int64_t minor) { return amount_text(minor, currency); };
-    text += "  " + names.display(venue.substr(0, venue.find('/'))) + "  bank " + amount(sums.bank_minor) +
-            " = available " + amount(sums.available_minor) + " + held " + amount(sums.held_minor) +
-            " + in transit " + amount(sums.transit_minor) + " + guarantee fund " + amount(sums.fund_minor) +
-            " + suspense " + amount(sums.suspense_minor) +
-            (sums.bank_minor == sums.claimed_minor() ? "" : "  DOES NOT ADD UP") + "\n";
-  }
+    income.push_back({term(kind), amounts_text(amounts)});
+  text += market_section(tr("Income by role"), std::move(income));
+  for (const auto& [venue, sums] : figures.venues) text += venue_section(names, venue, sums);
   return text;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/read/node_chain.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/checkpoint.h"
@@ -34,7 +35,9 @@ Result<NodeChain> NodeChain::open(NodeClient& client) {
   const auto note = crypto::Note::parse(chain.final_note_);
   const auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
-  if (!checkpoint) return error(Code::E_UNAVAILABLE, "the node's checkpoint: " + checkpoint.error().detail);
+  if (!checkpoint)
+    return error(Code::E_UNAVAILABLE,
+                 fmt::format("the node's checkpoint is invalid: {}", checkpoint.error().detail));
   auto last = height_at_log_size(client, checkpoint->size);
   if (!last) return last.error();
   chain.last_ = *last;

@@ -5,11 +5,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/client/node_client.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
 #include "crypto/encoding.h"
@@ -69,10 +71,10 @@ Result<std::string> name_to_register(NodeClient& client, const Home& home,
 Result<void> register_key(Shell& shell, const Home& home, const std::string& name, const std::string& url) {
   const std::string officer[] = {"officer"};
   if (auto found = key_for(home, officer); !found) return found.error();
-  auto agreed = shell.terminal().confirm_typed(
-      "This home has no active audit (read-only) key. One will be created in " + home.path("keys") +
-          " and registered with an officer key.\n",
-      "Go on?");
+  auto agreed = shell.terminal().confirm_typed(tr("This home has no active audit (read-only) key. One will "
+                                                  "be created in {} and registered with an officer key.\n",
+                                                  home.path("keys")),
+                                               tr("Continue?"));
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("no key was registered");
   if (auto made = make_key_once(shell, home, name, kUsage, false); !made) return made.error();
@@ -80,8 +82,8 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
       run_command({"submit", "key", "add", name, "--home", home.directory, "--url", url, "--json"});
   if (registered) return {};
   return error(registered.error().code,
-               "the key \"" + name + "\" is made, but not registered. Do that with `" +
-                   shell.next_command({"submit", "key", "add", name}) + "`; " + registered.error().detail);
+               fmt::format("the key \"{}\" was created but not registered (register it with `{}`): {}", name,
+                           shell.next_command({"submit", "key", "add", name}), registered.error().detail));
 }
 
 Result<std::string> sign_in_link(Shell& shell) {
@@ -108,7 +110,8 @@ Result<std::string> sign_in_link(Shell& shell) {
   keys = audit_keys(*home);
   if (!keys) return keys.error();
   const auto key = std::ranges::find(*keys, *name, &StoredKey::name);
-  if (key == keys->end()) return error(Code::E_KEY_FILE, "no key \"" + *name + "\" in " + home->path("keys"));
+  if (key == keys->end())
+    return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", *name, home->path("keys")));
   return link_of(shell, *client, address->origin(), *key);
 }
 
@@ -144,7 +147,8 @@ Result<void> open_in_browser(std::string file) {
   posix_spawn_file_actions_destroy(&streams);
   posix_spawnattr_destroy(&attributes);
   if (failed == 0) return {};
-  return error(Code::E_FILE, "xdg-open, which starts a browser, is not installed: open the link yourself");
+  return error(Code::E_FILE,
+               "cannot start a browser because xdg-open is not installed; open the link manually");
 }
 
 }  // namespace

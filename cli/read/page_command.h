@@ -8,7 +8,7 @@
 
 namespace circula::cli {
 
-inline constexpr Option kPageOptions[] = {{"--open", "", "Also open it in the browser", Take::kFlag}};
+inline constexpr Option kPageOptions[] = {{"--open", "", "Open the link in a browser", Take::kFlag}};
 
 // With the audit key of the home; the first time one is made, and registered with the home's officer key.
 [[nodiscard]] Result<int> page(Shell& shell, const Arguments& arguments);

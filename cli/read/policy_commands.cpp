@@ -1,4 +1,5 @@
 // policy renew: the trust policy after the voters have changed, without trusting a node.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -6,6 +7,7 @@
 #include "cli/read/known_genesis.h"
 #include "cli/read/policy_of_then.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "ledger/proof/trust_policy.h"
@@ -44,9 +46,9 @@ Result<void> replace_policy(const std::string& path, const ledger::Genesis& gene
       proven.voters, [&](const auto& voters) { return rules_of(genesis, voters) == rules; });
   if (!leads_here || log_size_of(*there) > proven.log_size)
     return error(Code::E_PROOF,
-                 path +
-                     " is none of the policies that lead to what the node proves: it is behind, or "
-                     "somebody wrote the policy by hand. Ask another node, or write elsewhere with -o");
+                 fmt::format("{} does not match the voter history that the node proves: the node is behind, "
+                             "or the policy was edited. Try another node, or write to another file with -o",
+                             path));
   if (rules != rules_of(genesis, proven.voters.back())) {
     const std::string kept = kept_policy_path(path, proven.log_size);
     if (auto written = write_text_once(kept, *there); !written) return written.error();
@@ -79,13 +81,13 @@ Result<int> renew(Shell& shell, const Arguments& arguments) {
   for (const ledger::proto::Member& member : now.members()) {
     if (!ledger::votes(member)) continue;
     voters.push_back(boost::json::object{{"node", member.node_id()}, {"oid", member.oid()}});
-    text += "  node " + std::to_string(member.node_id()) + "  " + member.oid() + "\n";
+    text += tr("  node {}", member.node_id()) + "  " + member.oid() + "\n";
   }
-  text +=
-      "these vote, proven from genesis to a final log of " + std::to_string(proven->log_size) + " entries\n";
+  text += tr("These voters are proven from genesis up to a final log of {} entries.\n", proven->log_size);
   for (const std::uint64_t height : proven->in_need)
-    text += shell.terminal().attention() + " at block " + std::to_string(height) +
-            " a majority handed over, for want of a quorum\n";
+    text += tr(
+        "{} The voter change at block {} was signed by a majority only, because no quorum was available.\n",
+        shell.terminal().attention(), height);
   shell.answer(
       "policy",
       {{"policy", *path}, {"log_size", std::to_string(proven->log_size)}, {"voters", std::move(voters)}},
@@ -94,16 +96,16 @@ Result<int> renew(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kRenewOptions[] = {
-    {"--genesis", "FILE", "genesis.json (default: the context's)"},
-    {"--recovery", "FILE", "After a recovery: what was accepted at the nodes", Take::kList},
-    {"-o,--output", "FILE", "Where to (default: the policy in use)"},
+    {"--genesis", "FILE", "Use this genesis (default: the context's)"},
+    {"--recovery", "FILE", "Trust this recovery file, which the node operators accepted", Take::kList},
+    {"-o,--output", "FILE", "Write the policy to FILE (default: the policy in use)"},
 };
 
 const Command kPolicyCommands[] = {
-    {"policy renew", "The trust policy of now, when the voters have changed", kRenewOptions, &renew,
+    {"policy renew", "Update the trust policy after a membership change", kRenewOptions, &renew,
      "--ctx regulator",
-     "A node proves from genesis who votes, so that it need not be trusted. The policy of before is kept\n"
-     "beside the new one, as FILE.until-SIZE: for files that earlier voters signed."},
+     "The node proves every voter change since genesis, so you need not trust it. The previous policy is "
+     "kept as FILE.until-SIZE, to verify files signed by earlier voters."},
 };
 
 }  // namespace

@@ -4,10 +4,14 @@
 #include <boost/json.hpp>
 #include <cctype>
 
+#include "cli/client/date_text.h"
 #include "cli/client/node_client.h"
 #include "cli/read/dated_proof.h"
+#include "cli/read/fields_text.h"
+#include "cli/read/sheet_text.h"
 #include "cli/read/statement_csv.h"
-#include "cli/read/statement_sheet.h"
+#include "cli/read/terms.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/message_view.h"
@@ -35,23 +39,16 @@ std::string currency_of(const json::object& body, const ledger::Receipt& receipt
   return currency;
 }
 
-// With a capital letter.
-std::string as_sentence(std::string text) {
-  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
-  return text;
-}
-
 std::string owner_text(const std::string& key, const ProofDetails& details) {
   const std::string owner = details.names.owner_of(ledger::PublicKey::from(crypto::as_bytes(key)));
   if (!owner.empty()) return details.names.described(owner);
-  return "the owner of key " + crypto::to_hex(crypto::as_bytes(key));
+  return tr("the owner of key {}", crypto::to_hex(crypto::as_bytes(key)));
 }
 
 std::string signers_text(const ledger::proto::Record& record, const ProofDetails& details) {
-  std::string text = owner_text(record.author(), details);
-  for (int at = 0; at < record.signers_size(); ++at)
-    text += (at + 1 == record.signers_size() ? " and " : ", ") + owner_text(record.signers(at), details);
-  return text;
+  std::vector<std::string> signers{owner_text(record.author(), details)};
+  for (const std::string& key : record.signers()) signers.push_back(owner_text(key, details));
+  return enumerated(signers);
 }
 
 // The latest time in the cosignatures: then it was final, by the clocks of the voters.
@@ -68,23 +65,23 @@ struct Said {
 };
 Said said_in(const json::object& fields) {
   if (fields.size() == 1 && fields.begin()->value().is_object())
-    return {" " + std::string(fields.begin()->key()), &fields.begin()->value().get_object()};
+    return {" " + term_text(fields.begin()->key(), "fields"), &fields.begin()->value().get_object()};
   return {{}, &fields};
 }
 
 std::string outcome_text(const ledger::Receipt& receipt, const ledger::RecordEntry& entry) {
   const auto code = ledger::code_from_number(entry.outcome);
-  if (code == ledger::Code::E_OK) return "The ledger accepted it";
-  return "The ledger REFUSED it, " + receipt.outcome_name + ": " +
-         (code ? std::string(ledger::outcome_row(*code).english) : std::string("unknown"));
+  if (code == ledger::Code::E_OK) return tr("The ledger accepted the record.\n");
+  return tr("The ledger REJECTED the record with {}: {}.\n", receipt.outcome_name,
+            code ? outcome_title(ledger::outcome_row(*code), output_language()) : term_text("unknown"));
 }
 
 // The effect's name and fields, out of its bytes.
 std::string effect_text(const json::object& effect, const std::string& currency, const NameOf& name_of,
                         std::size_t width) {
   const json::object& fields = object_at(effect, "fields");
-  return lower_words(text_at(effect, "name")) + "\n" +
-         (fields.empty() ? "" : text_view(fields, width, 4, field_words(currency, name_of)));
+  return lower_words(effect_term(effect)) + "\n" +
+         (fields.empty() ? "" : fields_text(fields, width, 4, currency, name_of));
 }
 
 json::array shares_json(const ledger::HolderShares& shares, const ProofDetails& details) {
@@ -118,14 +115,15 @@ std::string moment_of(const ledger::Bundle& bundle) {
 // An older proof would hide that the certificate was revoked since.
 std::string standing_text(const Certificate* certificate, const ledger::Bundle& bundle,
                           const NameOf& name_of) {
-  if (certificate == nullptr) return "Whether the certificate still stands is not proven here.\n";
+  if (certificate == nullptr) return tr("This file does not prove that the certificate is still in force.\n");
   if (cutoff_of(bundle).is_dated())
-    return "Status at " + ledger::format_time(certificate->at) + ": " + certificate->text(name_of) + "\n";
+    return tr("Status at {}: {}\n", date_text(ledger::format_time(certificate->at)),
+              certificate->text(name_of));
   const auto block_s = static_cast<ledger::Seconds>(bundle.block.entry.time_ms / 1000);
-  return certificate->text(name_of) +
-         (certificate->is_in_force() && certificate->at < block_s
-              ? " That is proven for " + ledger::format_time(certificate->at) + ", and not for later.\n"
-              : "\n");
+  return certificate->text(name_of) + (certificate->is_in_force() && certificate->at < block_s
+                                           ? tr("\nThis status is proven only as of {}.\n",
+                                                date_text(ledger::format_time(certificate->at)))
+                                           : "\n");
 }
 
 // Whether the right still stands, and who holds how much.
@@ -134,7 +132,7 @@ void add_holders(const ledger::BundleVerdict& verdict, const ProofDetails& detai
   const NameOf name_of = details.names.name_of();
   const Certificate* certificate = details.certificate_of(object_in(verdict.bundle->subject));
   const bool has_ended = certificate != nullptr && has_ended_by(*certificate, cutoff_of(*verdict.bundle));
-  content.text += (has_ended ? "Last holders\n" : "Holders\n") + holders_text(holders, name_of) +
+  content.text += (has_ended ? tr("Last holders\n") : tr("Holders\n")) + holders_text(holders, name_of) +
                   standing_text(certificate, *verdict.bundle, name_of);
   if (certificate != nullptr) content.json["certificate"] = certificate->json();
   content.json["holders"] = shares_json(holders, details);
@@ -195,7 +193,7 @@ void add_events(const ledger::BundleVerdict& verdict, const ProofDetails& detail
   for (const ledger::HistoryRow& row : verdict.facts->answer) {
     json::object event = ledger::effect_view(row.effect);
     const std::string time = details.time_of(row.log_index);
-    content.text += "  entry " + std::to_string(row.log_index) + "  " + (time.empty() ? time : time + "  ") +
+    content.text += tr("  entry {}", row.log_index) + "  " + (time.empty() ? time : time + "  ") +
                     effect_text(event, currency_named(event, currency), name_of, width);
     event["entry"] = std::to_string(row.log_index);
     if (!time.empty()) event["time"] = time;
@@ -217,16 +215,16 @@ void add_right(const ledger::BundleVerdict& verdict, const ProofDetails& details
   }
   if (proven && proven->holders) return add_holders(verdict, details, *proven->holders, content);
   content.text +=
-      "This file does not prove the holders at that time: it omits the earlier changes.\n"
-      "For a dated extract, run `circula history ID --as-of DATE -o FILE.html`.\n";
+      tr("This file does not prove the holders at that time: it omits the earlier changes.\nFor a dated "
+         "extract, run `circula history ID --as-of DATE -o FILE.html`.\n");
 }
 
 void add_state(const ledger::BundleVerdict& verdict, const ProofDetails& details, std::size_t width,
                ProvenContent& content) {
   const ledger::SubjectKey& subject = verdict.bundle->subject;
   json::object fields = ledger::state_view(subject, crypto::as_bytes(verdict.facts->value->fields));
-  content.text += text_view(
-      fields, width, 2, field_words(currency_named(fields, currency_in(subject)), details.names.name_of()));
+  content.text +=
+      fields_text(fields, width, 2, currency_named(fields, currency_in(subject)), details.names.name_of());
   content.json["fields"] = std::move(fields);
   // "certified" says what the registrar decided, not that the certificate still stands.
   if (const Certificate* certificate = details.certificate_of(object_in(subject))) {
@@ -284,11 +282,12 @@ ProvenContent proven_content(const ledger::ReceiptVerdict& verdict, const ProofD
   const std::string final_at =
       ledger::format_time(static_cast<ledger::Seconds>(final_at_s(*verdict.checkpoint)));
   ProvenContent content;
-  content.text = as_sentence(signers_text(record, details)) + " signed at " + signed_at +
-                 ", by their own clock:\n" + lower_words(text_at(body, "name")) + said.operation + "\n" +
-                 text_view(*said.fields, width, 2, field_words(currency, name_of)) +
-                 outcome_text(receipt, *verdict.entry) + ". It was final at " + final_at +
-                 ", by the clocks of the voters who signed.\n";
+  content.text = tr("{} signed at {} (signer's clock):\n", as_sentence(signers_text(record, details)),
+                    date_text(signed_at)) +
+                 lower_words(term_text(text_at(body, "name"), "records")) + said.operation + "\n" +
+                 fields_text(*said.fields, width, 2, currency, name_of) +
+                 outcome_text(receipt, *verdict.entry) +
+                 tr("It was final by {} (cosigning voters' clocks).\n", date_text(final_at));
   json::array changes;
   std::size_t withheld = 0;
   std::string changed;
@@ -299,16 +298,15 @@ ProvenContent proven_content(const ledger::ReceiptVerdict& verdict, const ProofD
     }
     json::object view = ledger::effect_view(effect.effect);
     if (!is_bookkeeping(effect.subject))
-      changed +=
-          "  " + subject_text(effect.subject, name_of) + ": " + effect_text(view, currency, name_of, width);
+      changed += "  " + with_label(as_sentence(subject_text(effect.subject, name_of)),
+                                   effect_text(view, currency, name_of, width));
     view["subject"] = effect.subject;
     changes.push_back(std::move(view));
   }
-  if (!changed.empty()) content.text += "It changed\n" + changed;
+  if (!changed.empty()) content.text += tr("Effects\n") + changed;
   // Of a refused record no more is withheld than that its id is spent.
   if (withheld > 0 && receipt.outcome == 0)
-    content.text += "  and " + std::to_string(withheld) + (withheld == 1 ? " subject" : " subjects") +
-                    " that the reader of this file may not see\n";
+    content.text += tr("  Confidential effects withheld from this file: {}\n", withheld);
   content.json = {
       {"record", id},
       {"name", text_at(body, "name")},
@@ -328,14 +326,15 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
   content.json["subject"] = bundle.subject;
   const std::string about = subject_text(bundle.subject, details.names.name_of());
   const Cutoff cutoff = cutoff_of(bundle);
-  const std::string as_of = cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : moment_of(bundle);
+  const std::string as_of = date_text(cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : moment_of(bundle));
   content.json["as_of"] = moment_of(bundle);
   if (!bundle.value) {
-    content.text = as_sentence(about) + ": there is none as of " + as_of + ".\n";
+    content.text = tr("{}: not on the ledger as of {}.\n", as_sentence(about), as_of);
     return with_rows(std::move(content));
   }
-  content.text = as_sentence(about) + ", as of " + as_of + "\n";
-  if (cutoff.unreached) content.text += "The requested date is later than this proof and is not proven.\n";
+  content.text = tr("{}, as of {}\n", as_sentence(about), as_of);
+  if (cutoff.unreached)
+    content.text += tr("The requested date is later than this proof and is not proven.\n");
   if (verdict.facts->value->kind == SubjectKind::kRight) {
     add_right(verdict, details, width, content);
     return with_rows(std::move(content));
@@ -347,7 +346,7 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
   if (auto sheet = sheet_of(bundle, *verdict.facts); sheet && *sheet) {
     add_sheet(std::move(**sheet), verdict.facts->settled, details, width, content);
     if (!verdict.facts->settled)
-      content.text += "The period was not over: this is how it stood at " + as_of + ".\n";
+      content.text += tr("The period had not ended; these figures are as of {}.\n", as_of);
     content.json["period_is_over"] = verdict.facts->settled;
     return content;
   }

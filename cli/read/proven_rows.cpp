@@ -1,5 +1,6 @@
 #include "cli/read/proven_rows.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <limits>
@@ -52,7 +53,7 @@ Result<void> fetch(NodeClient& client, const std::string& path, const MaybePerio
   };
   const auto before = std::span(fetched.rows).first(fetched.rows.size() - fetched.inside);
   if (!std::ranges::all_of(fetched.in_period(), lies_inside) || std::ranges::any_of(before, lies_inside))
-    return error(Code::E_PROOF, "the node showed lines of another time than the period's");
+    return error(Code::E_PROOF, "the node returned lines from outside the period");
   return {};
 }
 
@@ -68,11 +69,12 @@ Result<void> compare(const ledger::BundleFacts& facts, const ProvenRows& shown) 
   const bool has_before = shown.rows.size() > shown.inside;
   const bool same_opening =
       has_before == facts.before.has_value() && (!has_before || same_leaf(*facts.before, shown.rows.front()));
-  if (!same_opening) return error(Code::E_PROOF, "the node showed another opening than it proved");
+  if (!same_opening) return error(Code::E_PROOF, "the node's opening balance does not match its proof");
   for (std::size_t at = 0; at < std::max(proven.size(), inside.size()); ++at) {
     if (at < proven.size() && at < inside.size() && same_leaf(proven[at], inside[at])) continue;
-    return error(Code::E_PROOF, "the node showed other lines than it proved, from the " +
-                                    std::to_string(at + 1) + "th entry of the period on");
+    return error(
+        Code::E_PROOF,
+        fmt::format("the node's lines do not match its proof, starting at entry {} of the period", at + 1));
   }
   return {};
 }
@@ -106,7 +108,7 @@ Result<ProvenRows> one_part(NodeClient& client, const ledger::SubjectKey& subjec
   }
   if (!fetched) {
     if (fetched.error().code != Code::E_NOT_FOUND) return fetched.error();
-    if (facts) return error(Code::E_PROOF, "the node showed no account and proved that there is one");
+    if (facts) return error(Code::E_PROOF, "the node reported no account, but its proof contains one");
     return part;
   }
   part.is_there = true;
@@ -122,7 +124,8 @@ Result<void> append_part(ProvenRows& rows, ProvenRows next) {
   const bool goes_on = known == 0 ? rows.rows.empty()
                                   : !rows.rows.empty() && rows.rows.back().seq == next.rows.front().seq &&
                                         rows.rows.back().effect == next.rows.front().effect;
-  if (!goes_on) return error(Code::E_PROOF, "the proofs of two parts of the period do not fit each other");
+  if (!goes_on)
+    return error(Code::E_PROOF, "the proofs of two consecutive parts of the period are inconsistent");
   rows.rows.insert(rows.rows.end(),
                    std::make_move_iterator(next.rows.begin() + static_cast<std::ptrdiff_t>(known)),
                    std::make_move_iterator(next.rows.end()));

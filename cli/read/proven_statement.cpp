@@ -1,10 +1,13 @@
 #include "cli/read/proven_statement.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/proven_answer.h"
 #include "cli/read/account_lines.h"
 #include "cli/read/income_lines.h"
+#include "cli/read/sheet_text.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli {
 namespace {
@@ -27,7 +30,7 @@ bool ProvenStatement::is_over() const {
 }
 
 std::string ProvenStatement::proven_by() const {
-  return proven.by + (proven.by.empty() || is_over() ? "" : ", before the period is over");
+  return proven.by.empty() || is_over() ? proven.by : fmt::format("{}, before the period is over", proven.by);
 }
 
 Result<ProvenStatement> proven_statement(NodeClient& client, const ledger::SubjectKey& subject,
@@ -75,8 +78,8 @@ Result<boost::json::object> statement_json(const ProvenStatement& statement,
 std::string statement_text(const ProvenStatement& statement, const NameOf& name_of, std::size_t width) {
   const std::string proof = proof_text(statement.proven_by());
   if (statement.proven.is_there) return sheet_text(statement.sheet, name_of, width) + "\n" + proof;
-  return sheet_title(statement.sheet, name_of) + ": there never was any in " + statement.sheet.currency +
-         "\n" + proof;
+  return tr("{}: no transactions in {}\n", sheet_title(statement.sheet, name_of), statement.sheet.currency) +
+         proof;
 }
 
 }  // namespace circula::cli

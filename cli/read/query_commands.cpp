@@ -1,4 +1,5 @@
 // page, show, find, proof, statement, market: reading the ledger through a node.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -6,20 +7,22 @@
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/read/documents/asked_document.h"
+#include "cli/read/fields_text.h"
 #include "cli/read/find_command.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/history.h"
 #include "cli/read/market_figures.h"
 #include "cli/read/page_command.h"
 #include "cli/read/proof_details.h"
+#include "cli/read/reported_status.h"
 #include "cli/read/statement_command.h"
 #include "cli/read/title_restriction.h"
 #include "cli/records/payout_freeze.h"
 #include "cli/records/record_words.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
-#include "cli/shell/text_view.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/proof/receipt.h"
@@ -65,23 +68,23 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (!object) return object.error();
   boost::json::object shown = *object;
   for (const char* raw : {"value", "bytes", "entry"}) shown.erase(raw);
-  std::string text = text_view(shown, shell.terminal().width(), 0,
-                               field_words(currency_named(shown), names_for_people(names)));
+  std::string text =
+      fields_text(shown, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
   if (certificate) {
     text += certificate->text(names_for_people(names)) + "\n";
     (*object)["certificate"] = certificate->json();
   }
   const std::string whole = text_at(*object, "id");
   if (whole.starts_with("as-") || whole.starts_with("pd-"))
-    text += title_rows(names, whole.substr(0, whole.find('/')), shell.terminal().width());
-  if (text_at(*object, "kind") == "org") text += frozen_rows(names, whole, shell.terminal().width());
+    text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
+  if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   const auto restriction = add_restriction(reading->client, names, text_at(*object, "subject"), *object);
   if (!restriction) return restriction.error();
   text += *restriction;
   if (text_at(*object, "kind") == "payout") {
     const std::string warning = payout_freeze_warning({object_at(*object, "fields"), telling_of(names)});
     if (!warning.empty())
-      text += sentence_rows("Warning: " + warning + ".", {0, 2, shell.terminal().width()}) + "\n";
+      text += sentence_rows(tr("Warning: {}.", warning), {0, 2, shell.terminal().width()}) + "\n";
   }
   shell.answer("object", *object, text);
   return 0;
@@ -96,7 +99,8 @@ Result<void> check_receipt(const std::string& receipt, const crypto::Policy& pol
       crypto::sha256(ledger::envelope_signing_bytes(verdict.receipt->chain_id, std::vector{record}));
   if (crypto::to_hex(record.view()).starts_with(id) || crypto::to_hex(envelope.view()).starts_with(id))
     return {};
-  return error(Code::E_PROOF, "it is the receipt of another record, " + crypto::to_hex(record.view()));
+  return error(Code::E_PROOF, fmt::format("the node returned the receipt of a different record, {}",
+                                          crypto::to_hex(record.view())));
 }
 
 struct Fetched {
@@ -139,8 +143,8 @@ Result<int> proof(Shell& shell, const Arguments& arguments) {
   } else {
     if (auto written = write_proof(reading->client, file, fetched->text); !written) return written.error();
     shell.answer("proof", {{"file", file}, {"details", details_path(file)}},
-                 file + "\n" + details_path(file) + "  names and times in it, each with a proof\n" +
-                     "  check both without any node: " + shell.next_command({"verify", file}) + "\n");
+                 file + "\n" + details_path(file) + tr("  (proofs of the names and times)\n") +
+                     tr("  Verify both offline: {}\n", shell.next_command({"verify", file})));
   }
   if (!fetched->checked) return fetched->checked.error();
   return 0;
@@ -158,79 +162,75 @@ Result<int> market(Shell& shell, const Arguments&) {
 
 constexpr Option kShowOptions[] = {
     {"ID", "",
-     "as-…, pd-…, ls-…, or-…, ct-…, lc-…, ag-…, ev-…, po-…, @org, a record, a certificate number, kind/id",
+     "Object id (as-…, pd-…, ls-…, or-…, ct-…, lc-…, ag-…, ev-…, po-…), @org, record id, certificate number "
+     "or kind/id",
      Take::kValue, true},
-    {"--right", "RIGHT", "H, U or O of an asset or product: its holders"},
+    {"--right", "RIGHT", "Show the holders of right H, U or O of an asset or product"},
 };
 constexpr Option kFindOptions[] = {
-    {"WORDS", "",
-     "Words of a title or an organisation or parts of them, a certificate or voucher number, an id or its "
-     "beginning",
+    {"WORDS", "", "All or part of a name or id, a certificate number or a national registration number",
      Take::kList},
-    {"--file", "FILE", "Who has titles to the data in this file: by its SHA-256, it stays here"},
-    {"--limit", "N", "How many are shown, at most 1000 (default: 20)"},
+    {"--file", "FILE", "Find titles to the data in FILE; only its SHA-256 digest is sent"},
+    {"--limit", "N", "Show at most N results, up to 1000 (default: 20)"},
 };
 constexpr Option kHistoryOptions[] = {
-    {"ID", "", "As for show", Take::kValue, true},
-    {"--right", "RIGHT", "H, U or O of an asset or product: its chain of title"},
-    {"--as-of", "POINT", "What stood then: a date or time, or a height"},
-    {"--from", "POINT", "Posted from then on"},
-    {"--to", "POINT", "Posted before then"},
+    {"ID", "", "Object id, @org, certificate number or kind/id", Take::kValue, true},
+    {"--right", "RIGHT", "Show the chain of title of right H, U or O of an asset or product"},
+    {"--as-of", "POINT", "Show the history as of this date, time or block height"},
+    {"--from", "POINT", "Show events posted from this point on"},
+    {"--to", "POINT", "Show events posted before this point"},
 };
 constexpr Option kProofOptions[] = {
-    {"ID", "", "As for show; of a record its receipt", Take::kValue, true},
-    {"--right", "RIGHT", "H, U or O of an asset or product"},
-    {"--history", "", "With every leaf of the history: nothing is missing", Take::kFlag},
-    {"--from", "TIME", "With --to: the leaves posted in this period"},
-    {"--to", "TIME", "The end of the period"},
+    {"ID", "", "Any id that `circula show` accepts; a record id produces a receipt", Take::kValue, true},
+    {"--right", "RIGHT", "Prove right H, U or O of an asset or product"},
+    {"--history", "", "Prove the complete history", Take::kFlag},
+    {"--from", "TIME", "Prove the events posted from this time; requires --to"},
+    {"--to", "TIME", "End the period at this time"},
     {"--before", "TIME", "Prove the last event before this time"},
     {"--height", "N", "Prove the last event up to this block"},
-    {"-o,--output", "FILE", "The bundle; without it, stdout"},
+    {"-o,--output", "FILE", "Write the proof to FILE (default: standard output)"},
 };
 constexpr Option kStatementOptions[] = {
-    {"--income", "", "Income (the default)", Take::kFlag},
-    {"--account", "", "An account at an exchange: the money", Take::kFlag},
-    {"--org", "ORG", "@alias or oid (default: one's own)"},
-    {"--exchange", "ORG", "Where the account is (default: the exchange that admitted it)"},
-    {"--kind", "KIND", "avail (default), susp, claw (owes), due (is owed), bank, fund"},
-    {"--month", "MONTH", "2023-05, last or this; also a day or a year"},
-    {"--quarter", "QUARTER", "2023-Q2, last or this"},
-    {"--year", "YEAR", "2023, last or this"},
-    {"--from", "DAY", "The first day; also a month or a time"},
-    {"--to", "DAY", "The last day, which is in the period (default: today)"},
-    {"--currency", "CCY", "CNY (default: all that there are)"},
-    {"--format", "FORMAT", "text, csv, camt053 (of accounts), hledger or html (default: as -o FILE ends)"},
-    {"--proof", "FILE", "Also write the bundle that proves it, for `circula verify`"},
-    {"--recompute", "", "Share each sale again by its agreements, and compare every line", Take::kFlag},
+    {"--income", "", "Report income (default)", Take::kFlag},
+    {"--account", "", "Report an account at an exchange", Take::kFlag},
+    {"--org", "ORG", "Report on this @alias or oid (default: your organisation)"},
+    {"--exchange", "ORG", "Select the account's exchange (default: the one that admitted the member)"},
+    {"--kind", "KIND",
+     "Select the account: avail, susp (suspense), claw (payables), due (receivables), bank or fund (default: "
+     "avail)"},
+    {"--month", "MONTH", "Report a month: 2023-05, last or this; also accepts a day or a year"},
+    {"--quarter", "QUARTER", "Report a quarter: 2023-Q2, last or this"},
+    {"--year", "YEAR", "Report a year: 2023, last or this"},
+    {"--from", "DAY", "Start the period at this day, month or time"},
+    {"--to", "DAY", "End the period on this day, inclusive (default: today)"},
+    {"--currency", "CCY", "Report one currency, such as CNY (default: all)"},
+    {"--format", "FORMAT",
+     "Write text, csv, camt053 (accounts only), hledger or html (default: from the extension of -o FILE)"},
+    {"--proof", "FILE", "Also write a proof bundle for `circula verify`"},
+    {"--recompute", "", "Recompute every line from the revenue agreements and compare", Take::kFlag},
 };
 
 const Command kQueryCommands[] = {
-    {"page", "The pages of the node: a link that signs you in, to read", kPageOptions, &page,
+    {"page", "Print a read-only sign-in link for the web UI", kPageOptions, &page,
      "--open --home D/homes/vendor-b",
-     "The link is good for an hour, for whoever has it. It reads what your organisation may read, and can "
-     "sign\n"
-     "nothing: its key has the usage audit. The first time that is made, and an officer's key registers it."},
-    {"show", "An object, an organisation or a record as it stands", kShowOptions, &show,
-     "as-7k2m4q --right O",
-     "With -o FILE.html it is a page to print and hand in, with its proof inside: so is a certificate by its "
-     "number."},
-    {"find", "Titles, organisations and certificates by words, numbers or the digest of a file", kFindOptions,
-     &find, "weather 2023"},
-    {"history", "Everything that happened to an object; of a right its chain of title", kHistoryOptions,
-     &history, "as-7k2m4q --right O --as-of 2023-05-01",
+     "The link is valid for one hour. Anyone who has it can read your organisation's data, but cannot sign "
+     "records, because it uses an audit key. On first use, this command creates the audit key and registers "
+     "it with an officer key."},
+    {"show", "Show an object, organisation or record", kShowOptions, &show, "as-7k2m4q --right O",
+     "-o FILE.html writes a printable document that contains its proof. To print a certificate, use its "
+     "number as the ID."},
+    {"find", "Search for titles, organisations and certificates", kFindOptions, &find, "weather 2023"},
+    {"history", "Show an object's history or a chain of title", kHistoryOptions, &history,
+     "as-7k2m4q --right O --as-of 2023-05-01",
      "-o FILE.html writes a printable document that contains its proof; with --as-of, a dated extract."},
-    {"proof", "A file that shows it without trusting the node", kProofOptions, &proof,
+    {"proof", "Download a proof that can be verified offline", kProofOptions, &proof,
      "as-7k2m4q --right O --history -o title.bundle.json"},
-    {"statement", "Income or an account in a period: opening, lines, closing", kStatementOptions, &statement,
+    {"statement", "Produce a statement of income or of an account", kStatementOptions, &statement,
      "--income --month last -o march.csv",
-     "FILE.html is a page to print and hand in, with its proof inside: `circula verify` takes it.\n"
-     "FILE.csv is for spreadsheets, FILE.xml is camt.053 for accounting programs, FILE.journal for hledger.\n"
-     "Periods are by the time of posting, at UTC+8."},
-    {"market",
-     "Institutions, products, trades, value, income by role, the books of every exchange",
-     {},
-     &market,
-     "--json"},
+     "The extension of -o FILE selects the format: .csv for spreadsheets, .xml (camt.053) for accounting "
+     "software, .journal for hledger, or .html for a printable document that `circula verify` can check. "
+     "Periods refer to the posting time in UTC+8."},
+    {"market", "Summarise members, trades, income and funds", {}, &market, "--json"},
 };
 
 }  // namespace

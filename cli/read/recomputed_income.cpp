@@ -1,5 +1,7 @@
 #include "cli/read/recomputed_income.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/subject.h"
@@ -16,7 +18,7 @@ Result<Fields> fields_of(NodeClient& client, const std::string& target) {
   auto answer = client.get("/v1/subjects/" + target);
   if (!answer) return answer.error();
   auto bytes = crypto::from_base64url(text_at(*answer, "value"));
-  if (!bytes) return error(Code::E_PROOF, target + " has no value");
+  if (!bytes) return error(Code::E_PROOF, fmt::format("the node returned no valid value for {}", target));
   auto value = ledger::decode_state_value(*bytes);
   if (!value) return value.error();
   return ledger::parse_canonical<Fields>(crypto::as_bytes(value->fields));
@@ -28,11 +30,12 @@ Result<std::vector<ledger::SubjectEffect>> effects_of(NodeClient& client, const 
   if (!answer) return answer.error();
   std::vector<ledger::SubjectEffect> effects;
   for (const boost::json::value& item : array_at(*answer, "effects")) {
-    if (!item.is_object()) return error(Code::E_PROOF, "the effects of " + record + " are malformed");
+    if (!item.is_object())
+      return error(Code::E_PROOF, fmt::format("the effects of {} are malformed", record));
     const boost::json::object& row = object_in(item);
     if (flag_at(row, "withheld")) continue;
     auto bytes = crypto::from_base64url(text_at(row, "bytes"));
-    if (!bytes) return error(Code::E_PROOF, "an effect of " + record + " is no base64url");
+    if (!bytes) return error(Code::E_PROOF, fmt::format("an effect of {} is not valid base64url", record));
     effects.push_back({text_at(row, "subject"), std::move(*bytes)});
   }
   return effects;
@@ -76,12 +79,12 @@ Result<void> check_event(NodeClient& client, const std::string& oid, std::uint64
   const std::string id = crypto::to_hex(crypto::as_bytes(booked.event()));
   auto rows = client.get_all("/v1/history/event/" + id + "?limit=1000", "rows");
   if (!rows) return rows.error();
-  if (rows->empty()) return error(Code::E_PROOF, "event " + id + " has no sale");
+  if (rows->empty()) return error(Code::E_PROOF, fmt::format("event {} has no sale", id));
   const boost::json::object& sale = object_in(rows->front());
   auto event = event_of(client, text_at(sale, "record"), gathered);
   if (!event) return event.error();
   if (event->event.text() != booked.event())
-    return error(Code::E_PROOF, "the sale of event " + id + " is another");
+    return error(Code::E_PROOF, fmt::format("the sale returned for event {} belongs to another event", id));
   if (number_at(sale, "index") == index) {
     auto distribution = ledger::recompute(*event, gathered);
     if (!distribution) return distribution.error();
@@ -91,21 +94,22 @@ Result<void> check_event(NodeClient& client, const std::string& oid, std::uint64
   for (std::size_t at = 1; at < rows->size(); ++at) {
     const boost::json::object& row = object_in(rows->at(at));
     auto bytes = crypto::from_base64url(text_at(row, "bytes"));
-    if (!bytes) return error(Code::E_PROOF, "a refund of event " + id + " is no base64url");
+    if (!bytes) return error(Code::E_PROOF, fmt::format("a refund of event {} is not valid base64url", id));
     auto refund = fields_of_effect<proto::EventRefunded>(*bytes);
     if (!refund) return refund.error();
     amounts_minor.push_back(refund->amount_minor());
     if (number_at(row, "index") == index)
       return ledger::check_refund(*event, gathered, amounts_minor, oid, booked);
   }
-  return error(Code::E_PROOF, "event " + id + " does not know of entry " + std::to_string(index));
+  return error(Code::E_PROOF, fmt::format("the history of event {} does not contain entry {}", id, index));
 }
 
 Result<void> check_close(NodeClient& client, const std::string& oid, const proto::IncomeBooked& booked,
                          ledger::GatheredAgreements& gathered) {
   for (const proto::IncomeLine& line : booked.lines()) {
     const crypto::ByteView id = crypto::as_bytes(line.agreement());
-    if (id.size() != ledger::ShortId::kSize) return error(Code::E_PROOF, "a line names no agreement");
+    if (id.size() != ledger::ShortId::kSize)
+      return error(Code::E_PROOF, "an income line has no agreement id");
     if (auto done = gather(client, ledger::ShortId::from(id), line.version(), gathered); !done) return done;
   }
   return ledger::check_top_ups(gathered, oid, booked);

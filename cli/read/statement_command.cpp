@@ -1,5 +1,6 @@
 #include "cli/read/statement_command.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -8,14 +9,16 @@
 #include "cli/read/proof_details.h"
 #include "cli/read/proven_statement.h"
 #include "cli/read/recomputed_income.h"
+#include "cli/read/reported_status.h"
+#include "cli/read/sheet_text.h"
 #include "cli/read/statement_camt.h"
 #include "cli/read/statement_csv.h"
 #include "cli/read/statement_journal.h"
 #include "cli/read/statement_period.h"
 #include "cli/read/statement_subjects.h"
 #include "cli/read/subject_words.h"
-#include "cli/records/record_words.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "ledger/values/nearest_name.h"
 
@@ -42,7 +45,7 @@ constexpr std::string_view kPapers[] = {".pdf", ".docx"};
 // --format, or what the ending of -o FILE says.
 Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
   if (shell.json()) {
-    if (arguments.has("format")) return error(Code::E_USAGE, "either --json or --format");
+    if (arguments.has("format")) return error(Code::E_USAGE, "--json and --format cannot be combined");
     return StatementFormat::kText;
   }
   std::vector<std::string> words;
@@ -52,8 +55,9 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
   }
   if (arguments.has("format")) {
     const std::string word = arguments.text("format");
-    return error(Code::E_USAGE, "--format is text, csv, camt053, hledger or html, not \"" + word + "\"" +
-                                    ledger::nearest_name_hint(word, words));
+    return error(Code::E_USAGE,
+                 fmt::format("--format must be text, csv, camt053, hledger or html, not \"{}\"", word) +
+                     ledger::nearest_name_hint(word, words));
   }
   const std::string file = arguments.text("output");
   for (const FormatWord& row : kFormatWords) {
@@ -64,23 +68,23 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
   const std::string stem = file.substr(0, file.rfind('.'));
   if (std::ranges::any_of(kSpreadsheets, ends_with))
     return error(Code::E_USAGE,
-                 "no statement can be written as " + file + ": spreadsheets open " + stem + ".csv");
+                 fmt::format("the format of {} is not supported; for a spreadsheet, use {}.csv", file, stem));
   if (std::ranges::any_of(kPapers, ends_with))
-    return error(Code::E_USAGE,
-                 "no statement can be written as " + file + ": " + stem + ".html is a page to print");
+    return error(
+        Code::E_USAGE,
+        fmt::format("the format of {} is not supported; for a printable document, use {}.html", file, stem));
   return StatementFormat::kText;
 }
 
 Result<void> check_format(StatementFormat format, const Arguments& arguments) {
   if (format != StatementFormat::kCamt053) return {};
   if (!arguments.has("account"))
-    return error(Code::E_USAGE,
-                 "camt.053 is for accounts: add --account, or choose csv or hledger for income");
+    return error(Code::E_USAGE, "camt.053 requires --account; for income, use csv or hledger");
   const bool has_period =
       std::ranges::any_of(std::vector<std::string>{"month", "quarter", "year", "from"},
                           [&](const std::string& option) { return arguments.has(option); });
   if (!has_period)
-    return error(Code::E_USAGE, "camt.053 is for a period: add --month last, or --from and --to");
+    return error(Code::E_USAGE, "camt.053 requires a period; add --month last, or --from and --to");
   return {};
 }
 
@@ -108,7 +112,8 @@ Result<void> write_proofs(NodeClient& client, const std::string& file,
       if (auto written = write_proof(client, path, bundle); !written) return written.error();
     }
   }
-  return number > 0 ? Result<void>{} : error(Code::E_NOT_FOUND, "nothing was proven: no policy");
+  return number > 0 ? Result<void>{}
+                    : error(Code::E_NOT_FOUND, "--proof requires a trust policy; specify --policy FILE");
 }
 
 std::vector<StatementSheet> sheets_of(const std::vector<ProvenStatement>& statements) {
@@ -116,8 +121,6 @@ std::vector<StatementSheet> sheets_of(const std::vector<ProvenStatement>& statem
   for (const ProvenStatement& statement : statements) sheets.push_back(statement.sheet);
   return sheets;
 }
-
-constexpr std::string_view kRecomputed = " lines computed again: each is what the agreements in force give\n";
 
 struct StatementAnswer {
   std::vector<ProvenStatement> statements;  // the first currency, and the others
@@ -134,8 +137,9 @@ Result<void> add_journal_holds(Shell& shell, NodeClient& client, const crypto::P
       answer.holds[statement.sheet.currency] = std::move(*holds);
     } else if (holds.error().code == Code::E_NOT_PARTY) {
       shell.terminal().note(
-          "you may not read this account's contracts, so its purchases in " + statement.sheet.currency +
-          " remain under \"reserved\"; export as the account's owner to book them as expenses");
+          tr("you may not read this account's contracts, so its purchases in {} remain under \"reserved\"; "
+             "export as the account's owner to book them as expenses",
+             statement.sheet.currency));
     } else {
       return holds.error();
     }
@@ -152,7 +156,9 @@ std::string text_of(const StatementAnswer& answer, const NameOf& name_of, std::s
     const ProvenStatement& statement = answer.statements[at];
     if (any && !statement.proven.is_there) continue;
     text += (text.empty() ? "" : "\n") + statement_text(statement, name_of, width);
-    if (!answer.recomputed.empty()) text += std::to_string(answer.recomputed[at]) + std::string(kRecomputed);
+    if (!answer.recomputed.empty())
+      text += tr("Recomputed {}: no differences from the revenue agreements.\n",
+                 counted_lines(answer.recomputed[at]));
   }
   return text;
 }
@@ -182,9 +188,11 @@ void note_result(Shell& shell, const StatementAnswer& answer, const Arguments& a
     const StatementSheet& sheet = statement.sheet;
     const std::int64_t minor = sheet.account.empty() ? sheet.change_minor() : sheet.closing_minor;
     std::string text = arguments.has("output") ? arguments.text("output") + ": " : "";
-    text += period_name(sheet.period) + ", " + std::to_string(sheet.lines.size()) + " lines, " +
-            (sheet.account.empty() ? "in all " : "at the end ") + amount_text(minor, sheet.currency) + "\n" +
-            proof_text(statement.proven_by());
+    const std::string period = period_text(sheet.period), lines = counted_lines(sheet.lines.size());
+    const std::string amount = amount_text(minor, sheet.currency);
+    text += sheet.account.empty() ? tr("{}, {}, total income {}\n", period, lines, amount)
+                                  : tr("{}, {}, closing balance {}\n", period, lines, amount);
+    text += proof_text(statement.proven_by());
     text.pop_back();
     shell.terminal().note(text);
   }
@@ -221,9 +229,9 @@ Result<int> show_document(Shell& shell, NodeClient& client, const StatementAnswe
   if (!page) return page.error();
   shell.terminal().print(*page);
   if (arguments.has("output"))
-    shell.terminal().note(arguments.text("output") +
-                          ": a page to print, with its proof inside; check it with " +
-                          shell.next_command({"verify", arguments.text("output")}));
+    shell.terminal().note(tr("{}: printable document with embedded proof. Verify it with: {}",
+                             arguments.text("output"),
+                             shell.next_command({"verify", arguments.text("output")})));
   return 0;
 }
 
@@ -247,7 +255,7 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
   auto policy = policy_if_named(shell);
   if (!policy) return policy.error();
   if (*format == StatementFormat::kDocument && !*policy)
-    return error(Code::E_USAGE, "a document has its proof inside: name the trust policy with --policy FILE");
+    return error(Code::E_USAGE, "a document requires a trust policy for its proof; specify --policy FILE");
   auto subjects = statement_subject(names, arguments, home->settings.oid);
   if (!subjects) return subjects.error();
   if (subjects->owner != home->settings.oid) read_as(shell, *client, subjects->owner);
@@ -272,7 +280,7 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
   if (auto written = write_proofs(*client, arguments.text("proof"), answer.statements); !written)
     return written.error();
   if (arguments.has("account") && !shell.json()) {
-    std::string frozen = frozen_rows(names, subjects->owner, shell.terminal().width());
+    std::string frozen = reported_freezes(names, subjects->owner, shell.terminal().width());
     if (!frozen.empty()) frozen.pop_back();
     if (!frozen.empty()) shell.terminal().note(frozen);
   }

@@ -8,6 +8,30 @@
 namespace circula::cli {
 namespace {
 
+// Descriptions and titles are part of the released format, so they do not follow the terminal's wording.
+std::string journal_description(const StatementSheet& sheet, const SheetLine& line, const NameOf& name_of) {
+  std::string text = sheet.account.empty() && line.kind == "refunds" ? "refund: " + line.what : line.what;
+  if (!line.product.empty()) text += " of " + name_of(line.product);
+  if (line.party.empty()) return text;
+  if (sheet.account.empty())
+    return text + (line.kind == "guarantees" ? ", with " : ", sold to ") + name_of(line.party);
+  // A debt is towards the same party when it grows and when it is paid off.
+  const bool is_given = sheet.is_debt() ? sheet.account == "claw" : line.amount_minor < 0;
+  return text + (is_given ? ", to " : ", from ") + name_of(line.party);
+}
+
+std::string journal_title(const StatementSheet& sheet, const NameOf& name_of) {
+  const std::string owner = name_of(sheet.owner);
+  if (sheet.account.empty()) return "Income of " + owner;
+  const std::string at = " at " + name_of(sheet.exchange);
+  if (sheet.account == "avail") return "Money available to " + owner + at;
+  if (sheet.account == "susp") return "Money of " + owner + " kept in suspense" + at;
+  if (sheet.account == "claw") return "What " + owner + " owes" + at;
+  if (sheet.account == "due") return "What is owed to " + owner + at;
+  if (sheet.account == "fund") return "Guarantee fund of " + owner;
+  return "Money at the settlement bank of " + owner;
+}
+
 // In a description a semicolon begins a comment.
 std::string described_in_journal(std::string text) {
   std::ranges::replace(text, ';', ',');
@@ -86,7 +110,7 @@ std::string line_transaction(const StatementSheet& sheet, const SheetLine& line,
                               ? journal_posting(receivable_account(line.exchange), money(line.amount_minor))
                               : journal_posting(book_account(sheet),
                                                 money(line.amount_minor) + " = " + money(line.balance_minor));
-  return transaction_header(line.posted_ms, line_sentence(sheet, line, called), line.reference, line.entry) +
+  return transaction_header(line.posted_ms, journal_description(sheet, line, called), line.reference, line.entry) +
          own + journal_posting(other_account(sheet, line, has_holds), money(-line.amount_minor));
 }
 
@@ -113,7 +137,7 @@ std::string journal_text(std::span<const StatementSheet> sheets, const NameOf& n
     const bool has_holds = holds.contains(sheet.currency);
     const StatementHolds own = has_holds ? holds.at(sheet.currency) : StatementHolds{};
     text +=
-        "\n; " + described_in_journal(sheet_title(sheet, called)) + ", " + period_name(sheet.period) + "\n";
+        "\n; " + described_in_journal(journal_title(sheet, called)) + ", " + period_name(sheet.period) + "\n";
     text += opening_transaction(sheet, own.opening_minor);
     auto hold = own.ended.begin();
     for (const SheetLine& line : sheet.lines) {

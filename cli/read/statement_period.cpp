@@ -1,5 +1,6 @@
 #include "cli/read/statement_period.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/read/statement_sheet.h"
@@ -10,8 +11,7 @@ namespace {
 using ledger::Period;
 
 Error misread(std::string_view option, std::string_view expected, const std::string& found) {
-  return error(Code::E_USAGE,
-               "--" + std::string(option) + " is " + std::string(expected) + ", not \"" + found + "\"");
+  return error(Code::E_USAGE, fmt::format("--{} must be {}, not \"{}\"", option, expected, found));
 }
 
 // "Last-Month" of --month as "last".
@@ -51,10 +51,10 @@ std::optional<Period> parse_any(const std::string& text) {
 }
 
 constexpr PeriodUnit kPeriodUnits[] = {
-    {"month", "a month 2023-05, a day 2023-05-01, a year 2023, \"last\" or \"this\"",
+    {"month", "a month (2023-05), a day (2023-05-01), a year (2023), \"last\" or \"this\"",
      [](ledger::Seconds time) { return *ledger::parse_period(ledger::month_key(time)); }, &parse_any},
-    {"quarter", "a quarter 2023-Q2, \"last\" or \"this\"", &quarter_at, &parse_quarter},
-    {"year", "a year 2023, \"last\" or \"this\"",
+    {"quarter", "a quarter (2023-Q2), \"last\" or \"this\"", &quarter_at, &parse_quarter},
+    {"year", "a year (2023), \"last\" or \"this\"",
      [](ledger::Seconds time) { return *ledger::parse_period(ledger::year_key(time)); },
      [](const std::string& text) { return text.size() == 4 ? parse_any(text) : std::nullopt; }},
 };
@@ -78,11 +78,11 @@ Result<ledger::Seconds> period_bound(const Arguments& arguments, std::string_vie
   if (const auto period = ledger::parse_period(text)) return is_end ? period->to : period->from;
   const auto time = ledger::parse_time(text);
   if (time) return *time;
-  return misread(option, "a day 2023-05-01, a month 2023-05 or a time 2023-05-01T08:00:00+08:00", text);
+  return misread(option, "a day (2023-05-01), a month (2023-05) or a time (2023-05-01T08:00:00+08:00)", text);
 }
 
 Result<Period> from_to(const Arguments& arguments, const AskNow& now) {
-  if (!arguments.has("from")) return error(Code::E_USAGE, "--to needs --from: the first day of the period");
+  if (!arguments.has("from")) return error(Code::E_USAGE, "--to requires --from");
   const auto from = period_bound(arguments, "from", false);
   if (!from) return from.error();
   if (arguments.has("to")) {
@@ -113,7 +113,8 @@ Result<std::optional<Period>> statement_period(const Arguments& arguments, const
   if (!period) return period.error();
   period->from = std::max<ledger::Seconds>(period->from, 0);  // no ledger is older than 1970
   if (period->to <= period->from)
-    return error(Code::E_USAGE, "the period ends before it begins, " + ledger::format_time(period->from));
+    return error(Code::E_USAGE,
+                 fmt::format("the period must end after its start, {}", ledger::format_time(period->from)));
   return std::optional(*period);
 }
 

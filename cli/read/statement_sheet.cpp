@@ -1,11 +1,9 @@
 #include "cli/read/statement_sheet.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
-#include "cli/client/names.h"
-#include "cli/shell/amount.h"
-#include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/proof/statement.h"
 #include "ledger/values/object_id.h"
@@ -175,13 +173,10 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Income
                                       : object_id(ObjectKind::kEvent, booked.event());
     line.contract = object_id(ObjectKind::kContract, booked.contract());
     line.agreement = object_id(ObjectKind::kAgreement, one.agreement()) + "@" + std::to_string(one.version());
-    if (!one.path().empty()) line.place = "node " + one.path() + " step " + std::to_string(one.step());
+    if (!one.path().empty()) line.place = fmt::format("node {} step {}", one.path(), one.step());
     add_line(sheet, std::move(line));
   }
 }
-
-// Of what is owed, in either direction.
-bool is_debt(const StatementSheet& sheet) { return sheet.account == "claw" || sheet.account == "due"; }
 
 void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted>& entry,
                const ledger::ObjectKindOf& /*kind_of*/) {
@@ -189,7 +184,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
   for (const proto::PostingLine& one : entry.booked.lines()) {
     MoneyWords words = words_of(entry.booked.cause());
     // What is owed grows when a deposit is taken back.
-    if (is_deposit && (one.amount_minor() < 0) != is_debt(sheet)) words.what = "deposit corrected";
+    if (is_deposit && (one.amount_minor() < 0) != sheet.is_debt()) words.what = "deposit corrected";
     // Before rules 2 a deposit was no object.
     if (is_deposit && one.counter().starts_with("deposit/")) words.reference = ObjectKind::kDeposit;
     SheetLine line;
@@ -216,40 +211,6 @@ ledger::Result<StatementSheet> filled(StatementSheet sheet,
   sheet.closing_minor = made->closing_minor;
   for (const auto& entry : made->entries) add_entry(sheet, entry, kind_of);
   return sheet;
-}
-
-std::string right_aligned(std::string text, std::size_t width) {
-  if (text.size() < width) text.insert(0, width - text.size(), ' ');
-  return text;
-}
-
-// What the word of a total means.
-std::string explained(const StatementSheet& sheet, const std::string& where) {
-  if (where == "paid") return "paid at the exchange";
-  if (where == "reported") return "reported: paid elsewhere";
-  if (where == "suspense") return "kept in suspense at the exchange";
-  if (is_debt(sheet)) return where == "in" ? "was added" : "was paid off";
-  return where == "in" ? "came in" : "went out";
-}
-
-std::string counted_lines(std::size_t lines) {
-  return std::to_string(lines) + (lines == 1 ? " line" : " lines");
-}
-
-std::string ids_of(const SheetLine& line) {
-  constexpr std::size_t kRecordCharacters = 12;
-  const std::string reference = short_id(line.reference);
-  std::string text = "entry " + std::to_string(line.entry);
-  if (!reference.empty())
-    text += ", " + (reference == line.reference ? reference.substr(0, kRecordCharacters) : reference);
-  if (const auto version = line.agreement.find('@'); version > 0 && version != std::string::npos)
-    text += ", " + short_id(line.agreement.substr(0, version)) + line.agreement.substr(version);
-  return text + (line.place.empty() ? "" : " " + line.place);
-}
-
-std::string date_of(const SheetLine& line) {
-  if (line.posted_ms > 0) return ledger::day_key(static_cast<ledger::Seconds>(line.posted_ms / 1000));
-  return line.sold > 0 ? ledger::day_key(line.sold) : "";
 }
 
 }  // namespace
@@ -313,7 +274,7 @@ std::string period_name(const std::optional<ledger::Period>& period) {
   if (!period) return "all time";
   const auto begins = [](ledger::Seconds time) { return ledger::start_of_day(ledger::day_of(time)) == time; };
   if (!begins(period->from) || !begins(period->to))
-    return ledger::format_time(period->from) + " until " + ledger::format_time(period->to);
+    return fmt::format("{} until {}", ledger::format_time(period->from), ledger::format_time(period->to));
   const std::string first = ledger::day_key(period->from), last = ledger::day_key(period->to - 1);
   const std::string month = first.substr(0, 7), year = first.substr(0, 4);
   for (const std::string& whole : {first, month, year}) {
@@ -323,84 +284,7 @@ std::string period_name(const std::optional<ledger::Period>& period) {
   for (unsigned quarter = 1; quarter <= 4; ++quarter) {
     if (quarter_of(year, quarter) == *period) return year + "-Q" + std::to_string(quarter);
   }
-  return first + " to " + last;
-}
-
-std::string line_sentence(const StatementSheet& sheet, const SheetLine& line, const NameOf& name_of) {
-  std::string text = sheet.account.empty() && line.kind == "refunds" ? "refund: " + line.what : line.what;
-  if (!line.product.empty()) text += " of " + name_of(line.product);
-  if (line.party.empty()) return text;
-  if (sheet.account.empty())
-    return text + (line.kind == "guarantees" ? ", with " : ", sold to ") + name_of(line.party);
-  // A debt is towards the same party when it grows and when it is paid off.
-  const bool is_given = is_debt(sheet) ? sheet.account == "claw" : line.amount_minor < 0;
-  return text + (is_given ? ", to " : ", from ") + name_of(line.party);
-}
-
-std::string sheet_title(const StatementSheet& sheet, const NameOf& name_of) {
-  const std::string owner = name_of(sheet.owner);
-  if (sheet.account.empty()) return "Income of " + owner;
-  const std::string at = " at " + name_of(sheet.exchange);
-  if (sheet.account == "avail") return "Money available to " + owner + at;
-  if (sheet.account == "susp") return "Money of " + owner + " kept in suspense" + at;
-  if (sheet.account == "claw") return "What " + owner + " owes" + at;
-  if (sheet.account == "due") return "What is owed to " + owner + at;
-  if (sheet.account == "fund") return "Guarantee fund of " + owner;
-  return "Money at the settlement bank of " + owner;
-}
-
-std::string sheet_summary(const StatementSheet& sheet, const NameOf& name_of) {
-  const auto amount = [&sheet](std::int64_t minor) { return amount_text(minor, sheet.currency); };
-  const bool is_income = sheet.account.empty();
-  std::vector<std::tuple<std::string, std::int64_t, std::string>> rows;
-  rows.emplace_back(is_income ? "before" : "at the beginning", sheet.opening_minor, "");
-  for (std::size_t at = 0; at < sheet.totals.size(); ++at) {
-    const SheetTotal& total = sheet.totals[at];
-    if (at == 0 || sheet.totals[at - 1].where != total.where) {
-      std::int64_t sum_minor = 0;
-      for (const SheetTotal& other : sheet.totals)
-        sum_minor += other.where == total.where ? other.amount_minor : 0;
-      rows.emplace_back(explained(sheet, total.where), sum_minor, "");
-    }
-    rows.emplace_back("  " + total.kind, total.amount_minor, counted_lines(total.lines));
-  }
-  rows.emplace_back(is_income ? "since the beginning" : "at the end", sheet.closing_minor, "");
-  std::size_t names = 0, amounts = 0;
-  for (const auto& [name, minor, lines] : rows) {
-    names = std::max(names, name.size());
-    amounts = std::max(amounts, amount(minor).size());
-  }
-  std::string text = sheet_title(sheet, name_of) + ", " + period_name(sheet.period) + ": " +
-                     amount(is_income ? sheet.change_minor() : sheet.closing_minor) + "\n";
-  if (sheet.period)
-    text += "Posted from " + ledger::format_time(sheet.period->from) + " until " +
-            ledger::format_time(sheet.period->to) + "\n";
-  for (const auto& [name, minor, lines] : rows) {
-    text += "  " + name + std::string(names - name.size(), ' ') + "  " +
-            right_aligned(amount(minor), amounts) + (lines.empty() ? "" : "  " + lines) + "\n";
-  }
-  return text;
-}
-
-std::string sheet_text(const StatementSheet& sheet, const NameOf& name_of, std::size_t width) {
-  std::string text = sheet_summary(sheet, name_of);
-  if (sheet.lines.empty()) return text;
-  std::size_t amounts = 0;
-  for (const SheetLine& line : sheet.lines)
-    amounts = std::max(amounts, amount_text(line.amount_minor, sheet.currency).size());
-  constexpr std::size_t kDate = 10;
-  const bool is_sold = sheet.lines.front().posted_ms == 0 && sheet.lines.front().sold > 0;
-  text += is_sold ? "\nBy the date of the sale:\n" : "\n";
-  for (const SheetLine& line : sheet.lines) {
-    std::string date = date_of(line);
-    date.resize(kDate, ' ');
-    const std::size_t column = kDate + 2 + amounts + 2;
-    text += date + "  " + right_aligned(amount_text(line.amount_minor, sheet.currency), amounts) + "  " +
-            sentence_rows(line_sentence(sheet, line, name_of), {column, column, width}) + "\n" +
-            std::string(column, ' ') + ids_of(line) +
-            (line.late ? ", late: of " + ledger::day_key(line.sold) : "") + "\n";
-  }
-  return text;
+  return fmt::format("{} to {}", first, last);
 }
 
 }  // namespace circula::cli

@@ -58,6 +58,8 @@ struct StatementSheet {
   std::vector<SheetLine> lines;
 
   [[nodiscard]] std::int64_t change_minor() const { return closing_minor - opening_minor; }
+  // Whether the account records debts, in either direction.
+  [[nodiscard]] bool is_debt() const { return account == "claw" || account == "due"; }
 };
 
 // Whether the history of this subject is a statement: income/<oid>/<currency> or account/….
@@ -83,13 +85,5 @@ using NameOf = std::function<std::string(const std::string& id)>;
 [[nodiscard]] ledger::Period quarter_of(const std::string& year, unsigned quarter);
 // "2023-05", "2023-Q2", "2023-05-01 to 2023-05-14", or two times; "all time" without a period.
 [[nodiscard]] std::string period_name(const std::optional<ledger::Period>& period);
-// "Income of @vendor-b"
-[[nodiscard]] std::string sheet_title(const StatementSheet& sheet, const NameOf& name_of);
-// "share of "Traffic index" (pd-3c9x2m), sold to @buyer"
-[[nodiscard]] std::string line_sentence(const StatementSheet& sheet, const SheetLine& line,
-                                        const NameOf& name_of);
-// Total, what it is made of, and opening and closing; then the lines.
-[[nodiscard]] std::string sheet_summary(const StatementSheet& sheet, const NameOf& name_of);
-[[nodiscard]] std::string sheet_text(const StatementSheet& sheet, const NameOf& name_of, std::size_t width);
 
 }  // namespace circula::cli

@@ -1,5 +1,6 @@
 #include "cli/read/statement_subjects.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -9,9 +10,6 @@
 
 namespace circula::cli {
 namespace {
-
-constexpr std::string_view kAccountKindWords =
-    "avail (available), susp (in suspense), claw (owed by it), due (owed to it), bank or fund";
 
 bool is_of_exchange(const std::string& kind) { return kind == "bank" || kind == "fund"; }
 
@@ -24,16 +22,20 @@ Result<std::string> exchange_of_account(Names& names, const Arguments& arguments
 
 Result<void> check_statement_words(const Arguments& arguments) {
   const bool of_account = arguments.has("account");
-  if (of_account && arguments.has("income")) return error(Code::E_USAGE, "either --income or --account");
-  if (of_account && arguments.has("recompute")) return error(Code::E_USAGE, "--recompute is for --income");
+  if (of_account && arguments.has("income"))
+    return error(Code::E_USAGE, "--income and --account cannot be combined");
+  if (of_account && arguments.has("recompute"))
+    return error(Code::E_USAGE, "--recompute applies only to --income");
   for (const char* option : {"exchange", "kind"}) {
     if (!of_account && arguments.has(option))
-      return error(Code::E_USAGE, "--" + std::string(option) + " is for --account");
+      return error(Code::E_USAGE, fmt::format("--{} requires --account", option));
   }
   const std::vector<std::string> kinds{"avail", "susp", "claw", "due", "bank", "fund"};
   const std::string kind = arguments.text("kind", "avail");
   if (std::ranges::find(kinds, kind) == kinds.end()) {
-    return error(Code::E_USAGE, "--kind is " + std::string(kAccountKindWords) + ", not \"" + kind + "\"" +
+    return error(Code::E_USAGE, fmt::format("--kind must be avail (available), susp (suspense), claw "
+                                            "(payables), due (receivables), bank or fund, not \"{}\"",
+                                            kind) +
                                     ledger::nearest_name_hint(kind, kinds));
   }
   if (auto currency = currency_option(arguments); !currency) return currency.error();

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <boost/json.hpp>
-#include <cctype>
 #include <vector>
 
 #include "cli/read/documents/document_text.h"
-#include "cli/read/statement_sheet.h"
+#include "cli/read/sheet_text.h"
+#include "cli/read/terms.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "ledger/format/subject.h"
@@ -44,7 +45,7 @@ bool is_point_in_time(std::string_view name, const boost::json::value& value) {
   const std::uint64_t unit = name.ends_with("_ms") ? 1000 : 1;
   if (unit == 1 && !name.ends_with("_s")) return false;
   const auto number = value.is_string() ? crypto::u64_from_decimal(std::string_view(value.get_string()))
-                                        : crypto::Result<std::uint64_t>(crypto::malformed("no number"));
+                                        : crypto::Result<std::uint64_t>(crypto::malformed(""));
   return number && *number >= kTimeFrom * unit;
 }
 
@@ -69,7 +70,7 @@ std::string holders_in(const boost::json::value& value, const NameOf& name_of) {
   return text;
 }
 
-// "the money available to @buyer at @exchange-a, CNY", as statements call it.
+// "Available funds of @buyer at @exchange-a (CNY)", as statements call it.
 std::string account_text(const std::vector<std::string>& parts, const NameOf& name_of) {
   const std::string& owner = parts[2];
   const auto at = std::min(owner.find('@'), owner.size());
@@ -77,9 +78,7 @@ std::string account_text(const std::vector<std::string>& parts, const NameOf& na
   sheet.account = parts[1];
   sheet.owner = owner.substr(0, at);
   sheet.exchange = owner.substr(std::min(at + 1, owner.size()));
-  std::string title = sheet_title(sheet, name_of);
-  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
-  return (title.starts_with("what") ? "" : "the ") + title + ", " + parts[3];
+  return with_remark(sheet_title(sheet, name_of), parts[3]);
 }
 
 }  // namespace
@@ -100,9 +99,9 @@ std::string share_text(std::uint64_t ppm) {
   return text + "%";
 }
 
-std::string_view right_text(char letter) {
-  if (letter == 'H') return "to hold";
-  return letter == 'U' ? "to use" : "to operate";
+std::string right_text(char letter, const std::string& object) {
+  if (letter == 'H') return tr("the right to hold {}", object);
+  return letter == 'U' ? tr("the right to use {}", object) : tr("the right to operate {}", object);
 }
 
 std::string object_in(const ledger::SubjectKey& subject) {
@@ -138,18 +137,19 @@ std::string subject_text(const ledger::SubjectKey& subject, const NameOf& name_o
     case SubjectKind::kOrg:
       return name_of(parts[1]);
     case SubjectKind::kRight:
-      return "the right " + std::string(right_text(parts[2].front())) + " " + name_of(object);
+      return right_text(parts[2].front(), name_of(object));
     case SubjectKind::kIncome:
-      return "the income of " + name_of(parts[1]) + ", " + parts[2];
+      return with_remark(tr("Income of {}", name_of(parts[1])), parts[2]);
     case SubjectKind::kAccount:
       return account_text(parts, name_of);
     case SubjectKind::kAsset:
     case SubjectKind::kProduct:
-      return parts.front() + " " + name_of(object) + (parts.size() > 2 ? ", version " + parts[2] : "");
+      return term_text(parts.front(), "subjects") + " " +
+             (parts.size() > 2 ? tr("{}, version {}", name_of(object), parts[2]) : name_of(object));
     default:
       break;
   }
-  std::string text = parts.front();
+  std::string text = term_text(parts.front(), "subjects");
   std::ranges::replace(text, '_', ' ');
   if (object.empty()) return text + " " + subject.substr(parts.front().size() + 1);
   text += " " + object;

@@ -21,8 +21,8 @@ using NameOf = std::function<std::string(const std::string& id)>;
 
 // "25%" of 250,000 ppm: exact, since a ppm is the fourth decimal of a percent.
 [[nodiscard]] std::string share_text(std::uint64_t ppm);
-// "to hold", "to use", "to operate" of H, U and O.
-[[nodiscard]] std::string_view right_text(char letter);
+// "the right to operate "Traffic counts" (as-…)" for the letter O.
+[[nodiscard]] std::string right_text(char letter, const std::string& object);
 
 [[nodiscard]] std::string subject_text(const ledger::SubjectKey& subject, const NameOf& name_of);
 // The id of the object that a subject is about or belongs to, "as-…" of right/<id>/O; empty: none.

@@ -4,12 +4,16 @@
 #include <boost/json.hpp>
 #include <map>
 
+#include "cli/client/date_text.h"
 #include "cli/client/names.h"
 #include "cli/read/statement_csv.h"
 #include "cli/read/statement_period.h"
 #include "cli/read/subject_words.h"
+#include "cli/read/terms.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "ledger/values/currency.h"
@@ -96,13 +100,15 @@ Result<std::string> exchange_asked(NodeClient& client, Names& names, const Argum
     const auto caller = client.get("/v1/whoami");
     if (!caller) return caller.error();
     if (text_at(*caller, "reads") == "all") return exchange;
-    return error(Code::E_NOT_PARTY, "only the exchange itself and who reads everything see all of its sales");
+    return error(Code::E_NOT_PARTY,
+                 "an exchange's tax report is available only to that exchange and to members who can read "
+                 "the whole ledger");
   }
   const auto organisation = names.fields("org/" + own);
   if (!organisation) return organisation.error();
   const boost::json::array& kinds = array_at(*organisation, "kinds");
   if (std::ranges::find(kinds, "exchange") != kinds.end()) return own;
-  return error(Code::E_USAGE, "the sellers of which exchange? Give --exchange @name");
+  return error(Code::E_USAGE, "your organisation is not an exchange; specify --exchange @name");
 }
 
 Result<int> tax_report(Shell& shell, const Arguments& arguments) {
@@ -112,12 +118,13 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
   if (!client) return client.error();
   Names names(*client, *home, NamesFrom::kLedgerToo);
   const auto now = [&]() -> Result<ledger::Seconds> {
-    if (names.time_ms() == 0) return error(Code::E_UNAVAILABLE, "the node does not say what time it is");
+    if (names.time_ms() == 0) return error(Code::E_UNAVAILABLE, "the node did not report the ledger time");
     return static_cast<ledger::Seconds>(names.time_ms() / 1000);
   };
   auto quarter = statement_period(arguments, now);
   if (!quarter) return quarter.error();
-  if (!*quarter) return error(Code::E_USAGE, "which quarter? Give --quarter last, or 2023-Q2");
+  if (!*quarter)
+    return error(Code::E_USAGE, "a period is required, such as --quarter last or --quarter 2023-Q2");
   auto exchange = exchange_asked(*client, names, arguments, home->settings.oid);
   if (!exchange) return exchange.error();
   const TaxQuestion asked{*client, *exchange, **quarter};
@@ -125,25 +132,27 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
   if (!rows) return rows.error();
 
   boost::json::array sellers;
-  std::string text = "Sold at " + names.described(*exchange) + " from " +
-                     ledger::day_key(asked.quarter.from) + " to " + ledger::day_key(asked.quarter.to - 1) +
-                     "\n";
+  std::string text =
+      tr("Sales at {} from {} to {}\n", names.described(*exchange),
+         date_text(ledger::day_key(asked.quarter.from)), date_text(ledger::day_key(asked.quarter.to - 1)));
+  std::vector<std::vector<std::string>> table{
+      {tr("Seller"), tr("Number of sales"), tr("Gross sales"), tr("Amount refunded")}};
   for (const auto& [seller, row] : *rows) {
     const auto& [oid, currency] = seller;
-    text += "  " + names.described(oid) + "  " + std::to_string(row.sales) +
-            (row.sales == 1 ? " sale, " : " sales, ") + amount_text(row.sold_minor, currency) +
-            (row.refunded_minor == 0 ? "" : "; refunded " + amount_text(row.refunded_minor, currency)) + "\n";
+    table.push_back({names.described(oid), std::to_string(row.sales), amount_text(row.sold_minor, currency),
+                     amount_text(row.refunded_minor, currency)});
     sellers.push_back({{"seller", oid},
                        {"sales", row.sales},
                        {"sold_minor", std::to_string(row.sold_minor)},
                        {"refunded_minor", std::to_string(row.refunded_minor)},
                        {"currency", currency}});
   }
-  if (rows->empty()) text += "  nothing was sold or refunded\n";
+  for (std::size_t column = 1; column < table.front().size(); ++column) right_align_column(table, column);
+  text += rows->empty() ? tr("  No sales or refunds in this period.\n") : aligned_rows(table);
   if (arguments.has("output")) {
     const std::string path = arguments.text("output");
     if (auto written = write_text(path, csv_of(*rows, names, asked)); !written) return written.error();
-    text += "written to " + path + "\n";
+    text += tr("Saved {}\n", path);
   }
   shell.answer("tax_report",
                {{"exchange", *exchange},
@@ -155,15 +164,15 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kTaxOptions[] = {
-    {"--quarter", "QUARTER", "2023-Q2, last or this"},
-    {"--from", "DAY", "Another period: the first day"},
-    {"--to", "DAY", "And the last one (default: today)"},
-    {"--exchange", "@ORG", "Whose sellers (default: one's own)"},
-    {"-o,--output", "FILE", "Also as CSV"},
+    {"--quarter", "QUARTER", "Report a quarter: 2023-Q2, last or this"},
+    {"--from", "DAY", "Start the period at this day, month or time"},
+    {"--to", "DAY", "End the period on this day, inclusive (default: today)"},
+    {"--exchange", "@ORG", "Report this exchange's sellers (default: your organisation)"},
+    {"-o,--output", "FILE", "Also write the report to FILE as CSV"},
 };
 const Command kTaxCommands[] = {
-    {"tax-report", "Who has sold at an exchange in a quarter, for how much, and what was refunded",
-     kTaxOptions, &tax_report, "--quarter last -o sellers.csv"},
+    {"tax-report", "Report an exchange's sales and refunds by seller", kTaxOptions, &tax_report,
+     "--quarter last -o sellers.csv"},
 };
 
 }  // namespace

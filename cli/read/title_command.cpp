@@ -1,17 +1,21 @@
 // title: who holds data, what came before, and what stops it or waits, in sentences.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
-#include <set>
 
+#include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
+#include "cli/read/reported_status.h"
 #include "cli/read/subject_words.h"
+#include "cli/read/terms.h"
 #include "cli/read/title_restriction.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/command.h"
 #include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
@@ -57,7 +61,7 @@ Result<std::optional<ledger::proto::TitleState>> title_state(const Asked& asked)
   const auto effect = ledger::decode_effect(*bytes);
   ledger::proto::TitleState state;
   if (!effect || !state.ParseFromString(effect->fields) || !has_good_ids(state))
-    return error(Code::E_PROOF, "the node tells of another kind of title");
+    return error(Code::E_PROOF, "the node returned a malformed title");
   return std::optional(std::move(state));
 }
 
@@ -90,78 +94,55 @@ Result<std::vector<HeldLetter>> held_rights(const Asked& asked, const std::optio
   return held;
 }
 
+std::string last_day_text(ledger::Seconds end) { return date_text(last_valid_text(end)); }
+
 std::string holders_words(const ledger::HolderShares& holders, const NameOf& name_of) {
-  std::string names, shares;
-  std::size_t left = holders.size();
-  for (const auto& [oid, ppm] : holders) {
-    --left;
-    names += (names.empty() ? "" : left == 0 ? " and " : ", ") + name_of(oid);
-    shares += (shares.empty() ? "" : left == 0 ? " and " : ", ") + share_text(ppm);
-  }
-  return names + (holders.size() == 1 ? " holds" : " hold") + " this title" +
-         (holders.size() == 1 ? "" : ", " + shares);
+  std::vector<std::string> items;
+  for (const auto& [oid, ppm] : holders)
+    items.push_back(holders.size() == 1 ? name_of(oid) : with_remark(name_of(oid), share_text(ppm)));
+  return enumerated(items);
 }
 
-// "@a and @b hold this title, 70% and 30%, until 2031-06-30."
+// "This title is held by @a (70%), @b (30%) until 2031-06-30."
 std::string headline(const std::vector<HeldLetter>& held, const std::optional<Certificate>& certificate,
                      const std::optional<ledger::proto::TitleState>& title, const NameOf& name_of) {
-  if (!certificate) return "Nobody holds this title: no certificate has been issued.";
-  if (held.empty()) return "This title has no right.";
-  std::string text = holders_words(held.front().holders, name_of);
+  if (!certificate) return tr("This title has no holder: no certificate has been issued.");
+  if (held.empty()) return tr("This title includes no rights.");
+  const std::string holders = holders_words(held.front().holders, name_of);
   if (title && title->lapsed())
-    return text + " no more: it LAPSED after " + last_valid_text(title->ends_s()) + ".";
-  if (!certificate->is_in_force()) return text + " no more: see the certificate below.";
-  text += ", until " + last_valid_text(certificate->state.valid_to_s()) + ".";
+    return tr("This title LAPSED after {}. It was last held by {}.", last_day_text(title->ends_s()), holders);
+  if (!certificate->is_in_force())
+    return tr("This title is no longer in force. It was last held by {}.", holders);
+  const std::string text =
+      tr("This title is held by {} until {}.", holders, last_day_text(certificate->state.valid_to_s()));
   const bool differ =
       std::ranges::any_of(held, [&](const HeldLetter& one) { return one.holders != held.front().holders; });
-  return text + (differ ? " Others hold some of its rights, see below." : "");
-}
-
-// All assets that are listed for the same data, by its digest and where the registrar has listed it as well.
-Result<std::set<std::string>> listed_with(const Asked& asked, const ledger::proto::TitleState& title) {
-  std::set<std::string> ids;
-  for (const std::string& digest : {title.data(), title.grouped()}) {
-    if (digest.empty()) continue;
-    const auto data = asked.names.fields("data/" + crypto::to_hex(crypto::as_bytes(digest)));
-    if (!data && data.error().code != Code::E_NOT_FOUND) return data.error();
-    if (!data) continue;  // nothing has been published yet
-    for (const boost::json::value& asset : array_at(*data, "assets")) {
-      if (asset.is_string()) ids.emplace(asset.get_string());
-    }
-  }
-  return ids;
+  return text + (differ ? tr("\nThe holders or shares differ between its rights; see below.") : "");
 }
 
 // Other titles to the same data with a certificate in force today.
 Result<std::string> others_words(const Asked& asked, const boost::json::object& asset,
                                  const ledger::proto::TitleState& title, boost::json::object& answer) {
   if (title.data().empty()) return std::string();
-  const auto listed = listed_with(asked, title);
+  const auto listed = other_titles(
+      asked.names, asked.id,
+      {crypto::to_hex(crypto::as_bytes(title.data())), crypto::to_hex(crypto::as_bytes(title.grouped()))});
   if (!listed) return listed.error();
   const auto* salted = object_at(object_at(asset, "description"), "content").if_contains("salted");
   const bool is_salted = salted != nullptr && *salted == boost::json::value(true);
-  const auto now_s = static_cast<std::int64_t>(asked.names.time_ms() / 1000);
+  std::string text = listed->empty() ? tr("No other title currently covers the same data.\n")
+                     : listed->size() == 1
+                         ? tr("1 other title currently covers the same data:\n")
+                         : tr("{} other titles currently cover the same data:\n", listed->size());
   boost::json::array others;
-  std::string text;
-  for (const std::string& id : *listed) {
-    if (id == asked.id) continue;
-    const auto state = asked.names.fields("asset/" + id);
-    if (!state) return state.error();
-    if (text_at(*state, "status") != "certified" || signed_at(*state, "valid_to_s") <= now_s) continue;
-    others.emplace_back(id);
-    text +=
-        "  " + asked.names.titled(id) + ", for " + asked.names.described(text_at(*state, "applicant")) + "\n";
+  for (const OtherTitle& other : *listed) {
+    others.emplace_back(other.id);
+    text += tr("  {}, applicant {}\n", asked.names.titled(other.id), asked.names.described(other.applicant));
   }
-  const std::size_t count = others.size();
   answer["other_titles"] = std::move(others);
-  const std::string head = count == 0   ? "No other title covers the same data"
-                           : count == 1 ? "One other title covers the same data"
-                                        : std::to_string(count) + " other titles cover the same data";
-  return head + (asked.arguments.has("as-of") ? " today." : ".") +
-         (is_salted
-              ? " Its digest is salted, and such digests cannot be compared: others may stand elsewhere."
-              : "") +
-         "\n" + text;
+  if (is_salted)
+    text += tr("The data's digest is salted and cannot be compared, so other titles may exist.\n");
+  return text;
 }
 
 // The contract and the price that a transfer names, for those who may read it.
@@ -177,9 +158,9 @@ std::string deal_behind(const Asked& asked, const std::string& record) {
   const boost::json::object& transfer = object_at(body, "transfer");
   std::string text;
   if (const std::string contract = text_at(transfer, "contract"); !contract.empty())
-    text += " for " + contract;
+    text += tr("  contract {}", contract);
   if (const std::int64_t price = signed_at(transfer, "price_minor"); price != 0)
-    text += " at " + amount_text(price, text_at(transfer, "currency"));
+    text += tr("  price {}", amount_text(price, text_at(transfer, "currency")));
   return text;
 }
 
@@ -189,25 +170,31 @@ std::string deals_words(const Asked& asked, const HeldRight& right) {
     const boost::json::object& change = object_in(line);
     if (text_at(change, "step") == "opened") continue;
     if (const std::string deal = deal_behind(asked, text_at(change, "record")); !deal.empty())
-      text += "  entry " + text_at(change, "entry") + deal + "\n";
+      text += tr("  Transfer in entry {}", text_at(change, "entry")) + deal + "\n";
   }
   return text;
 }
 
-// "licensed to @vendor-b until 2028-06-30: derive, for research; to nobody else"
+// "Licensed to @vendor-b until 2028-06-30; acts: derive; purposes: research (exclusive, royalty 5%)"
 std::string licence_words(const Asked& asked, const boost::json::object& grant) {
   const boost::json::object& terms = object_at(grant, "terms");
   const auto listed = [&](std::string_view name) {
-    std::string text;
-    for (const boost::json::value& one : array_at(terms, name))
-      text += (text.empty() ? "" : ", ") + code_text(one.is_string() ? std::string(one.get_string()) : "");
-    return text;
+    std::vector<std::string> items;
+    for (const boost::json::value& one : array_at(terms, name)) {
+      const std::string code = one.is_string() ? std::string(one.get_string()) : "";
+      items.push_back(name == "acts" ? term_text(code) : code_text(code));
+    }
+    return enumerated(items);
   };
-  const std::uint64_t royalty_ppm = number_at(grant, "royalty_ppm");
-  return "licensed to " + asked.names.described(text_at(grant, "licensee")) + " until " +
-         last_valid_text(signed_at(terms, "to_s")) + ": " + listed("acts") + ", for " + listed("purposes") +
-         (text_at(terms, "exclusivity") == "none" ? "" : "; to nobody else") +
-         (royalty_ppm == 0 ? "" : "; for " + share_text(royalty_ppm) + " of what is made of it");
+  std::vector<std::string> conditions;
+  if (const std::string exclusivity = text_at(terms, "exclusivity"); exclusivity != "none")
+    conditions.push_back(term_text(exclusivity));
+  if (const std::uint64_t ppm = number_at(grant, "royalty_ppm"); ppm != 0)
+    conditions.push_back(tr("royalty {}", share_text(ppm)));
+  const std::string text =
+      tr("Licensed to {} until {}; acts: {}; purposes: {}", asked.names.described(text_at(grant, "licensee")),
+         last_day_text(signed_at(terms, "to_s")), listed("acts"), listed("purposes"));
+  return conditions.empty() ? text : with_remark(text, enumerated(conditions));
 }
 
 // What waits for somebody, or stops the title.
@@ -220,24 +207,25 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
     for (const std::string& id : ids) {
       const std::string name = ledger::object_text(kind, ledger::short_id(id));
       const auto state = asked.names.fields(subject + "/" + name);
-      text += "  " + name + "  " + (state ? say(*state) : std::string("not for you to read")) + "\n";
+      text += "  " + name + "  " + (state ? say(*state) : tr("You do not have access to the details")) + "\n";
     }
   };
   each(title.reg_orders(), ObjectKind::kRegOrder, "reg_order", [&](const boost::json::object& order) {
-    return "STOPPED by " + asked.names.described(text_at(order, "regulator")) + ": " +
-           quoted_text(text_at(object_at(order, "freeze"), "reason"));
+    return tr("FROZEN by {}: {}", asked.names.described(text_at(order, "regulator")),
+              quoted_text(text_at(object_at(order, "freeze"), "reason")));
   });
   each(title.objections(), ObjectKind::kObjection, "objection", [&](const boost::json::object& objection) {
-    return asked.names.described(text_at(objection, "objector")) + " objects (" +
-           text_at(objection, "ground") + "); to be decided by " +
-           last_valid_text(signed_at(objection, "decide_by_s")) +
-           (is_late(objection, "decide_by_s") ? ", which is OVERDUE: a regulator decides" : "");
+    const std::string row =
+        tr("Objection by {} ({}); decision due by {}", asked.names.described(text_at(objection, "objector")),
+           term_text(text_at(objection, "ground")), last_day_text(signed_at(objection, "decide_by_s")));
+    return is_late(objection, "decide_by_s") ? with_remark(row, tr("OVERDUE: a regulator now decides")) : row;
   });
   each(title.title_requests(), ObjectKind::kTitleRequest, "title_request",
        [&](const boost::json::object& request) {
-         return "agreed, and waits for " + asked.names.described(text_at(request, "registrar")) + " until " +
-                last_valid_text(signed_at(request, "answer_by_s")) +
-                (is_late(request, "answer_by_s") ? ", which is OVERDUE" : "");
+         const std::string row = tr("Request awaiting {}; response due by {}",
+                                    asked.names.described(text_at(request, "registrar")),
+                                    last_day_text(signed_at(request, "answer_by_s")));
+         return is_late(request, "answer_by_s") ? with_remark(row, tr("OVERDUE")) : row;
        });
   for (const ledger::proto::LentRight& lent : title.lent()) {
     if (lent.to_s() <= asked.at) continue;
@@ -246,10 +234,10 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
     if (grant) text += "  " + name + "  " + licence_words(asked, *grant) + "\n";
   }
   if (!title.beside_because().empty())
-    text += "  issued beside others  " + quoted_text(title.beside_because()) + "\n";
-  for (const std::string& remark : title.remarks()) text += "  remark  " + quoted_text(remark) + "\n";
-  if (!title.national_no().empty()) text += "  national number  " + title.national_no() + "\n";
-  if (!title.restrictions().empty()) text += "  restrictions  " + quoted_text(title.restrictions()) + "\n";
+    text += tr("  Reason for parallel registration: {}\n", quoted_text(title.beside_because()));
+  for (const std::string& remark : title.remarks()) text += tr("  Remark: {}\n", quoted_text(remark));
+  if (!title.national_no().empty()) text += tr("  National registration number: {}\n", title.national_no());
+  if (!title.restrictions().empty()) text += tr("  Restrictions: {}\n", quoted_text(title.restrictions()));
   return text;
 }
 
@@ -257,8 +245,10 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
 std::string clocks_words(const Asked& asked, const ledger::proto::TitleState& title) {
   const bool is_accepted = title.accepted_at_s() != 0 || asked.at >= title.accept_by_s();
   const ledger::Seconds due = is_accepted ? title.examine_by_s() : title.accept_by_s();
-  return std::string("The registrar ") + (is_accepted ? "examines" : "accepts") + " it by " +
-         last_valid_text(due) + (asked.at >= due ? ", which is OVERDUE" : "") + ".\n";
+  const std::string day =
+      asked.at >= due ? with_remark(last_day_text(due), tr("OVERDUE")) : last_day_text(due);
+  return is_accepted ? tr("The registrar's examination is due by {}.\n", day)
+                     : tr("The registrar's acceptance is due by {}.\n", day);
 }
 
 Result<std::string> whole_id(Names& names, const std::string& typed) {
@@ -268,7 +258,7 @@ Result<std::string> whole_id(Names& names, const std::string& typed) {
     const std::string id = text_at(*voucher, "subject");
     const auto title = names.fields("title/" + id);
     if (title && text_at(*title, "national_no") == typed) return id;
-    return error(Code::E_NOT_FOUND, "no title has the number " + typed + " any more");
+    return error(Code::E_NOT_FOUND, fmt::format("the number {} is no longer assigned to a title", typed));
   }
   return names.object(typed);
 }
@@ -320,8 +310,7 @@ Result<int> show_title(const Asked& asked) {
   }
   boost::json::array rights;
   for (HeldLetter& one : held) {
-    text += "The right " + std::string(right_text(one.letter)) + " it (" + std::string(1, one.letter) +
-            ")\n" + one.right.text + deals_words(asked, one.right);
+    text += right_heading(one.letter) + "\n" + one.right.text + deals_words(asked, one.right);
     rights.push_back(std::move(one.right.json));
   }
   answer["rights"] = std::move(rights);
@@ -345,12 +334,11 @@ Result<int> title(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kTitleOptions[] = {
-    {"TITLE", "", "as-… or pd-…, or its number in the national register", Take::kValue, true},
-    {"--as-of", "DATE", "At the end of that day, or a time"},
+    {"TITLE", "", "Asset id (as-…), product id (pd-…) or national registration number", Take::kValue, true},
+    {"--as-of", "DATE", "Show the title as of the end of this day, or as of this time"},
 };
 const Command kTitleCommands[] = {
-    {"title", "Who holds data, on what ground, until when; what waits, stops it or stands beside it",
-     kTitleOptions, &title, "as-7k2m4q"},
+    {"title", "Show a title's holders, term and restrictions", kTitleOptions, &title, "as-7k2m4q"},
 };
 
 }  // namespace

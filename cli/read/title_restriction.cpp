@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/read/subject_words.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 
 namespace circula::cli {
@@ -15,24 +16,27 @@ Result<std::string> add_restriction(NodeClient& client, Names& names, const std:
   if (!can_be_sold || std::ranges::count(path, '/') != 1) return std::string();
   const auto response = client.get("/v1/restrictions?of=" + path);
   if (!response && response.error().code == Code::E_NO_ROUTE)
-    return std::string("Inherited restrictions are unknown: this node is older than version 0.3.0.\n");
+    return tr("Inherited restrictions are unknown: this node is older than version 0.3.0.\n");
   if (!response) return response.error();
   const boost::json::array& found = array_at(*response, "restrictions");
   if (found.empty()) return std::string();
   const boost::json::object& restriction = object_in(found.front());
   answer["restriction"] = restriction;
-  const std::string ending = ". It cannot be sold (reported by the node, unverified).\n";
+  const std::string ending = tr("It cannot be sold (reported by the node, unverified).\n");
   const boost::json::object& freeze = object_at(restriction, "freeze");
   if (freeze.empty())
-    return "Currently BLOCKED, " + code_text(text_at(restriction, "code")) + ": " +
-           quoted_text(text_at(restriction, "detail")) + ending;
+    return tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(restriction, "code")),
+              quoted_text(translated(text_at(restriction, "detail")))) +
+           ending;
   const NameOf name_of = names_for_people(names);
   const auto* inherited = freeze.if_contains("inherited");
-  const std::string source = inherited != nullptr && *inherited == boost::json::value(true)
-                                 ? " through its source " + name_of(text_at(freeze, "target"))
-                                 : "";
-  return "Currently FROZEN" + source + " by order " + code_text(text_at(freeze, "reg_order")) + " of " +
-         name_of(text_at(freeze, "regulator")) + ending;
+  const std::string order = code_text(text_at(freeze, "reg_order"));
+  const std::string regulator = name_of(text_at(freeze, "regulator"));
+  if (inherited == nullptr || *inherited != boost::json::value(true))
+    return tr("Currently FROZEN by regulatory order {} of {}.\n", order, regulator) + ending;
+  return tr("Currently FROZEN through its source {} by regulatory order {} of {}.\n",
+            name_of(text_at(freeze, "target")), order, regulator) +
+         ending;
 }
 
 }  // namespace circula::cli

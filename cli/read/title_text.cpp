@@ -1,23 +1,28 @@
 #include "cli/read/title_text.h"
 
+#include "cli/client/date_text.h"
+#include "cli/read/terms.h"
 #include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli {
 namespace {
 
 std::string shares_text(const ledger::HolderShares& shares, const NameOf& name_of) {
-  std::string text;
-  for (const auto& [oid, ppm] : shares)
-    text += (text.empty() ? "" : ", ") + name_of(oid) + " " + share_text(ppm);
-  return text;
+  std::vector<std::string> items;
+  for (const auto& [oid, ppm] : shares) items.push_back(with_remark(name_of(oid), share_text(ppm)));
+  return enumerated(items);
 }
 
 std::string change_text(const ledger::TitleLine& line, const NameOf& name_of) {
   const std::string to = shares_text(line.to, name_of);
-  if (line.step == ledger::TitleStep::kOpened) return "certificate " + line.certificate + " gives " + to;
-  const bool is_surrender = line.step == ledger::TitleStep::kSurrendered;
-  return name_of(line.from) + (is_surrender ? " gives up " : " transfers ") + share_text(line.ppm) + ": " +
-         to;
+  if (line.step == ledger::TitleStep::kOpened)
+    return tr("registered to {} under certificate {}", to, line.certificate);
+  const std::string from = name_of(line.from), share = share_text(line.ppm);
+  const std::string recipients = line.to.size() == 1 ? name_of(line.to.begin()->first) : to;
+  return line.step == ledger::TitleStep::kSurrendered
+             ? tr("{} surrendered {} to {}", from, share, recipients)
+             : tr("{} transferred {} to {}", from, share, recipients);
 }
 
 }  // namespace
@@ -27,14 +32,14 @@ std::string title_text(std::span<const ledger::TitleLine> lines, const TimeOfEnt
   std::string text;
   for (const ledger::TitleLine& line : lines) {
     const std::string time = time_of(line.log_index);
-    text += "  " + (time.empty() ? time : time + "  ") + change_text(line, name_of) + "  (entry " +
-            std::to_string(line.log_index) + ")\n";
+    text += "  " + (time.empty() ? time : time + "  ") +
+            with_remark(change_text(line, name_of), tr("entry {}", line.log_index)) + "\n";
   }
   return text;
 }
 
 std::string holders_text(const ledger::HolderShares& holders, const NameOf& name_of) {
-  if (holders.empty()) return "  nobody\n";
+  if (holders.empty()) return "  " + term_text("none") + "\n";
   std::string text;
   for (const auto& [oid, ppm] : holders) {
     constexpr std::size_t kShareColumns = 8;  // "33.3333%"
@@ -51,11 +56,14 @@ std::string_view Certificate::standing() const {
 }
 
 std::string Certificate::text(const NameOf& name_of) const {
-  const std::string by = "Certificate " + number + " of " + name_of(state.registrar()) + " ";
-  const std::string nothing_moves = ": nobody can transfer or sell anything by it any more.";
-  if (is_revoked()) return by + "was REVOKED at " + ledger::format_time(state.revoked_at_s()) + nothing_moves;
-  const std::string end = last_valid_text(state.valid_to_s());
-  return by + (is_in_force() ? "is in force until " + end + "." : "ENDED after " + end + nothing_moves);
+  const std::string registrar = name_of(state.registrar());
+  if (is_revoked())
+    return tr("Certificate {}, issued by {}, was REVOKED at {}. It no longer permits transfers or sales.",
+              number, registrar, date_text(ledger::format_time(state.revoked_at_s())));
+  const std::string end = date_text(last_valid_text(state.valid_to_s()));
+  if (is_in_force()) return tr("Certificate {}, issued by {}, is in force until {}.", number, registrar, end);
+  return tr("Certificate {}, issued by {}, EXPIRED after {}. It no longer permits transfers or sales.",
+            number, registrar, end);
 }
 
 boost::json::object Certificate::json() const {

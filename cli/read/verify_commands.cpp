@@ -13,11 +13,10 @@ namespace {
 constexpr std::string_view kPageFile = "verify.html";
 
 constexpr Option kVerifyOptions[] = {
-    {"FILE", "", "A receipt, a bundle, a document, evidence against a member, voters, or a checkpoint"},
-    {"--genesis", "FILE", "For evidence and voters, and for names: genesis.json (default: the context's)"},
-    {"--recovery", "FILE", "For evidence of after a recovery: what was accepted at the nodes", Take::kList},
-    {"--page", "", "Write the verifier for browsers, to -o or verify.html: one file that needs no network",
-     Take::kFlag},
+    {"FILE", "", "Receipt, bundle, document, evidence, voter list or checkpoint to verify"},
+    {"--genesis", "FILE", "Use this genesis for evidence, voter lists and names (default: the context's)"},
+    {"--recovery", "FILE", "Trust this recovery file, which the node operators accepted", Take::kList},
+    {"--page", "", "Write the offline verifier for browsers to -o FILE (default: verify.html)", Take::kFlag},
 };
 
 // For people without this program. It comes from here and never from a node, which would be asked to judge itself.
@@ -25,8 +24,8 @@ Result<int> write_page(Shell& shell, const Arguments& arguments) {
   const auto page = web_file(kPageFile);
   if (!page)
     return error(Code::E_FILE,
-                 "this program was built without verify.html: build it again where npm is installed "
-                 "(`scripts/setup build`), or take the page from the Debian package");
+                 "this binary was built without verify.html; rebuild it with npm installed (`scripts/setup "
+                 "build`), or use the file from the Debian package");
   const std::string path = arguments.text("output", shell.json() ? "" : std::string(kPageFile));
   if (auto good = shell.terminal().set_output_file(path); !good) return good.error();
   const std::string digest = crypto::to_hex(crypto::sha256(*page));
@@ -45,12 +44,13 @@ Result<int> verify_or_write_page(Shell& shell, const Arguments& arguments) {
 }
 
 const Command kVerifyCommands[] = {
-    {"verify", "What a receipt, bundle or evidence proves: offline, with the trust policy or genesis alone",
-     kVerifyOptions, &verify_or_write_page, "receipt.json --policy D/policy.txt",
-     "Exit 0 when everything holds, 7 and the step that failed when not. The policy (--policy, or that of\n"
-     "the context) is policy.txt of the founding: get it from people, not from the node that answered.\n"
-     "Files that earlier voters signed are judged by the policy that `policy renew` has kept beside it.\n"
-     "FILE.details, which `proof` and `statement` write beside a proof, has the names, each with its proof."},
+    {"verify", "Verify a proof, document or evidence file offline", kVerifyOptions, &verify_or_write_page,
+     "receipt.json --policy D/policy.txt",
+     "Exits with 0 if the file is valid. Otherwise, shows the failed step and exits with 7.\n\nThe trust "
+     "policy (--policy, or the context's) is the consortium's policy.txt. Obtain it from a source you trust, "
+     "not from the node that produced the proof. Files signed by earlier voters are checked against the "
+     "earlier policies that `policy renew` keeps.\n\nNames come from FILE.details, which `proof` and "
+     "`statement` write next to the proof. Each name has its own proof."},
 };
 
 }  // namespace

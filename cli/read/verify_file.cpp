@@ -1,13 +1,18 @@
 #include "cli/read/verify_file.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/client/date_text.h"
 #include "cli/read/documents/asked_document.h"
 #include "cli/read/documents/document.h"
 #include "cli/read/given_file.h"
 #include "cli/read/judged_file.h"
 #include "cli/read/known_genesis.h"
 #include "cli/read/proven_content.h"
+#include "cli/read/terms.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
@@ -42,42 +47,47 @@ boost::json::array steps_json(const ledger::Verdict& verdict) {
 std::string steps_text(Terminal& terminal, const ledger::Verdict& verdict) {
   std::string text;
   for (const ledger::VerifyStep& step : verdict.steps) {
-    std::string name = step.name;
-    if (name.size() < 12) name.resize(12, ' ');
-    text += (step.ok ? terminal.good() : terminal.bad()) + " " + name + " " + step.text + "\n";
+    text += (step.ok ? terminal.good() : terminal.bad()) + " " + align_left(translated(step.name), 12) + " " +
+            translated(step.text) + "\n";
   }
   return text;
 }
 
 std::string step_names(const ledger::Verdict& verdict) {
-  std::string names;
-  for (const ledger::VerifyStep& step : verdict.steps) names += (names.empty() ? "" : ", ") + step.name;
-  return names;
+  std::vector<std::string> names;
+  names.reserve(verdict.steps.size());
+  for (const ledger::VerifyStep& step : verdict.steps) names.push_back(translated(step.name));
+  return enumerated(names);
 }
 
 // Why a file is not verified, and what its reader can do.
 std::string reason(const ledger::Verdict& verdict, const Finding& finding) {
   if (!finding.differs.empty()) return finding.differs;
-  if (verdict.contradicts) return "this file was altered, or the node that made it lied. Keep it.";
+  if (verdict.contradicts)
+    return tr("this file was altered, or the node that produced it is dishonest. Keep it as evidence.");
   if (verdict.fault == ledger::Code::E_TRUST)
-    return "the policy " + finding.policy +
-           " does not say that its signers count. That accuses nobody: the policy may be of\n"
-           "another chain, or of other voters. `circula policy renew` writes the one of now, and keeps "
-           "the one of before\nfor files of before.";
-  return "that accuses nobody. Ask for the file again, or for one that proves more.";
+    return tr(
+        "the file's signatures do not satisfy the trust policy {}.\nThis is not evidence of misconduct: the "
+        "policy may be for another chain or other voters.\n`circula policy renew` updates the policy and "
+        "keeps the old one for older files.",
+        finding.policy);
+  return tr("this is not evidence of misconduct. Ask for a new copy, or for a more complete proof.");
 }
 
 Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding finding) {
   Terminal& terminal = shell.terminal();
   std::string text;
   if (verdict.good()) {
-    text = terminal.coloured_out("VERIFIED offline", Colour::kGreen) +
-           (finding.policy.empty() ? "" : " with " + finding.policy) + "\n" + terminal.good() + " " +
-           step_names(verdict) + "\n\n" + finding.content.text + "\nProven: " + finding.shows +
-           "\nNot proven: " + finding.does_not_show + "\n";
+    text = terminal.coloured_out(finding.policy.empty() ? tr("VERIFIED offline")
+                                                        : tr("VERIFIED offline with {}", finding.policy),
+                                 Colour::kGreen) +
+           "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
+           tr("\nProven: {}\n", translated_with_times(finding.shows)) +
+           tr("Not proven: {}\n", finding.does_not_show);
   } else {
-    text = steps_text(terminal, verdict) + terminal.coloured_out("NOT VERIFIED", Colour::kRed) + ": " +
-           reason(verdict, finding) + "\n";
+    text = steps_text(terminal, verdict) +
+           with_label(terminal.coloured_out(tr("NOT VERIFIED"), Colour::kRed), reason(verdict, finding)) +
+           "\n";
   }
   boost::json::object answer{{"verified", verdict.good()},
                              {"kind", finding.kind},
@@ -105,21 +115,17 @@ Result<int> verify_held_evidence(Shell& shell, const Arguments& arguments, const
   if (!recoveries) return recoveries.error();
   node::EvidenceVerdict verdict = node::verify_evidence(*genesis, text, *recoveries);
   if (verdict.unknown_recovery)
-    return error(Code::E_USAGE,
-                 "the members are proven by way of a recovery, block " +
-                     std::to_string(*verdict.unknown_recovery) +
-                     ": get its file from people who run a node, and name it with --recovery FILE");
+    return error(Code::E_USAGE, fmt::format("the membership proof depends on a recovery at block {}; get the "
+                                            "recovery file from a node operator and specify --recovery FILE",
+                                            *verdict.unknown_recovery));
   verdict.contradicts = false;  // of another chain it convinces nobody either
   const bool is_good = verdict.good();
-  return conclude(
-      shell, verdict,
-      {.kind = "evidence",
-       .shows = verdict.shows,
-       .does_not_show =
-           is_good
-               ? "It does not show whether the member meant to, had lost its keys, or had been given other "
-                 "blocks by a leader that lied."
-               : ""});
+  return conclude(shell, verdict,
+                  {.kind = "evidence",
+                   .shows = verdict.shows,
+                   .does_not_show = is_good ? "It does not show whether the member meant to, had lost its "
+                                              "keys, or had been given other blocks by a leader that lied."
+                                            : ""});
 }
 
 Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::string& text) {
@@ -140,13 +146,12 @@ Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::s
   boost::json::array voters;
   for (const ledger::proto::Member& member : proven->voters.back().members()) {
     if (!ledger::votes(member)) continue;
-    finding.content.text +=
-        "  node " + std::to_string(member.node_id()) + "  " + names.described(member.oid()) + "\n";
+    finding.content.text += tr("  node {}", member.node_id()) + "  " + names.described(member.oid()) + "\n";
     voters.push_back(boost::json::object{{"node", member.node_id()}, {"oid", member.oid()}});
   }
   finding.content.json["voters"] = std::move(voters);
   finding.shows =
-      "These vote, proven from genesis to a final log of " + std::to_string(proven->log_size) + " entries.";
+      fmt::format("These vote, proven from genesis to a final log of {} entries.", proven->log_size);
   finding.does_not_show = "It does not show whether they have changed since.";
   verdict.add("voters", "from genesis on each change was agreed by those before");
   return conclude(shell, verdict, std::move(finding));
@@ -154,16 +159,14 @@ Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::s
 
 // Between a file and the text that was signed, when it is no more than what editors and mail programs do.
 std::string difference(std::string_view given) {
-  const std::string accuses = " What it says is what was signed, and nobody is accused.\n";
-  const std::string ask =
-      "Ask for the file as it was made, in an archive or as an attachment that nobody opened";
+  const std::string advice =
+      tr("The signed content is intact, so this is not evidence of misconduct.\nAsk for the original file, "
+         "in an archive or as an unopened attachment.");
   if (given.starts_with(ledger::kByteOrderMark))
-    return "only a byte-order mark in front of it differs, which an editor has put there." + accuses + ask +
-           ".";
+    return tr("the only difference is a byte-order mark, which some editors add.\n") + advice;
   if (given.find('\r') != std::string_view::npos)
-    return "only its line ends differ: it was saved with Windows line ends (CR LF)." + accuses + ask +
-           ";\n`tr -d '\\r'` takes them out.";
-  return "only the blanks between its values differ: a program has written it anew." + accuses + ask + ".";
+    return tr("only the line endings differ (CR LF); `tr -d '\\r'` restores them.\n") + advice;
+  return tr("only the white space differs; a program has reformatted the file.\n") + advice;
 }
 
 const ledger::Receipt& file_of(const ledger::ReceiptVerdict& verdict) { return *verdict.receipt; }
@@ -193,8 +196,7 @@ ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_vi
   const auto text = exists(path) ? read_text(path, ledger::kProofFileBytesMax)
                                  : Result<std::string>(error(ledger::Code::E_NOTHING, ""));
   if (!text) {
-    if (!is_of_this_log)
-      note = "Names, times and certificates are proven by " + path + ", which is not here.\n";
+    if (!is_of_this_log) note = tr("Names, times and certificates require {}, which was not found.\n", path);
     return details;
   }
   const std::size_t failed = add_details(
@@ -204,7 +206,7 @@ ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_vi
         return judge(&ledger::verify_bundle, bundle, own);
       },
       details);
-  if (failed > 0) note = std::to_string(failed) + " proofs in " + path + " do not hold, and are left out.\n";
+  if (failed > 0) note = tr("Invalid proofs ignored in {}: {}\n", path, failed);
   return details;
 }
 
@@ -266,8 +268,8 @@ Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_v
 }
 
 std::string log_shown(const crypto::Checkpoint& tree) {
-  return "The log " + tree.origin + " had " + std::to_string(tree.size) + " entries with the root " +
-         crypto::to_base64(tree.root.view()) + ".";
+  return fmt::format("The log {} had {} entries with the root {}.", tree.origin, tree.size,
+                     crypto::to_base64(tree.root.view()));
 }
 
 // Without what editors and mail programs add.
@@ -287,7 +289,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
   const std::string restored = restored_page(page);
   const auto parts = read_document(restored);
   if (!parts) {
-    verdict.add(ledger::kFormStep, ledger::proof_error("there is no proof inside it that can be read"));
+    verdict.add(ledger::kFormStep, ledger::proof_error("the document contains no readable proof"));
     return conclude(shell, verdict, std::move(finding));
   }
   VerifiedParts verified = verify_parts(*parts, *newest);
@@ -297,19 +299,19 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
   const auto made = document_page(*parts, verified);
   if (!made) return made.error();
   if (*made != page && *made == restored) {
-    verdict.add(ledger::kFormStep, ledger::proof_error("it is not as it was made"));
+    verdict.add(ledger::kFormStep, ledger::proof_error("the document differs from the original"));
     finding.differs = difference(page);
     return conclude(shell, verdict, std::move(finding));
   }
   if (*made != page) {
     const ChangedPassage changed = first_change(page, *made);
-    verdict.add("document",
-                error(ledger::Code::E_PROOF, "it says " + quoted_text(changed.said) +
-                                                 ", and its proof shows " + quoted_text(changed.shown)));
+    verdict.add("document", error(ledger::Code::E_PROOF,
+                                  fmt::format("the document shows {}, but its proof gives {}",
+                                              quoted_text(changed.said), quoted_text(changed.shown))));
     verdict.contradicts = false;
     finding.differs =
-        "this page was changed after it was made, by somebody or by a program that saved it again.\n"
-        "The proof inside holds: ask for the file as it was made.";
+        tr("this document was edited, or saved again by another program.\nIts embedded proof is valid. Ask "
+           "for the original file.");
     return conclude(shell, verdict, std::move(finding));
   }
   verdict.add("document", "the page says what its proof shows, to the last character");
@@ -327,7 +329,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
         proof);
   }
   if (verified.checkpoint) {
-    finding.content.text = "The page is the report of an audit, in the words of whoever made it.\n";
+    finding.content.text = tr("This document is an audit report. Its conclusions are the author's own.\n");
     finding.shows = log_shown(verified.checkpoint->checkpoint);
     finding.does_not_show =
         "It does not show that the report is true: `circula audit --checkpoint FILE` does.";
@@ -358,13 +360,12 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
   if (failed > 0) {
     const auto first = std::ranges::find_if(all, [](const auto& one) { return !one.good(); });
     const ledger::VerifyStep& step = first->steps.back();
-    verdict.add("proofs",
-                error(first->fault, std::to_string(failed) + " of " + count +
-                                        " do not hold, the first for its " + step.name + ": " + step.text));
+    verdict.add("proofs", error(first->fault, fmt::format("{} of {} proofs failed, the first at step {}: {}",
+                                                          failed, count, step.name, step.text)));
     verdict.contradicts = first->contradicts;
     return conclude(shell, verdict, std::move(finding));
   }
-  verdict.add("proofs", "all " + count + " hold");
+  verdict.add("proofs", fmt::format("all {} hold", count));
   boost::json::array contents;
   for (const ledger::BundleVerdict& one : all) {
     const ledger::Bundle& bundle = *one.bundle;
@@ -376,7 +377,7 @@ Result<int> verify_bundles(Shell& shell, const std::string& text) {
     contents.emplace_back(std::move(content.json));
   }
   finding.content.json = {{"bundles", std::move(contents)}};
-  finding.shows = "What each of the " + count + " proofs in this file says, by itself.";
+  finding.shows = fmt::format("What each of the {} proofs in this file says, by itself.", count);
   finding.does_not_show = all.front().bundle->does_not_show();
   return conclude(shell, verdict, std::move(finding));
 }
@@ -404,12 +405,12 @@ Result<int> verify_checkpoint(Shell& shell, const GivenFile& file) {
     return conclude(shell, verdict, std::move(finding));
   }
   const crypto::Checkpoint& tree = accepted->checkpoint;
-  verdict.add("checkpoint", "final, of " + std::to_string(tree.size) + " entries of " + tree.origin);
+  verdict.add("checkpoint", fmt::format("final, of {} entries of {}", tree.size, tree.origin));
   if (is_log_proof) {
     verdict.add("entry",
-                error(ledger::Code::E_STATE,
-                      "it shows where entry " + std::to_string(proof->index) +
-                          " stands to whoever has that entry, and does not carry it: a receipt does"));
+                error(ledger::Code::E_STATE, fmt::format("the file contains an inclusion proof for entry {}, "
+                                                         "but not the entry itself; ask for a receipt",
+                                                         proof->index)));
   }
   finding.shows = log_shown(tree);
   finding.does_not_show = "It does not show what the entries say: `circula audit --checkpoint FILE` does.";
@@ -423,14 +424,14 @@ Result<int> verify(Shell& shell, const Arguments& arguments) {
   if (!file && file.error().code != ledger::Code::E_PROOF) return file.error();
   if (!file) {
     ledger::Verdict verdict;
-    verdict.add(ledger::kFormStep, ledger::proof_error("it is no proof file"));
-    return conclude(shell, verdict, {.kind = "unknown", .differs = file.error().detail + "."});
+    verdict.add(ledger::kFormStep, ledger::proof_error("not a proof file"));
+    return conclude(shell, verdict, {.kind = "unknown", .differs = translated(file.error().detail)});
   }
   if (file->kind == ProofKind::kEvidence) return verify_held_evidence(shell, arguments, file->text);
   if (file->kind == ProofKind::kVoters) return verify_voters(shell, arguments, file->text);
   if (arguments.has("recovery"))
     return error(ledger::Code::E_USAGE,
-                 "--recovery is for evidence and voters; this is checked with --policy FILE");
+                 "--recovery applies only to evidence and voter lists; verify this file with --policy FILE");
   if (file->kind == ProofKind::kReceipt)
     return verify_proof(shell, arguments, "receipt", &ledger::verify_receipt, file->text);
   if (file->kind == ProofKind::kBundle && file->text.find("\n}\n{") != std::string::npos)

@@ -1,10 +1,13 @@
 #include "cli/reconcile/books.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/client/proven_answer.h"
+#include "cli/read/documents/document_text.h"
 #include "cli/read/proven_statement.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli::bank {
 namespace {
@@ -23,8 +26,7 @@ Result<void> add_bank_details(NodeClient& client, const std::string& subject, Da
     const auto row = by_entry.find(posting.entry);
     const auto day = ledger::parse_date(row == by_entry.end() ? "" : text_at(*row->second, "value_date"));
     if (!day)
-      return error(Code::E_PROOF,
-                   "the node returned no value date for entry " + std::to_string(posting.entry));
+      return error(Code::E_PROOF, fmt::format("the node returned no value date for entry {}", posting.entry));
     posting.day = *day;
     posting.reference = text_at(*row->second, "bank_reference");
     posting.is_correction = text_at(*row->second, "kind") == "correction";
@@ -52,9 +54,9 @@ Result<ProvenAccount> read_account(const Books& books, const DayRange& period) {
   for (const SheetLine& line : statement->sheet.lines) {
     const Day day = ledger::day_of(static_cast<ledger::Seconds>(line.posted_ms / 1000));
     const std::string detail =
-        line.party.empty() ? " " + line.reference : ", " + books.names.described(line.party);
-    postings.push_back(
-        {line.entry, line.reference, day, day, line.amount_minor, "", false, line.what + detail});
+        line.party.empty() ? " " + line.reference : " " + books.names.described(line.party);
+    postings.push_back({line.entry, line.reference, day, day, line.amount_minor, "", false,
+                        word_from_english(output_language(), "money", line.what) + detail});
   }
   if (books.member.empty() && !postings.empty()) {
     if (auto added = add_bank_details(books.client, subject, first, postings); !added) return added.error();

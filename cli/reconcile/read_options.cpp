@@ -1,5 +1,6 @@
 #include "cli/reconcile/read_options.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -36,8 +37,7 @@ bool belongs_to(std::string_view table, const std::string& meaning) {
 }
 
 Error invalid_option(std::string_view option, const std::string& expected, const std::string& found) {
-  return error(Code::E_USAGE,
-               "--" + std::string(option) + " requires " + expected + ", not " + excerpt(found));
+  return error(Code::E_USAGE, fmt::format("--{} requires {}, not {}", option, expected, excerpt(found)));
 }
 
 Result<ReadOptions> validated(ReadOptions options) {
@@ -48,11 +48,12 @@ Result<ReadOptions> validated(ReadOptions options) {
   for (const auto& [key, option, value] : kTextSettings) {
     const auto choices = choices_of(key);
     if (!(options.*value).empty() && !choices.empty() && std::ranges::count(choices, options.*value) == 0)
-      return invalid_option(option, "one of " + excerpts(choices), options.*value);
+      return invalid_option(option, fmt::format("one of {}", excerpts(choices)), options.*value);
   }
   for (const auto& [role, heading] : options.columns) {
     if (belongs_to("headings", role)) continue;
-    Error unknown = invalid_option("column", "one of the names " + excerpts(meanings_of("headings")), role);
+    Error unknown =
+        invalid_option("column", fmt::format("one of the names {}", excerpts(meanings_of("headings"))), role);
     unknown.detail += ledger::nearest_name_hint(role, meanings_of("headings"));
     return unknown;
   }
@@ -86,9 +87,10 @@ Result<ReadOptions> parse_profile(const boost::json::value& profile) {
   ReadOptions options;
   for (const auto& entry : profile.get_object()) {
     const std::string_view key = entry.key();
-    const Error invalid =
-        error(Code::E_USAGE, "the setting " + excerpt(key) +
-                                 " is unknown or has the wrong type; create the profile with --save-profile");
+    const Error invalid = error(
+        Code::E_USAGE,
+        fmt::format("the setting {} is unknown or has the wrong type; create the profile with --save-profile",
+                    excerpt(key)));
     const auto* text = std::ranges::find(kTextSettings, key, &Setting<std::string>::key);
     if (text != std::end(kTextSettings) && entry.value().is_string()) {
       options.*text->value = entry.value().get_string();

@@ -1,7 +1,9 @@
 // circula reconcile: compares a bank statement, or a list of members' balances, with the ledger.
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
+#include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
 #include "cli/read/proven_rows.h"
 #include "cli/read/statement_period.h"
@@ -9,6 +11,7 @@
 #include "cli/reconcile/report.h"
 #include "cli/reconcile/statement_file.h"
 #include "cli/reconcile/vocabulary.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 
 namespace circula::cli {
@@ -43,16 +46,18 @@ Result<void> check_covers(const Books& books, const Statement& statement, const 
   if (const auto& stated = statement.period) {
     if (stated->contains(period.first) && std::min(period.last, ledger::day_of(*now)) <= stated->last)
       return {};
-    return error(Code::E_USAGE, "the statement covers only " + ledger::format_date(stated->first) + " to " +
-                                    ledger::format_date(stated->last) +
-                                    "; choose a period within these dates, or omit the option");
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "the statement covers only {} to {}; choose a period within these dates, or omit the option",
+            ledger::format_date(stated->first), ledger::format_date(stated->last)));
   }
   if (statement.lines.empty() ||
       std::ranges::any_of(statement.lines, [&](const Line& line) { return period.contains(line.day); }))
     return {};
-  return error(Code::E_USAGE, "no line of the file is in the requested period (its first line is dated " +
-                                  ledger::format_date(statement.lines.front().day) +
-                                  "); check the file and the period");
+  return error(Code::E_USAGE, fmt::format("no line of the file is in the requested period (its first line is "
+                                          "dated {}); check the file and the period",
+                                          ledger::format_date(statement.lines.front().day)));
 }
 
 Result<int> reconcile_statement(const Books& books, const Statement& statement,
@@ -67,7 +72,8 @@ Result<int> reconcile_statement(const Books& books, const Statement& statement,
   report.add_skipped(statement);
   report.add_text(proof_text(ledger->proven_by));
   if (!ledger->proven_by.empty())
-    report.add_text("The proof covers amounts; value dates and references are as reported by the node.\n");
+    report.add_text(
+        tr("The proof covers amounts; value dates and references are as reported by the node.\n"));
   return report.finish();
 }
 
@@ -76,18 +82,18 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
   auto balances = read_member_balances(books, requested);
   if (!balances) return balances.error();
   Report report(books);
-  report.add_text("  Available balances " +
-                  (requested ? "at the end of " + ledger::format_date(requested->last) : "now") + "\n");
+  report.add_text(requested ? tr("  Available balances at the end of {}\n",
+                                 date_text(ledger::format_date(requested->last)))
+                            : tr("  Current available balances\n"));
   std::set<std::string> listed;
   for (const MemberBalance& one : statement.members) {
-    const std::string row = "row " + std::to_string(one.row);
+    const std::string row = fmt::format("row {}", one.row);
     const auto exported = captures("exported_member", one.member);
     const auto oid = books.names.organisation(exported.empty() ? one.member : exported[0] + exported[1]);
     if (!oid) return error(oid.error().code, row + ": " + oid.error().detail);
     if (!listed.insert(*oid).second)
-      return error(Code::E_FORMAT, row + ": " + excerpt(one.member) +
-                                       " is listed twice; merge the rows, or use --skip-row " +
-                                       std::to_string(one.row));
+      return error(Code::E_FORMAT, fmt::format("{}: {} is listed twice; merge the rows, or use --skip-row {}",
+                                               row, excerpt(one.member), one.row));
     report.add_member(one.row, *oid, one.balance_minor, (*balances)[*oid]);
   }
   for (const auto& [oid, balance] : *balances) {
@@ -101,8 +107,9 @@ Result<int> reconcile_members(const Books& books, const Statement& statement,
 Result<void> save_profile(const std::string& path, const ReadOptions& options) {
   if (exists(path)) {
     if (const auto old = read_json(path); !old || !parse_profile(*old))
-      return error(Code::E_FILE,
-                   path + " exists and is not a profile; choose another name for --save-profile");
+      return error(
+          Code::E_FILE,
+          fmt::format("{} exists and is not a profile; choose another name for --save-profile", path));
   }
   return write_text(path, pretty(profile_json(options)));
 }
@@ -128,9 +135,10 @@ Result<int> reconcile_file(Shell& shell, const Arguments& arguments) {
   if (!exchange) return exchange.error();
   if (auto bank = names.fields("bank/" + *exchange + "/" + options->currency); !bank) {
     if (bank.error().code != Code::E_NOT_FOUND) return bank.error();
-    return error(Code::E_USAGE, names.described(*exchange) +
-                                    " is not an exchange with a settlement bank for " + options->currency +
-                                    "; choose one with --exchange");
+    return error(
+        Code::E_USAGE,
+        fmt::format("{} is not an exchange with a settlement bank for {}; choose one with --exchange",
+                    names.described(*exchange), options->currency));
   }
   const auto requested = requested_period(arguments, *client);
   if (!requested) return requested.error();
@@ -171,7 +179,7 @@ constexpr Option kReconcileOptions[] = {
 const Command kReconcileCommands[] = {
     {"reconcile", "Compare a bank statement with the ledger", kReconcileOptions, &reconcile_file,
      "may.csv --month 2026-05 --exchange @exchange-a",
-     "Exit 0 if amounts and balances agree, 8 if they differ, 4 if the file cannot be read."},
+     "Exits with 0 if amounts and balances match, 8 if they differ, and 4 if the file cannot be read."},
 };
 
 }  // namespace

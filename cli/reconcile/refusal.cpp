@@ -3,18 +3,32 @@
 #include <boost/json.hpp>
 #include <map>
 
+#include "cli/read/terms.h"
 #include "cli/reconcile/vocabulary.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/web_files.h"
 
 namespace circula::cli::bank {
 namespace {
 
+std::string location_text(const Location& where) {
+  const std::string column = excerpt(where.column);
+  if (where.column.empty()) return where.is_entry ? tr("camt entry {}", where.row) : tr("row {}", where.row);
+  if (where.row == 0) return where.is_entry ? tr("element {}", column) : tr("column {}", column);
+  return where.is_entry ? tr("entry {}, element {}", where.row, column)
+                        : tr("row {}, column {}", where.row, column);
+}
+
+// Unlike other errors, a refusal is built in the output language, because its translations are shared with the
+// web UI and are not in the catalogue. It is never stored, and --json selects English.
 std::string refusal_message(std::string_view problem, const Location& where, const std::string& value) {
   static const auto problems = boost::json::parse(web_file("reconciliation/problems.json").value());
   const boost::json::object& texts = problems.at(problem).as_object();
-  std::string text(texts.at("en").as_string());
-  if (const auto* fix = texts.if_contains("command")) text += " " + std::string(fix->as_string());
+  const bool is_chinese = output_language() == Language::kChinese;
+  std::string text(texts.at(is_chinese ? "zh" : "en").as_string());
+  if (const auto* fix = texts.if_contains(is_chinese ? "command_zh" : "command"))
+    text += (is_chinese ? "" : " ") + std::string(fix->as_string());
 
   const std::map<std::string, std::string> fields{{"{value}", value},
                                                   {"{row}", std::to_string(where.row)},
@@ -26,10 +40,7 @@ std::string refusal_message(std::string_view problem, const Location& where, con
     at += fields.at(name).size();
   }
 
-  std::string place = where.row == 0 ? "" : (where.is_entry ? "entry " : "row ") + std::to_string(where.row);
-  if (!place.empty() && !where.column.empty()) place += ", ";
-  if (!where.column.empty()) place += (where.is_entry ? "element " : "column ") + excerpt(where.column);
-  return place.empty() ? text : place + ": " + text;
+  return where.row == 0 && where.column.empty() ? text : with_label(location_text(where), text);
 }
 
 }  // namespace

@@ -1,10 +1,15 @@
 #include "cli/reconcile/report.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 
+#include "cli/client/date_text.h"
+#include "cli/read/terms.h"
 #include "cli/reconcile/refusal.h"
 #include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli::bank {
 namespace {
@@ -26,21 +31,30 @@ boost::json::object balances_json(const Balances& balances) {
           {"closing_minor", std::to_string(balances.closing_minor)}};
 }
 
-std::string count_of(std::size_t count, const std::string& singular, const std::string& plural) {
-  return std::to_string(count) + " " + (count == 1 ? singular : plural);
+std::string difference_heading(Difference::Kind kind) {
+  const std::array headings{tr("Missing from the ledger"), tr("Missing from the file"), tr("Amount differs"),
+                            tr("Reference differs")};
+  return headings.at(static_cast<std::size_t>(kind));
 }
 
-std::string omitted(std::size_t count) {
-  return "and " + std::to_string(count - kExamplesMax) + " more (see --json)";
+// A line of the file or of the ledger, in columns of the same width for both.
+std::string compared_row(const std::string& source, Day day, const std::string& amount,
+                         const std::string& remark) {
+  constexpr std::size_t kSourceColumns = 16, kAmountColumns = 18;
+  return aligned_rows({{align_left(source, kSourceColumns), ledger::format_date(day),
+                        align_right(amount, kAmountColumns), remark}},
+                      4);
 }
+
+std::string omitted(std::size_t count) { return tr("and {} more (see --json)", count - kExamplesMax); }
 
 }  // namespace
 
 std::string Report::money(std::int64_t minor) const { return amount_text(minor, books_.currency); }
 
 std::string Report::movement_text(const Posting& movement) const {
-  return "    entry " + std::to_string(movement.entry) + "  " + ledger::format_date(movement.day) + "  " +
-         money(movement.amount_minor) + "  " + movement.description + "\n";
+  return compared_row(tr("entry {}", movement.entry), movement.day, money(movement.amount_minor),
+                      movement.description);
 }
 
 void Report::add_warning(const std::string& text) {
@@ -56,31 +70,36 @@ void Report::add_failure(const std::string& text, boost::json::object json) {
 void Report::add_period(const ComparedPeriod& period) {
   const std::string from = ledger::format_date(period.days.first), to = ledger::format_date(period.days.last);
   fields_["period"] = {{"from", from}, {"to", to}, {"source", period.source}};
-  text_ += "  Period           " + from + " to " + to;
-  if (period.source == "statement") text_ += ", as stated in the file";
-  if (period.source == "lines") text_ += ", from the first and last line of the file";
-  text_ += "\n";
+  std::string row = tr("  Period: {} to {}", date_text(from), date_text(to));
+  if (period.source == "statement") row = with_remark(row, tr("as stated in the file"));
+  if (period.source == "lines") row = with_remark(row, tr("from the first and last line of the file"));
+  text_ += row + "\n";
 }
 
 void Report::add_balances(const Statement& statement, const Comparison& comparison) {
   fields_["ledger_balances"] = balances_json(comparison.ledger);
   if (comparison.bank) fields_["bank_balances"] = balances_json(*comparison.bank);
-  for (const auto& [label, field] :
-       {std::pair("Opening", &Balances::opening_minor), std::pair("Closing", &Balances::closing_minor)}) {
-    text_ += "  " + std::string(label) + " balance  ledger " + money(comparison.ledger.*field) +
-             (comparison.bank ? ", bank " + money((*comparison.bank).*field) : ", not in the file") + "\n";
-  }
+  std::vector<std::vector<std::string>> rows{{"", tr("Ledger"), tr("Bank")}};
+  for (const auto& [label, field] : {std::pair(tr("Opening balance"), &Balances::opening_minor),
+                                     std::pair(tr("Closing balance"), &Balances::closing_minor)})
+    rows.push_back({label, money(comparison.ledger.*field),
+                    comparison.bank ? money((*comparison.bank).*field) : tr("not in the file")});
+  right_align_column(rows, 1);
+  right_align_column(rows, 2);
+  text_ += aligned_rows(rows);
   if (comparison.opening_differs()) {
     const std::int64_t bank = comparison.bank->opening_minor, ledger = comparison.ledger.opening_minor;
-    add_failure("another opening balance\n    the bank has " + money(std::abs(bank - ledger)) +
-                    (bank > ledger ? " more" : " less") + "; reconcile the previous period",
+    const std::string gap = money(std::abs(bank - ledger));
+    add_failure(tr("Opening balance differs\n") +
+                    (bank > ledger ? tr("    the bank has {} more; reconcile the previous period", gap)
+                                   : tr("    the bank has {} less; reconcile the previous period", gap)),
                 {{"difference", "another opening balance"},
                  {"balance_minor", std::to_string(bank)},
                  {"ledger_minor", std::to_string(ledger)}});
   }
   for (const BalanceGap& gap : statement.gaps) {
-    add_failure("inconsistent balance\n    after your row " + std::to_string(gap.row) + " the file states " +
-                    money(gap.stated_minor) + ", but its lines add up to " + money(gap.computed_minor),
+    add_failure(tr("Inconsistent balance\n    after row {} the file states {}, but its lines add up to {}",
+                   gap.row, money(gap.stated_minor), money(gap.computed_minor)),
                 {{"difference", "inconsistent balance"},
                  {"row", gap.row},
                  {"balance_minor", std::to_string(gap.stated_minor)},
@@ -96,27 +115,25 @@ void Report::add_difference(const Difference& difference) {
     json["row"] = line->row;
     json["date"] = ledger::format_date(line->day);
     json["amount_minor"] = std::to_string(line->amount_minor);
-    details = "    your row " + std::to_string(line->row) + "  " + ledger::format_date(line->day) + "  " +
-              money(line->amount_minor) +
-              (line->references.empty() ? "" : "  " + excerpts(line->references)) + "\n";
+    details = compared_row(tr("file row {}", line->row), line->day, money(line->amount_minor),
+                           excerpts(line->references));
   }
   if (difference.movement) {
     put_movement(json, *difference.movement);
     details += movement_text(*difference.movement);
   }
   if (difference.kind == Difference::Kind::kOtherReference) {
-    add_warning(name);
+    add_warning(difference_heading(difference.kind));
     differences_.push_back(std::move(json));
   } else {
-    add_failure(name, std::move(json));
+    add_failure(difference_heading(difference.kind), std::move(json));
   }
   text_ += details;
 }
 
 void Report::add_movements(std::string_view field, const std::string& heading,
                            const std::vector<Posting>& movements) {
-  if (!movements.empty())
-    add_warning(count_of(movements.size(), "ledger movement ", "ledger movements ") + heading);
+  if (!movements.empty()) add_warning(heading);
   boost::json::array list;
   for (const Posting& movement : movements) {
     if (list.size() < kExamplesMax) text_ += movement_text(movement);
@@ -130,24 +147,29 @@ void Report::add_comparison(const Statement& statement, const Comparison& compar
                             const ComparedPeriod& period) {
   agree_ = comparison.agree;
   if (!books_.member.empty()) {
-    text_ += "  Account          available balance of " + books_.names.described(books_.member) + "\n";
+    text_ += tr("  Account: available balance of {}\n", books_.names.described(books_.member));
   } else if (statement.is_ledger_export) {
-    text_ += "  Account          the exchange's bank account; use --member for a member's export\n";
+    text_ += tr("  Account: the exchange's bank account; use --member for a member's export\n");
   }
   add_period(period);
   add_balances(statement, comparison);
   for (const Difference& difference : comparison.differences) add_difference(difference);
-  add_movements("timing", "booked by the bank in another period", comparison.timing);
+  add_movements("timing",
+                tr("Ledger movements booked by the bank in another period: {}", comparison.timing.size()),
+                comparison.timing);
   if (period.source == "lines")
-    add_movements("unchecked", "of the same month not compared; use --month for a monthly statement",
-                  comparison.unchecked);
+    add_movements(
+        "unchecked",
+        tr("Ledger movements of the same month not compared: {}; use --month for a monthly statement",
+           comparison.unchecked.size()),
+        comparison.unchecked);
   fields_["lines_outside_period"] = comparison.lines_outside;
   if (comparison.lines_outside > 0)
-    add_warning(count_of(comparison.lines_outside, "line", "lines") + " of the file outside the period");
+    add_warning(tr("Lines of the file outside the period: {}", comparison.lines_outside));
   if (!statement.lines.empty() &&
       std::ranges::all_of(statement.lines, [](const Line& line) { return line.references.empty(); }))
     add_warning(
-        "no references found, so lines were matched by amount and date; use --column reference=HEADING");
+        tr("No references found, so lines were matched by amount and date; use --column reference=HEADING"));
 }
 
 void Report::add_member(std::size_t row, const std::string& oid, std::int64_t listed_minor,
@@ -156,36 +178,39 @@ void Report::add_member(std::size_t row, const std::string& oid, std::int64_t li
     if (row != 0) ++agree_;
     return;
   }
-  const std::string listed =
-      row == 0 ? "not in your list" : "your row " + std::to_string(row) + "  " + money(listed_minor);
-  add_failure(books_.names.described(oid) + "\n    " + listed + "\n    the ledger  " + money(ledger_minor),
-              {{"row", row},
-               {"org", oid},
-               {"balance_minor", std::to_string(listed_minor)},
-               {"ledger_minor", std::to_string(ledger_minor)}});
+  std::vector<std::vector<std::string>> rows{
+      {row == 0 ? tr("not in the file") : tr("file row {}", row), row == 0 ? "" : money(listed_minor)},
+      {tr("ledger balance"), money(ledger_minor)}};
+  right_align_column(rows, 1);
+  add_failure(books_.names.described(oid), {{"row", row},
+                                            {"org", oid},
+                                            {"balance_minor", std::to_string(listed_minor)},
+                                            {"ledger_minor", std::to_string(ledger_minor)}});
+  text_ += aligned_rows(rows, 4);
 }
 
 void Report::add_skipped(const Statement& statement) {
-  const std::map<std::string, std::string> reasons{{"account", "another account"},
-                                                   {"currency", "another currency"},
-                                                   {"note", "not a transaction"},
+  const std::map<std::string, std::string> reasons{{"account", tr("another account")},
+                                                   {"currency", tr("another currency")},
+                                                   {"note", tr("not a transaction")},
                                                    {"requested", "--skip-row"},
-                                                   {"total", "total"},
-                                                   {"unbooked", "not booked"},
-                                                   {"zero", "zero amount"}};
+                                                   {"total", tr("total")},
+                                                   {"unbooked", tr("not booked")},
+                                                   {"zero", tr("zero amount")}};
   fields_["skipped_rows"] = boost::json::value_from(statement.skipped);
   for (const auto& [reason, rows] : statement.skipped) {
-    text_ += "  Skipped (" + reasons.at(reason) + (rows.size() == 1 ? "): row " : "): rows ");
+    std::vector<std::string> numbers;
     for (std::size_t at = 0; at < std::min(rows.size(), kExamplesMax); ++at)
-      text_ += (at == 0 ? "" : ", ") + std::to_string(rows[at]);
+      numbers.push_back(std::to_string(rows[at]));
+    text_ += tr("  Rows skipped ({}): {}", reasons.at(reason), enumerated(numbers));
     text_ += rows.size() > kExamplesMax ? " " + omitted(rows.size()) + "\n" : "\n";
   }
 }
 
 Result<int> Report::finish() {
-  const std::string summary = books_.names.described(books_.exchange) + ", " + books_.currency + ": " +
-                              count_of(agree_, "line agrees", "lines agree") + ", " +
-                              count_of(differences_.size(), "differs", "differ") + "\n";
+  const std::string summary =
+      tr("{}, {}: {} matched, {} with differences\n", books_.names.described(books_.exchange),
+         books_.currency, agree_, differences_.size());
   boost::json::object json{{"exchange", books_.exchange},
                            {"currency", books_.currency},
                            {"agree", agree_},
@@ -193,7 +218,7 @@ Result<int> Report::finish() {
   for (auto& field : fields_) json[field.key()] = std::move(field.value());
   books_.shell.answer("reconciliation", json, summary + text_);
   if (failures_ == 0) return 0;
-  return error(Code::E_FINDINGS, count_of(failures_, "line is", "lines are") + " missing or different");
+  return error(Code::E_FINDINGS, fmt::format("unreconciled items: {}", failures_));
 }
 
 }  // namespace circula::cli::bank

@@ -1,5 +1,6 @@
 #include "cli/read/documents/asked_document.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/client/proven_answer.h"
@@ -30,7 +31,7 @@ Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
   const auto time = ledger::parse_time(bound->text);
   if (!time || *time <= 0)
     return error(Code::E_USAGE,
-                 "--as-of " + arguments.text("as-of") + " is too early; use a date from 1970 on");
+                 fmt::format("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
   return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound->and_at ? 1 : 0)});
 }
 
@@ -56,7 +57,7 @@ class Proofs {
   // What somebody has asked for by its id. E_NOT_FOUND: a slip in an id would make a page about nothing.
   [[nodiscard]] Result<void> add_existing(const std::string& path, const ledger::BundleQuestion& question) {
     if (auto added = add(path, question); !added) return added;
-    return is_there_ ? Result<void>{} : error(Code::E_NOT_FOUND, "there is no " + path);
+    return is_there_ ? Result<void>{} : error(Code::E_NOT_FOUND, fmt::format("{} does not exist", path));
   }
   // Only those that a certificate has given.
   [[nodiscard]] Result<void> add_rights(const std::string& object, const ledger::BundleQuestion& question) {
@@ -87,8 +88,8 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
                              const Arguments& arguments) {
   for (const char* part : {"from", "to"}) {
     if (arguments.has(part))
-      return error(Code::E_USAGE, "a document cannot use --" + std::string(part) +
-                                      "; use --as-of for the history up to a date");
+      return error(Code::E_USAGE,
+                   fmt::format("a document cannot use --{}; use --as-of for the history up to a date", part));
   }
   const auto question = history_question(arguments);
   if (!question) return question.error();

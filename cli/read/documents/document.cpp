@@ -1,5 +1,6 @@
 #include "cli/read/documents/document.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/read/dated_proof.h"
@@ -107,7 +108,7 @@ VerifiedParts verify_audit(const DocumentParts& parts, const ChosenPolicy& polic
     return verified;
   }
   const crypto::Checkpoint& log = accepted->checkpoint;
-  verified.verdict.add("checkpoint", "final, of " + std::to_string(log.size) + " entries of " + log.origin);
+  verified.verdict.add("checkpoint", fmt::format("final, of {} entries of {}", log.size, log.origin));
   if (const auto report = read_audit_report(parts.report); !report)
     verified.verdict.add("report", report.error());
   verified.checkpoint = std::move(*accepted);
@@ -177,7 +178,8 @@ VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& polic
     return judge(&ledger::verify_bundle, text, own);
   };
   if (add_details(parts.details, verify, verified.details) > 0)
-    verified.verdict.add("names", error(Code::E_PROOF, "a proof of the names and times in it does not hold"));
+    verified.verdict.add("names",
+                         error(Code::E_PROOF, "a proof of a name or time in the document is invalid"));
   return verified;
 }
 

@@ -59,6 +59,13 @@ std::string word_or(Language language, std::string_view list, std::string_view n
   return found == nullptr ? std::move(otherwise) : std::string(found->as_string());
 }
 
+std::string word_from_english(Language language, std::string_view list, std::string_view english) {
+  for (const auto& entry : all_words().at("en").at(list).as_object()) {
+    if (entry.value().as_string() == english) return word(language, list, entry.key());
+  }
+  return std::string(english);
+}
+
 bool is_coded(std::string_view field) {
   return std::ranges::count(all_words().at("coded").as_array(), json::value(field)) != 0;
 }

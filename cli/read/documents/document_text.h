@@ -28,6 +28,9 @@ namespace circula::cli {
 [[nodiscard]] std::string word(Language language, std::string_view list, std::string_view name);
 [[nodiscard]] std::string word_or(Language language, std::string_view list, std::string_view name,
                                   std::string otherwise);
+// Translates one of a list's English words. Other text is unchanged.
+[[nodiscard]] std::string word_from_english(Language language, std::string_view list,
+                                            std::string_view english);
 // Whether the field of this name has always one of the ledger's own words.
 [[nodiscard]] bool is_coded(std::string_view field);
 

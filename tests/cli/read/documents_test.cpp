@@ -111,7 +111,7 @@ TEST_F(Documents, are_refused_when_a_visible_amount_was_changed) {
   page.replace(page.find("10,000.00 CNY"), 13, "90,000.00 CNY");
   const CommandRun told = verify(page);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(says, told.out, "it says \"90,000.00 CNY\", and its proof shows \"10,000.00 CNY\"");
+  EXPECT_PRED2(says, told.out, "the document shows \"90,000.00 CNY\", but its proof gives \"10,000.00 CNY\"");
 }
 
 // Mail programs and editors do that, and accuse nobody.
@@ -121,7 +121,7 @@ TEST_F(Documents, are_told_from_altered_ones_when_only_their_line_ends_differ) {
   for (const char c : income()) windows += c == '\n' ? std::string("\r\n") : std::string(1, c);
   const CommandRun told = verify(windows);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(says, told.out, "only its line ends differ");
+  EXPECT_PRED2(says, told.out, "only the line endings differ");
 }
 
 TEST_F(Documents, of_a_later_form_are_for_a_later_program) {
@@ -132,7 +132,7 @@ TEST_F(Documents, of_a_later_form_are_for_a_later_program) {
     page.replace(at, 18, "circula-document-3");
   const CommandRun told = verify(page);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(says, told.out, "a later program may verify it");
+  EXPECT_PRED2(says, told.out, "try a newer version of circula");
 }
 
 TEST_F(Documents, show_each_byte_that_was_changed) {

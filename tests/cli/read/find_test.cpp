@@ -32,8 +32,8 @@ TEST_F(Find, a_title_is_shown_with_its_certificate_and_whose_it_is) {
   const CommandRun weather = ask({"weather", "RIVER"});
   EXPECT_EQ(weather.exit, 0) << weather.err;
   EXPECT_TRUE(weather.out.starts_with("\"River weather 2023\"  as-")) << weather.out;
-  EXPECT_NE(weather.out.find("\n    certified as "), std::string::npos) << weather.out;
-  EXPECT_TRUE(weather.out.ends_with(", of \"provider\"\n")) << weather.out;
+  EXPECT_NE(weather.out.find("\n    certified  certificate "), std::string::npos) << weather.out;
+  EXPECT_TRUE(weather.out.ends_with("  \"provider\"\n")) << weather.out;
   EXPECT_TRUE(ask({"traffic"}).out.starts_with("\"Harbour \\\"traffic\\\"\"  as-")) << ask({"traffic"}).out;
   EXPECT_EQ(ask({"buyer"}).out, "\"buyer\"  " + chain.oid("buyer") + "\n");
 }
@@ -46,16 +46,17 @@ TEST_F(Find, a_file_leads_to_the_titles_to_its_data) {
   EXPECT_TRUE(ask({"--file", file}).out.starts_with("\"River weather 2023\"  as-"))
       << ask({"--file", file}).err;
   std::ofstream(file) << "altered";
-  EXPECT_TRUE(ask({"--file", file}).out.starts_with("nobody has a title to this file"))
+  EXPECT_TRUE(ask({"--file", file}).out.starts_with("No title matches this file"))
       << ask({"--file", file}).out << ask({"--file", file}).err;
   EXPECT_EQ(ask({}).exit, 2);
 }
 
 TEST_F(Find, it_says_when_there_is_more_and_when_there_is_nothing) {
   for (const char* of : {"data a", "data bb", "data ccc"}) title(of);
-  EXPECT_TRUE(ask({"data", "--limit", "2"}).out.ends_with("there are more: add a word, or `--limit 20`\n"));
-  EXPECT_EQ(ask({"data"}).out.find("there are more"), std::string::npos);
-  EXPECT_TRUE(ask({"zebra"}).out.starts_with("nothing public has all of that in its name"));
+  EXPECT_TRUE(ask({"data", "--limit", "2"})
+                  .out.ends_with("More results are available: add a word, or use `--limit 20`.\n"));
+  EXPECT_EQ(ask({"data"}).out.find("More results"), std::string::npos);
+  EXPECT_TRUE(ask({"zebra"}).out.starts_with("No public name matches all the words"));
 }
 
 }  // namespace

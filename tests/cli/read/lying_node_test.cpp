@@ -101,7 +101,7 @@ TEST_F(LyingNode, cannot_leave_out_or_alter_an_event_of_a_history) {
   EXPECT_EQ(ask(history).exit, 7);
   const CommandRun believed = ask(history, false);
   EXPECT_EQ(believed.exit, 0);
-  EXPECT_NE(believed.out.find("not proven"), std::string::npos) << believed.out;
+  EXPECT_NE(believed.out.find("Not proven"), std::string::npos) << believed.out;
 
   alter("/v1/history/", [](boost::json::object& answer) {
     rows_of(answer).back().as_object()["bytes"] = rows_of(answer).front().at("bytes");
@@ -301,7 +301,7 @@ TEST_F(StatementsOfNodes, are_the_same_by_the_whole_history_which_is_all_that_ol
 TEST_F(StatementsOfNodes, say_that_there_never_was_such_an_account) {
   const CommandRun never = account({"--currency", "usd"});
   EXPECT_EQ(never.exit, 0) << never.err;
-  EXPECT_NE(never.out.find("there never was any in USD"), std::string::npos) << never.out;
+  EXPECT_NE(never.out.find("no transactions in USD"), std::string::npos) << never.out;
   EXPECT_NE(never.out.find("proven against the checkpoint"), std::string::npos) << never.out;
   EXPECT_NE(account({"--currency", "RMB"}).err.find("--currency CNY"), std::string::npos);
 }
@@ -322,7 +322,7 @@ TEST_F(StatementsOfNodes, show_every_currency_that_there_is) {
 
   const CommandRun shown = ask({"statement", "--org", chain.oid("exchange")});
   EXPECT_EQ(shown.exit, 0) << shown.err;
-  EXPECT_NE(shown.out.find("all time: 5.00 USD\n"), std::string::npos) << shown.out;
+  EXPECT_NE(shown.out.find("(all time): 5.00 USD\n"), std::string::npos) << shown.out;
   EXPECT_EQ(shown.out.find("CNY"), std::string::npos) << shown.out;
   const CommandRun told = ask({"statement", "--org", chain.oid("exchange"), "--json"});
   const boost::json::object answer = boost::json::parse(told.out).as_object();

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/client/names.h"
+#include "cli/read/sheet_text.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/ledger/trade_chain.h"
 
@@ -90,9 +91,9 @@ TEST_F(Sheets, keep_what_was_paid_apart_from_what_was_reported) {
   EXPECT_EQ(sheet->lines[2].exchange, "");
   const std::string text = sheet_text(
       *sheet, [this](const std::string& id) { return name_of(id); }, 80);
-  EXPECT_TRUE(text.starts_with("Income of @vendor-b, all time: 4,200.00 CNY\n")) << text;
-  EXPECT_NE(text.find("  paid at the exchange      2,700.00 CNY\n"), std::string::npos) << text;
-  EXPECT_NE(text.find("-300.00 CNY  refund: share of pd-"), std::string::npos) << text;
+  EXPECT_TRUE(text.starts_with("Income of @vendor-b (all time): 4,200.00 CNY\n")) << text;
+  EXPECT_NE(text.find("  Paid at the exchange       2,700.00 CNY\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("-300.00 CNY  refund: share on pd-"), std::string::npos) << text;
 }
 
 TEST_F(Sheets, say_what_moved_the_money_of_an_account) {
@@ -119,7 +120,7 @@ TEST_F(Sheets, say_to_whom_somebody_owes) {
   EXPECT_EQ(line_sentence(*sheet, sheet->lines[0], called), "refund, to @buyer");
   EXPECT_EQ(sheet->lines[1].what, "deposit");
   EXPECT_EQ(sheet->closing_minor, 20'000);
-  EXPECT_NE(sheet_summary(*sheet, called).find("  was paid off "), std::string::npos);
+  EXPECT_NE(sheet_summary(*sheet, called).find("  Repaid "), std::string::npos);
 }
 
 TEST_F(Sheets, are_made_of_a_proven_file_without_a_node) {

@@ -27,7 +27,7 @@ using ledger::test::write_text;
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 bool lacks(const std::string& text, const std::string& part) { return !has(text, part); }
 
-constexpr const char* kAccusation = "was altered, or the node that made it lied";
+constexpr const char* kAccusation = "was altered, or the node that produced it is dishonest";
 
 class VerifiedFiles : public node::testing::ApiServer {
  protected:
@@ -87,7 +87,7 @@ TEST_F(VerifiedFiles, say_who_signed_what_and_what_it_changed) {
   EXPECT_PRED2(has, told.out, "VERIFIED offline with " + policy_);
   EXPECT_PRED2(has, told.out, "\"Bus Company\" (" + chain.oid("buyer") + ") signed at 2023-03-28T");
   EXPECT_PRED2(has, told.out, "org update\n");
-  EXPECT_PRED2(has, told.out, "The ledger accepted it. It was final at ");
+  EXPECT_PRED2(has, told.out, "The ledger accepted the record.\nIt was final by ");
   const auto answer = boost::json::parse(verify(file, {"--json"}).out);
   EXPECT_EQ(answer.at_pointer("/proven/author").as_string(), chain.oid("buyer"));
   EXPECT_EQ(answer.at_pointer("/proven/fields/update/profile/name").as_string(), "Bus Company");
@@ -97,7 +97,7 @@ TEST_F(VerifiedFiles, say_who_signed_what_and_what_it_changed) {
   const CommandRun alone = verify(file);
   EXPECT_EQ(alone.exit, 0);
   EXPECT_PRED2(has, alone.out, "The owner of key ");
-  EXPECT_PRED2(has, alone.out, ".details, which is not here");
+  EXPECT_PRED2(has, alone.out, ".details, which was not found");
 }
 
 TEST_F(VerifiedFiles, believe_no_name_that_is_not_proven) {
@@ -111,7 +111,7 @@ TEST_F(VerifiedFiles, believe_no_name_that_is_not_proven) {
   write_text(file + ".details", details);
   const CommandRun told = verify(file);
   EXPECT_EQ(told.exit, 0) << "the proof itself holds";
-  EXPECT_PRED2(has, told.out, "1 proofs in " + file + ".details do not hold, and are left out");
+  EXPECT_PRED2(has, told.out, "Invalid proofs ignored in " + file + ".details: 1");
 }
 
 // Income of vendors was "24 events", so that a true proof beside a false spreadsheet passed.
@@ -154,13 +154,13 @@ TEST_F(VerifiedFiles, say_of_when_a_certificate_is_proven) {
   const std::string file = scratch_ / "title.bundle.json";
   ASSERT_EQ(ask({"proof", id, "--right", "O", "--history", "-o", file}).exit, 0);
   EXPECT_PRED2(has, verify(file).out, " is in force until ");
-  EXPECT_PRED2(lacks, verify(file).out, "and not for later");
+  EXPECT_PRED2(lacks, verify(file).out, "proven only as of");
   const std::string details = read_text(file + ".details");
   chain.advance_ms(ledger::testing::kDayMs);
   revoke();
   ASSERT_EQ(ask({"proof", id, "--right", "O", "--history", "-o", file}).exit, 0);
   write_text(file + ".details", details);
-  EXPECT_PRED2(has, verify(file).out, "and not for later");
+  EXPECT_PRED2(has, verify(file).out, "proven only as of");
 }
 
 TEST_F(VerifiedFiles, accuse_nobody_of_what_editors_and_mail_do) {
@@ -175,17 +175,16 @@ TEST_F(VerifiedFiles, accuse_nobody_of_what_editors_and_mail_do) {
   };
   std::string windows;
   for (const char c : good) windows += c == '\n' ? std::string("\r\n") : std::string(1, c);
-  EXPECT_PRED2(has, told(windows), "only its line ends differ");
-  EXPECT_PRED2(has, told("\xEF\xBB\xBF" + good), "only a byte-order mark");
-  EXPECT_PRED2(has, told(boost::json::serialize(boost::json::parse(good))), "only the blanks");
-  EXPECT_PRED2(has, told(good.substr(0, good.size() / 2)), "the file is cut off");
+  EXPECT_PRED2(has, told(windows), "only the line endings differ");
+  EXPECT_PRED2(has, told("\xEF\xBB\xBF" + good), "the only difference is a byte-order mark");
+  EXPECT_PRED2(has, told(boost::json::serialize(boost::json::parse(good))), "only the white space");
+  EXPECT_PRED2(has, told(good.substr(0, good.size() / 2)), "the file is truncated");
   EXPECT_PRED2(has, told(""), "is empty");
-  EXPECT_PRED2(has, told(read_text(policy_)),
-               "is a trust policy, and proves nothing here: give it with --policy");
+  EXPECT_PRED2(has, told(read_text(policy_)), "is a trust policy; pass it with --policy");
   EXPECT_PRED2(has, told("{\"format\":\"circula-draft-1\"}"), "`circula sign " + file + "`");
   EXPECT_PRED2(has, told("PK\x03\x04..."), "a ZIP archive");
-  EXPECT_PRED2(has, told("Dear auditor"), "neither a receipt");
-  EXPECT_PRED2(has, told(get("/v1/entries/3/proof").body), "and does not carry it: a receipt does");
+  EXPECT_PRED2(has, told("Dear auditor"), "not a receipt");
+  EXPECT_PRED2(has, told(get("/v1/entries/3/proof").body), "but not the entry itself; ask for a receipt");
 
   // What else was changed is found behind the line ends.
   const auto outcome = windows.find("E_OK");
@@ -203,7 +202,7 @@ TEST_F(VerifiedFiles, that_are_too_large_are_not_read) {
   std::filesystem::resize_file(file, 100'000'000'000);
   const CommandRun told = verify(file);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(has, told.out, "too large for one: that has at most 64 MiB");
+  EXPECT_PRED2(has, told.out, "too large for a proof bundle; the limit is 64 MiB");
 }
 
 // Each changed bit is found (receipt_test.cpp). Somebody is accused when a file that reads well contradicts
@@ -235,7 +234,7 @@ TEST_F(VerifiedFiles, of_before_a_change_of_voters_are_judged_by_the_policy_of_t
   write_text(policy_, now.format());
   const CommandRun unknown = verify(file);
   EXPECT_EQ(unknown.exit, 7);
-  EXPECT_PRED2(has, unknown.out, "That accuses nobody");
+  EXPECT_PRED2(has, unknown.out, "This is not evidence of misconduct");
   EXPECT_PRED2(lacks, unknown.out + unknown.err, kAccusation);
 
   write_text(kept_policy_path(policy_, 1'000), of_then);
@@ -284,7 +283,7 @@ TEST_F(VerifiedFiles, history_and_show_tell_rights_as_they_are) {
   const CommandRun standing = ask({"history", id});
   EXPECT_EQ(standing.exit, 0) << standing.err;
   EXPECT_PRED2(has, standing.out, " is in force until ");
-  for (const char* right : {"to hold it (H)", "to use it (U)", "to operate it (O)"})
+  for (const char* right : {"Right to hold (H)", "Right to use (U)", "Right to operate (O)"})
     EXPECT_PRED2(has, standing.out, right);
   chain.advance_ms(ledger::testing::kDayMs);
   const std::string day_before =
@@ -295,7 +294,7 @@ TEST_F(VerifiedFiles, history_and_show_tell_rights_as_they_are) {
     const CommandRun told = ask(words);
     EXPECT_EQ(told.exit, 0) << told.err;
     EXPECT_PRED2(has, told.out, " was REVOKED at ") << words.front();
-    EXPECT_PRED2(lacks, told.out, "  holders\n");
+    EXPECT_PRED2(lacks, told.out, "  Holders\n");
   }
   // A day that is named counts whole, and the answer says when it ends.
   const CommandRun before = ask({"history", id, "--right", "O", "--as-of", day_before});
@@ -310,8 +309,8 @@ TEST_F(VerifiedFiles, history_says_that_a_certificate_has_ended) {
   (void)receipt();  // a block of that time
   const CommandRun told = ask({"history", id, "--right", "O"});
   EXPECT_EQ(told.exit, 0) << told.err;
-  EXPECT_PRED2(has, told.out, " ENDED after " + ledger::format_time(state->valid_to_s()));
-  EXPECT_PRED2(has, told.out, "last holders");
+  EXPECT_PRED2(has, told.out, " EXPIRED after " + ledger::format_time(state->valid_to_s()));
+  EXPECT_PRED2(has, told.out, "Last holders");
 }
 
 // As a regulator hands in a case.
@@ -333,7 +332,7 @@ TEST_F(VerifiedFiles, a_file_with_many_bundles_is_verified_whole) {
   write_text(all, texts);
   const CommandRun bad = verify(all);
   EXPECT_EQ(bad.exit, 7);
-  EXPECT_PRED2(has, bad.out, "1 of 2 do not hold");
+  EXPECT_PRED2(has, bad.out, "1 of 2 proofs failed");
 }
 
 }  // namespace
