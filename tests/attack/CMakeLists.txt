@@ -1,4 +1,4 @@
-# A running consortium under attack. The full run is measured and its figures stand in docs/operations/reliability.md.
+# A running consortium under attack.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(attack_test ${sources} ../e2e/circula_process.cpp)
 target_link_libraries(attack_test PRIVATE circula_cli circula_test_paths Boost::json GTest::gtest GTest::gtest_main)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of the READMEs and the quick starts in bash, as a reader would paste them.
+"""Runs the commands of the READMEs, the quick starts and the trading guide in bash, as a reader would paste them.
 
 A line such as `ASSET=as-…` takes the last such id that was printed. Each line of a `text` block must appear in the
 output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
@@ -12,7 +12,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 BINARY = Path(os.environ["CIRCULA_BINARY"])
-PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md"]
+PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md", "docs/guides/trading.md"]
 END = "-- end of block --"
 
 
