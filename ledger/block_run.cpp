@@ -1,5 +1,6 @@
 #include "ledger/block_run.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -36,7 +37,8 @@ Result<void> check_no_audit_key(const Execution& execution) {
   std::string_view field = "author";
   for (const Signer& signer : execution.signers()) {
     if (signer.usage == proto::KEY_USAGE_AUDIT && execution.rules().number() > 1)
-      return error(Code::E_POLICY, "an audit key only reads: another key of " + signer.oid + " signs",
+      return error(Code::E_POLICY,
+                   fmt::format("audit keys are read-only; sign with another key of {}", signer.oid),
                    std::string(field));
     field = "signers";
   }
@@ -59,8 +61,8 @@ Result<void> check_not_stopped(const ChainContext& chain, std::uint32_t type, st
   const auto stop = std::ranges::find(stops, type, &proto::Stop::type);
   if (stop == stops.end() || time_ms >= stop->until_ms()) return {};
   return error(Code::E_STOPPED,
-               "the members have stopped records of type " + std::to_string(type) + " until " +
-                   format_time_ms(stop->until_ms()),
+               fmt::format("the members have stopped records of type {} until {}", type,
+                           format_time_ms(stop->until_ms())),
                "type");
 }
 
@@ -137,21 +139,21 @@ void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const Subj
 Result<void> BlockRun::check_time(const proto::Record& record) const {
   if (record.expires_at_ms() <= record.created_at_ms() ||
       record.expires_at_ms() - record.created_at_ms() > chain_.parameters.record_lifetime_max_ms()) {
-    return error(Code::E_TIME,
-                 "a record lives more than 0 and at most " +
-                     std::to_string(chain_.parameters.record_lifetime_max_ms()) + " ms",
-                 "expires_at_ms");
+    return error(
+        Code::E_TIME,
+        fmt::format("the record's lifetime must be 1 to {} ms", chain_.parameters.record_lifetime_max_ms()),
+        "expires_at_ms");
   }
   if (record.created_at_ms() > time_ms_ + chain_.rules.limits().early_tolerance_ms) {
     return error(Code::E_EARLY,
-                 "created at " + std::to_string(record.created_at_ms()) + " ms, ledger time is " +
-                     std::to_string(time_ms_) + " ms",
+                 fmt::format("the record was created at {}, but ledger time is only {}",
+                             format_time_ms(record.created_at_ms()), format_time_ms(time_ms_)),
                  "created_at_ms");
   }
   if (time_ms_ >= record.expires_at_ms()) {
     return error(Code::E_EXPIRED,
-                 "expired at " + std::to_string(record.expires_at_ms()) + " ms, ledger time is " +
-                     std::to_string(time_ms_) + " ms",
+                 fmt::format("the record expired at {}; ledger time is {}",
+                             format_time_ms(record.expires_at_ms()), format_time_ms(time_ms_)),
                  "expires_at_ms");
   }
   return {};
@@ -162,17 +164,16 @@ Result<void> BlockRun::check_expectations(const Execution& execution, const prot
   for (const proto::Expectation& expected : record.expects()) {
     const auto kind = find_kind(expected.subject());
     if (!kind || !chain_.rules.has_subjects(*kind)) {
-      return error(Code::E_REF, expected.subject() + " is no subject", "expects");
+      return error(Code::E_REF, fmt::format("{} is not a valid subject", expected.subject()), "expects");
     }
     if (!execution.touched(expected.subject())) continue;
     const SubjectPtr subject = state_.subject(expected.subject());
     const std::uint64_t version = subject ? subject->count() : 0;
     if (version != expected.version()) {
-      const std::string since = subject ? " since entry " + std::to_string(subject->newest_entry) : "";
-      return error(Code::E_CONFLICT,
-                   expected.subject() + " has version " + std::to_string(version) + since +
-                       ", the author saw " + std::to_string(expected.version()),
-                   "expects");
+      std::string detail = fmt::format("{} is at version {}, but the record expects version {}",
+                                       expected.subject(), version, expected.version());
+      if (subject) detail += "; " + fmt::format("it last changed in entry {}", subject->newest_entry);
+      return error(Code::E_CONFLICT, detail, "expects");
     }
   }
   return {};
@@ -182,7 +183,7 @@ Result<void> BlockRun::check_expectations(const Execution& execution, const prot
 Result<void> BlockRun::check_first(const SignedRecord& record) const {
   if (auto good = check_time(record.fields); !good) return good;
   if (state_.is_spent({expiry_hour(record.fields.expires_at_ms()), record.id})) {
-    return error(Code::E_REPLAY, "the record has an entry");
+    return error(Code::E_REPLAY, "the record has already been executed");
   }
   return {};
 }
@@ -192,8 +193,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   const RecordType* type = chain_.rules.find_record_type(fields.type(), fields.version());
   if (type == nullptr || !is_active(chain_, fields)) {
     return error(Code::E_TYPE,
-                 "record type " + std::to_string(fields.type()) + " version " +
-                     std::to_string(fields.version()) + " is not active",
+                 fmt::format("record type {} version {} is not active", fields.type(), fields.version()),
                  "type");
   }
   if (auto going = check_not_stopped(chain_, fields.type(), time_ms_); !going) return going;
@@ -216,7 +216,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
 
   if (auto good = check_signers(execution, *type, crypto::as_bytes(fields.body())); !good) return good;
   if ((!fields.on_behalf().empty() && fields.on_behalf() != author->oid) || !fields.delegation().empty()) {
-    return error(Code::E_DELEGATION, "there is no such delegation", "delegation");
+    return error(Code::E_DELEGATION, "the delegation does not exist", "delegation");
   }
   const Result<void> done = type->execute(execution, crypto::as_bytes(fields.body()));
   if (done || !is_policy(done.error().code)) {
@@ -226,7 +226,10 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   if (auto good = execution.within_limits(); !good) return good;
   for (const proto::Expectation& expected : fields.expects()) {
     if (!execution.touched(expected.subject())) {
-      return error(Code::E_REF, "the record neither reads nor changes " + expected.subject(), "expects");
+      return error(Code::E_REF,
+                   fmt::format("the record expects a version of {}, but neither reads nor changes it",
+                               expected.subject()),
+                   "expects");
     }
   }
   return {};
@@ -238,8 +241,9 @@ Result<void> BlockRun::check_room(const Execution& execution) const {
   for (const AppliedEffect& effect : execution.effects())
     bytes += effect.subject.size() + effect.bytes.size();
   if (bytes <= chain_.rules.limits().little_effect_bytes) return {};
-  return error(Code::E_LIMIT,
-               "the records before it in this block change 32 MiB: sign it again, and send it later");
+  return error(
+      Code::E_LIMIT,
+      "the block has reached its limit of 32 MiB of effects; sign the record again and submit it later");
 }
 
 void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint32_t body) {

@@ -1,5 +1,6 @@
 #include "ledger/ledger.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <span>
 
@@ -65,9 +66,10 @@ Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& st
                                              bool keeps_height) {
   for (const proto::RecordVersion& active : genesis.message().active()) {
     if (book.find_record_type(active.type(), active.version()) == nullptr) {
-      return error(Code::E_FORMAT_VERSION, "genesis activates record type " + std::to_string(active.type()) +
-                                               " version " + std::to_string(active.version()) +
-                                               ", which this program does not have");
+      return error(
+          Code::E_FORMAT_VERSION,
+          fmt::format("the genesis activates record type {} version {}, which this binary does not support",
+                      active.type(), active.version()));
     }
   }
   const auto root_of = [&index](std::uint64_t height) { return state_root_in(index, height); };
@@ -92,10 +94,12 @@ Result<const Rules*> Ledger::find_rules(const proto::Configuration& configuratio
   const std::uint32_t number = rules_of(configuration);
   if (const Rules* rules = book_.find(number)) return rules;
   const std::string& program = configuration.rules().program();
-  return error(Code::E_FORMAT_VERSION, "the chain goes on with rules " + std::to_string(number) +
-                                           ", and this program has them up to " +
-                                           std::to_string(book_.newest().number()) + ": install circula " +
-                                           (program.empty() ? "of a newer version" : program + " or newer"));
+  return error(
+      Code::E_FORMAT_VERSION,
+      fmt::format(
+          "the chain requires rules {}, but this binary supports only up to rules {}; install {}", number,
+          book_.newest().number(),
+          (program.empty() ? "a newer version of circula" : fmt::format("circula {} or newer", program))));
 }
 
 Result<void> Ledger::check_consistency() const {
@@ -109,10 +113,11 @@ Result<void> Ledger::check_consistency() const {
   if (!row) return row.error();
   if (!*row || (*row)->block_hash() != here.block_hash.text() ||
       (*row)->state_root() != state_root().text() || (*row)->root_after() != here.log.root().text()) {
-    return error(Code::E_STORAGE_CORRUPT, "state/ does not recompute to the roots of its block");
+    return error(Code::E_STORAGE_CORRUPT, "state/ does not match the root hashes of its block");
   }
   if (rules_->blinds_effects() != state_->secret().has_value())
-    return error(Code::E_STORAGE_CORRUPT, "state/ lacks the nodes' secret, or has one too early");
+    return error(Code::E_STORAGE_CORRUPT,
+                 "the node secret in state/ is missing, or is present before the rules require it");
   auto first = index_.block(0);
   if (!first) return first.error();
   if (!*first || (*first)->block_hash() != genesis_.chain_id().text()) {
@@ -170,8 +175,8 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   const BlockHeader& header = block.frame.header;
   const Position before = position();
   if (header.height != before.height + 1 || header.parent != before.block_hash) {
-    return error(Code::E_STATE, "block " + std::to_string(header.height) + " does not follow block " +
-                                    std::to_string(before.height));
+    return error(Code::E_STATE,
+                 fmt::format("block {} does not follow block {}", header.height, before.height));
   }
   Result<proto::Configuration> configuration = proto::Configuration();
   const Rules* rules = rules_;

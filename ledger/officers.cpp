@@ -1,5 +1,6 @@
 #include "ledger/officers.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -19,7 +20,7 @@ Result<Fields> read(const Ledger& ledger, const SubjectKey& key) {
   if (!subject) return subject.error();
   Fields fields;
   if (!*subject || !fields.ParseFromString((*subject)->fields))
-    return error(Code::E_NOT_FOUND, "there is no " + key);
+    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
   return fields;
 }
 
@@ -30,15 +31,15 @@ Result<std::string> officer_of(const Ledger& ledger, const std::string& officer,
   const std::string name = crypto::to_hex(key.view());
   const crypto::VerifyJob job{key, text, Signature::from(crypto::as_bytes(signature))};
   if (!crypto::verify_batch({&job, 1}).front())
-    return error(Code::E_SIG, "the signature by " + name + " does not verify", "approvals");
+    return error(Code::E_SIG, fmt::format("the signature by {} is invalid", name), "approvals");
   const auto state = read<proto::KeyState>(ledger, key_key(key));
   if (!state && state.error().code != Code::E_NOT_FOUND) return state.error();
-  if (!state) return error(Code::E_POLICY, "the key " + name + " is not registered", "approvals");
+  if (!state) return error(Code::E_POLICY, fmt::format("key {} is not registered", name), "approvals");
   const auto now_s = static_cast<std::int64_t>(ledger.time_ms() / 1000);
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= now_s;
   if (state->usage() != proto::KEY_USAGE_OFFICER || state->revoked_at_s() != 0 || late ||
       state->not_before_s() > now_s)
-    return error(Code::E_POLICY, "the key " + name + " is no valid officer's key", "approvals");
+    return error(Code::E_POLICY, fmt::format("key {} is not a valid officer key", name), "approvals");
   return state->oid();
 }
 
@@ -61,9 +62,12 @@ Result<std::vector<std::string>> recovery_officers(const Ledger& ledger, std::ui
     auto organisation = officer_of(ledger, approval.officer(), approval.signature(), text);
     if (!organisation) return organisation.error();
     if (std::ranges::count(members->now.members(), *organisation, &proto::Member::oid) == 0)
-      return error(Code::E_POLICY, *organisation + " runs no node", "approvals");
+      return error(Code::E_POLICY, fmt::format("{} does not run a node", *organisation), "approvals");
     if (std::ranges::count(organisations, *organisation) != 0)
-      return error(Code::E_POLICY, "both officers are of " + *organisation, "approvals");
+      return error(
+          Code::E_POLICY,
+          fmt::format("both officers belong to {}; they must be from different organisations", *organisation),
+          "approvals");
     organisations.push_back(std::move(*organisation));
   }
   return organisations;
@@ -84,12 +88,11 @@ std::size_t RulesOfficers::voters_needed() const {
 
 Result<void> RulesOfficers::are_enough() const {
   if (voters_agreed() < voters_needed())
-    return error(Code::E_QUORUM, "officers of " + std::to_string(voters_agreed()) + " of " +
-                                     std::to_string(voters.size()) + " voters have signed, " +
-                                     std::to_string(voters_needed()) + " are needed");
+    return error(Code::E_QUORUM, fmt::format("officers of {} of {} voters have signed, but the quorum is {}",
+                                             voters_agreed(), voters.size(), voters_needed()));
   for (const std::string& regulator : regulators) {
     if (!has_agreed(regulator))
-      return error(Code::E_POLICY, "an officer of regulator " + regulator + " has not signed");
+      return error(Code::E_POLICY, fmt::format("an officer of regulator {} must also sign", regulator));
   }
   return {};
 }
@@ -125,13 +128,13 @@ Result<RulesOfficers> rules_officers(const Ledger& ledger, const proto::RulesInF
 
 Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce& rules,
                                 std::uint64_t time_ms) {
-  const std::string name = "rules " + std::to_string(rules.number());
   if (!are_rules_approved(ledger.genesis().message(), rules.number()))
     return error(Code::E_STATE, unapproved_rules_text(rules.number()));
   const auto members = read<proto::Configuration>(ledger, config_key("voters"));
   if (!members) return members.error();
   if (rules_of(*members) + 1 != rules.number())
-    return error(Code::E_STATE, "the chain has rules " + std::to_string(rules_of(*members)));
+    return error(Code::E_STATE, fmt::format("the chain is on rules {} and cannot upgrade to rules {}",
+                                            rules_of(*members), rules.number()));
   // Anybody may pass on what officers have signed, and the leader makes a block of it.
   if (auto good = check_configuration_step(*members, serialise_canonical(with_rules(*members, rules))); !good)
     return good;
@@ -139,13 +142,14 @@ Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce&
   if (!parameters) return parameters.error();
   // What was agreed long ago may have been forgotten, and other people may be in office.
   if (time_ms >= rules.from_ms() + parameters->record_lifetime_max_ms())
-    return error(Code::E_EXPIRED, "the time for " + name + " is over: make a new plan");
+    return error(Code::E_EXPIRED,
+                 fmt::format("the plan for rules {} has expired; create a new plan", rules.number()));
   const auto officers = rules_officers(ledger, rules);
   if (!officers) return officers.error();
   if (auto enough = officers->are_enough(); !enough) return enough;
   if (time_ms < rules.from_ms())
-    return error(Code::E_TOO_SOON,
-                 name + " begin at " + std::to_string(rules.from_ms()) + " ms of ledger time");
+    return error(Code::E_TOO_SOON, fmt::format("rules {} cannot take effect before {}", rules.number(),
+                                               format_time_ms(rules.from_ms())));
   return {};
 }
 

@@ -1,5 +1,7 @@
 #include "ledger/restrictions.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/chain_context.h"
@@ -20,8 +22,8 @@ Result<SaleCheck> run_sale_check(Execution& execution, const SubjectKey& key) {
   const auto kind = find_kind(key);
   const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
   if (!id || (kind != SubjectKind::kAsset && kind != SubjectKind::kProduct && kind != SubjectKind::kListing))
-    return error(Code::E_REQUEST, key + " is not an asset, product or listing");
-  if (!execution.exists(key)) return error(Code::E_NOT_FOUND, "there is no " + key);
+    return error(Code::E_REQUEST, fmt::format("{} is not an asset, product or listing", key));
+  if (!execution.exists(key)) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
   if (kind == SubjectKind::kAsset) return SaleCheck{*id, 0, check_not_frozen(execution, *id, {})};
   if (kind == SubjectKind::kProduct) {
     const std::uint32_t newest = execution.read<proto::ProductState>(key)->versions();
@@ -42,7 +44,7 @@ Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, Subje
   if (!voters) return voters.error();
   const Rules* rules = rule_book().find(rules_of(*voters));
   if (rules == nullptr)
-    return error(Code::E_FORMAT_VERSION, "unknown rules version " + std::to_string(rules_of(*voters)));
+    return error(Code::E_FORMAT_VERSION, fmt::format("unknown rules version {}", rules_of(*voters)));
   auto chain = read_chain_context(state, genesis, *rules);
   if (!chain) return chain.error();
   chain->time_ms = time_ms;

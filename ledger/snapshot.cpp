@@ -20,7 +20,8 @@ bool travels(const KeyRange& range) {
 }  // namespace
 
 Result<proto::SnapshotRows> StateSnapshot::read(const KeyRange& range) const {
-  if (!travels(range)) return error(Code::E_FORMAT, "a snapshot has subjects and spent ids", "range");
+  if (!travels(range))
+    return error(Code::E_FORMAT, "a snapshot range can cover only subjects or executed record ids", "range");
   proto::SnapshotRows answer;
   std::size_t bytes = 0;
   auto scanned = rows->scan(range, Direction::kForward, [&](ByteView key, ByteView value) {
@@ -43,7 +44,7 @@ Result<StateSnapshot> take_snapshot(Ledger& ledger, std::uint64_t rows_per_part)
   auto due_ms = ledger.next_due_ms();
   if (!due_ms) return due_ms.error();
   if (*due_ms && **due_ms <= position.time_ms)
-    return error(Code::E_UNAVAILABLE, "work that is due goes before a snapshot");
+    return error(Code::E_UNAVAILABLE, "cannot take a snapshot while deadline processing is pending");
   if (auto flushed = ledger.flush(); !flushed) return flushed.error();
 
   StateSnapshot snapshot;
@@ -51,7 +52,7 @@ Result<StateSnapshot> take_snapshot(Ledger& ledger, std::uint64_t rows_per_part)
   const std::uint64_t size = position.log.size();
   auto entry = ledger.index().entry(size - 1);
   if (!entry) return entry.error();
-  if (!*entry) return error(Code::E_STORAGE_CORRUPT, "index/ lacks the entry of the newest block");
+  if (!*entry) return error(Code::E_STORAGE_CORRUPT, "index/ is missing the entry of the latest block");
   snapshot.head.set_entry((*entry)->entry());
   snapshot.head.set_log(text(position.log.serialise()));
   const std::uint64_t tail = size & ~((std::uint64_t{1} << kStoredLevel) - 1);

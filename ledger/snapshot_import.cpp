@@ -1,3 +1,4 @@
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -24,7 +25,9 @@ bool may_change_nothing(const DueRow& due) {
   return due.rule == kDueVetoWindowOver || due.rule == kDueResolutionWindowOver;
 }
 
-Error lie(std::string detail) { return error(Code::E_PROOF, "snapshot: " + std::move(detail)); }
+Error lie(std::string_view detail) {
+  return error(Code::E_PROOF, fmt::format("invalid snapshot: {}", detail));
+}
 
 Bytes part_mark(std::size_t part) {
   Bytes key = row_tag(kMarks);
@@ -74,35 +77,39 @@ Result<void> SnapshotImport::check_head() {
   const auto entry = decode_entry(crypto::as_bytes(head_.entry()));
   const auto* block = entry ? std::get_if<BlockEntry>(&*entry) : nullptr;
   auto log = crypto::CompactRange::parse(crypto::as_bytes(head_.log()));
-  if (block == nullptr || !log) return lie("no entry of a block, or no log");
+  if (block == nullptr || !log) return lie("the block entry or the log is missing or malformed");
   block_ = *block;
   log_ = std::move(*log);
   if (rule_book().find(block_.rules) == nullptr)
-    return error(Code::E_FORMAT_VERSION, "the chain has rules " + std::to_string(block_.rules) +
-                                             ", which this program does not have: install a newer one");
-  if (block_.first + block_.entries + 1 != log_.size()) return lie("the entry is not the log's last");
+    return error(Code::E_FORMAT_VERSION, fmt::format("the chain requires rules {}, which this binary does "
+                                                     "not support; install a newer version of circula",
+                                                     block_.rules));
+  if (block_.first + block_.entries + 1 != log_.size())
+    return lie("the block entry is not the last entry of the log");
   const bool has_secret = block_.rules > 1;
   if (secret_.has_value() != has_secret || (has_secret && secret_->hash() != block_.secret_hash))
-    return lie("the secret of the nodes is another one");
+    return lie("the node secret does not match the block");
 
   // The tail completes the full tiles before it to the log.
   const std::uint64_t tail = log_.size() & ((std::uint64_t{1} << kStoredLevel) - 1);
-  if (static_cast<std::uint64_t>(head_.tail_size()) != tail) return lie("the log's last tile is not whole");
+  if (static_cast<std::uint64_t>(head_.tail_size()) != tail)
+    return lie("the log's last tile has the wrong number of entries");
   crypto::CompactRange rebuilt = log_.full_subtrees(kStoredLevel);
   for (const std::string& leaf : head_.tail()) rebuilt.append(crypto::leaf_hash(crypto::as_bytes(leaf)));
   if (!(rebuilt == log_) || (tail > 0 && head_.tail(static_cast<int>(tail) - 1) != head_.entry()))
-    return lie("the log's last tile is another one");
+    return lie("the last tile does not match the log");
 
   if (head_.part_bits() > kSnapshotPartBitsMax || head_.parts().size() != crypto::StateNode::kSize
                                                                               << head_.part_bits())
-    return lie("a wrong number of parts");
+    return lie("wrong number of parts");
   crypto::Reader in(crypto::as_bytes(head_.parts()));
   while (in.remaining() > 0) {
     const std::uint8_t kind = in.u8();
-    if (kind > static_cast<std::uint8_t>(crypto::StateNode::Kind::kInner)) return lie("a part of no kind");
+    if (kind > static_cast<std::uint8_t>(crypto::StateNode::Kind::kInner))
+      return lie("a part has an unknown kind");
     parts_.push_back({static_cast<crypto::StateNode::Kind>(kind), in.fixed<Digest>()});
   }
-  if (crypto::state_root_of(parts_) != block_.state_root) return lie("its parts are not those of the state");
+  if (crypto::state_root_of(parts_) != block_.state_root) return lie("the parts do not match the state root");
   return {};
 }
 
@@ -152,7 +159,7 @@ Result<void> SnapshotImport::take(const proto::SnapshotRows& rows) {
   WriteBatch ids;
   for (const proto::SnapshotRow& row : rows.rows()) {
     const ByteView key = crypto::as_bytes(row.key()), value = crypto::as_bytes(row.value());
-    if (!wanted_->contains(key)) return lie("a row of another range");
+    if (!wanted_->contains(key)) return lie("a row is outside the requested range");
     if (is_part) {
       received_.push_back({Bytes(key.begin(), key.end()), Bytes(value.begin(), value.end())});
       received_bytes_ += key.size() + value.size() + kRowOverheadBytes;
@@ -163,11 +170,12 @@ Result<void> SnapshotImport::take(const proto::SnapshotRows& rows) {
     wanted_->begin = {key.begin(), key.end()};
     wanted_->begin.push_back(0);  // the next possible key
   }
-  if (received_bytes_ > kPartBytesMax) return lie("a part that no state has");
+  if (received_bytes_ > kPartBytesMax) return lie("a part exceeds the size limit");
   if (!ids.empty()) {
     if (auto written = state_->write(ids); !written) return written;
   }
-  if (rows.more()) return rows.rows().empty() ? lie("more of nothing") : Result<void>();
+  if (rows.more())
+    return rows.rows().empty() ? lie("an empty page claims that more rows follow") : Result<void>();
   if (auto kept = is_part ? keep_part() : check_hour(); !kept) return kept;
   return advance();
 }
@@ -208,12 +216,12 @@ Result<void> SnapshotImport::keep_part() {
     auto subject = decode_subject_row(row.value);
     if (!subject) return lie(subject.error().detail);
     const Digest key_hash = crypto::sha256(subject->key);
-    if (row.key != subject_row_key(key_hash)) return lie("a subject stands in another's place");
+    if (row.key != subject_row_key(key_hash)) return lie("a subject is stored under the wrong key");
     hashed.push_back({key_hash, crypto::sha256(subject->value)});
     batch.put(row.key, row.value);
   }
   if (crypto::state_node(hashed, head_.part_bits()) != parts_[part_])
-    return lie("part " + std::to_string(part_) + " is not the state's");
+    return lie(fmt::format("part {} does not match the state root", part_));
   batch.put(part_mark(part_), mark_of(parts_[part_], head_.part_bits()));
   if (auto written = replace(part_range(part_), batch); !written) return written;
   ++part_;
@@ -240,7 +248,7 @@ Result<void> SnapshotImport::derive() {
             due.put(due_row_key(each), {});
           } else if (!may_change_nothing(each)) {
             // Done, it would have changed the subject. It waits for the next block, with who knows what else.
-            outcome = lie("work of " + row->key + " that was due is not done");
+            outcome = lie(fmt::format("an expired deadline of {} has not been processed", row->key));
             return false;
           }
         }
@@ -258,8 +266,9 @@ Result<void> SnapshotImport::derive() {
 
 // An hour may have millions: the rows are written as they come, and must come out right in the end.
 Result<void> SnapshotImport::take_id(ByteView key, ByteView value) {
-  if (key.size() != 5 + Digest::kSize || value.size() != 8) return lie("a spent id is malformed");
-  if (ids_.size() >= hours_[hour_].history.size()) return lie("more ids than were spent");
+  if (key.size() != 5 + Digest::kSize || value.size() != 8) return lie("an executed record id is malformed");
+  if (ids_.size() >= hours_[hour_].history.size())
+    return lie("there are more record ids than executed records");
   ids_.emplace_back(crypto::Reader(value).u64be(), Digest::from(key.subspan(5)));
   return {};
 }
@@ -272,7 +281,7 @@ Result<void> SnapshotImport::check_hour() {
   for (const auto& [log_index, id] : ids_)
     history.append(history_leaf(log_index, spent_effect(id, history.size())));
   if (!(history == hour.history))
-    return lie("the ids that are spent until hour " + std::to_string(hour.hour) + " are others");
+    return lie(fmt::format("the ids of records expiring in hour {} do not match the state", hour.hour));
   ++hour_;
   return {};
 }

@@ -1,5 +1,6 @@
 #include "ledger/agreements/agreement.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -47,7 +48,9 @@ Result<void> check_currency_of(const CodeBook& codes, const Candidate& candidate
                                const std::string& currency) {
   if (candidate.state.versions().empty()) return codes.check_current_currency(currency, "register.currency");
   if (candidate.state.currency() == currency) return {};
-  return error(Code::E_CURRENCY, "the agreement's counters are in " + candidate.state.currency(),
+  return error(Code::E_CURRENCY,
+               fmt::format("the currency must remain {}, as in the agreement's earlier versions",
+                           candidate.state.currency()),
                "register.currency");
 }
 
@@ -108,15 +111,18 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   next.effective_from_s = body.effective_from_s() == 0 ? execution.time_s() : body.effective_from_s();
   if (body.effective_to_s() != 0) next.effective_to_s = body.effective_to_s();
   if (next.effective_from_s < execution.time_s()) {
-    return error(Code::E_RETROACTIVE, "ledger time is " + std::to_string(execution.time_s()),
+    return error(Code::E_RETROACTIVE,
+                 fmt::format("the time must not be before the current ledger time, {}",
+                             format_time(execution.time_s())),
                  "register.effective_from_s");
   }
   // Nothing begins before it, so a slip of the pen, or a former holder, could stop the next versions for
   // ever.
   if (next.effective_from_s > execution.time_s() + kAnnouncedDaysMax * kSecondsPerDay)
-    return error(Code::E_EFFECTIVE, "a version begins within 400 days", "register.effective_from_s");
+    return error(Code::E_EFFECTIVE, "the version must take effect within 400 days",
+                 "register.effective_from_s");
   if (next.effective_to_s && *next.effective_to_s > kTimeMax)
-    return error(Code::E_EFFECTIVE, "the end is after the year 9999", "register.effective_to_s");
+    return error(Code::E_EFFECTIVE, "the end must not be after the year 9999", "register.effective_to_s");
 
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* previous = agreements.version(next.id, candidate.state.versions_size());
@@ -127,7 +133,7 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   if (auto good = check_size(next); !good) return in_body(good.error(), body.terms());
   if (auto good = check_terms(next); !good) return in_body(good.error(), body.terms());
   if (candidate.state.versions_size() >= kAgreementVersionsMax)
-    return error(Code::E_LIMIT, "an agreement has at most 256 versions", "register.version");
+    return error(Code::E_LIMIT, "the agreement has reached the limit of 256 versions", "register.version");
   if (auto good = check_currency_of(execution.codes(), candidate, body.currency()); !good)
     return good.error();
 
@@ -155,7 +161,8 @@ Result<void> check_new_claims(Execution& execution, const Candidate& candidate) 
     for (const std::string& counter : counters_of(*agreements.version(id, version))) {
       if (names.contains(counter))
         return error(Code::E_DUP_ID,
-                     "\"" + counter + "\" counts something else in version " + std::to_string(version),
+                     fmt::format("counter \"{}\" has a different purpose in version {}; use a new id",
+                                 counter, version),
                      "register.terms");
     }
   }
@@ -166,9 +173,10 @@ Result<void> check_new_claims(Execution& execution, const Candidate& candidate) 
 Result<void> check_payees(Execution& execution, Candidate& candidate) {
   for (const std::string& oid : payees_of(candidate.terms)) {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-    if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + oid, "register.terms");
+    if (!organisation)
+      return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "register.terms");
     if (organisation->status() == proto::ORG_STATUS_EXITED)
-      return error(Code::E_STATE, oid + " has left", "register.terms");
+      return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), "register.terms");
   }
   candidate.signers.merge(fee_exchanges(execution, candidate.terms));
   return {};
@@ -179,11 +187,13 @@ Result<void> check_guarantees(Execution& execution, const RevenueAgreement& term
                               const std::string& currency) {
   const std::string field = "register.terms.guaranteed_at";
   if (terms.guaranteed_at.empty()) return {};
-  if (terms.guarantees.empty()) return error(Code::E_REF, "nothing is guaranteed", field);
+  if (terms.guarantees.empty())
+    return error(Code::E_REF, "guaranteed_at requires at least one guarantee", field);
   if (auto bank = settlement_bank(execution, terms.guaranteed_at, currency, field); !bank)
     return bank.error();
   if (const std::string now = exchange_in_charge(execution, terms.guaranteed_at); now != terms.guaranteed_at)
-    return error(Code::E_STATE, terms.guaranteed_at + " has left, and " + now + " has its members", field);
+    return error(Code::E_STATE,
+                 fmt::format("exchange {} has left; use its successor, {}", terms.guaranteed_at, now), field);
   for (const Guarantee& guarantee : terms.guarantees) {
     for (const std::string* oid : {&guarantee.party, &guarantee.guarantor}) {
       if (auto has = require_account(execution, *oid, terms.guaranteed_at, field); !has) return has;
@@ -213,11 +223,11 @@ Result<void> check_circle(const RevenueAgreement& agreement, const AgreementLook
     open.pop_back();
     for (const std::string& product : royalty_products_of(next)) {
       if (product == agreement.product)
-        return error(Code::E_CYCLE, next.product + " would pay royalties to what pays to it",
+        return error(Code::E_CYCLE, fmt::format("the royalties of {} would form a cycle", next.product),
                      "register.terms");
       if (!seen.insert(product).second) continue;
       if (seen.size() > kProductsBelowMax)
-        return error(Code::E_LIMIT, "more than 256 products below", "register.terms");
+        return error(Code::E_LIMIT, "the royalties reach more than 256 upstream products", "register.terms");
       if (const auto governing = lookup.governing(product)) names.insert(agreement_name(*governing));
       if (const RevenueAgreement* below = lookup.in_force(product, time_s)) open.push_back(below);
     }
@@ -251,7 +261,8 @@ Result<void> check_cascades(Execution& execution, const Candidate& candidate, co
   std::int64_t time_s = candidate.terms.effective_from_s;
   for (int moments = 0; time_s < end_s; ++moments) {
     if (moments >= kCascadeMomentsMax) {
-      return error(Code::E_LIMIT, "more than 64 announced versions below", "register.terms");
+      return error(Code::E_LIMIT, "the upstream agreements have more than 64 scheduled versions",
+                   "register.terms");
     }
     const auto names = check_moment(candidate, currency, agreements, time_s, moments == 0);
     if (!names) return names.error();
@@ -344,9 +355,9 @@ void write_version(Execution& execution, const proto::AgreementRegister& body, C
 
 Result<void> check_may_end(Execution& execution, const ShortId& agreement, const std::string& field) {
   if (open_contracts(execution, agreement) > 0)
-    return error(Code::E_IN_USE, "contracts whose income the agreement shares are open", field);
+    return error(Code::E_IN_USE, "open contracts still use this agreement", field);
   if (live_listings(execution, agreement) > 0)
-    return error(Code::E_IN_USE, "listings whose income the agreement shares are live", field);
+    return error(Code::E_IN_USE, "live listings still use this agreement", field);
   return {};
 }
 
@@ -364,7 +375,8 @@ Result<void> check_use(Execution& execution, const Candidate& candidate) {
            royalty_products_of(with_list(candidate.terms, royalty));
   };
   if (leads_as_before(false) && leads_as_before(true)) return {};
-  return error(Code::E_IN_USE, "listings are live whose royalties would go to other products",
+  return error(Code::E_IN_USE,
+               "the products that receive royalties cannot change while live listings use this agreement",
                "register.terms");
 }
 
@@ -399,10 +411,12 @@ Result<std::int64_t> end_of(Execution& execution, const proto::AgreementEnd& bod
                             const proto::VersionPeriod& period) {
   const std::int64_t to_s = body.effective_to_s() == 0 ? execution.time_s() : body.effective_to_s();
   if (to_s < execution.time_s())
-    return error(Code::E_RETROACTIVE, "ledger time is " + std::to_string(execution.time_s()),
+    return error(Code::E_RETROACTIVE,
+                 fmt::format("the time must not be before the current ledger time, {}",
+                             format_time(execution.time_s())),
                  "end.effective_to_s");
   if (to_s <= period.from_s() || to_s > (period.to_s() == 0 ? kTimeMax : period.to_s()))
-    return error(Code::E_EFFECTIVE, "the end lies within the period of the newest version",
+    return error(Code::E_EFFECTIVE, "the end must be within the period of the latest version",
                  "end.effective_to_s");
   return to_s;
 }
@@ -422,7 +436,7 @@ Result<void> end(Execution& execution, const proto::AgreementEnd& body) {
   if (auto good = require_officers(execution, signers, product->grade(), "end.agreement"); !good) return good;
   proto::VersionPeriod& period = *state->mutable_versions(newest - 1);
   if (period.to_s() != 0 && period.to_s() <= execution.time_s())
-    return error(Code::E_STATE, "the agreement has ended", "end.agreement");
+    return error(Code::E_STATE, "the agreement has already ended", "end.agreement");
   if (auto good = check_may_end(execution, id, "end.agreement"); !good) return good;
   const auto to_s = end_of(execution, body, period);
   if (!to_s) return to_s.error();
@@ -446,7 +460,7 @@ Result<void> apply_agreement(Execution& execution, const proto::Agreement& body)
     case proto::Agreement::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kAgreementRecords[] = {

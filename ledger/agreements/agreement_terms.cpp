@@ -1,5 +1,6 @@
 #include "ledger/agreements/agreement_terms.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <cassert>
 
@@ -18,7 +19,7 @@ Result<void> check_counter_id(const std::string& id, const std::string& field) {
            c == '_' || c == '-';
   });
   if (!plain || id.empty() || id.size() > kCounterIdCharactersMax)
-    return error(Code::E_FORMAT, "an id is 1 to 32 letters, digits, '.', '_' or '-'", field);
+    return error(Code::E_FORMAT, "the id must be 1 to 32 letters, digits, '.', '_' or '-'", field);
   return check_text(id, kCounterIdCharactersMax, field);  // no telephone number either
 }
 
@@ -72,7 +73,9 @@ class StepReader {
   TieredStep read(const proto::TieredStep& step, const std::string& path) {
     counter(step.id(), path + ".id");
     TieredStep result{step.id(), step.payee(), base(step.base()), static_cast<TierPeriod>(step.period()), {}};
-    if (step.tiers_size() > kTiersMax) fail(error(Code::E_LIMIT, "at most 16 tiers", path + ".tiers"));
+    if (step.tiers_size() > kTiersMax)
+      fail(error(Code::E_LIMIT, fmt::format("at most 16 tiers are allowed, not {}", step.tiers_size()),
+                 path + ".tiers"));
     for (const proto::Tier& tier : step.tiers()) {
       result.tiers.push_back({std::nullopt, tier.rate_ppm()});
       if (tier.upto_minor() != 0) result.tiers.back().upto_minor = tier.upto_minor();
@@ -85,7 +88,8 @@ class StepReader {
     for (int item = 0; item < step.items_size(); ++item) {
       const std::string& product = step.items(item).product();
       if (product.size() != ShortId::kSize) {
-        fail(error(Code::E_FORMAT, "a product id has 16 bytes", path + indexed(".items", item) + ".product"));
+        fail(error(Code::E_FORMAT, "the product id must be 16 bytes",
+                   path + indexed(".items", item) + ".product"));
         break;
       }
       result.items.push_back(
@@ -182,7 +186,9 @@ Result<RevenueAgreement> read_terms(const proto::AgreementTerms& terms) {
   agreement.royalty_steps = reader.read(terms.royalty_steps(), "royalty_steps");
   if (reader.fault()) return *reader.fault();
   if (terms.guarantees_size() > kGuaranteesMax) {
-    return error(Code::E_LIMIT, "at most 16 guarantees", "guarantees");
+    return error(Code::E_LIMIT,
+                 fmt::format("at most 16 guarantees are allowed, not {}", terms.guarantees_size()),
+                 "guarantees");
   }
   for (const proto::Guarantee& guarantee : terms.guarantees()) {
     agreement.guarantees.push_back({guarantee.party(), guarantee.guarantor(), guarantee.amount_minor()});

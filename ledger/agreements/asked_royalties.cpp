@@ -1,5 +1,7 @@
 #include "ledger/agreements/asked_royalties.h"
 
+#include <fmt/core.h>
+
 #include "ledger/agreements/income.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.h"
@@ -31,11 +33,12 @@ Result<void> check_asked_royalties(Execution& execution, const ShortId& product,
         std::min(royalty_to(agreement.list(false), input), royalty_to(agreement.list(true), input));
     if (paid_ppm >= std::int64_t{licensed.royalty_ppm()}) continue;
     const auto lent = read_registered(execution, short_id(licensed.input()));
-    return error(Code::E_ROYALTY_BELOW,
-                 "the licence to " + (lent ? lent->key() : input) + " asks for " +
-                     std::to_string(licensed.royalty_ppm()) + " ppm of the gross, the agreement gives " +
-                     std::to_string(paid_ppm),
-                 field);
+    return error(
+        Code::E_ROYALTY_BELOW,
+        fmt::format(
+            "the licence for {} requires a royalty of {} ppm of the gross, but the agreement pays {} ppm",
+            (lent ? lent->key() : input), licensed.royalty_ppm(), paid_ppm),
+        field);
   }
   return {};
 }

@@ -1,5 +1,6 @@
 #include "ledger/agreements/cascade_agreements.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -33,7 +34,9 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
     found.names.insert(name);
     const std::string& theirs = agreements.state(name)->currency();
     if (theirs != currency && !other_currency) {
-      other_currency = error(Code::E_CURRENCY, name + " shares income in " + theirs, "royalty");
+      other_currency =
+          error(Code::E_CURRENCY, fmt::format("agreement {} uses a different currency, {}", name, theirs),
+                "royalty");
     }
     return agreements.in_force(product, time_s);
   });
@@ -45,7 +48,8 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
 
 Result<void> require_resolved(const CascadeAgreements& cascade, std::string_view field) {
   if (cascade.unresolved.empty()) return {};
-  return error(Code::E_NO_AGREEMENT, "no agreement in force for " + cascade.unresolved.front(),
+  return error(Code::E_NO_AGREEMENT,
+               fmt::format("no revenue agreement is in force for {}", cascade.unresolved.front()),
                std::string(field));
 }
 
@@ -71,10 +75,11 @@ Result<SharedIncome> trace_income(const std::string& product, const std::string&
   std::int64_t time_s = from_s;
   for (int moments = 0; moments == 0 || time_s < to_s; ++moments) {
     if (moments >= kCascadeMomentsMax)
-      return error(Code::E_LIMIT, "more than 64 announced versions share the income", field);
+      return error(Code::E_LIMIT,
+                   "the agreements that share this income have more than 64 scheduled versions", field);
     const RevenueAgreement* terms = agreements.in_force(product, time_s);
     if (terms == nullptr && moments == 0)
-      return error(Code::E_NO_AGREEMENT, "no version of the product's agreement is in force", field);
+      return error(Code::E_NO_AGREEMENT, "no version of the product's revenue agreement is in force", field);
     if (terms != nullptr) {
       const auto cascade = check_cascade(*terms, currency, agreements, time_s);
       if (!cascade) return error(cascade.error().code, cascade.error().detail, field);

@@ -1,5 +1,7 @@
 #include "ledger/agreements/event_refund.h"
 
+#include <fmt/core.h>
+
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
@@ -31,12 +33,13 @@ Result<MoneyByPayee> move_money(Execution& execution, const ShortId& id, const p
 
 Result<void> give_back(Execution& execution, const proto::Refund& body) {
   if (body.event().size() != ShortId::kSize)
-    return error(Code::E_FORMAT, "an event id has 16 bytes", "event");
+    return error(Code::E_FORMAT, "the event id must be 16 bytes", "event");
   if (body.reason() == proto::REFUND_REASON_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a refund has a reason", "reason");
+    return error(Code::E_FORMAT, "a refund requires a reason", "reason");
   const ShortId event = ShortId::from(crypto::as_bytes(body.event()));
   auto state = execution.read<proto::EventState>(event_key(event));
-  if (!state) return error(Code::E_UNKNOWN_EVENT, "no " + event_key(event), "event");
+  if (!state)
+    return error(Code::E_UNKNOWN_EVENT, fmt::format("{} does not exist", event_key(event)), "event");
   // Off the exchange both sides agree; on it the exchange, which moves the money, stands for the buyer.
   const bool posts = !state->exchange().empty();
   const std::string other =
@@ -52,7 +55,8 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   const auto reversed = refund(nodes, body.amount_minor(), agreements, book);
   if (!reversed && reversed.error().code == Code::E_REFUND_EXCEEDS)
     return error(Code::E_REFUND_EXCEEDS,
-                 "only " + amount_text(left_of(nodes.front()), state->currency()) + " is left of the sale",
+                 fmt::format("only {} of the sale remains refundable",
+                             amount_text(left_of(nodes.front()), state->currency())),
                  "amount_minor");
   if (!reversed) return error(reversed.error().code, reversed.error().detail, "amount_minor");
 

@@ -1,5 +1,6 @@
 #include "ledger/agreements/income.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 #include <set>
@@ -40,7 +41,7 @@ void count(Execution& execution, const ShortId& agreement, std::string_view id, 
 }
 
 Error too_large(const SubjectKey& key) {
-  return error(Code::E_AMOUNT, "the sum of " + key + " would leave 64 bits", "amount_minor");
+  return error(Code::E_AMOUNT, fmt::format("the total of {} would overflow 64 bits", key), "amount_minor");
 }
 
 bool is_beyond_reports(std::int64_t before, std::int64_t after) {
@@ -197,7 +198,12 @@ Result<void> IncomeBooking::write(Execution& execution) const {
       const bool bounded =
           went == proto::MONEY_PLACE_REPORTED || source_.cause == proto::INCOME_CAUSE_PERIOD_CLOSE;
       if (bounded && is_beyond_reports(before, total))
-        return error(Code::E_AMOUNT, "the sum of " + key + " has room for settlements only", "amount_minor");
+        return error(
+            Code::E_AMOUNT,
+            fmt::format(
+                "the total of {} is near its limit; the remainder is reserved for settlements at an exchange",
+                key),
+            "amount_minor");
       proto::IncomeLine& added = *effect.add_lines();
       added = line;
       added.set_went(went);

@@ -1,5 +1,6 @@
 #include "ledger/agreements/period_close.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/agreements/agreement.h"
@@ -22,14 +23,17 @@ bool begins_a_day(std::int64_t time_s) { return start_of_day(day_of(time_s)) == 
 
 Result<void> check_period(Execution& execution, const proto::PeriodClose& body) {
   if (body.from_s() < 0 || !begins_a_day(body.from_s()))
-    return error(Code::E_FORMAT, "a period begins with a day at UTC+8", "from_s");
+    return error(Code::E_FORMAT, "the period must start at midnight UTC+8", "from_s");
   if (body.to_s() < 0 || !begins_a_day(body.to_s()))
-    return error(Code::E_FORMAT, "a period ends with a day at UTC+8", "to_s");
-  if (body.to_s() <= body.from_s()) return error(Code::E_NO_AGREEMENT, "the period is empty", "to_s");
+    return error(Code::E_FORMAT, "the period must end at midnight UTC+8", "to_s");
+  if (body.to_s() <= body.from_s())
+    return error(Code::E_NO_AGREEMENT, "the period must end after it starts", "to_s");
   if (body.to_s() - body.from_s() > kClosedDaysMax * kSecondsPerDay)
-    return error(Code::E_LIMIT, "a period has at most 400 days", "to_s");
+    return error(Code::E_LIMIT, "the period must not exceed 400 days", "to_s");
   if (body.to_s() > execution.time_s())
-    return error(Code::E_PERIOD_OPEN, "ledger time is " + std::to_string(execution.time_s()), "to_s");
+    return error(Code::E_PERIOD_OPEN,
+                 fmt::format("the period has not ended; ledger time is {}", format_time(execution.time_s())),
+                 "to_s");
   return {};
 }
 
@@ -39,10 +43,10 @@ Result<void> add_closed(proto::AgreementState& state, const proto::PeriodClose& 
   for (const proto::ClosedPeriod& each : state.closed()) closed.push_back({each.from_s(), each.to_s()});
   for (const Period& each : closed) {
     if (body.from_s() < each.to && each.from < body.to_s())
-      return error(
-          Code::E_CLOSED,
-          "closed from " + format_date(day_of(each.from)) + " until before " + format_date(day_of(each.to)),
-          "from_s");
+      return error(Code::E_CLOSED,
+                   fmt::format("the period from {} to {} (exclusive) is already closed",
+                               format_date(day_of(each.from)), format_date(day_of(each.to))),
+                   "from_s");
   }
   closed.push_back({body.from_s(), body.to_s()});
   std::ranges::sort(closed, {}, &Period::from);
@@ -57,7 +61,9 @@ Result<void> add_closed(proto::AgreementState& state, const proto::PeriodClose& 
     added.set_to_s(each.to);
   }
   if (state.closed_size() <= kClosedPeriodsMax) return {};
-  return error(Code::E_LIMIT, "more than 64 closed periods with gaps between them", "from_s");
+  return error(Code::E_LIMIT,
+               "the agreement would have more than 64 separate closed periods; close the gaps first",
+               "from_s");
 }
 
 proto::IncomeLine top_up_line(const proto::PeriodClose& body, const proto::AgreementState& state,
@@ -137,7 +143,8 @@ Result<void> check_ends(const LedgerAgreements& agreements, const proto::Agreeme
     const DayNumber from = std::min(day_of(end_s - 1) + 1, day_of(next_s));
     if (all_signed || body.from_s() >= start_of_day(from)) continue;
     return error(Code::E_NO_AGREEMENT,
-                 "a guarantee ended with " + format_date(from - 1) + ": close until then by itself",
+                 fmt::format("a guarantee ended on {}; close the period up to that date separately",
+                             format_date(from - 1)),
                  "from_s");
   }
   return {};
@@ -153,16 +160,17 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
   const RevenueAgreement* rules = agreements.version(agreement_name(id), std::max(version, 1U));
   assert(rules != nullptr && "an agreement has a version");
   if (!parties_of(*rules).contains(execution.author_oid()))
-    return error(Code::E_ROLE, "a party of the agreement closes its periods", "agreement");
+    return error(Code::E_ROLE, "only a party to the agreement can close its periods", "agreement");
   if (auto signed_by = execution.require(execution.author_oid(), kBusiness, "agreement"); !signed_by)
     return signed_by;
   if (auto good = check_period(execution, body); !good) return good;
-  if (version == 0) return error(Code::E_NO_AGREEMENT, "no version begins before the period's end", "to_s");
+  if (version == 0)
+    return error(Code::E_NO_AGREEMENT, "the period ends before the agreement takes effect", "to_s");
   if (auto good = check_ends(agreements, *state, body, version); !good) return good;
   if (auto good = add_closed(*state, body); !good) return good;
   const std::int64_t ended_s = state->versions(static_cast<int>(version) - 1).to_s();
   if (ended_s != 0 && ended_s <= body.from_s())
-    return error(Code::E_NO_AGREEMENT, "the agreement had ended before the period", "from_s");
+    return error(Code::E_NO_AGREEMENT, "the agreement ended before the period started", "from_s");
   // What is accepted on the last day is settled days later: until then nobody knows what is lacking.
   const std::string& exchange = rules->guaranteed_at;
   const std::int64_t settled_s =
@@ -170,7 +178,8 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
                work_calendar(execution.parameters()).deadline(body.to_s() - 1, kSettledWithinWorkingDays));
   if (!exchange.empty() && settled_s > execution.time_s())
     return error(Code::E_PERIOD_OPEN,
-                 "guarantees that are posted are closed a week after the period, and after four working days",
+                 "guarantees are paid at an exchange, so the period can be closed only when both 7 days and "
+                 "4 working days have passed since its end",
                  "to_s");
   const std::vector<TopUp> owed = top_ups(*rules, [&](std::string_view party) {
     return earned_between(execution, id, party, {body.from_s(), body.to_s()}, origin_at(exchange));

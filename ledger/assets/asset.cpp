@@ -1,5 +1,6 @@
 #include "ledger/assets/asset.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/reg_order.h"
@@ -33,19 +34,21 @@ Result<void> check_standard(const std::string& code, const std::string& field) {
     return is_digit(c) || is_capital(c) || c == '/' || c == ' ' || c == '-' || c == '.';
   });
   if (known && !code.empty() && is_capital(code.front()) && code.back() != ' ') return {};
-  return error(Code::E_FORMAT, "a standard code such as GB/T 36344-2018 expected", field);
+  return error(Code::E_FORMAT, "expected a standard code such as GB/T 36344-2018", field);
 }
 
 Result<void> check_codes(std::uint32_t rules, const proto::AssetDescription& description) {
   if (auto good = check_region(rules, description.region(), "description.region"); !good) return good;
   if (auto good = check_industry(rules, description.industry(), "description.industry"); !good) return good;
   if (description.standards_size() > kStandardsMax)
-    return error(Code::E_LIMIT, "at most 64 standards", "description.standards");
+    return error(Code::E_LIMIT,
+                 fmt::format("at most 64 standards are allowed, not {}", description.standards_size()),
+                 "description.standards");
   for (int item = 0; item < description.standards_size(); ++item) {
     const std::string field = "description.standards[" + std::to_string(item) + "]";
     if (auto good = check_standard(description.standards(item), field); !good) return good;
     if (item > 0 && description.standards(item) <= description.standards(item - 1))
-      return error(Code::E_FORMAT, "standards are ascending, each once", field);
+      return error(Code::E_FORMAT, "standards must be in ascending order, without duplicates", field);
   }
   return {};
 }
@@ -54,28 +57,30 @@ Result<void> check_codes(std::uint32_t rules, const proto::AssetDescription& des
 // others are salted, since a plain digest leaves personal data pseudonymous, not anonymous.
 Result<void> check_content(const proto::AssetDescription& description) {
   const std::string field = "description.content";
-  if (!description.has_content()) return error(Code::E_FORMAT, "an asset has a content digest", field);
+  if (!description.has_content()) return error(Code::E_FORMAT, "the asset requires a content digest", field);
   if (auto good = check_data_digest(description.content(), field); !good) return good;
   const bool impersonal = is_impersonal(description.personal_information());
   if (impersonal && description.content().salted())
-    return error(Code::E_FORMAT, "the digest of data without personal information is not salted",
+    return error(Code::E_FORMAT, "the digest must not be salted if the data contains no personal information",
                  field + ".salted");
   if (!impersonal && !description.content().salted())
-    return error(Code::E_PI_FIELD, "the digest of data with personal information is salted",
+    return error(Code::E_PI_FIELD, "the digest must be salted if the data contains personal information",
                  field + ".salted");
   return {};
 }
 
 Result<void> check_lists(const proto::AssetDescription& description) {
   if (description.sources_size() > kSourcesMax)
-    return error(Code::E_LIMIT, "at most 16 sources", "description.sources");
+    return error(Code::E_LIMIT,
+                 fmt::format("at most 16 sources are allowed, not {}", description.sources_size()),
+                 "description.sources");
   for (int item = 0; item < description.sources_size(); ++item) {
     const std::string field = "description.sources[" + std::to_string(item) + "]";
     const proto::AssetSource& source = description.sources(item);
     if (source.how() == proto::SOURCE_KIND_UNSPECIFIED)
-      return error(Code::E_FORMAT, "a source says how the data came", field + ".how");
+      return error(Code::E_FORMAT, "the source must specify how the data was obtained", field + ".how");
     if (!source.asset().empty() && source.asset().size() != ShortId::kSize)
-      return error(Code::E_FORMAT, "an asset id has 16 bytes", field + ".asset");
+      return error(Code::E_FORMAT, "the asset id must be 16 bytes", field + ".asset");
     if (!source.has_evidence()) continue;
     if (auto good = check_data_digest(source.evidence(), field + ".evidence"); !good) return good;
   }
@@ -83,10 +88,12 @@ Result<void> check_lists(const proto::AssetDescription& description) {
   const bool ascending =
       std::adjacent_find(rights.begin(), rights.end(), std::greater_equal<>()) == rights.end();
   if (rights.empty() || rights[0] == proto::RIGHT_KIND_UNSPECIFIED || !ascending)
-    return error(Code::E_FORMAT, "rights are ascending, each once, at least one",
+    return error(Code::E_FORMAT, "list at least one right, in ascending order and without duplicates",
                  "description.rights_claimed");
   if (description.evidence_size() > kEvidenceMax)
-    return error(Code::E_LIMIT, "at most 16 pieces of evidence", "description.evidence");
+    return error(Code::E_LIMIT,
+                 fmt::format("at most 16 items of evidence are allowed, not {}", description.evidence_size()),
+                 "description.evidence");
   for (int item = 0; item < description.evidence_size(); ++item) {
     const std::string field = "description.evidence[" + std::to_string(item) + "]";
     if (auto good = check_data_digest(description.evidence(item), field); !good) return good;
@@ -98,31 +105,35 @@ Result<void> check_lists(const proto::AssetDescription& description) {
 
 Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDescription& description) {
   if (description.asset_class() == proto::ASSET_CLASS_UNSPECIFIED)
-    return error(Code::E_FORMAT, "an asset has a class", "description.asset_class");
+    return error(Code::E_FORMAT, "the asset requires a class", "description.asset_class");
   if (description.form() == proto::ASSET_FORM_UNSPECIFIED)
-    return error(Code::E_FORMAT, "an asset has a form", "description.form");
-  if (description.title().empty()) return error(Code::E_FORMAT, "an asset has a title", "description.title");
+    return error(Code::E_FORMAT, "the asset requires a data form", "description.form");
+  if (description.title().empty())
+    return error(Code::E_FORMAT, "the asset requires a name", "description.title");
   if (auto good = check_name(rules, description.title(), kTitleBytesMax, "description.title"); !good)
     return good;
   if (auto good = check_text(description.summary(), kSummaryBytesMax, "description.summary"); !good)
     return good;
   if (auto good = check_codes(rules, description); !good) return good;
   if (description.grade() < 1 || description.grade() > kGradeCore)
-    return error(Code::E_FORMAT, "grades are 1 to 6", "description.grade");
+    return error(Code::E_FORMAT, fmt::format("the grade must be 1 to 6, not {}", description.grade()),
+                 "description.grade");
   if (description.personal_information() == proto::PERSONAL_INFORMATION_UNSPECIFIED)
-    return error(Code::E_FORMAT, "an asset says whether it holds personal information",
+    return error(Code::E_FORMAT, "specify whether the asset contains personal information",
                  "description.personal_information");
   if (description.asset_class() == proto::ASSET_CLASS_PERSONAL &&
       description.personal_information() == proto::PERSONAL_INFORMATION_NONE)
-    return error(Code::E_FORMAT, "personal data holds personal information, unless it was anonymised",
+    return error(Code::E_FORMAT,
+                 "personal data must be declared as containing personal information, or as anonymised",
                  "description.personal_information");
   if (std::ranges::find(kSubjectBuckets, description.data_subjects_bucket()) == std::end(kSubjectBuckets))
-    return error(Code::E_FORMAT, "persons are counted as 0, 100, 1000, 10000, 100000 or 1000000",
+    return error(Code::E_FORMAT,
+                 "the number of data subjects must be given as 0, 100, 1000, 10000, 100000 or 1000000",
                  "description.data_subjects_bucket");
   if (description.span_from_s() > description.span_to_s())
-    return error(Code::E_FORMAT, "the span ends before it begins", "description.span_to_s");
+    return error(Code::E_FORMAT, "the time span ends before it starts", "description.span_to_s");
   if (description.update() == proto::UPDATE_RHYTHM_UNSPECIFIED)
-    return error(Code::E_FORMAT, "an asset says how often it is updated", "description.update");
+    return error(Code::E_FORMAT, "the asset requires an update frequency", "description.update");
   if (description.has_schema()) {
     if (auto good = check_data_digest(description.schema(), "description.schema"); !good) return good;
   }
@@ -140,18 +151,21 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
     const proto::AssetSource& source = description.sources(item);
     if (source.asset().empty()) {
       if (source.how() != proto::SOURCE_KIND_DERIVED) continue;
-      return error(Code::E_SOURCE, "a derived asset names what it is derived from", field);
+      return error(Code::E_SOURCE, "a derived asset must specify its source asset", field);
     }
     const auto found = find_certified(execution, source.asset(), field, Code::E_SOURCE);
     if (!found) return error(Code::E_SOURCE, found.error().detail, field);
     if (found->asset() == nullptr)
-      return error(Code::E_SOURCE, "what is made of a product is a product", field);
+      return error(Code::E_SOURCE, "the source is a product, so register the derived data as a product",
+                   field);
     const proto::RightState use = right_table(execution, found->id(), proto::RIGHT_KIND_USE);
     if (held_ppm(use, applicant) == 0)
-      return error(Code::E_SOURCE, applicant + " holds nothing of right U on the source", field);
+      return error(Code::E_SOURCE, fmt::format("{} holds no share of right U in the source", applicant),
+                   field);
     if (auto good = check_not_frozen(execution, found->id(), field); !good) return good;
     if (description.grade() < found->grade())
-      return error(Code::E_GRADE_LOWERED, "a source has grade " + std::to_string(found->grade()),
+      return error(Code::E_GRADE_LOWERED,
+                   fmt::format("the grade must be at least {}, the grade of a source", found->grade()),
                    "description.grade");
   }
   return {};
@@ -183,7 +197,9 @@ Result<void> take_content(Execution& execution, const proto::AssetDescription& d
   const auto taken = execution.read<proto::UniqueState>(key);
   if (taken && still_counts(execution, taken->subject())) {
     if (is_derived(description)) return {};
-    return error(Code::E_DUP_CONTENT, "registered as " + taken->subject(), "description.content");
+    return error(Code::E_DUP_CONTENT,
+                 fmt::format("the content is already registered as {}", taken->subject()),
+                 "description.content");
   }
   take_unique(execution, key, asset);
   return {};
@@ -207,8 +223,8 @@ Result<void> check_claims(Execution& execution, const proto::AssetDescription& d
       description.rights_claimed().end();
   if (!operates || !has_published_source(description)) return {};
   return error(Code::E_RIGHT_SOURCE,
-               "published data give right O only if its products do not take the place of the source's: "
-               "`circula submit title apply` says so",
+               "right O to published data requires a declaration that its products do not replace the "
+               "source's; use `circula submit title apply`",
                "description.rights_claimed");
 }
 
@@ -240,7 +256,7 @@ Result<void> apply_for(Execution& execution, const proto::AssetDescription& desc
   if (auto good = check_sources(execution, description, applicant); !good) return good;
   const SubjectKey key = asset_key(execution.new_id());
   if (read_registered(execution, execution.new_id()))
-    return error(Code::E_DUPLICATE, key + ", or a product of this id, is there already");
+    return error(Code::E_DUPLICATE, fmt::format("{} or a product with the same id already exists", key));
   if (auto good = check_registrable(description); !good) return good;
   auto taken = has_titles(execution) ? list_title(execution, description, title)
                                      : take_content(execution, description, key);
@@ -265,9 +281,9 @@ bool has_published_source(const proto::AssetDescription& description) {
 
 Result<void> check_registrable(const proto::AssetDescription& description) {
   if (description.grade() == kGradeCore)
-    return error(Code::E_CORE_DATA, "core data is not registered", "description.grade");
+    return error(Code::E_CORE_DATA, "core data (grade 6) cannot be registered", "description.grade");
   if (is_impersonal(description.personal_information())) return {};
-  return error(Code::E_NO_BASIS, "no lawful basis for personal data is recorded",
+  return error(Code::E_NO_BASIS, "no lawful basis is recorded for the personal information",
                "description.personal_information");
 }
 

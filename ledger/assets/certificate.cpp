@@ -1,5 +1,6 @@
 #include "ledger/assets/certificate.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -45,7 +46,7 @@ bool is_related(Execution& execution, const std::string& registrar, const std::s
 Result<void> check_unrelated(Execution& execution, const std::string& registrar, const std::string& oid,
                              const std::string& field) {
   if (!is_related(execution, registrar, oid)) return {};
-  return error(Code::E_RELATED, registrar + " is or belongs to " + oid + ", or the reverse", field);
+  return error(Code::E_RELATED, fmt::format("{} is not independent of {}", registrar, oid), field);
 }
 
 std::string registrar_in_charge(Execution& execution, const Registered& subject) {
@@ -64,13 +65,13 @@ Result<proto::OrgState> require_registrar(Execution& execution, const Registered
   // Since rules 2 an exchange deals with the vouchers that it has looked up.
   const bool is_its_own = has_titles(execution) && in_charge == execution.author_oid();
   if (!has_kind(*registrar, proto::ORG_KIND_REGISTRAR) && !is_its_own)
-    return error(Code::E_ROLE, "a registrar certifies", "author");
+    return error(Code::E_ROLE, "only a registrar can decide on a registration", "author");
   const bool important = subject.grade() >= kGradeImportant;
   auto signed_by = important ? require_for_grade(execution, execution.author_oid(), kGradeImportant, "author")
                              : execution.require(execution.author_oid(), kExecutive, "author");
   if (!signed_by) return signed_by.error();
   if (!in_charge.empty() && in_charge != execution.author_oid())
-    return error(Code::E_SCOPE, in_charge + " deals with this application", "author");
+    return error(Code::E_SCOPE, fmt::format("this application is handled by {}", in_charge), "author");
   return registrar;
 }
 
@@ -84,7 +85,7 @@ Result<proto::OrgState> require_independent_registrar(Execution& execution, cons
       is_one_of_them = is_one_of_them || is_related(execution, execution.author_oid(), applicant);
   }
   if (!is_one_of_them) return registrar;
-  return error(Code::E_RELATED, "the registrar is or belongs to the applicant, or the reverse", "author");
+  return error(Code::E_RELATED, "the registrar is not independent of the applicant", "author");
 }
 
 namespace {
@@ -93,11 +94,12 @@ namespace {
 Result<void> check_applicant(Execution& execution, const Registered& subject, const std::string& field) {
   const auto applicant = execution.read<proto::OrgState>(org_key(subject.applicant()));
   if (!applicant || applicant->status() != proto::ORG_STATUS_EXITED) return {};
-  return error(Code::E_STATE, subject.applicant() + ", which applied, has left", field);
+  return error(Code::E_STATE, fmt::format("the applicant, {}, is no longer a member", subject.applicant()),
+               field);
 }
 
 Result<void> check_reason(int reason, const std::string& note, const std::string& field) {
-  if (reason == 0) return error(Code::E_FORMAT, "a reason is given", field + ".reason");
+  if (reason == 0) return error(Code::E_FORMAT, "a reason is required", field + ".reason");
   return check_text(note, kNoteBytesMax, field + ".note");
 }
 
@@ -109,7 +111,7 @@ Result<void> open_notice(Execution& execution, const std::string& id, bool waive
   const auto registrar = require_independent_registrar(execution, *subject);
   if (!registrar) return registrar.error();
   if (subject->status() != proto::ASSET_STATUS_APPLIED)
-    return error(Code::E_STATE, "not an application that waits", field);
+    return error(Code::E_STATE, "the application is no longer at this stage", field);
   if (auto good = check_applicant(execution, *subject, field); !good) return good;
   // The certificate will need a number.
   if (auto good = check_registrar_code(registrar->registrar_code(), "author"); !good) return good;
@@ -179,20 +181,24 @@ Result<void> check_whole(const Table& table) {
   const bool each =
       std::ranges::all_of(table.holders, [](const proto::Holder& holder) { return holder.ppm() > 0; });
   if (each && is_whole(table.holders)) return {};
-  return error(Code::E_PPM,
-               "holders have at least 1 ppm each and 1,000,000 together, here " +
-                   std::to_string(sum_ppm(table.holders)),
-               table.field);
+  return error(
+      Code::E_PPM,
+      fmt::format("the holders' shares must be at least 1 ppm each and total 1,000,000 ppm; they total {}",
+                  sum_ppm(table.holders)),
+      table.field);
 }
 
 Result<void> check_notice_over(const Registered& subject, std::int64_t time_s) {
   if (subject.status() == proto::ASSET_STATUS_APPLIED)
-    return error(Code::E_NOTICE, "no notice was opened: `circula submit certify notice` does",
+    return error(Code::E_NOTICE,
+                 "the notice period has not started; start it with `circula submit certify notice`",
                  "issue.subject");
   if (subject.status() != proto::ASSET_STATUS_NOTICE)
-    return error(Code::E_STATE, "not an application that waits", "issue.subject");
+    return error(Code::E_STATE, "the application is no longer at this stage", "issue.subject");
   if (time_s >= subject.notice_ends_s()) return {};
-  return error(Code::E_NOTICE, "the notice ends " + format_time(subject.notice_ends_s()), "issue.subject");
+  return error(Code::E_NOTICE,
+               fmt::format("the notice period does not end until {}", format_time(subject.notice_ends_s())),
+               "issue.subject");
 }
 
 // Those of the rights that were applied for: since rules 2 a title has no others.
@@ -203,7 +209,8 @@ Result<std::vector<Table>> tables_of_title(const proto::TitleState& title, const
       tables.push_back(table);
     } else if (!table.holders.empty()) {
       return error(Code::E_RIGHT_SOURCE,
-                   "the title has no right " + std::string(1, right_letter(table.right)), table.field);
+                   fmt::format("the title does not include right {}", right_letter(table.right)),
+                   table.field);
     }
   }
   return tables;
@@ -228,7 +235,7 @@ Result<void> check_title(Execution& execution, const Registered& subject, const 
   if (others == 0 || !issue.beside_because.empty()) return {};
   return error(
       Code::E_DUP_CONTENT,
-      std::to_string(others) + " other titles to the same data are in force: one more needs a reason",
+      fmt::format("a reason is required because the same data has other titles in force ({})", others),
       "issue.subject");
 }
 
@@ -274,7 +281,8 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
   if (auto good = check_notice_over(*subject, execution.time_s()); !good) return good;
   if (auto good = check_applicant(execution, *subject, "issue.subject"); !good) return good;
   if (body.valid_to_s() <= execution.time_s() || body.valid_to_s() > kTimeMax)
-    return error(Code::E_TIME, "a certificate ends later than now, by the year 9999", "issue.valid_to_s");
+    return error(Code::E_TIME, "the certificate must expire in the future, and by the year 9999",
+                 "issue.valid_to_s");
   if (has_titles(execution)) {
     auto of_title = tables_of_title(title_of(execution, *subject), tables);
     if (!of_title) return of_title.error();
@@ -313,16 +321,18 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
     title.add_rights(table.right);
     tables.push_back(table);
   }
-  if (tables.empty()) return error(Code::E_FORMAT, "a voucher gives a right to somebody", "adopt.holding");
+  if (tables.empty())
+    return error(Code::E_FORMAT, "the national certificate must have holders for at least one right",
+                 "adopt.holding");
   const auto author = active_organisation(execution, execution.author_oid(), "author");
   if (!author) return author.error();
   for (const Table& table : tables) {
     if (auto good = check_may_hold(execution, table); !good) return good;
   }
   if (read_registered(execution, id))
-    return error(Code::E_DUPLICATE, "an asset or product has this id already");
+    return error(Code::E_DUPLICATE, "an asset or product with this id already exists");
   if (body.valid_to_s() <= execution.time_s())
-    return error(Code::E_TIME, "the voucher has ended", "adopt.valid_to_s");
+    return error(Code::E_TIME, "the national certificate has expired", "adopt.valid_to_s");
   if (auto good = check_title_end(execution, execution.time_s(), body.valid_to_s(), "adopt.valid_to_s");
       !good)
     return good;
@@ -413,7 +423,7 @@ Result<void> refuse(Execution& execution, const proto::CertifyRefuse& body) {
   if (!subject) return subject.error();
   if (const auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
   if (subject->status() != proto::ASSET_STATUS_APPLIED && subject->status() != proto::ASSET_STATUS_NOTICE)
-    return error(Code::E_STATE, "the application has been decided", "refuse.subject");
+    return error(Code::E_STATE, "the application has already been decided", "refuse.subject");
   proto::AssetRefused effect;
   effect.set_registrar(execution.author_oid());
   effect.set_reason(body.reason());
@@ -425,13 +435,14 @@ Result<void> refuse(Execution& execution, const proto::CertifyRefuse& body) {
 Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
   if (auto good = check_reason(body.reason(), body.note(), "revoke"); !good) return good;
   if (!body.has_document())
-    return error(Code::E_FORMAT, "the ruling, order or proof is named", "revoke.document");
+    return error(Code::E_FORMAT, "revocation requires the digest of a ruling, order or other evidence",
+                 "revoke.document");
   if (auto good = check_data_digest(body.document(), "revoke.document"); !good) return good;
   auto subject = find_registered(execution, body.subject(), "revoke.subject");
   if (!subject) return subject.error();
   if (const auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
   if (subject->status() != proto::ASSET_STATUS_CERTIFIED)
-    return error(Code::E_STATE, "no certificate to revoke", "revoke.subject");
+    return error(Code::E_STATE, "there is no certificate to revoke", "revoke.subject");
 
   proto::CertificateRevoked why;
   why.set_reason(body.reason());
@@ -460,7 +471,7 @@ Result<void> apply_certify(Execution& execution, const proto::Certify& body) {
     case proto::Certify::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kCertificateRecords[] = {record_type<proto::Certify, apply_certify>(8, 1, "CERTIFY")};
@@ -504,7 +515,7 @@ Result<std::string> next_certificate_number(Execution& execution, const std::str
 
 Result<std::string> trade_code(Execution& execution, const std::string& exchange, const std::string& field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(exchange));
-  if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + exchange, field);
+  if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", exchange), field);
   constexpr std::size_t kNameAt = 8, kNameCharacters = 8;
   std::string code = organisation->registrar_code();
   if (code.empty() && !exchange.starts_with("lei:")) code = exchange.substr(kNameAt, kNameCharacters);

@@ -1,5 +1,7 @@
 #include "ledger/assets/holder_table.h"
 
+#include <fmt/core.h>
+
 #include "ledger/assets/rights.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/format/subject.h"
@@ -14,8 +16,8 @@ std::int64_t HolderTable::sum_ppm() const {
 
 Result<void> HolderTable::open(const std::string& fields) {
   proto::RightOpened opened;
-  if (!opened.ParseFromString(fields)) return proof_error("an opening that does not parse");
-  if (!ppm_by_oid_.empty()) return proof_error("a second opening of the table");
+  if (!opened.ParseFromString(fields)) return proof_error("cannot parse the initial holders");
+  if (!ppm_by_oid_.empty()) return proof_error("the initial holders are recorded twice");
   for (const proto::Holder& holder : opened.holders()) ppm_by_oid_[holder.oid()] += holder.ppm();
   return {};
 }
@@ -23,10 +25,10 @@ Result<void> HolderTable::open(const std::string& fields) {
 template <class Move>
 Result<void> HolderTable::move(const std::string& fields) {
   Move move;
-  if (!move.ParseFromString(fields)) return proof_error("a move that does not parse");
+  if (!move.ParseFromString(fields)) return proof_error("cannot parse a transfer or surrender");
   const auto from = ppm_by_oid_.find(move.from());
   if (from == ppm_by_oid_.end() || from->second < move.ppm()) {
-    return proof_error(move.from() + " gives " + std::to_string(move.ppm()) + " ppm and holds fewer");
+    return proof_error(fmt::format("{} transfers {} ppm, more than it holds", move.from(), move.ppm()));
   }
   from->second -= move.ppm();
   if (from->second == 0) ppm_by_oid_.erase(from);
@@ -36,14 +38,14 @@ Result<void> HolderTable::move(const std::string& fields) {
     taken += holder.ppm();
   }
   if (taken != move.ppm()) {
-    return proof_error(std::to_string(move.ppm()) + " ppm are given and " + std::to_string(taken) + " taken");
+    return proof_error(fmt::format("{} ppm are transferred, but {} ppm are received", move.ppm(), taken));
   }
   return {};
 }
 
 Result<void> HolderTable::apply(ByteView effect) {
   const auto decoded = decode_effect(effect);
-  if (!decoded) return proof_error("an event that does not parse");
+  if (!decoded) return proof_error("cannot parse an effect in the chain of title");
   switch (decoded->type) {
     case kEffectRightOpened:
       return open(decoded->fields);
@@ -52,7 +54,7 @@ Result<void> HolderTable::apply(ByteView effect) {
     case kEffectRightSurrendered:
       return move<proto::RightSurrendered>(decoded->fields);
     default:
-      return proof_error("an event of type " + std::to_string(decoded->type) + ", which changes no table");
+      return proof_error(fmt::format("unexpected effect type {} in the chain of title", decoded->type));
   }
 }
 

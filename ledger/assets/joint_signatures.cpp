@@ -1,5 +1,7 @@
 #include "ledger/assets/joint_signatures.h"
 
+#include <fmt/core.h>
+
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
@@ -29,8 +31,8 @@ Result<void> require_holders(Execution& execution, const ShortId& subject, proto
   }
   if (held >= quorum_ppm) return {};
   return error(Code::E_NO_RIGHT,
-               "the signers hold " + std::to_string(held) + " ppm of right " + right_letter(right) + ", " +
-                   std::to_string(quorum_ppm) + " are needed",
+               fmt::format("the signers hold {} ppm of right {}, but {} ppm are required", held,
+                           right_letter(right), quorum_ppm),
                std::string(field));
 }
 

@@ -1,5 +1,6 @@
 #include "ledger/assets/lent_rights.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <optional>
 
@@ -50,8 +51,10 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
   if (was_barred) set_barred(title, lent.licensee(), false);
   // Each may have to be barred one day.
   if (all.size() >= kLentMax || all.size() + title.barred_size() >= kBarredMax)
-    return error(Code::E_LIMIT, "the title has given " + std::to_string(all.size()) + " licences already",
-                 field);
+    return error(
+        Code::E_LIMIT,
+        fmt::format("no more licences can be granted under this title (current licences: {})", all.size()),
+        field);
   *all.Add() = lent;
   // What it has made stands by this one from now on.
   if (was_barred) all[all.size() - 1].set_used(true);
@@ -83,7 +86,8 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
 Result<proto::LicensedInput> licensed_input(Execution& execution, const Registered& input,
                                             const std::string& maker, const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
-    return error(Code::E_INPUT_BASIS, input.key() + " has no certificate in force", field + ".subject");
+    return error(Code::E_INPUT_BASIS, fmt::format("{} has no certificate in force", input.key()),
+                 field + ".subject");
   const proto::TitleState title = title_of(execution, input);
   std::optional<std::uint32_t> royalty_ppm;
   for (const proto::LentRight& lent : title.lent()) {
@@ -92,7 +96,8 @@ Result<proto::LicensedInput> licensed_input(Execution& execution, const Register
     royalty_ppm = std::min(royalty_ppm.value_or(lent.royalty_ppm()), lent.royalty_ppm());
   }
   if (!royalty_ppm)
-    return error(Code::E_INPUT_BASIS, maker + " has no licence to derive from the input", field + ".basis");
+    return error(Code::E_INPUT_BASIS, fmt::format("{} has no licence to derive from the input", maker),
+                 field + ".basis");
   proto::LicensedInput licensed;
   licensed.set_input(std::string(input.id().text()));
   licensed.set_royalty_ppm(*royalty_ppm);
@@ -126,7 +131,7 @@ Result<void> note_licensed(proto::TitleState& title, const std::vector<proto::Li
     } else if (all.size() < kLicensedMax) {
       *all.Add() = input;
     } else {
-      return error(Code::E_LIMIT, "a product is made of at most 64 things by licence", field);
+      return error(Code::E_LIMIT, "a product can have at most 64 licensed inputs", field);
     }
   }
   return {};
@@ -144,9 +149,9 @@ Result<void> check_licences_stand(Execution& execution, const Registered& produc
     if (std::ranges::find(lender.barred(), product.applicant()) == lender.barred().end()) continue;
     if (held_ppm(right_table(execution, input->id(), proto::RIGHT_KIND_USE), product.applicant()) > 0)
       continue;
-    return error(
-        Code::E_LICENCE_INACTIVE,
-        "the licence to " + input->key() + ", which " + product.key() + " is made of, was taken back", field);
+    return error(Code::E_LICENCE_INACTIVE,
+                 fmt::format("the licence for {}, an input of {}, was revoked", input->key(), product.key()),
+                 field);
   }
   return {};
 }

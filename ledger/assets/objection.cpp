@@ -1,5 +1,6 @@
 #include "ledger/assets/objection.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/certificate.h"
@@ -34,7 +35,7 @@ bool has_part(Execution& execution, const proto::TitleState& title, const ShortI
 Result<void> check_said(const std::string& note, const proto::DataDigest& evidence, bool has_evidence,
                         const std::string& field) {
   if (note.empty() && !has_evidence)
-    return error(Code::E_FORMAT, "say why, or name what shows it", field + ".note");
+    return error(Code::E_FORMAT, "a note or evidence is required", field + ".note");
   if (auto good = check_text(note, kObjectionNoteMax, field + ".note"); !good) return good;
   return has_evidence ? check_data_digest(evidence, field + ".evidence") : Result<void>();
 }
@@ -46,32 +47,36 @@ Result<void> check_not_heard(Execution& execution, const proto::TitleState& titl
   for (const std::string& other : title.objections()) {
     const auto state = execution.read<proto::ObjectionState>(objection_key(short_id(other)));
     if (state && state->objector() == objector)
-      return error(Code::E_DUPLICATE, "an objection of " + objector + " is open", "open.subject");
+      return error(Code::E_DUPLICATE, fmt::format("{} already has an open objection to this title", objector),
+                   "open.subject");
   }
   const bool heard = std::ranges::any_of(title.heard(), [&](const proto::HeardObjection& before) {
     return before.objector() == objector && before.ground() == body.ground();
   });
   if (!heard) return {};
-  return error(Code::E_DUPLICATE,
-               "its objection on this ground has been decided: a court's ruling is the way on",
-               "open.ground");
+  return error(
+      Code::E_DUPLICATE,
+      "your objection on this ground has already been decided; a further challenge requires a court ruling",
+      "open.ground");
 }
 
 Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
   if (body.ground() == proto::OBJECTION_GROUND_UNSPECIFIED)
-    return error(Code::E_FORMAT, "an objection has a ground", "open.ground");
+    return error(Code::E_FORMAT, "an objection requires a ground", "open.ground");
   if (auto good = check_said(body.note(), body.evidence(), body.has_evidence(), "open"); !good) return good;
   const auto subject = find_registered(execution, body.subject(), "open.subject");
   if (!subject) return subject.error();
   const std::string& objector = execution.author_oid();
   if (auto signed_by = execution.require(objector, kExecutive, "author"); !signed_by) return signed_by;
   if (subject->status() != proto::ASSET_STATUS_NOTICE && !subject->is_in_force(execution.time_s()))
-    return error(Code::E_STATE, "neither published nor in force", "open.subject");
+    return error(Code::E_STATE, "objections apply only to a published application or a title in force",
+                 "open.subject");
   proto::TitleState title = title_of(execution, *subject);
   if (has_part(execution, title, subject->id(), objector))
-    return error(Code::E_STANDING, objector + " has a part in the title", "author");
+    return error(Code::E_STANDING,
+                 fmt::format("{} is a party to the title and cannot object to it", objector), "author");
   if (title.objections_size() >= kObjectionsMax)
-    return error(Code::E_LIMIT, "32 objections to it are open already", "open.subject");
+    return error(Code::E_LIMIT, "the title has reached the limit of 32 open objections", "open.subject");
   if (auto good = check_not_heard(execution, title, body); !good) return good;
   proto::ObjectionState state;
   state.set_subject(body.subject());
@@ -83,7 +88,7 @@ Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
       working_days_later(execution, execution.time_s(), title_terms(execution).answer_working_days()));
   state.set_status(proto::OBJECTION_STATUS_OPEN);
   const SubjectKey key = objection_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, key + " is there already");
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
   write(execution, execution.new_id(), state);
   title.add_objections(std::string(execution.new_id().text()));
   write_title(execution, subject->id(), kEffectTitleObjected, title);
@@ -100,7 +105,7 @@ Result<Open> find_open(Execution& execution, const std::string& id, const std::s
   auto state = execution.find_object<proto::ObjectionState>(id, field);
   if (!state) return state.error();
   if (state->status() != proto::OBJECTION_STATUS_OPEN)
-    return error(Code::E_STATE, "it has been decided", field);
+    return error(Code::E_STATE, "the objection is no longer open", field);
   auto subject = find_registered(execution, state->subject(), field);
   if (!subject) return subject.error();
   proto::TitleState title = title_of(execution, *subject);
@@ -114,9 +119,9 @@ Result<void> reply(Execution& execution, const proto::ObjectionReply& body) {
   const std::string& author = execution.author_oid();
   if (auto signed_by = execution.require(author, kExecutive, "author"); !signed_by) return signed_by;
   if (!has_part(execution, found->title, found->subject.id(), author))
-    return error(Code::E_STANDING, "applicants and holders answer", "author");
+    return error(Code::E_STANDING, "only an applicant or holder can answer an objection", "author");
   if (found->state.answers_size() >= kAnswersMax)
-    return error(Code::E_LIMIT, "at most 16 answers", "reply.objection");
+    return error(Code::E_LIMIT, "the objection has reached the limit of 16 answers", "reply.objection");
   proto::ObjectionAnswer& answer = *found->state.add_answers();
   answer.set_by(author);
   answer.set_note(body.note());
@@ -161,10 +166,10 @@ Result<void> require_judge(Execution& execution, const Open& open) {
   if (!regulator) return regulator.error();
   const SupervisedPlace place = supervised_place(execution, open.subject);
   if (!supervises(execution.codes(), *regulator, place.region, place.industry))
-    return error(
-        Code::E_LATE,
-        "the registrar was to decide by " + format_time(open.state.decide_by_s()) + ": a regulator does",
-        "author");
+    return error(Code::E_LATE,
+                 fmt::format("the registrar's deadline passed at {}; a responsible regulator must now decide",
+                             format_time(open.state.decide_by_s())),
+                 "author");
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 
@@ -184,10 +189,11 @@ void uphold(Execution& execution, const Open& open, const proto::ObjectionResolv
 }
 
 Result<void> resolve(Execution& execution, const proto::ObjectionResolve& body) {
-  if (body.reason().empty()) return error(Code::E_FORMAT, "a decision has a reason", "resolve.reason");
+  if (body.reason().empty()) return error(Code::E_FORMAT, "the decision requires a reason", "resolve.reason");
   if (auto good = check_text(body.reason(), kObjectionNoteMax, "resolve.reason"); !good) return good;
   if (body.upheld() && !body.has_document())
-    return error(Code::E_FORMAT, "the ruling or the file is named", "resolve.document");
+    return error(Code::E_FORMAT, "upholding an objection requires the digest of the ruling or case file",
+                 "resolve.document");
   if (body.has_document()) {
     if (auto good = check_data_digest(body.document(), "resolve.document"); !good) return good;
   }
@@ -220,7 +226,7 @@ Result<void> apply_objection(Execution& execution, const proto::Objection& body)
     case proto::Objection::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kObjectionRecords[] = {

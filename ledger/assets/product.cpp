@@ -1,5 +1,6 @@
 #include "ledger/assets/product.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -28,8 +29,9 @@ constexpr std::uint16_t kEffectListingsCounted = 1404;
 Result<void> check_description(std::uint32_t rules, const proto::ProductDescription& description,
                                const std::string& field) {
   if (description.kind() == proto::PRODUCT_KIND_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a product has a kind", field + ".kind");
-  if (description.title().empty()) return error(Code::E_FORMAT, "a product has a title", field + ".title");
+    return error(Code::E_FORMAT, "the product requires a kind", field + ".kind");
+  if (description.title().empty())
+    return error(Code::E_FORMAT, "the product requires a name", field + ".title");
   if (auto good = check_name(rules, description.title(), kProductTitleBytesMax, field + ".title"); !good)
     return good;
   if (auto good = check_inputs(description, field); !good) return good;
@@ -38,26 +40,28 @@ Result<void> check_description(std::uint32_t rules, const proto::ProductDescript
     if (auto good = check_data_digest(description.schema(), field + ".schema"); !good) return good;
   }
   if (description.grade() < 1 || description.grade() > kGradeCore)
-    return error(Code::E_FORMAT, "grades are 1 to 6", field + ".grade");
+    return error(Code::E_FORMAT, fmt::format("the grade must be 1 to 6, not {}", description.grade()),
+                 field + ".grade");
   if (description.personal_information() == proto::PERSONAL_INFORMATION_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a product says whether it holds personal information",
+    return error(Code::E_FORMAT, "specify whether the product contains personal information",
                  field + ".personal_information");
   if (description.unit() == proto::PRODUCT_UNIT_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a product says what it is sold by", field + ".unit");
+    return error(Code::E_FORMAT, "the product requires a unit of sale", field + ".unit");
   if (description.sla().availability_ppm() <= kWholePpm) return {};
-  return error(Code::E_FORMAT, "availability is at most 1,000,000 ppm", field + ".sla.availability_ppm");
+  return error(Code::E_FORMAT, "availability must not exceed 1,000,000 ppm", field + ".sla.availability_ppm");
 }
 
 // What is asked of every version once its inputs are known.
 Result<void> check_grade(const proto::ProductDescription& description, const Lineage& lineage,
                          const std::string& field) {
   if (description.grade() == kGradeCore)
-    return error(Code::E_CORE_DATA, "core data is not registered", field + ".grade");
+    return error(Code::E_CORE_DATA, "core data (grade 6) cannot be registered", field + ".grade");
   if (!is_impersonal(description.personal_information()))
-    return error(Code::E_NO_BASIS, "no lawful basis for personal data is recorded",
+    return error(Code::E_NO_BASIS, "no lawful basis is recorded for the personal information",
                  field + ".personal_information");
   if (description.grade() >= lineage.grade) return {};
-  return error(Code::E_GRADE_LOWERED, "an input has grade " + std::to_string(lineage.grade),
+  return error(Code::E_GRADE_LOWERED,
+               fmt::format("the grade must be at least {}, the grade of an input", lineage.grade),
                field + ".grade");
 }
 
@@ -98,7 +102,8 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
   const auto lineage = trace_lineage(execution, id, maker, description, field);
   if (!lineage) return lineage.error();
   if (read_registered(execution, id))
-    return error(Code::E_DUPLICATE, product_key(id) + ", or an asset of this id, is there already");
+    return error(Code::E_DUPLICATE,
+                 fmt::format("{} or an asset with the same id already exists", product_key(id)));
   if (auto good = check_grade(description, *lineage, field); !good) return good;
   proto::ProductState state;
   state.set_maker(maker);
@@ -118,7 +123,7 @@ Result<void> check_still_made(const proto::ProductState& state, const std::strin
   if (state.retired()) return error(Code::E_STATE, "the product is retired", field);
   if (state.status() == proto::ASSET_STATUS_REFUSED || state.status() == proto::ASSET_STATUS_REVOKED ||
       state.status() == proto::ASSET_STATUS_CANCELLED)
-    return error(Code::E_STATE, "the product was refused, or its certificate has ended", field);
+    return error(Code::E_STATE, "the product's registration was refused, revoked or cancelled", field);
   return {};
 }
 
@@ -137,13 +142,14 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
     if (!held) return held;
   }
   if (description.kind() != state->kind())
-    return error(Code::E_REF, "the kind is the same in every version", field + ".kind");
+    return error(Code::E_REF, "the product's kind cannot change between versions", field + ".kind");
   const ShortId id = short_id(body.product());
   const auto lineage = trace_lineage(execution, id, state->maker(), description, field);
   if (!lineage) return lineage.error();
   if (auto good = check_still_made(*state, "version.product"); !good) return good;
   if (body.version() != state->versions() + 1)
-    return error(Code::E_VERSION, "the next version is " + std::to_string(state->versions() + 1),
+    return error(Code::E_VERSION,
+                 fmt::format("the next version must be {}, not {}", state->versions() + 1, body.version()),
                  "version.version");
   if (auto good = check_grade(description, *lineage, field); !good) return good;
   if (!lineage->licensed.empty()) {
@@ -171,8 +177,10 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
   }
   if (state->retired()) return error(Code::E_STATE, "the product is retired", "retire.product");
   if (state->live_listings() > 0)
-    return error(Code::E_IN_USE, std::to_string(state->live_listings()) + " listings are live",
-                 "retire.product");
+    return error(
+        Code::E_IN_USE,
+        fmt::format("the product still has live listings ({}); delist it first", state->live_listings()),
+        "retire.product");
   state->set_retired(true);
   const bool waits =
       state->status() == proto::ASSET_STATUS_APPLIED || state->status() == proto::ASSET_STATUS_NOTICE;
@@ -196,7 +204,7 @@ Result<void> apply_product(Execution& execution, const proto::Product& body) {
     case proto::Product::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kProductRecords[] = {record_type<proto::Product, apply_product>(14, 1, "PRODUCT")};

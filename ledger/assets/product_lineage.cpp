@@ -1,5 +1,6 @@
 #include "ledger/assets/product_lineage.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/lent_rights.h"
@@ -26,28 +27,34 @@ bool may_stand(proto::AssetStatus status) {
 Result<void> check_own(Execution& execution, const Registered& input, const std::string& maker,
                        const std::string& field) {
   if (input.product() == nullptr || input.applicant() != maker)
-    return error(Code::E_INPUT_BASIS, "no product of " + maker, field + ".basis");
+    return error(Code::E_INPUT_BASIS, fmt::format("the input is not a product made by {}", maker),
+                 field + ".basis");
   if (!may_stand(input.status()))
-    return error(Code::E_INPUT_BASIS, input.key() + " was refused or revoked", field + ".subject");
+    return error(Code::E_INPUT_BASIS,
+                 fmt::format("the registration of {} was refused or has ended", input.key()),
+                 field + ".subject");
   if (input.status() != proto::ASSET_STATUS_CERTIFIED) return {};
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
-  return error(Code::E_INPUT_BASIS, maker + " has given all of right U away", field + ".subject");
+  return error(Code::E_INPUT_BASIS, fmt::format("{} no longer holds a share of right U in the input", maker),
+               field + ".subject");
 }
 
 Result<void> check_right(Execution& execution, const Registered& input, const std::string& maker,
                          const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
-    return error(Code::E_INPUT_BASIS, input.key() + " has no certificate in force", field + ".subject");
+    return error(Code::E_INPUT_BASIS, fmt::format("{} has no certificate in force", input.key()),
+                 field + ".subject");
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
-  return error(Code::E_INPUT_BASIS, maker + " holds nothing of right U on the input", field + ".subject");
+  return error(Code::E_INPUT_BASIS, fmt::format("{} holds no share of right U in the input", maker),
+               field + ".subject");
 }
 
 Result<void> check_licence(Execution& execution, const Registered& input, const std::string& maker,
                            const std::string& field, Lineage& lineage) {
   if (!has_titles(execution))
-    return error(Code::E_INPUT_BASIS, "licences cannot be recorded yet", field + ".basis");
+    return error(Code::E_INPUT_BASIS, "licensed inputs require rules 2", field + ".basis");
   auto licensed = licensed_input(execution, input, maker, field);
   if (!licensed) return licensed.error();
   lineage.licensed.push_back(*std::move(licensed));
@@ -57,7 +64,7 @@ Result<void> check_licence(Execution& execution, const Registered& input, const 
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,
                          const std::string& maker, const std::string& field, Lineage& lineage) {
   if (input.product() != nullptr && input.product()->retired())
-    return error(Code::E_INPUT_BASIS, input.key() + " is retired", field + ".subject");
+    return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", input.key()), field + ".subject");
   switch (named.basis()) {
     case proto::INPUT_BASIS_OWN:
       // What it owes for its data it owes for what it makes of them next.
@@ -78,7 +85,7 @@ Result<void> add_product(Execution& execution, const Registered& input, std::uin
                          const std::string& field, Lineage& lineage) {
   const auto state = execution.read<proto::ProductVersionState>(product_key(input.id(), version));
   if (!state)
-    return error(Code::E_NOT_FOUND, input.key() + " has no version " + std::to_string(version),
+    return error(Code::E_NOT_FOUND, fmt::format("{} has no version {}", input.key(), version),
                  field + ".version");
   lineage.grade = std::max(lineage.grade, state->description().grade());
   lineage.depth = std::max(lineage.depth, state->depth() + 1);
@@ -95,7 +102,8 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
     return good;
   lineage.ancestors.insert(named.subject());
   if (input->product() == nullptr) {
-    if (named.version() != 0) return error(Code::E_REF, "an asset has no versions", field + ".version");
+    if (named.version() != 0)
+      return error(Code::E_REF, "the input is an asset, so omit the version", field + ".version");
     lineage.grade = std::max(lineage.grade, input->grade());
     lineage.depth = std::max(lineage.depth, 1U);
   } else if (auto added = add_product(execution, *input, named.version(), field, lineage); !added) {
@@ -116,7 +124,8 @@ Result<void> check_ancestors(Execution& execution, const ShortId& product, std::
     const auto found = read_registered(execution, short_id(ancestor));
     if (!found) continue;
     if (found->status() == proto::ASSET_STATUS_REVOKED)
-      return error(Code::E_NOT_CERTIFIED, found->key() + ", which it is made of, was revoked", field);
+      return error(Code::E_NOT_CERTIFIED,
+                   fmt::format("the certificate of input {} was revoked", found->key()), field);
     if (auto good = check_licences_stand(execution, *found, below, field); !good) return good;
   }
   if (!has_titles(execution)) return {};
@@ -126,24 +135,27 @@ Result<void> check_ancestors(Execution& execution, const ShortId& product, std::
 
 Result<void> check_inputs(const proto::ProductDescription& description, const std::string& field) {
   if (description.inputs().empty())
-    return error(Code::E_FORMAT, "a product is made of at least one input", field + ".inputs");
+    return error(Code::E_FORMAT, "the product requires at least one input", field + ".inputs");
   if (description.inputs_size() > kProductInputsMax)
-    return error(Code::E_LIMIT, "at most 16 inputs", field + ".inputs");
+    return error(Code::E_LIMIT,
+                 fmt::format("at most 16 inputs are allowed, not {}", description.inputs_size()),
+                 field + ".inputs");
   std::int64_t weights = 0;
   for (int item = 0; item < description.inputs_size(); ++item) {
     const proto::ProductInput& input = description.inputs(item);
     const std::string at = input_field(field, item);
     if (input.subject().size() != ShortId::kSize)
-      return error(Code::E_FORMAT, "the id of an asset or a product has 16 bytes", at + ".subject");
+      return error(Code::E_FORMAT, "the asset or product id must be 16 bytes", at + ".subject");
     if (item > 0 && input.subject() <= description.inputs(item - 1).subject())
-      return error(Code::E_FORMAT, "inputs are ascending, each once", at + ".subject");
+      return error(Code::E_FORMAT, "inputs must be in ascending order, without duplicates", at + ".subject");
     if (input.basis() == proto::INPUT_BASIS_UNSPECIFIED)
-      return error(Code::E_FORMAT, "an input has a basis", at + ".basis");
-    if (input.weight_ppm() == 0) return error(Code::E_PPM, "a weight is at least 1 ppm", at + ".weight_ppm");
+      return error(Code::E_FORMAT, "the input requires a basis for its use", at + ".basis");
+    if (input.weight_ppm() == 0)
+      return error(Code::E_PPM, "the weight must be at least 1 ppm", at + ".weight_ppm");
     weights += input.weight_ppm();
   }
   if (weights <= kWholePpm) return {};
-  return error(Code::E_PPM, "weights sum to at most 1,000,000, here " + std::to_string(weights),
+  return error(Code::E_PPM, fmt::format("the weights must total at most 1,000,000 ppm, not {}", weights),
                field + ".inputs");
 }
 
@@ -156,17 +168,18 @@ Result<Lineage> trace_lineage(Execution& execution, const ShortId& product, cons
       return added.error();
     // A later version may name a product that is made of an earlier one.
     if (lineage.ancestors.contains(std::string(product.text())))
-      return error(Code::E_CYCLE, "the input is the product itself or made of it", at + ".subject");
+      return error(Code::E_CYCLE, "the input is the product itself or is derived from it", at + ".subject");
     if (lineage.depth > kProductDepthMax)
-      return error(Code::E_DEPTH, "at most 8 levels below a product", at + ".subject");
+      return error(Code::E_DEPTH, "the inputs are nested more than 8 levels deep", at + ".subject");
   }
   // An input may be made of this product in another version: it owes itself nothing.
   std::erase_if(lineage.licensed,
                 [&](const proto::LicensedInput& licensed) { return licensed.input() == product.text(); });
   if (lineage.ancestors.size() <= kProductAncestorsMax) return lineage;
-  return error(Code::E_LIMIT,
-               "at most 256 assets and products below, here " + std::to_string(lineage.ancestors.size()),
-               field + ".inputs");
+  return error(
+      Code::E_LIMIT,
+      fmt::format("at most 256 upstream assets and products are allowed, not {}", lineage.ancestors.size()),
+      field + ".inputs");
 }
 
 }  // namespace circula::ledger

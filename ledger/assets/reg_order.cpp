@@ -1,5 +1,6 @@
 #include "ledger/assets/reg_order.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/title.h"
@@ -60,16 +61,16 @@ Result<void> require_regulator_of(Execution& execution, const SupervisedPlace& p
   const auto regulator = active_organisation(execution, execution.author_oid(), "author");
   if (!regulator) return regulator.error();
   if (!has_kind(*regulator, proto::ORG_KIND_REGULATOR))
-    return error(Code::E_ROLE, "a regulator orders", "author");
+    return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");
   if (!supervises(execution.codes(), *regulator, place.region, place.industry))
-    return error(Code::E_SCOPE, "it lies in another region or industry", "author");
+    return error(Code::E_SCOPE, "the target is outside the regulator's region or industry", "author");
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 
 Result<SupervisedPlace> place_of(Execution& execution, const proto::RegFreeze& body) {
   const auto of_organisation = [&](const std::string& oid) -> Result<SupervisedPlace> {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-    if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + oid, "freeze");
+    if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "freeze");
     return SupervisedPlace{organisation->profile().region(), organisation->profile().industry()};
   };
   switch (body.target_case()) {
@@ -79,9 +80,9 @@ Result<SupervisedPlace> place_of(Execution& execution, const proto::RegFreeze& b
     }
     case proto::RegFreeze::kData:
       if (body.data().size() != Digest::kSize)
-        return error(Code::E_FORMAT, "a digest has 32 bytes", "freeze.data");
+        return error(Code::E_FORMAT, "the digest must be 32 bytes", "freeze.data");
       if (!execution.exists(data_key(Digest::from(crypto::as_bytes(body.data())))))
-        return error(Code::E_NOT_FOUND, "no title is listed for this digest", "freeze.data");
+        return error(Code::E_NOT_FOUND, "no title is registered for this digest", "freeze.data");
       return SupervisedPlace{};  // titles anywhere: a regulator of the whole country
     case proto::RegFreeze::kOrganisation:
       return of_organisation(body.organisation());
@@ -90,13 +91,14 @@ Result<SupervisedPlace> place_of(Execution& execution, const proto::RegFreeze& b
     case proto::RegFreeze::TARGET_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "an order names what it stops", "freeze");
+  return error(Code::E_FORMAT, "a freeze requires a target", "freeze");
 }
 
 // --- What it stands on
 
 Result<void> add_order(Ids& orders, const ShortId& id) {
-  if (orders.size() >= kOrdersMax) return error(Code::E_LIMIT, "16 orders stop it already", "freeze");
+  if (orders.size() >= kOrdersMax)
+    return error(Code::E_LIMIT, "the target has reached the limit of 16 freezes", "freeze");
   *orders.Add() = id.text();
   return {};
 }
@@ -157,7 +159,8 @@ Result<void> mark(Execution& execution, const proto::RegFreeze& body, const Shor
 }
 
 Result<void> freeze(Execution& execution, const proto::RegFreeze& body) {
-  if (body.reason().empty()) return error(Code::E_FORMAT, "an order has a reason", "freeze.reason");
+  if (body.reason().empty())
+    return error(Code::E_FORMAT, "a regulatory order requires a reason", "freeze.reason");
   if (auto good = check_text(body.reason(), kOrderReasonMax, "freeze.reason"); !good) return good;
   if (auto good = check_data_digest(body.document(), "freeze.document"); !good) return good;
   const auto place = place_of(execution, body);
@@ -170,7 +173,7 @@ Result<void> freeze(Execution& execution, const proto::RegFreeze& body) {
   }
   const ShortId id = execution.new_id();
   if (execution.exists(reg_order_key(id)))
-    return error(Code::E_DUPLICATE, reg_order_key(id) + " is there already");
+    return error(Code::E_DUPLICATE, fmt::format("{} already exists", reg_order_key(id)));
   if (auto marked = mark(execution, body, id, false); !marked) return marked;
   proto::RegOrderState state;
   state.set_regulator(execution.author_oid());
@@ -187,18 +190,20 @@ Result<void> require_lifter(Execution& execution, const proto::RegOrderState& or
   const bool is_its_own = execution.author_oid() == order.regulator();
   if (has_kind(*author, proto::ORG_KIND_REGULATOR) && !is_its_own &&
       !supervises(execution.codes(), *author, {}, {}))
-    return error(Code::E_SCOPE, order.regulator() + " or a regulator of the whole country lifts it",
+    return error(Code::E_SCOPE,
+                 fmt::format("only {} or a national regulator can lift this freeze", order.regulator()),
                  "author");
   return require_regulator_of(execution, {author->profile().region(), author->profile().industry()});
 }
 
 Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
-  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is given", "unfreeze.reason");
+  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "unfreeze.reason");
   if (auto good = check_text(body.reason(), kOrderReasonMax, "unfreeze.reason"); !good) return good;
   auto state = execution.find_object<proto::RegOrderState>(body.reg_order(), "unfreeze.reg_order");
   if (!state) return state.error();
   if (auto signed_by = require_lifter(execution, *state); !signed_by) return signed_by;
-  if (state->lifted_at_s() != 0) return error(Code::E_STATE, "it has been lifted", "unfreeze.reg_order");
+  if (state->lifted_at_s() != 0)
+    return error(Code::E_STATE, "the freeze has already been lifted", "unfreeze.reg_order");
   const ShortId id = short_id(body.reg_order());
   state->set_lifted_at_s(execution.time_s());
   state->set_lifted_by(execution.author_oid());
@@ -216,7 +221,7 @@ Result<void> apply_order(Execution& execution, const proto::RegOrder& body) {
     case proto::RegOrder::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kRegOrderRecords[] = {record_type<proto::RegOrder, apply_order>(33, 1, "REG_ORDER")};

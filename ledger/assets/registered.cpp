@@ -1,5 +1,7 @@
 #include "ledger/assets/registered.h"
 
+#include <fmt/core.h>
+
 #include "ledger/members/identity.pb.h"
 
 namespace circula::ledger {
@@ -55,10 +57,11 @@ std::optional<Registered> read_registered(Execution& execution, const ShortId& i
 
 Result<Registered> find_registered(Execution& execution, const std::string& id, const std::string& field) {
   if (id.size() != ShortId::kSize)
-    return error(Code::E_FORMAT, "the id of an asset or a product has 16 bytes", field);
+    return error(Code::E_FORMAT, "the asset or product id must be 16 bytes", field);
   auto registered = read_registered(execution, short_id(id));
   if (registered) return *std::move(registered);
-  return error(Code::E_NOT_FOUND, "no " + asset_key(short_id(id)) + ", and no product either", field);
+  return error(Code::E_NOT_FOUND,
+               fmt::format("neither {} nor a product with this id exists", asset_key(short_id(id))), field);
 }
 
 Result<Registered> find_certified(Execution& execution, const std::string& id, const std::string& field,
@@ -67,8 +70,8 @@ Result<Registered> find_certified(Execution& execution, const std::string& id, c
   if (!registered || registered->is_in_force(execution.time_s())) return registered;
   return error(not_in_force,
                registered->status() == proto::ASSET_STATUS_CERTIFIED
-                   ? "certificate " + registered->certificate() + " has expired"
-                   : registered->key() + " is not certified",
+                   ? fmt::format("certificate {} has expired", registered->certificate())
+                   : fmt::format("{} is not certified", registered->key()),
                field);
 }
 

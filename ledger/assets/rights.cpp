@@ -1,5 +1,6 @@
 #include "ledger/assets/rights.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -32,10 +33,10 @@ Move move_of(const Body& body, std::string field) {
 
 Result<void> check_form(const Move& move) {
   if (move.subject.size() != ShortId::kSize)
-    return error(Code::E_FORMAT, "the id of an asset or a product has 16 bytes", move.field + ".subject");
+    return error(Code::E_FORMAT, "the asset or product id must be 16 bytes", move.field + ".subject");
   if (move.right == proto::RIGHT_KIND_UNSPECIFIED)
-    return error(Code::E_FORMAT, "H, U or O", move.field + ".right");
-  if (move.to.empty()) return error(Code::E_FORMAT, "at least one receiver", move.field + ".to");
+    return error(Code::E_FORMAT, "the right must be H, U or O", move.field + ".right");
+  if (move.to.empty()) return error(Code::E_FORMAT, "at least one recipient is required", move.field + ".to");
   return check_holders(move.to, move.field + ".to");
 }
 
@@ -50,8 +51,8 @@ Result<void> require_regulator(Execution& execution, const SupervisedPlace& plac
     return execution.require(signer.oid, kExecutive, "signers", Code::E_GRADE_APPROVAL);
   }
   return execution.require(
-      place.region.empty() ? "a national regulator" : "a regulator of region " + place.region, kExecutive,
-      "signers", Code::E_GRADE_APPROVAL);
+      place.region.empty() ? "a national regulator" : fmt::format("a regulator of region {}", place.region),
+      kExecutive, "signers", Code::E_GRADE_APPROVAL);
 }
 
 // The organisations and their signatures: every party accepts what it gives or gets.
@@ -73,7 +74,7 @@ Result<void> require_parties(Execution& execution, const Move& move, const Regis
 Result<void> check_references(const Move& move) {
   for (int item = 0; item < move.to.size(); ++item) {
     if (move.to[item].oid() == move.from)
-      return error(Code::E_REF, move.from + " is giver and receiver",
+      return error(Code::E_REF, fmt::format("{} cannot transfer a share to itself", move.from),
                    move.field + ".to[" + std::to_string(item) + "].oid");
   }
   return {};
@@ -89,19 +90,20 @@ Result<void> check_shares(const proto::RightState& table, const Move& move) {
   const std::uint32_t held = held_ppm(table, move.from);
   if (held == 0) {
     return error(Code::E_NO_RIGHT,
-                 move.from + " holds nothing of right " + std::string(1, right_letter(move.right)),
+                 fmt::format("{} holds no share of right {}", move.from, right_letter(move.right)),
                  move.field + ".from");
   }
   const bool each = std::ranges::all_of(move.to, [](const proto::Holder& part) { return part.ppm() > 0; });
   if (!each || sum_ppm(move.to) != move.ppm) {
-    return error(Code::E_PPM,
-                 "the receivers get " + std::to_string(sum_ppm(move.to)) +
-                     " ppm, each at least 1; moved are " + std::to_string(move.ppm),
-                 move.field + ".to");
+    return error(
+        Code::E_PPM,
+        fmt::format("the recipients' shares must be at least 1 ppm each and total {} ppm; they total {}",
+                    move.ppm, sum_ppm(move.to)),
+        move.field + ".to");
   }
   if (move.ppm > held) {
     return error(Code::E_PPM,
-                 move.from + " holds " + std::to_string(held) + " ppm, moved are " + std::to_string(move.ppm),
+                 fmt::format("{} holds only {} ppm and cannot transfer {} ppm", move.from, held, move.ppm),
                  move.field + ".ppm");
   }
   return {};
@@ -125,8 +127,7 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
     share += part.ppm();
   }
   if (shares.size() > static_cast<std::size_t>(kHoldersMax)) {
-    return error(Code::E_LIMIT,
-                 "a right has at most 64 holders, it would have " + std::to_string(shares.size()),
+    return error(Code::E_LIMIT, fmt::format("a right can have at most 64 holders, not {}", shares.size()),
                  move.field + ".to");
   }
 
@@ -149,7 +150,8 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
 Result<void> check_price(const CodeBook& codes, const proto::RightsTransfer& body) {
   if (body.price_minor() == 0 && body.currency().empty()) return {};
   if (body.price_minor() < 1 || body.price_minor() > kAmountMax)
-    return error(Code::E_AMOUNT, "a price is 1 to 9,000,000,000,000,000 minor units", "transfer.price_minor");
+    return error(Code::E_AMOUNT, fmt::format("the price must be 1 to {} minor units", kAmountMax),
+                 "transfer.price_minor");
   return codes.check_current_currency(body.currency(), "transfer.currency");
 }
 
@@ -177,14 +179,15 @@ Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {
   const Move move = move_of(body, "transfer");
   if (auto good = check_form(move); !good) return good;
   if (!body.contract().empty() && body.contract().size() != ShortId::kSize)
-    return error(Code::E_FORMAT, "a contract id has 16 bytes", "transfer.contract");
+    return error(Code::E_FORMAT, "the contract id must be 16 bytes", "transfer.contract");
   const auto subject = find_registered(execution, move.subject, "transfer.subject");
   if (!subject) return subject.error();
   if (auto signed_by = require_parties(execution, move, *subject); !signed_by) return signed_by;
   if (auto good = check_references(move); !good) return good;
   if (!body.contract().empty()) {
     const SubjectKey contract = contract_key(short_id(body.contract()));
-    if (!execution.exists(contract)) return error(Code::E_NOT_FOUND, "no " + contract, "transfer.contract");
+    if (!execution.exists(contract))
+      return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", contract), "transfer.contract");
   }
   if (auto good = check_in_force(execution, move); !good) return good;
   if (auto good = check_price(execution.codes(), body); !good) return good;
@@ -201,7 +204,7 @@ Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {
 Result<void> check_co_holders(const proto::RightState& table, const Move& move) {
   for (const proto::Holder& part : move.to) {
     if (held_ppm(table, part.oid()) == 0)
-      return error(Code::E_REF, part.oid() + " is no co-holder; a transfer is the way to others",
+      return error(Code::E_REF, fmt::format("{} is not a co-holder; use a transfer instead", part.oid()),
                    move.field + ".to");
   }
   return {};
@@ -235,7 +238,7 @@ Result<void> apply_rights(Execution& execution, const proto::Rights& body) {
     case proto::Rights::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kRightsRecords[] = {record_type<proto::Rights, apply_rights>(11, 1, "RIGHTS")};
@@ -307,11 +310,13 @@ std::uint32_t held_ppm(const proto::RightState& table, std::string_view oid) {
 }
 
 Result<void> check_holders(const Holders& holders, const std::string& field) {
-  if (holders.size() > kHoldersMax) return error(Code::E_LIMIT, "a right has at most 64 holders", field);
+  if (holders.size() > kHoldersMax)
+    return error(Code::E_LIMIT, fmt::format("a right can have at most 64 holders, not {}", holders.size()),
+                 field);
   for (int item = 0; item < holders.size(); ++item) {
     const bool ascending = item == 0 || holders[item - 1].oid() < holders[item].oid();
     if (holders[item].oid().empty() || !ascending)
-      return error(Code::E_FORMAT, "organisations are ascending, each once",
+      return error(Code::E_FORMAT, "organisations must be in ascending order, without duplicates",
                    field + "[" + std::to_string(item) + "].oid");
   }
   return {};

@@ -1,5 +1,6 @@
 #include "ledger/assets/title.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -172,7 +173,7 @@ Result<void> list_in_data(Execution& execution, const std::string& data, const S
   if (state.assets_size() >= kTitlesOfDataMax) drop_ended(execution, state);
   if (state.assets_size() >= kTitlesOfDataMax)
     return error(Code::E_LIMIT,
-                 std::to_string(kTitlesOfDataMax) + " titles to this data are in force already",
+                 fmt::format("this data has reached the limit of {} titles in force", kTitlesOfDataMax),
                  "description.content");
   state.add_assets(std::string(asset.text()));
   write_data(execution, data, state);
@@ -210,7 +211,8 @@ Result<void> check_title_end(Execution& execution, std::int64_t from_s, std::int
                              const std::string& field) {
   const std::int64_t last_s = last_title_end(execution, from_s);
   if (to_s <= last_s) return {};
-  return error(Code::E_TIME, "a title ends by " + format_time(last_s) + " at the latest; it can be renewed",
+  return error(Code::E_TIME,
+               fmt::format("the title must expire by {}; it can be renewed later", format_time(last_s)),
                field);
 }
 
@@ -218,8 +220,8 @@ Result<void> check_not_held_up(Execution& execution, const Registered& subject, 
   if (auto good = check_not_frozen(execution, subject.id(), field); !good) return good;
   const proto::TitleState title = title_of(execution, subject);
   if (title.objections().empty()) return {};
-  return error(Code::E_OBJECTION_OPEN, std::to_string(title.objections_size()) + " objections are open",
-               field);
+  return error(Code::E_OBJECTION_OPEN,
+               fmt::format("the title has open objections ({})", title.objections_size()), field);
 }
 
 Result<void> check_national_no(Execution& execution, const std::string& number, const ShortId& subject,
@@ -233,7 +235,7 @@ Result<void> check_national_no(Execution& execution, const std::string& number, 
   }
   const std::string month = good ? number.substr(kMonthAt, 2) : "";
   if (!good || month < "01" || month > "12")
-    return error(Code::E_FORMAT, "the national register's numbers are as SJ3512026070042", field);
+    return error(Code::E_FORMAT, "expected a national registration number such as SJ3512026070042", field);
   const auto taken = execution.read<proto::VoucherState>(voucher_key(number));
   if (!taken || taken->subject() == subject.text()) return {};
   // Of a title that is over, or whose number was corrected, it is free again.
@@ -242,7 +244,10 @@ Result<void> check_national_no(Execution& execution, const std::string& number, 
       title_of(execution, *other).national_no() != number)
     return {};
   const ObjectKind kind = other->asset() != nullptr ? ObjectKind::kAsset : ObjectKind::kProduct;
-  return error(Code::E_DUPLICATE, object_text(kind, other->id()) + " has the number " + number, field);
+  return error(
+      Code::E_DUPLICATE,
+      fmt::format("{} already has national registration number {}", object_text(kind, other->id()), number),
+      field);
 }
 
 void name_voucher(Execution& execution, const std::string& number, const ShortId& subject) {
@@ -256,10 +261,11 @@ void name_voucher(Execution& execution, const std::string& number, const ShortId
 
 Result<void> check_remarks(const google::protobuf::RepeatedPtrField<std::string>& remarks,
                            const std::string& field) {
-  if (remarks.size() > kRemarksMax) return error(Code::E_LIMIT, "at most 16 remarks", field);
+  if (remarks.size() > kRemarksMax)
+    return error(Code::E_LIMIT, fmt::format("at most 16 remarks are allowed, not {}", remarks.size()), field);
   for (int item = 0; item < remarks.size(); ++item) {
     const std::string at = field + "[" + std::to_string(item) + "]";
-    if (remarks[item].empty()) return error(Code::E_FORMAT, "a remark says something", at);
+    if (remarks[item].empty()) return error(Code::E_FORMAT, "the remark must not be empty", at);
     if (auto good = check_text(remarks[item], kRemarkBytesMax, at); !good) return good;
   }
   return {};

@@ -1,4 +1,5 @@
 // Record 6 ASSET_REGISTER, version 2: several apply together, and say what gives them their rights.
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/utf8.h"
@@ -26,9 +27,11 @@ std::size_t characters(std::string_view text) {
 
 Result<void> check_list(const google::protobuf::RepeatedPtrField<std::string>& oids,
                         const std::string& field) {
-  if (oids.size() > kApplicantsMax) return error(Code::E_LIMIT, "at most 16 organisations", field);
+  if (oids.size() > kApplicantsMax)
+    return error(Code::E_LIMIT, fmt::format("at most 16 organisations are allowed, not {}", oids.size()),
+                 field);
   if (std::ranges::adjacent_find(oids, std::greater_equal<>()) == oids.end()) return {};
-  return error(Code::E_FORMAT, "organisations are ascending, each once", field);
+  return error(Code::E_FORMAT, "organisations must be in ascending order, without duplicates", field);
 }
 
 // Right O is what others earn by: it needs more than having the data.
@@ -39,24 +42,28 @@ Result<void> check_source(const proto::TitleApplication& body) {
   switch (body.basis()) {
     case proto::TITLE_BASIS_OWN:
       if (!operates || !has_published_source(body.description())) return {};
-      return error(Code::E_RIGHT_SOURCE, "what others have published is not one's own: published, or derived",
+      return error(Code::E_RIGHT_SOURCE,
+                   "data published by others cannot be claimed as your own; use the basis \"published\" or "
+                   "\"derived\"",
                    "basis");
     case proto::TITLE_BASIS_AGREEMENT:
     case proto::TITLE_BASIS_DERIVED:
       return {};
     case proto::TITLE_BASIS_PUBLISHED:
       if (!operates || body.replaces_nothing()) return {};
-      return error(Code::E_RIGHT_SOURCE,
-                   "published data give right O only if its products do not take the place of the source's",
-                   "replaces_nothing");
+      return error(
+          Code::E_RIGHT_SOURCE,
+          "right O to published data requires a declaration that its products do not replace the source's",
+          "replaces_nothing");
     case proto::TITLE_BASIS_FUSED:
       if (!operates || !body.partners().empty()) return {};
-      return error(Code::E_RIGHT_SOURCE, "right O to fused data needs the others who made it", "partners");
+      return error(Code::E_RIGHT_SOURCE,
+                   "right O to fused data requires the other contributors to sign as partners", "partners");
     case proto::TITLE_BASIS_ENTRUSTED:
-      return error(Code::E_RIGHT_SOURCE, "whoever keeps data for somebody else has no right to them",
-                   "basis");
+      return error(Code::E_RIGHT_SOURCE,
+                   "storing or processing data for another party confers no rights to it", "basis");
     default:
-      return error(Code::E_FORMAT, "an application says what gives the rights", "basis");
+      return error(Code::E_FORMAT, "the application requires a basis for the rights", "basis");
   }
 }
 
@@ -65,13 +72,14 @@ Result<void> check_form(const Execution& execution, const proto::TitleApplicatio
   if (auto good = check_form_texts({}, body.description()); !good) return good;
   if (auto good = check_list(body.applicants(), "applicants"); !good) return good;
   if (std::ranges::find(body.applicants(), execution.author_oid()) == body.applicants().end())
-    return error(Code::E_FORMAT, "the author is one of the applicants", "applicants");
+    return error(Code::E_FORMAT, "the author must be one of the applicants", "applicants");
   if (auto good = check_list(body.partners(), "partners"); !good) return good;
   if (!body.partners().empty() && body.basis() != proto::TITLE_BASIS_FUSED)
-    return error(Code::E_FORMAT, "only fused data have partners", "partners");
+    return error(Code::E_FORMAT, "partners are allowed only for fused data", "partners");
   for (const std::string& partner : body.partners()) {
     if (std::ranges::find(body.applicants(), partner) != body.applicants().end())
-      return error(Code::E_FORMAT, partner + " applies, so it is one of the others no more", "partners");
+      return error(Code::E_FORMAT, fmt::format("{} cannot be both an applicant and a partner", partner),
+                   "partners");
   }
   return check_text(body.restrictions(), kRestrictionsBytesMax, "restrictions");
 }
@@ -94,9 +102,15 @@ Result<void> require_all(Execution& execution, const proto::TitleApplication& bo
 Result<void> check_form_texts(const proto::AssetDescription& before,
                               const proto::AssetDescription& description) {
   if (description.title() != before.title() && characters(description.title()) > kTitleCharactersMax)
-    return error(Code::E_FORMAT, "a title has at most 40 characters", "description.title");
+    return error(
+        Code::E_FORMAT,
+        fmt::format("the name must be at most 40 characters, not {}", characters(description.title())),
+        "description.title");
   if (description.summary() != before.summary() && characters(description.summary()) > kSummaryCharactersMax)
-    return error(Code::E_FORMAT, "a summary has at most 400 characters", "description.summary");
+    return error(
+        Code::E_FORMAT,
+        fmt::format("the summary must be at most 400 characters, not {}", characters(description.summary())),
+        "description.summary");
   return {};
 }
 

@@ -1,4 +1,5 @@
 // Record 8 CERTIFY, version 2: what a registrar does beside publishing, refusing and revoking.
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -29,7 +30,7 @@ Result<Examined> find_examined(Execution& execution, const std::string& id, cons
   if (auto registrar = require_independent_registrar(execution, *subject); !registrar)
     return registrar.error();
   if (subject->status() != proto::ASSET_STATUS_APPLIED)
-    return error(Code::E_STATE, "not an application that waits", field);
+    return error(Code::E_STATE, "the application is no longer at this stage", field);
   proto::TitleState title = title_of(execution, *subject);
   return Examined{*std::move(subject), std::move(title)};
 }
@@ -39,7 +40,7 @@ Result<void> accept(Execution& execution, const proto::TitleAcceptance& body) {
   if (!examined) return examined.error();
   proto::TitleState& title = examined->title;
   if (title.accepted_at_s() != 0 || execution.time_s() >= title.accept_by_s())
-    return error(Code::E_STATE, "it has been accepted", "accept.subject");
+    return error(Code::E_STATE, "the application has already been accepted", "accept.subject");
   title.set_accepted_at_s(execution.time_s());
   title.set_examine_by_s(
       working_days_later(execution, execution.time_s(), title_terms(execution).examine_working_days()));
@@ -48,14 +49,16 @@ Result<void> accept(Execution& execution, const proto::TitleAcceptance& body) {
 }
 
 Result<void> extend(Execution& execution, const proto::TitleExtension& body) {
-  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is given", "extend.reason");
+  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "extend.reason");
   if (auto good = check_text(body.reason(), kDecisionReasonMax, "extend.reason"); !good) return good;
   auto examined = find_examined(execution, body.subject(), "extend.subject");
   if (!examined) return examined.error();
   proto::TitleState& title = examined->title;
-  if (title.extended()) return error(Code::E_STATE, "it was extended before", "extend.subject");
+  if (title.extended())
+    return error(Code::E_STATE, "the examination can be extended only once", "extend.subject");
   if (execution.time_s() >= title.examine_by_s())
-    return error(Code::E_LATE, "the examination was due " + format_time(title.examine_by_s()),
+    return error(Code::E_LATE,
+                 fmt::format("the examination deadline passed at {}", format_time(title.examine_by_s())),
                  "extend.subject");
   title.set_extended(true);
   title.set_examine_by_s(
@@ -103,20 +106,20 @@ Result<void> note(Execution& execution, const proto::TitleNotes& body) {
 
 Result<void> group(Execution& execution, const proto::TitleGrouping& body) {
   if (body.data().size() != Digest::kSize)
-    return error(Code::E_FORMAT, "a digest has 32 bytes", "group.data");
+    return error(Code::E_FORMAT, "the digest must be 32 bytes", "group.data");
   const auto subject = find_registered(execution, body.subject(), "group.subject");
   if (!subject) return subject.error();
   if (auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
   if (auto good = check_not_frozen(execution, subject->id(), "group.subject"); !good) return good;
   proto::TitleState title = title_of(execution, *subject);
   if (title.data().empty())
-    return error(Code::E_REF, "only titles to data are listed with others", "group.subject");
-  if (is_title_over(execution, *subject)) return error(Code::E_STATE, "the title is over", "group.subject");
+    return error(Code::E_REF, "only titles to data assets can be grouped", "group.subject");
+  if (is_title_over(execution, *subject)) return error(Code::E_STATE, "the title has ended", "group.subject");
   if (!execution.exists(data_key(Digest::from(crypto::as_bytes(body.data())))))
-    return error(Code::E_NOT_FOUND, "no title is listed for this digest", "group.data");
+    return error(Code::E_NOT_FOUND, "no title is registered for this digest", "group.data");
   const std::string before = title.grouped();
   if (body.data() == (before.empty() ? title.data() : before))
-    return error(Code::E_DUPLICATE, "it is listed there", "group.data");
+    return error(Code::E_DUPLICATE, "the title is already in this group", "group.data");
   if (!before.empty()) take_from_data(execution, before, subject->id());
   // It stays with those of its own file, who have the first claim to be told.
   title.set_grouped(body.data() == title.data() ? std::string() : body.data());
@@ -130,7 +133,7 @@ Result<void> require_adopter(Execution& execution, const proto::TitleAdoption& b
   const auto author = active_organisation(execution, execution.author_oid(), "author");
   if (!author) return author.error();
   if (!has_kind(*author, proto::ORG_KIND_REGISTRAR) && !has_kind(*author, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, "a registrar or an exchange looks vouchers up", "author");
+    return error(Code::E_ROLE, "only a registrar or an exchange can adopt a national certificate", "author");
   const bool is_important = body.description().grade() >= kGradeImportant;
   auto signed_by = is_important
                        ? require_for_grade(execution, execution.author_oid(), kGradeImportant, "author")
@@ -144,7 +147,8 @@ Result<void> require_adopter(Execution& execution, const proto::TitleAdoption& b
 Result<void> adopt(Execution& execution, const proto::TitleAdoption& body) {
   if (auto good = check_asset_description(execution.rules().number(), body.description()); !good) return good;
   if (auto good = check_data_digest(body.extract(), "adopt.extract"); !good) return good;
-  if (body.national_no().empty()) return error(Code::E_FORMAT, "a voucher has a number", "adopt.national_no");
+  if (body.national_no().empty())
+    return error(Code::E_FORMAT, "the national registration number is required", "adopt.national_no");
   if (auto good = check_national_no(execution, body.national_no(), execution.new_id(), "adopt.national_no");
       !good)
     return good;
@@ -180,7 +184,7 @@ Result<void> decide_title(Execution& execution, const proto::TitleDecision& body
     case proto::TitleDecision::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 }  // namespace circula::ledger

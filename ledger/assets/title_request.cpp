@@ -1,5 +1,6 @@
 #include "ledger/assets/title_request.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -39,9 +40,11 @@ Result<void> check_room(Execution& execution, const proto::TitleState& title,
     alike += is_alike ? 1 : 0;
   }
   if (giver.empty() && alike > 0)
-    return error(Code::E_DUPLICATE, "the same is asked for already, and waits for the registrar", "subject");
+    return error(Code::E_DUPLICATE, "a request of this kind is already awaiting the registrar", "subject");
   if (giver.empty() || (alike < kMovesOfOneMax && title.title_requests_size() < kRequestsMax)) return {};
-  return error(Code::E_LIMIT, "too many moves wait for the registrar: one can give to several", "subject");
+  return error(Code::E_LIMIT,
+               "too many transfers are awaiting the registrar; combine several recipients in one transfer",
+               "subject");
 }
 
 // Takes a request off the title's list.
@@ -72,7 +75,8 @@ Result<void> ask_change(Execution& execution, const proto::TitleChange& body) {
   const auto subject = find_certified(execution, body.subject(), "change.subject");
   if (!subject) return subject.error();
   if (subject->asset() == nullptr)
-    return error(Code::E_REF, "a product says something else in its next version", "change.subject");
+    return error(Code::E_REF, "to change a product's description, register a new version of it",
+                 "change.subject");
   if (auto signed_by = require_title_holders(execution, *subject, Speaks::kMajority, "change.subject");
       !signed_by)
     return signed_by;
@@ -85,9 +89,10 @@ Result<void> ask_change(Execution& execution, const proto::TitleChange& body) {
   same.set_personal_information(before.personal_information());
   const Bytes wanted = serialise_canonical(body.description());
   if (serialise_canonical(same) != wanted)
-    return error(Code::E_REF,
-                 "content, sources, rights, grade and personal information stay: others are another title",
-                 "change.description");
+    return error(
+        Code::E_REF,
+        "the content, sources, rights, grade and personal information cannot change; apply for a new title",
+        "change.description");
   if (serialise_canonical(before) == wanted)
     return error(Code::E_DUPLICATE, "nothing would change", "change.description");
   if (auto good = check_form_texts(before, body.description()); !good) return good;
@@ -101,11 +106,14 @@ Result<void> check_renewal(Execution& execution, const proto::TitleState& title,
                            const std::string& field) {
   const std::int64_t from_s =
       title.ends_s() - std::int64_t{title_terms(execution).renewal_days()} * kSecondsPerDay;
-  if (title.ends_s() == 0) return error(Code::E_STATE, "a certificate of rules 1 keeps its end", field);
+  if (title.ends_s() == 0)
+    return error(Code::E_STATE, "a certificate issued under rules 1 cannot be renewed", field);
   if (execution.time_s() < from_s)
-    return error(Code::E_TOO_SOON, "it can be renewed from " + format_time(from_s) + " on", field);
+    return error(Code::E_TOO_SOON, fmt::format("the title cannot be renewed before {}", format_time(from_s)),
+                 field);
   if (to_s <= title.ends_s() || to_s > kTimeMax)
-    return error(Code::E_TIME, "a renewal ends later than " + format_time(title.ends_s()), field);
+    return error(Code::E_TIME,
+                 fmt::format("the new expiry must be later than {}", format_time(title.ends_s())), field);
   return check_title_end(execution, title.ends_s(), to_s, field);
 }
 
@@ -124,7 +132,9 @@ Result<void> ask_renewal(Execution& execution, const proto::TitleRenewal& body) 
 
 Result<void> check_unused(const Registered& subject, const std::string& field) {
   if (subject.product() == nullptr || subject.product()->live_listings() == 0) return {};
-  return error(Code::E_IN_USE, std::to_string(subject.product()->live_listings()) + " listings are live",
+  return error(Code::E_IN_USE,
+               fmt::format("the product still has live listings ({}); delist it first",
+                           subject.product()->live_listings()),
                field);
 }
 
@@ -149,7 +159,7 @@ Result<Waiting> find_waiting(Execution& execution, const std::string& id, const 
   auto state = execution.find_object<proto::TitleRequestState>(id, field);
   if (!state) return state.error();
   if (state->status() != proto::TITLE_REQUEST_STATUS_AGREED)
-    return error(Code::E_STATE, "it has been answered or withdrawn", field);
+    return error(Code::E_STATE, "the request has already been answered or withdrawn", field);
   return Waiting{short_id(id), *std::move(state)};
 }
 
@@ -242,7 +252,7 @@ Result<bool> carry_out(Execution& execution, const Registered& subject, const Wa
     case proto::TitleRequestState::ASKED_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "nothing is asked for", field);
+  return error(Code::E_FORMAT, "the request specifies no change", field);
 }
 
 }  // namespace
@@ -257,7 +267,7 @@ Result<void> ask_registrar(Execution& execution, const Registered& subject, prot
   proto::TitleState title = title_of(execution, subject);
   if (auto good = check_room(execution, title, asked); !good) return good;
   const SubjectKey key = title_request_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, key + " is there already");
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
   asked.set_subject(std::string(subject.id().text()));
   asked.set_by(execution.author_oid());
   asked.set_registrar(registrar_in_charge(execution, subject));
@@ -273,7 +283,7 @@ Result<void> ask_registrar(Execution& execution, const Registered& subject, prot
 Result<void> answer_request(Execution& execution, const proto::TitleAnswer& body) {
   if (auto good = check_text(body.reason(), kRequestReasonMax, "answer.reason"); !good) return good;
   if (body.refused() && body.reason().empty())
-    return error(Code::E_FORMAT, "a refusal has a reason", "answer.reason");
+    return error(Code::E_FORMAT, "a refusal requires a reason", "answer.reason");
   auto waiting = find_waiting(execution, body.title_request(), "answer.title_request");
   if (!waiting) return waiting.error();
   const auto subject = find_registered(execution, waiting->state.subject(), "answer.title_request");
@@ -334,7 +344,7 @@ Result<void> update_title(Execution& execution, const proto::TitleUpdate& body) 
     case proto::TitleUpdate::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 }  // namespace circula::ledger

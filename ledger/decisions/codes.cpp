@@ -1,4 +1,5 @@
 // What lists of currencies and regions have had since this program was made.
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/decisions/matter.h"
@@ -17,12 +18,15 @@ proto::AddedCodes codes_now(Execution& execution) {
 Result<void> check_currency_addition(Execution& execution, const proto::CurrencyAddition& addition) {
   const std::string& code = addition.code();
   if (code.size() != 3 || !std::ranges::all_of(code, [](char c) { return c >= 'A' && c <= 'Z'; }))
-    return error(Code::E_FORMAT, "a currency has three capital letters", "currency.code");
+    return error(Code::E_FORMAT, "the currency code must be 3 capital letters", "currency.code");
   if (addition.decimals() > 4)
-    return error(Code::E_FORMAT, "amounts have 0 to 4 decimals", "currency.decimals");
+    return error(Code::E_FORMAT,
+                 fmt::format("a currency must have 0 to 4 decimals, not {}", addition.decimals()),
+                 "currency.decimals");
   const proto::AddedCodes added = codes_now(execution);
   if (CodeBook(execution.rules().number(), added).decimals(code))
-    return error(Code::E_DUPLICATE, code + " is or was in the list", "currency.code");
+    return error(Code::E_DUPLICATE, fmt::format("{} is already a current or former currency code", code),
+                 "currency.code");
   return check_room(added, "currency");
 }
 
@@ -40,15 +44,18 @@ Result<void> check_region_addition(Execution& execution, const proto::RegionAddi
   if (auto good = check_region(rules, addition.code(), "region.code"); !good) return good;
   if (auto good = check_region(rules, addition.within(), "region.within"); !good) return good;
   if (addition.code().empty() || addition.within().empty())
-    return error(Code::E_FORMAT, "two regions are named", "region");
+    return error(Code::E_FORMAT, "both the region and its parent region are required", "region");
   const proto::AddedCodes added = codes_now(execution);
   const CodeBook codes(rules, added);
   if (codes.region_lies_within(addition.code(), addition.within()))
-    return error(Code::E_DUPLICATE, addition.code() + " lies within " + addition.within() + " already",
+    return error(Code::E_DUPLICATE,
+                 fmt::format("region {} is already within {}", addition.code(), addition.within()),
                  "region.within");
   if (codes.region_lies_within(addition.within(), addition.code()))
-    return error(Code::E_FORMAT, addition.within() + " lies within " + addition.code() + ", not around it",
-                 "region.within");
+    return error(
+        Code::E_FORMAT,
+        fmt::format("region {} is within {} and cannot also contain it", addition.within(), addition.code()),
+        "region.within");
   return check_room(added, "region");
 }
 

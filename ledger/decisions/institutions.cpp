@@ -1,4 +1,5 @@
 // Who the chain's institutions are: exchanges, registrars, banks, regulators, arbitrators and auditors.
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -33,7 +34,7 @@ Result<void> check_code(Execution& execution, const std::string& code, const std
   if (std::ranges::find(founders, code, &proto::GenesisOrganisation::registrar_code) == founders.end() &&
       !execution.exists(code_key(code)))
     return {};
-  return error(Code::E_DUPLICATE, "a registrar has or had the code " + code, field);
+  return error(Code::E_DUPLICATE, fmt::format("registrar code {} has already been used", code), field);
 }
 
 void take_code(Execution& execution, const std::string& code, const std::string& oid) {
@@ -78,15 +79,17 @@ std::vector<proto::OrgKind> duties_of(const proto::OrgState& organisation) {
 // An active one that does the same.
 Result<void> check_successor(Execution& execution, const std::string& oid, const std::string& successor,
                              proto::OrgKind duty, const std::string& field) {
-  const std::string what = duty == proto::ORG_KIND_EXCHANGE
-                               ? "another exchange takes over its members"
-                               : "another registrar takes over its titles and applications";
+  const std::string what =
+      duty == proto::ORG_KIND_EXCHANGE
+          ? "the successor must be another exchange, which takes over the members"
+          : "the successor must be another registrar, which takes over the titles and applications";
   if (successor.empty() || successor == oid) return error(Code::E_REF, what, field);
   const auto organisation = active_organisation(execution, successor, field);
   if (!organisation) return organisation.error();
   if (!has_kind(*organisation, duty)) return error(Code::E_ROLE, what, field);
   if (duty == proto::ORG_KIND_REGISTRAR && organisation->registrar_code().empty())
-    return error(Code::E_REF, successor + " has no registrar code, and could not certify", field);
+    return error(Code::E_REF,
+                 fmt::format("{} has no registrar code, so it cannot issue certificates", successor), field);
   const auto known = execution.read<proto::Successors>(config_key("successors"));
   return known ? check_room(*known, field) : Result<void>();
 }
@@ -125,10 +128,11 @@ Result<void> check_serves_nobody(Execution& execution, const std::string& bank, 
   for (const Venue& venue : venues(execution)) {
     const auto state = execution.read<proto::BankState>(bank_key(venue));
     if (!state || state->bank() != bank) continue;
-    return error(Code::E_IN_USE,
-                 "it is the settlement bank of " + venue.exchange + " for " + venue.currency +
-                     ": appoint another one first",
-                 field);
+    return error(
+        Code::E_IN_USE,
+        fmt::format("the organisation is the settlement bank of {} for {}; appoint another bank first",
+                    venue.exchange, venue.currency),
+        field);
   }
   return {};
 }
@@ -144,8 +148,8 @@ Result<void> check_keeps_nothing(Execution& execution, const std::string& exchan
     };
     if (balance(AccountKind::kBank) == balance(AccountKind::kFund)) continue;
     return error(Code::E_OPEN_ITEMS,
-                 "money (" + venue.currency +
-                     ") of its members is at its settlement bank: they have it paid out first",
+                 fmt::format("the exchange's members still have {} balances, which must be paid out first",
+                             venue.currency),
                  field);
   }
   return {};
@@ -174,29 +178,34 @@ Result<void> check_kinds(Execution& execution, const proto::StandingChange& chan
   const Kinds &before = change.before().kinds(), &after = change.after().kinds();
   if (after.empty() || !std::ranges::is_sorted(after, std::ranges::less_equal()) ||
       has(after, proto::ORG_KIND_UNSPECIFIED))
-    return error(Code::E_FORMAT, "kinds are ascending, each once, at least one", field);
+    return error(Code::E_FORMAT,
+                 "list at least one organisation kind, in ascending order and without duplicates", field);
   const auto ends = [&](proto::OrgKind kind) { return has(before, kind) && !has(after, kind); };
   if (ends(proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_STATE, "an exchange stops to be one by leaving", field);
+    return error(Code::E_STATE, "an exchange can give up its role only by leaving the consortium", field);
   if (ends(proto::ORG_KIND_BANK)) {
     if (auto good = check_serves_nobody(execution, change.oid(), field); !good) return good;
   }
   for (const proto::Member& node : nodes_of(execution, change.oid())) {
     if (!may_run(node, after))
-      return error(Code::E_IN_USE,
-                   "it would run node " + std::to_string(node.node_id()) + " no longer: remove that first",
-                   field);
+      return error(
+          Code::E_IN_USE,
+          fmt::format("the organisation would no longer be eligible to run node {}; remove the node first",
+                      node.node_id()),
+          field);
   }
   const bool hands_on = ends(proto::ORG_KIND_REGISTRAR);
   if (!hands_on && !change.successor().empty())
-    return error(Code::E_REF, "it hands nothing on", "standing.successor");
+    return error(Code::E_REF, "there are no duties to hand over, so omit the successor",
+                 "standing.successor");
   if (hands_on) {
     return check_successor(execution, change.oid(), change.successor(), proto::ORG_KIND_REGISTRAR,
                            "standing.successor");
   }
   const bool begins = has(after, proto::ORG_KIND_REGISTRAR) && !has(before, proto::ORG_KIND_REGISTRAR);
   if (begins && successor_of(execution, change.oid(), proto::ORG_KIND_REGISTRAR) != change.oid())
-    return error(Code::E_STATE, "what it did as a registrar was handed on for good", field);
+    return error(Code::E_STATE,
+                 "the organisation has handed over its registrar duties and cannot resume them", field);
   return {};
 }
 
@@ -206,13 +215,15 @@ Result<void> check_entry(Execution& execution, const proto::GenesisOrganisation&
   std::set<std::string> keys;
   if (auto good = check_organisation(execution.rules().number(), admitted, "admit", keys); !good) return good;
   if (has(admitted.kinds(), proto::ORG_KIND_UNSPECIFIED))
-    return error(Code::E_FORMAT, "each kind is one that there is", "admit.kinds");
+    return error(Code::E_FORMAT, "an organisation kind is unspecified", "admit.kinds");
   if (!std::ranges::any_of(admitted.kinds(), [](int kind) { return is_institution(kind); }))
-    return error(Code::E_ROLE, "an exchange admits organisations of these kinds", "admit.kinds");
+    return error(Code::E_ROLE, "organisations of these kinds are admitted by an exchange, not by a vote",
+                 "admit.kinds");
   // Only now: whoever runs a voter can add a node with a key that it has read here.
   for (const std::string& key : keys) {
     if (is_node_key(execution, key))
-      return error(Code::E_KEY_REUSED, "one of its keys is or was a node's", "admit.keys");
+      return error(Code::E_KEY_REUSED, "one of the organisation's keys has already been used by a node",
+                   "admit.keys");
   }
   return {};
 }
@@ -220,12 +231,12 @@ Result<void> check_entry(Execution& execution, const proto::GenesisOrganisation&
 Result<void> check_admission(Execution& execution, const proto::GenesisOrganisation& admitted) {
   const std::string& parent = admitted.profile().parent();
   if (!parent.empty() && !execution.exists(org_key(parent)))
-    return error(Code::E_NOT_FOUND, "no organisation " + parent, "admit.profile.parent");
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", parent), "admit.profile.parent");
   if (execution.exists(org_key(admitted.oid())))
-    return error(Code::E_ORG_EXISTS, admitted.oid() + " is registered", "admit.oid");
+    return error(Code::E_ORG_EXISTS, fmt::format("{} is already registered", admitted.oid()), "admit.oid");
   for (const proto::GenesisKey& key : admitted.keys()) {
     if (execution.exists(key_key(PublicKey::from(crypto::as_bytes(key.public_key())))))
-      return error(Code::E_KEY_REUSED, "one of its keys is or was in use", "admit.keys");
+      return error(Code::E_KEY_REUSED, "one of the organisation's keys has already been used", "admit.keys");
   }
   if (auto room = check_room(execution.chain().chain, "admit"); !room) return room;
   return check_code(execution, admitted.registrar_code(), "admit.registrar_code");
@@ -244,7 +255,8 @@ Result<void> check_standing(Execution& execution, const proto::StandingChange& c
   if (!organisation) return organisation.error();
   const proto::Standing &before = change.before(), &after = change.after();
   if (!same(standing_of(*organisation), before))
-    return error(Code::E_CONFLICT, change.oid() + " has changed since this was proposed: propose it again",
+    return error(Code::E_CONFLICT,
+                 fmt::format("{} has changed since the proposal was made; propose it again", change.oid()),
                  "standing.before");
   if (same(before, after)) return error(Code::E_DUPLICATE, "nothing would change", "standing.after");
   const std::uint32_t rules = execution.rules().number();
@@ -253,7 +265,7 @@ Result<void> check_standing(Execution& execution, const proto::StandingChange& c
   if (auto good = check_kinds(execution, change); !good) return good;
   const std::string code_field = "standing.after.registrar_code";
   if (!after.registrar_code().empty() && !has(after.kinds(), proto::ORG_KIND_REGISTRAR))
-    return error(Code::E_ROLE, "only a registrar has a registrar code", code_field);
+    return error(Code::E_ROLE, "only a registrar can have a registrar code", code_field);
   if (after.registrar_code() == before.registrar_code()) return {};
   return check_code(execution, after.registrar_code(), code_field);
 }
@@ -282,19 +294,22 @@ void change_standing(Execution& execution, const proto::StandingChange& change) 
 Result<void> check_release(Execution& execution, const proto::Release& release) {
   const std::string& oid = release.oid();
   const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + oid, "release.oid");
+  if (!organisation)
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), "release.oid");
   if (organisation->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, oid + " has left", "release.oid");
+    return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), "release.oid");
   if (!organisation->admitted_by().empty())
-    return error(Code::E_STATE, "its exchange lets it go, with `circula submit org exit`", "release.oid");
-  if (const auto nodes = nodes_of(execution, oid); !nodes.empty())
-    return error(Code::E_IN_USE,
-                 "it runs node " + std::to_string(nodes.front().node_id()) + ": remove that first",
+    return error(Code::E_STATE, "an exchange admitted this organisation; use `circula submit org exit`",
                  "release.oid");
+  if (const auto nodes = nodes_of(execution, oid); !nodes.empty())
+    return error(
+        Code::E_IN_USE,
+        fmt::format("the organisation still runs node {}; remove the node first", nodes.front().node_id()),
+        "release.oid");
   if (open_items_of(execution, oid) != 0)
     return error(Code::E_OPEN_ITEMS,
-                 "rights, listings, agreements, deals or accounts are open: it passes on or ends them, pays "
-                 "what it owes, and has its money paid out",
+                 "the organisation still has rights, listings, agreements, deals or balances; it must first "
+                 "transfer or end them, pay its debts and withdraw its money",
                  "release.oid");
   if (auto good = check_serves_nobody(execution, oid, "release.oid"); !good) return good;
   bool hands_on = false;
@@ -304,7 +319,7 @@ Result<void> check_release(Execution& execution, const proto::Release& release) 
       return good;
   }
   if (!hands_on && !release.successor().empty())
-    return error(Code::E_REF, "it hands nothing on", "release.successor");
+    return error(Code::E_REF, "there are no duties to hand over, so omit the successor", "release.successor");
   return check_keeps_nothing(execution, oid, "release.oid");
 }
 

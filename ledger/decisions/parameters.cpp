@@ -1,4 +1,5 @@
 // The calendar of the chain, and its periods and limits.
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 #include <span>
@@ -49,15 +50,16 @@ proto::WorkingYear working_year(const proto::Parameters& parameters, std::uint32
 Result<void> check_dates(const Dates& now, const Dates& after, std::uint32_t year, bool weekdays,
                          const std::string& field) {
   if (!std::ranges::is_sorted(after, std::ranges::less_equal()))
-    return error(Code::E_FORMAT, "dates are ascending, each once", field);
+    return error(Code::E_FORMAT, "dates must be in ascending order, without duplicates", field);
   for (const std::string& text : after) {
     const auto day = parse_date(text, field);
     if (!day) return day.error();
     if (format_date(*day) != text || !is_of_year(static_cast<std::uint32_t>(*day), year))
-      return error(Code::E_FORMAT, text + " is no date of " + std::to_string(year), field);
+      return error(Code::E_FORMAT, fmt::format("{} is not a date in {}", text, year), field);
     if (WorkCalendar().is_working_day(*day) != weekdays && std::ranges::count(now, text) == 0)
       return error(Code::E_FORMAT,
-                   text + (weekdays ? " is free already, as a weekend day" : " is a working day already"),
+                   weekdays ? fmt::format("{} falls on a weekend and is already a day off", text)
+                            : fmt::format("{} is already a working day", text),
                    field);
   }
   return {};
@@ -68,7 +70,8 @@ Result<void> check_coming(const Dates& before, const Dates& after, const std::st
   std::set<std::string> changed;
   std::ranges::set_symmetric_difference(before, after, std::inserter(changed, changed.end()));
   if (changed.empty() || *changed.begin() > today) return {};
-  return error(Code::E_TIME, *changed.begin() + " is not a coming day", "calendar.after");
+  return error(Code::E_TIME, fmt::format("only future dates can be changed, not {}", *changed.begin()),
+               "calendar.after");
 }
 
 void replace_year(Days& days, std::uint32_t year, const Dates& dates) {
@@ -105,9 +108,9 @@ bool is_of_titles(std::string_view name) {
 
 std::string why_not_changed(const std::string& name) {
   const auto* field = proto::Parameters::descriptor()->FindFieldByName(name);
-  if (field == nullptr) return "no parameter is called \"" + name + "\"";
-  return name + (field->is_repeated() ? " are changed with the calendar of their year"
-                                      : " stays as the chain was founded with it");
+  if (field == nullptr) return fmt::format("unknown parameter \"{}\"", name);
+  if (field->is_repeated()) return fmt::format("{} can be changed only by a calendar proposal", name);
+  return fmt::format("{} is fixed at genesis and cannot be changed", name);
 }
 
 std::int64_t value_of(const google::protobuf::Message& parameters, const std::string& name) {
@@ -147,7 +150,7 @@ Result<void> check_calendar(Execution& execution, const proto::CalendarChange& c
       !good)
     return good;
   if (serialise_canonical(now) != serialise_canonical(change.before()))
-    return error(Code::E_CONFLICT, "the days have changed since this was proposed: propose it again",
+    return error(Code::E_CONFLICT, "the calendar has changed since the proposal was made; propose it again",
                  "calendar.before");
   if (serialise_canonical(now) == serialise_canonical(after))
     return error(Code::E_DUPLICATE, "nothing would change", "calendar.after");
@@ -158,7 +161,8 @@ Result<void> check_calendar(Execution& execution, const proto::CalendarChange& c
   const int days = parameters.holidays_size() + parameters.workdays_size() + after.holidays_size() +
                    after.workdays_size() - now.holidays_size() - now.workdays_size();
   if (days <= kDaysMax) return {};
-  return error(Code::E_LIMIT, "the calendar has room for 4,000 days", "calendar.after");
+  return error(Code::E_LIMIT, fmt::format("the calendar can list at most 4,000 days, not {}", days),
+               "calendar.after");
 }
 
 void change_calendar(Execution& execution, const proto::CalendarChange& change) {
@@ -177,11 +181,15 @@ Result<void> check_parameter(Execution& execution, const proto::ParameterChange&
   if (changeable == rows.end())
     return error(Code::E_FORMAT, why_not_changed(change.parameter()), "parameter.parameter");
   if (change.after() < 0 || change.after() > changeable->max)
-    return error(Code::E_FORMAT, "0 to " + std::to_string(changeable->max), "parameter.after");
+    return error(Code::E_FORMAT,
+                 fmt::format("the value must be 0 to {}, not {}", changeable->max, change.after()),
+                 "parameter.after");
   const std::int64_t now = of_titles ? value_of(title_terms(execution), change.parameter())
                                      : value_of(parameters_now(execution), change.parameter());
   if (now != change.before())
-    return error(Code::E_CONFLICT, "it is " + std::to_string(now) + " now: propose it again",
+    return error(Code::E_CONFLICT,
+                 fmt::format("the current value is {}, but the proposal expects {}; propose it again", now,
+                             change.before()),
                  "parameter.before");
   if (now == change.after()) return error(Code::E_DUPLICATE, "nothing would change", "parameter.after");
   return {};

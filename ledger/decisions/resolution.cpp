@@ -1,6 +1,7 @@
 #include "ledger/decisions/resolution.h"
 #include "ledger/assets/title.pb.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -74,7 +75,7 @@ bool has_a_say(Execution& execution, const proto::Configuration& now, const std:
 
 Result<void> require_a_say(Execution& execution, const proto::Configuration& now) {
   if (!has_a_say(execution, now, execution.author_oid()))
-    return error(Code::E_ROLE, "who runs a node, and regulators, decide about the chain", "author");
+    return error(Code::E_ROLE, "only node operators and regulators can take part in decisions", "author");
   return execution.require(execution.author_oid(), kOfficer, "author");
 }
 
@@ -95,7 +96,7 @@ Result<void> is_decided(Execution& execution, const proto::ResolutionState& deci
     return is_active_kind(execution, oid, {proto::ORG_KIND_REGULATOR});
   });
   if (regulator_agrees) return {};
-  return error(Code::E_QUORUM, "a regulator has to agree, too");
+  return error(Code::E_QUORUM, "a regulator must also approve");
 }
 
 void write(Execution& execution, const ShortId& id, const proto::ResolutionState& decision) {
@@ -116,9 +117,11 @@ void settle(Execution& execution, const ShortId& id, proto::ResolutionState deci
 
 Result<void> propose(Execution& execution, const Proposal& proposal) {
   if (proposal.subject_case() == Proposal::SUBJECT_NOT_SET)
-    return error(Code::E_FORMAT, "nothing is proposed", "propose");
+    return error(Code::E_FORMAT, "the proposal is empty", "propose");
   if (proposal.ByteSizeLong() > kProposalBytesMax)
-    return error(Code::E_LIMIT, "a proposal has at most 12,000 bytes", "propose");
+    return error(Code::E_LIMIT,
+                 fmt::format("the proposal must be at most 12,000 bytes, not {}", proposal.ByteSizeLong()),
+                 "propose");
   const proto::Configuration now = members_now(execution);
   if (auto allowed = require_a_say(execution, now); !allowed) return allowed;
   Result<void> good = proposal.has_admit() ? check_entry(execution, proposal.admit()) : Result<void>();
@@ -154,7 +157,7 @@ Result<void> vote(Execution& execution, const proto::GovernVote& body) {
   if (auto allowed = require_a_say(execution, now); !allowed) return allowed;
   const auto says = [&](const std::string& oid) { return has_a_say(execution, now, oid); };
   if (!add_agreement(execution, *decision, says))
-    return error(Code::E_DUPLICATE, "all signers have agreed before", "vote.decision");
+    return error(Code::E_DUPLICATE, "all signers have already approved", "vote.decision");
   settle(execution, short_id(body.decision()), *std::move(decision));
   return {};
 }
@@ -191,7 +194,7 @@ Result<void> resolve(Execution& execution, const proto::Resolution& body) {
     case proto::Resolution::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 // Due work.
@@ -236,7 +239,7 @@ const Family kResolutionFamily = {"resolutions", kResolutionRecords, kResolution
 Result<void> check_room(const google::protobuf::Message& fields, const std::string& field) {
   constexpr std::size_t kBytesMax = 15'000;  // kSubjectValueBytesMax, but for one row and what stands beside
   if (fields.ByteSizeLong() <= kBytesMax) return {};
-  return error(Code::E_LIMIT, "the chain has taken all decisions of this kind that it has room for", field);
+  return error(Code::E_LIMIT, "the chain has reached its limit for decisions of this type", field);
 }
 
 }  // namespace circula::ledger

@@ -1,4 +1,5 @@
 // Types of records that nobody can write for a while.
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/decisions/matter.h"
@@ -22,19 +23,20 @@ proto::Stops stops_now(Execution& execution) {
 Result<void> check_stop(Execution& execution, const proto::StopChange& change) {
   constexpr std::uint32_t kGovern = 37, kClock = 39;
   if (execution.rules().find_record_type(change.type(), 1) == nullptr)
-    return error(Code::E_TYPE, "no record has the type " + std::to_string(change.type()), "stop.type");
+    return error(Code::E_TYPE, fmt::format("unknown record type {}", change.type()), "stop.type");
   if (change.type() == kGovern || change.type() == kClock)
-    return error(Code::E_TYPE, "without decisions and the clock nothing could go on", "stop.type");
+    return error(Code::E_TYPE, "GOVERN and CLOCK records cannot be stopped", "stop.type");
   const std::uint64_t now_ms = execution.time_ms();
   const std::uint64_t until_ms = stopped_until_ms(stops_now(execution), change.type(), now_ms);
   if (until_ms != change.before_ms())
-    return error(Code::E_CONFLICT, "the present stop has changed since this was proposed: propose it again",
+    return error(Code::E_CONFLICT,
+                 "the current stop has changed since the proposal was made; propose it again",
                  "stop.before_ms");
   if (until_ms == change.until_ms()) return error(Code::E_DUPLICATE, "nothing would change", "stop.until_ms");
   if (change.until_ms() == 0) return {};
   const std::uint64_t max_ms = execution.parameters().stop_max_ms();
   if (change.until_ms() > now_ms && change.until_ms() <= now_ms + max_ms) return {};
-  return error(Code::E_TIME, "a stop ends within " + std::to_string(max_ms) + " ms, and later than now",
+  return error(Code::E_TIME, fmt::format("the stop must end in the future, within {} ms", max_ms),
                "stop.until_ms");
 }
 

@@ -1,5 +1,6 @@
 #include "ledger/market/listing.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <limits>
 
@@ -44,20 +45,21 @@ bool is_live(const proto::ListingState& listing, std::int64_t time_s) {
 Result<void> check_price(proto::PricingModel model, std::int64_t price_minor, const std::string& field) {
   if (model == proto::PRICING_MODEL_FREE) {
     if (price_minor == 0) return {};
-    return error(Code::E_AMOUNT, "what is free has no price", field);
+    return error(Code::E_AMOUNT, "a free listing cannot have a price", field);
   }
   if (price_minor >= 1 && price_minor <= kAmountMax) return {};
-  return error(Code::E_AMOUNT, "a price is 1 to " + std::to_string(kAmountMax) + " minor units", field);
+  return error(Code::E_AMOUNT, fmt::format("the price must be 1 to {} minor units", kAmountMax), field);
 }
 
 Result<void> check_purposes(const proto::ListingOpen& body) {
   if (body.purposes_size() > kPurposesMax)
-    return error(Code::E_LIMIT, "at most 16 purposes", "list.purposes");
+    return error(Code::E_LIMIT, fmt::format("at most 16 purposes are allowed, not {}", body.purposes_size()),
+                 "list.purposes");
   for (int item = 0; item < body.purposes_size(); ++item) {
     const std::string field = "list.purposes[" + std::to_string(item) + "]";
     if (auto good = check_purpose(body.purposes(item), field); !good) return good;
     if (item > 0 && body.purposes(item) <= body.purposes(item - 1))
-      return error(Code::E_FORMAT, "purposes are ascending, each once", field);
+      return error(Code::E_FORMAT, "purposes must be in ascending order, without duplicates", field);
   }
   return {};
 }
@@ -65,16 +67,15 @@ Result<void> check_purposes(const proto::ListingOpen& body) {
 // What the body alone decides.
 Result<void> check_form(const CodeBook& codes, const proto::ListingOpen& body) {
   if (body.model() != proto::PRICING_MODEL_FIXED && body.model() != proto::PRICING_MODEL_FREE)
-    return error(Code::E_FORMAT, "a listing has a fixed price or is free; other models not yet",
-                 "list.model");
+    return error(Code::E_FORMAT, "the pricing model must be fixed or free", "list.model");
   if (auto good = codes.check_currency(body.currency(), "list.currency"); !good) return good;
   if (auto good = check_price(body.model(), body.price_minor(), "list.price_minor"); !good) return good;
   if (auto good = check_purposes(body); !good) return good;
   if (auto good = check_data_digest(body.offer(), "list.offer"); !good) return good;
   if (body.from_s() < 0 || body.from_s() > kTimeMax)
-    return error(Code::E_FORMAT, "a time until the year 9999", "list.from_s");
+    return error(Code::E_FORMAT, "the listing must start between the years 1970 and 9999", "list.from_s");
   if (body.to_s() < 0 || body.to_s() > kTimeMax || (body.to_s() != 0 && body.to_s() <= body.from_s()))
-    return error(Code::E_FORMAT, "a listing ends after it begins, by the year 9999", "list.to_s");
+    return error(Code::E_FORMAT, "the listing must end after it starts, and by the year 9999", "list.to_s");
   return {};
 }
 
@@ -85,7 +86,7 @@ Result<void> require_exchange(Execution& execution, const std::string& exchange,
   const auto organisation = active_organisation(execution, exchange, field);
   if (!organisation) return organisation.error();
   if (!has_kind(*organisation, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, exchange + " is no exchange", field);
+    return error(Code::E_ROLE, fmt::format("{} is not an exchange", exchange), field);
   if (grade >= kGradeImportant) return require_for_grade(execution, exchange, grade, field);
   return execution.require(exchange, kExecutive, field);
 }
@@ -134,9 +135,10 @@ Result<SharedIncome> check_agreement(Execution& execution, const proto::ListingS
   const auto state = execution.find_object<proto::AgreementState>(listing.agreement(), field + ".agreement");
   if (!state) return state.error();
   if (state->product() != listing.product())
-    return error(Code::E_REF, "the agreement is about another product", field + ".agreement");
+    return error(Code::E_REF, "the agreement is for a different product", field + ".agreement");
   if (state->currency() != listing.currency())
-    return error(Code::E_CURRENCY, "the agreement shares income in " + state->currency(),
+    return error(Code::E_CURRENCY,
+                 fmt::format("the currency must be {}, as in the revenue agreement", state->currency()),
                  field + ".currency");
   const LedgerAgreements agreements(execution);
   const ShortId id = short_id(listing.product());
@@ -160,7 +162,9 @@ Result<void> check_only_one(Execution& execution, const proto::ListingState& lis
   const auto other = execution.read<proto::ListingState>(taken->subject());
   assert(other && "taken by listing/<id>");
   if (!is_live(*other, execution.time_s())) return {};
-  return error(Code::E_ALREADY_LISTED, "the product is listed there as " + taken->subject(), "list.product");
+  return error(Code::E_ALREADY_LISTED,
+               fmt::format("the product is already listed at this exchange as {}", taken->subject()),
+               "list.product");
 }
 
 // --- What changes
@@ -206,7 +210,9 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
   const auto product = execution.find_object<proto::ProductState>(body.product(), "list.product");
   if (!product) return product.error();
   if (body.product_version() < 1 || body.product_version() > product->versions())
-    return error(Code::E_NOT_FOUND, "the product has versions 1 to " + std::to_string(product->versions()),
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("the product has no version {}; the latest is {}", body.product_version(),
+                             product->versions()),
                  "list.product_version");
   const auto certified = find_certified(execution, body.product(), "list.product", Code::E_NOT_CERTIFIED);
   if (!certified) return certified.error();
@@ -220,7 +226,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
     return signed_by;
   if (product->retired()) return error(Code::E_STATE, "the product is retired", "list.product");
   if (body.to_s() != 0 && body.to_s() <= execution.time_s())
-    return error(Code::E_TERMS, "the listing would be over", "list.to_s");
+    return error(Code::E_TERMS, "the listing must end in the future", "list.to_s");
 
   proto::ListingState state = opened(body, std::max(body.from_s(), execution.time_s()));
   const auto shared = check_agreement(execution, state, state.from_s(), "list");
@@ -235,7 +241,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
     effect.add_agreements(std::string(agreement_of(name).text()));
   *state.mutable_agreements() = effect.agreements();
   const SubjectKey key = listing_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, key + " is there already");
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
   execution.change(key, kEffectOpened, effect, state);
   take_unique(execution, live_key(state), key);
   count_live(execution, state, 1);
@@ -252,10 +258,10 @@ Result<void> price(Execution& execution, const proto::ListingPrice& body) {
       !signed_by)
     return signed_by;
   if (!is_live(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing is over", "price.listing");
+    return error(Code::E_STATE, "the listing has ended", "price.listing");
   if (auto good = check_price(listing->model(), body.price_minor(), "price.price_minor"); !good) return good;
   if (body.price_minor() == listing->price_minor())
-    return error(Code::E_DUPLICATE, "that is the present price", "price.price_minor");
+    return error(Code::E_DUPLICATE, "the listing already has this price", "price.price_minor");
   listing->set_price_minor(body.price_minor());
   listing->set_price_version(listing->price_version() + 1);
   proto::ListingPriced effect;
@@ -271,7 +277,7 @@ Result<void> suspend(Execution& execution, const proto::ListingSuspend& body) {
   if (!listing) return listing.error();
   if (auto signed_by = require_either(execution, *listing, "suspend.listing"); !signed_by) return signed_by;
   if (listing->status() != proto::LISTING_STATUS_LISTED || !is_live(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing is suspended or over", "suspend.listing");
+    return error(Code::E_STATE, "the listing is already suspended or has ended", "suspend.listing");
   write_status(execution, listing_key(short_id(body.listing())), *std::move(listing),
                proto::LISTING_STATUS_SUSPENDED, execution.author_oid(), body.reason());
   return {};
@@ -292,7 +298,7 @@ Result<void> resume(Execution& execution, const proto::ListingResume& body) {
       !signed_by)
     return signed_by;
   if (listing->status() != proto::LISTING_STATUS_SUSPENDED || !is_live(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing is not suspended, or over", "resume.listing");
+    return error(Code::E_STATE, "the listing is not suspended, or has ended", "resume.listing");
   const auto shared =
       check_agreement(execution, *listing, std::max(listing->from_s(), execution.time_s()), "resume.listing");
   if (!shared) return shared.error();
@@ -308,7 +314,7 @@ Result<void> delist(Execution& execution, const proto::ListingDelist& body) {
   if (!listing) return listing.error();
   if (auto signed_by = require_either(execution, *listing, "delist.listing"); !signed_by) return signed_by;
   if (!is_live(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing is over", "delist.listing");
+    return error(Code::E_STATE, "the listing has ended", "delist.listing");
   const SubjectKey key = listing_key(short_id(body.listing()));
   write_status(execution, key, *listing, proto::LISTING_STATUS_DELISTED, execution.author_oid(),
                body.reason());
@@ -343,7 +349,7 @@ Result<void> apply_listing(Execution& execution, const proto::Listing& body) {
     case proto::Listing::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kListingRecords[] = {record_type<proto::Listing, apply_listing>(15, 1, "LISTING")};
@@ -368,7 +374,8 @@ Result<void> check_purpose(const std::string& code, const std::string& field) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
   });
   if (!plain || code.empty() || code.size() > kPurposeCharactersMax)
-    return error(Code::E_FORMAT, "a purpose is 1 to 32 lower-case letters, digits, '.', '_' or '-'", field);
+    return error(Code::E_FORMAT, "the purpose must be 1 to 32 lower-case letters, digits, '.', '_' or '-'",
+                 field);
   return check_text(code, kPurposeCharactersMax, field);  // no telephone number either
 }
 

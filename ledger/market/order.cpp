@@ -1,5 +1,6 @@
 #include "ledger/market/order.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/agreements/agreement.h"
@@ -31,13 +32,13 @@ Result<void> check_territory(const std::string& code, const std::string& field) 
   const bool plain = std::ranges::all_of(
       code, [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-'; });
   if (!plain || code.size() > kTerritoryCharactersMax)
-    return error(Code::E_FORMAT, "a territory is at most 16 capital letters, digits or '-'", field);
+    return error(Code::E_FORMAT, "the territory must be at most 16 capital letters, digits or '-'", field);
   return check_text(code, kTerritoryCharactersMax, field);
 }
 
 // What the body alone decides.
 Result<void> check_form(const proto::OrderPlace& body) {
-  if (body.quantity() == 0) return error(Code::E_FORMAT, "an order is for at least one", "place.quantity");
+  if (body.quantity() == 0) return error(Code::E_FORMAT, "the quantity must be at least 1", "place.quantity");
   if (!body.purpose().empty()) {
     if (auto good = check_purpose(body.purpose(), "place.purpose"); !good) return good;
   }
@@ -48,7 +49,8 @@ Result<void> check_purpose_of(const proto::ListingState& listing, const std::str
   const bool known = listing.purposes().empty() ||
                      std::ranges::find(listing.purposes(), purpose) != listing.purposes().end();
   if (known) return {};
-  return error(Code::E_PURPOSE, "the product is not offered for this", "place.purpose");
+  return error(Code::E_PURPOSE, fmt::format("the listing does not allow the purpose \"{}\"", purpose),
+               "place.purpose");
 }
 
 // A buyer who is the only one that could sell would buy from itself.
@@ -56,10 +58,11 @@ Result<void> check_buyer(Execution& execution, const proto::ListingState& listin
   const proto::RightState sellers =
       right_table(execution, short_id(listing.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, buyer) == kWholePpm)
-    return error(Code::E_BUYER, buyer + " holds all of right O", "author");
+    return error(Code::E_BUYER, fmt::format("{} holds all of right O and cannot buy from itself", buyer),
+                 "author");
   if (!is_priced(listing)) return {};
   if (buyer == listing.exchange())
-    return error(Code::E_BUYER, "an exchange does not buy what it settles", "author");
+    return error(Code::E_BUYER, "an exchange cannot be the buyer in a deal that it settles", "author");
   return require_account(execution, buyer, listing.exchange(), "author");
 }
 
@@ -67,9 +70,9 @@ Result<void> check_total(const proto::ListingState& listing, const proto::OrderP
   const Wide total = static_cast<Wide>(listing.price_minor()) * body.quantity();
   if (total <= kAmountMax && total == body.total_minor()) return {};
   return error(Code::E_AMOUNT,
-               "the total is " + std::to_string(body.quantity()) + " x " +
-                   amount_text(listing.price_minor(), listing.currency()) + ", and at most " +
-                   amount_text(kAmountMax, listing.currency()),
+               fmt::format("the total must equal {} x {} and must not exceed {}", body.quantity(),
+                           amount_text(listing.price_minor(), listing.currency()),
+                           amount_text(kAmountMax, listing.currency())),
                "place.total_minor");
 }
 
@@ -107,21 +110,22 @@ Result<void> place(Execution& execution, const proto::OrderPlace& body) {
   if (!product) return product.error();
   if (auto signed_by = require_buyer(execution, buyer, product->grade()); !signed_by) return signed_by;
   if (!takes_orders(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing takes no orders", "place.listing");
+    return error(Code::E_STATE, "the listing is not open for purchase orders", "place.listing");
   if (auto good = check_saleable(execution, *listing, "place.listing"); !good) return good;
   if (body.price_version() != listing->price_version())
     return error(Code::E_PRICE_CHANGED,
-                 "price version " + std::to_string(listing->price_version()) + " holds",
+                 fmt::format("the current price version is {}, not {}", listing->price_version(),
+                             body.price_version()),
                  "place.price_version");
   if (auto good = check_purpose_of(*listing, body.purpose()); !good) return good;
   if (auto good = check_buyer(execution, *listing, buyer); !good) return good;
   if (auto good = check_total(*listing, body); !good) return good;
   if (body.open_until_s() <= execution.time_s() || body.open_until_s() > kTimeMax)
-    return error(Code::E_TERMS, "an order is open until later than now, by the year 9999",
+    return error(Code::E_TERMS, "the purchase order must expire in the future, and by the year 9999",
                  "place.open_until_s");
 
   const SubjectKey key = order_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, key + " is there already");
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
   proto::OrderPlaced effect;
   *effect.mutable_place() = body;
   effect.set_buyer(buyer);
@@ -132,7 +136,7 @@ Result<void> place(Execution& execution, const proto::OrderPlace& body) {
 Result<void> check_open(const Execution& execution, const proto::OrderState& order,
                         const std::string& field) {
   if (order.status() == proto::ORDER_STATUS_OPEN && execution.time_s() < order.open_until_s()) return {};
-  return error(Code::E_STATE, "the order is no longer open", field);
+  return error(Code::E_STATE, "the purchase order is no longer open", field);
 }
 
 Result<void> require_sellers(Execution& execution, const proto::OrderState& order, const std::string& field) {
@@ -148,11 +152,11 @@ Result<void> check_seller(Execution& execution, const proto::OrderState& order,
   const proto::RightState sellers =
       right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, seller) == 0)
-    return error(Code::E_NO_RIGHT, seller + " holds nothing of right O", "author");
+    return error(Code::E_NO_RIGHT, fmt::format("{} holds no share of right O", seller), "author");
   if (seller == order.buyer()) return error(Code::E_BUYER, "the buyer cannot be the seller", "author");
   if (!is_priced(listing)) return {};
   if (seller == order.exchange())
-    return error(Code::E_BUYER, "an exchange does not sell what it settles", "author");
+    return error(Code::E_BUYER, "an exchange cannot be the seller in a deal that it settles", "author");
   return require_account(execution, seller, order.exchange(), "author");
 }
 
@@ -232,7 +236,7 @@ Result<void> apply_order(Execution& execution, const proto::Order& body) {
     case proto::Order::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kOrderRecords[] = {record_type<proto::Order, apply_order>(16, 1, "ORDER")};

@@ -12,16 +12,16 @@ constexpr std::uint64_t kHourMs = 3600ULL * 1000;
 // Record 39: moves the ledger time of a scripted chain, by being in a block.
 Result<void> move_clock(Execution& execution, const proto::ClockMove& body) {
   if (execution.chain().chain.clock() != proto::CLOCK_SCRIPTED) {
-    return error(Code::E_TYPE, "ledger time is moved by hand on scripted chains only");
+    return error(Code::E_TYPE, "ledger time can be advanced only on a chain with a scripted clock");
   }
   const auto author = execution.read<proto::OrgState>(org_key(execution.author_oid()));
   if (!author || !has_kind(*author, proto::ORG_KIND_EXCHANGE) || !author->admitted_by().empty()) {
-    return error(Code::E_ROLE, "only a founding exchange moves the clock");
+    return error(Code::E_ROLE, "only a founding exchange can advance the clock");
   }
   if (auto signed_by = execution.require(execution.author_oid(), kExecutive, "author"); !signed_by)
     return signed_by;
   if (body.to_ms() != execution.created_at_ms()) {
-    return error(Code::E_TIME, "to_ms is the record's created_at_ms", "to_ms");
+    return error(Code::E_TIME, "to_ms must equal the record's created_at_ms", "to_ms");
   }
   return {};
 }

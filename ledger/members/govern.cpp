@@ -1,5 +1,6 @@
 #include "ledger/members/govern.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -66,12 +67,13 @@ bool is_enough_at_once(Execution& execution, const proto::Configuration& now, co
 // Nobody has, or had, the node's id or one of its keys.
 Result<void> check_unused(Execution& execution, const proto::Member& member, std::set<std::string>& once) {
   if (execution.exists(unique_key("node_id", crypto::sha256(std::to_string(member.node_id())))))
-    return error(Code::E_DUPLICATE, "node " + std::to_string(member.node_id()) + " was a member",
+    return error(Code::E_DUPLICATE,
+                 fmt::format("node id {} has already been used; choose a new id", member.node_id()),
                  "propose.members.add.node_id");
   for (const std::string* key : keys_of(member)) {
     if (!once.insert(*key).second || is_node_key(execution, *key) ||
         execution.exists(key_key(PublicKey::from(crypto::as_bytes(*key)))))
-      return error(Code::E_KEY_REUSED, "a key of the node is or was in use", "propose.members.add");
+      return error(Code::E_KEY_REUSED, "one of the node's keys has already been used", "propose.members.add");
   }
   return {};
 }
@@ -102,14 +104,15 @@ Result<void> check_joining(Execution& execution, const proto::Configuration& now
     if (!active) return active.error();
     if (!may_run(member, active->kinds())) {
       return error(Code::E_ROLE,
-                   votes(member) ? "exchanges and banks run voters"
-                                 : "exchanges, banks, regulators and auditors run nodes",
+                   votes(member) ? "only exchanges and banks can run voters"
+                                 : "only exchanges, banks, regulators and auditors can run nodes",
                    field);
     }
     if (before != nullptr) continue;
     if (auto unused = check_unused(execution, member, once); !unused) return unused;
     if (!has_log_line_of_its_own(execution, member, next))
-      return error(Code::E_KEY_REUSED, "the log key has the four-byte id of another node's", field);
+      return error(Code::E_KEY_REUSED,
+                   "the log key has the same 4-byte id as another node's; generate a new key", field);
   }
   return {};
 }
@@ -136,7 +139,7 @@ Result<void> check_as_proposed(Execution& execution, const MemberDifference& cha
   const auto changed = execution.read<proto::VotersChanged>(kChangedKey);
   if (!changed || decision.proposed_at_ms() > changed->at_ms()) return {};
   return error(Code::E_CONFLICT,
-               "the number of voters has changed since this was proposed: propose it again");
+               "the number of voters has changed since the proposal was made; propose it again");
 }
 
 // Whether what is agreed is enough, and which change it makes. E_QUORUM, E_TOO_SOON, E_STATE, E_CONFLICT; what
@@ -148,7 +151,7 @@ Result<proto::Configuration> outcome_of(Execution& execution, const proto::Decis
   if (auto good = check_joining(execution, now, *next); !good) return good.error();
   const proto::NextVoters under_way =
       execution.read<proto::NextVoters>(kNextKey).value_or(proto::NextVoters());
-  const auto busy = error(Code::E_STATE, "another change of the members is under way");
+  const auto busy = error(Code::E_STATE, "another membership change is in progress");
   if (under_way.joint()) return busy;
   const MemberDifference change = difference(now, *next);
   if (is_enough_at_once(execution, now, change, decision)) {
@@ -193,23 +196,26 @@ void settle(Execution& execution, const ShortId& id, proto::DecisionState decisi
 }
 
 Result<void> propose(Execution& execution, const proto::GovernPropose& body) {
-  if (!body.has_members()) return error(Code::E_FORMAT, "nothing is proposed", "propose");
+  if (!body.has_members()) return error(Code::E_FORMAT, "the proposal is empty", "propose");
   const proto::MemberChange& change = body.members();
   const auto strictly_ascending = [](const auto& ids) {
     return std::ranges::is_sorted(ids, std::ranges::less_equal());
   };
   if (!strictly_ascending(change.remove()) || !strictly_ascending(change.promote()) ||
       !std::ranges::is_sorted(change.add(), std::ranges::less_equal(), &proto::Member::node_id))
-    return error(Code::E_FORMAT, "node ids are ascending, each once", "propose.members");
+    return error(Code::E_FORMAT, "node ids must be in ascending order, without duplicates",
+                 "propose.members");
   const proto::Configuration now = members_now(execution);
   if (!has_a_say(execution, now, change, execution.author_oid()))
-    return error(Code::E_ROLE, "who runs a node, or is to run one, proposes a change of nodes", "author");
+    return error(Code::E_ROLE, "only a current or incoming node operator can propose a membership change",
+                 "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
     return signed_by;
   auto next = changed_members(now, change, execution.parameters().finality_extra());
   if (!next) return error(next.error().code, next.error().detail, "propose." + next.error().field);
   if (change.silent() && !difference(now, *next).replaces_one())
-    return error(Code::E_FORMAT, "a silent voter is replaced by one other", "propose.members.silent");
+    return error(Code::E_FORMAT, "an unresponsive voter must be replaced by exactly one new voter",
+                 "propose.members.silent");
   if (auto good = check_joining(execution, now, *next); !good) return good;
   if (auto signed_by = require_owners(execution, now, *next); !signed_by) return signed_by;
 
@@ -230,9 +236,10 @@ Result<void> propose(Execution& execution, const proto::GovernPropose& body) {
 
 Result<proto::DecisionState> open_decision(Execution& execution, const std::string& id,
                                            const std::string& field) {
-  if (id.size() != ShortId::kSize) return error(Code::E_FORMAT, "the id of a decision has 16 bytes", field);
+  if (id.size() != ShortId::kSize) return error(Code::E_FORMAT, "the decision id must be 16 bytes", field);
   auto decision = execution.read<proto::DecisionState>(decision_key(short_id(id)));
-  if (!decision) return error(Code::E_NOT_FOUND, "no " + decision_key(short_id(id)), field);
+  if (!decision)
+    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", decision_key(short_id(id))), field);
   if (auto open = check_open(execution, *decision, field); !open) return open.error();
   return *std::move(decision);
 }
@@ -242,13 +249,14 @@ Result<void> vote(Execution& execution, const proto::GovernVote& body) {
   if (!decision) return decision.error();
   const proto::Configuration now = members_now(execution);
   if (!has_a_say(execution, now, decision->members(), execution.author_oid()))
-    return error(Code::E_ROLE, "who runs a node, and regulators, decide about nodes", "author");
+    return error(Code::E_ROLE, "only node operators and regulators can decide on membership changes",
+                 "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
     return signed_by;
   const bool adds = add_agreement(execution, *decision, [&](const std::string& oid) {
     return has_a_say(execution, now, decision->members(), oid);
   });
-  if (!adds) return error(Code::E_DUPLICATE, "all signers have agreed before", "vote.decision");
+  if (!adds) return error(Code::E_DUPLICATE, "all signers have already approved", "vote.decision");
   settle(execution, short_id(body.decision()), *decision);
   return {};
 }
@@ -266,7 +274,8 @@ Result<void> enact_by_hand(Execution& execution, const proto::GovernEnact& body)
   auto decision = open_decision(execution, body.decision(), "enact.decision");
   if (!decision) return decision.error();
   if (!has_a_say(execution, members_now(execution), decision->members(), execution.author_oid()))
-    return error(Code::E_ROLE, "who runs a node, and regulators, decide about nodes", "author");
+    return error(Code::E_ROLE, "only node operators and regulators can decide on membership changes",
+                 "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
     return signed_by;
   const auto members = outcome_of(execution, *decision);
@@ -290,7 +299,7 @@ Result<void> govern(Execution& execution, const proto::Govern& body) {
     case proto::Govern::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 // Due work.

@@ -1,5 +1,6 @@
 #include "ledger/members/identity.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/ed25519.h"
@@ -25,12 +26,12 @@ Result<proto::OrgState> active_organisation(Execution& execution, std::string_vi
                                             std::string_view field) {
   auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, "no organisation " + std::string(oid), std::string(field));
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), std::string(field));
   if (organisation->status() == proto::ORG_STATUS_SUSPENDED) {
-    return error(Code::E_ORG_SUSPENDED, std::string(oid) + " is suspended", std::string(field));
+    return error(Code::E_ORG_SUSPENDED, fmt::format("{} is suspended", oid), std::string(field));
   }
   if (organisation->status() != proto::ORG_STATUS_ACTIVE) {
-    return error(Code::E_STATE, std::string(oid) + " has left", std::string(field));
+    return error(Code::E_STATE, fmt::format("{} is no longer a member", oid), std::string(field));
   }
   return *std::move(organisation);
 }
@@ -38,11 +39,13 @@ Result<proto::OrgState> active_organisation(Execution& execution, std::string_vi
 Result<Signer> active_signer(Execution& execution, const PublicKey& key, const std::string& field) {
   const SubjectKey name = key_key(key);
   const auto state = execution.read<proto::KeyState>(name);
-  if (!state) return error(Code::E_KEY_UNKNOWN, name + " is not registered", field);
-  if (state->revoked_at_s() != 0) return error(Code::E_KEY_REVOKED, name + " was revoked", field);
+  if (!state) return error(Code::E_KEY_UNKNOWN, fmt::format("{} is not registered", name), field);
+  if (state->revoked_at_s() != 0)
+    return error(Code::E_KEY_REVOKED, fmt::format("{} was revoked", name), field);
   const bool early = state->not_before_s() > execution.time_s();
   const bool late = state->not_after_s() != 0 && state->not_after_s() <= execution.time_s();
-  if (early || late) return error(Code::E_KEY_EXPIRED, name + " is outside its period", field);
+  if (early || late)
+    return error(Code::E_KEY_EXPIRED, fmt::format("{} has expired or is not yet valid", name), field);
   return Signer{key, state->oid(), state->usage()};
 }
 
@@ -64,9 +67,9 @@ Result<void> check_authority(Execution& execution, const proto::OrgState& target
     return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
   }
   if (!has_kind(*authority, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, "an exchange or a regulator does this", "author");
+    return error(Code::E_ROLE, "only an exchange or a regulator can perform this action", "author");
   if (exchange_in_charge(execution, target.admitted_by()) != execution.author_oid())
-    return error(Code::E_SCOPE, "another exchange's member", "author");
+    return error(Code::E_SCOPE, "the organisation is not a member of this exchange", "author");
   return {};
 }
 
@@ -93,19 +96,21 @@ Result<void> check_new_key(Execution& execution, std::string_view oid, const std
                            const std::string& possession, const std::string& key_field) {
   const std::string possession_field = key_field.substr(0, key_field.find('.')) + ".possession";
   if (public_key.size() != PublicKey::kSize)
-    return error(Code::E_FORMAT, "a public key has 32 bytes", key_field);
+    return error(Code::E_FORMAT, "the public key must be 32 bytes", key_field);
   if (possession.size() != Signature::kSize)
-    return error(Code::E_FORMAT, "a signature has 64 bytes", possession_field);
+    return error(Code::E_FORMAT, "the signature must be 64 bytes", possession_field);
   const PublicKey key = PublicKey::from(crypto::as_bytes(public_key));
   const Bytes signed_bytes = possession_statement(execution.chain().chain_id, oid);
   const crypto::VerifyJob job{key, signed_bytes, Signature::from(crypto::as_bytes(possession))};
   if (!crypto::verify_batch({&job, 1})[0]) {
-    return error(Code::E_POP, "the new key has not signed for " + std::string(oid) + " on this chain",
+    return error(Code::E_POP,
+                 fmt::format("the new key's proof of possession is not valid for {} on this chain", oid),
                  possession_field);
   }
-  if (execution.exists(key_key(key))) return error(Code::E_KEY_REUSED, "the key is registered", key_field);
+  if (execution.exists(key_key(key)))
+    return error(Code::E_KEY_REUSED, "the key is already registered", key_field);
   if (is_node_key(execution, public_key))
-    return error(Code::E_KEY_REUSED, "the key is or was a node's", key_field);
+    return error(Code::E_KEY_REUSED, "the key has already been used by a node", key_field);
   return {};
 }
 

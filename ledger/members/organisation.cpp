@@ -1,5 +1,6 @@
 #include "ledger/members/organisation.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/format/organisation_profile.h"
@@ -15,20 +16,24 @@ namespace {
 Result<void> check_parent(Execution& execution, std::string_view oid, const proto::OrgProfile& profile,
                           const std::string& field) {
   if (profile.parent().empty()) return {};
-  if (profile.parent() == oid) return error(Code::E_REF, "its own parent", field);
+  if (profile.parent() == oid) return error(Code::E_REF, "an organisation cannot be its own parent", field);
   if (execution.exists(org_key(profile.parent()))) return {};
-  return error(Code::E_NOT_FOUND, "no organisation " + profile.parent(), field);
+  return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", profile.parent()), field);
 }
 
 Result<void> check_kinds(const proto::OrgRegister& body) {
   if (body.kinds().empty() || std::adjacent_find(body.kinds().begin(), body.kinds().end(),
                                                  std::greater_equal<>()) != body.kinds().end()) {
-    return error(Code::E_FORMAT, "kinds are ascending, each once, at least one", "register.kinds");
+    return error(Code::E_FORMAT,
+                 "list at least one organisation kind, in ascending order and without duplicates",
+                 "register.kinds");
   }
   for (const int kind : body.kinds()) {
     if (is_institution(kind)) {
-      return error(Code::E_ROLE, "this kind comes from genesis or from two thirds of the voters",
-                   "register.kinds");
+      return error(
+          Code::E_ROLE,
+          "an organisation of this kind must be admitted in the genesis or by two thirds of the voters",
+          "register.kinds");
     }
   }
   return {};
@@ -38,7 +43,7 @@ Result<void> check_exchange(Execution& execution) {
   const auto exchange = active_organisation(execution, execution.author_oid(), "author");
   if (!exchange) return exchange.error();
   if (!has_kind(*exchange, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, "an exchange admits organisations", "author");
+    return error(Code::E_ROLE, "only an exchange can admit organisations", "author");
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 
@@ -51,7 +56,7 @@ Result<void> register_org(Execution& execution, const proto::OrgRegister& body) 
   if (auto good = check_parent(execution, body.oid(), body.profile(), "register.profile.parent"); !good)
     return good;
   if (execution.exists(org_key(body.oid())))
-    return error(Code::E_ORG_EXISTS, body.oid() + " is registered", "register.oid");
+    return error(Code::E_ORG_EXISTS, fmt::format("{} is already registered", body.oid()), "register.oid");
   if (auto good =
           check_new_key(execution, body.oid(), body.first_key(), body.possession(), "register.first_key");
       !good)
@@ -99,7 +104,8 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
   if (auto good = check_parent(execution, body.oid(), body.profile(), "update.profile.parent"); !good)
     return good;
   if (!same_scope && has_given_scope(execution.rules().number(), *organisation)) {
-    return error(Code::E_ROLE, "an institution's region and industry come from genesis or from the voters",
+    return error(Code::E_ROLE,
+                 "an institution's region and industry can be set only in the genesis or by the voters",
                  "update.profile.region");
   }
   *organisation->mutable_profile() = body.profile();
@@ -112,9 +118,10 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
 Result<void> set_status(Execution& execution, const std::string& oid, proto::OrgStatus from,
                         proto::OrgStatus to, const std::string& reason, const std::string& field) {
   auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + oid, field);
+  if (!organisation) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
   if (organisation->status() != from)
-    return error(Code::E_STATE, oid + " is not in the state that this changes", field);
+    return error(Code::E_STATE, fmt::format("the current status of {} does not allow this change", oid),
+                 field);
   organisation->set_status(to);
   organisation->set_suspended_by(to == proto::ORG_STATUS_SUSPENDED ? execution.author_oid() : "");
   proto::OrgStatusChanged effect;
@@ -137,10 +144,10 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
                              const std::string& reason, const std::string& field) {
   if (auto good = check_text(reason, kReasonBytesMax, field); !good) return good;
   const auto target = execution.read<proto::OrgState>(org_key(oid));
-  if (!target) return error(Code::E_NOT_FOUND, "no organisation " + oid, field);
+  if (!target) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
   if (auto allowed = check_authority(execution, *target); !allowed) return allowed;
   if (execution.rules().number() > 1 && oid == execution.author_oid())
-    return error(Code::E_SCOPE, "another authority does this to one", "author");
+    return error(Code::E_SCOPE, "an organisation cannot suspend or reinstate itself", "author");
   const bool by_regulator = is_regulator(execution, target->suspended_by());
   const bool regulates = is_regulator(execution, execution.author_oid());
   if (suspend) {
@@ -149,7 +156,9 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
                       proto::ORG_STATUS_SUSPENDED, reason, field);
   }
   if (!regulates && (by_regulator || !is_own_suspension(execution, target->suspended_by())))
-    return error(Code::E_ROLE, "a regulator has suspended " + oid + ", and reinstates it", "author");
+    return error(Code::E_ROLE,
+                 fmt::format("a regulator suspended {}, so only a regulator can reinstate it", oid),
+                 "author");
   return set_status(execution, oid, proto::ORG_STATUS_SUSPENDED, proto::ORG_STATUS_ACTIVE, reason, field);
 }
 
@@ -159,16 +168,19 @@ Result<std::string> exchange_of_leaver(Execution& execution, const std::string& 
   if (!organisation.admitted_by().empty()) return exchange_in_charge(execution, organisation.admitted_by());
   if (execution.rules().number() == 1) {
     return error(Code::E_STATE,
-                 "an organisation of genesis stays: its node can be removed, and a regulator suspends it",
+                 "a founding organisation cannot leave under rules 1; remove its node, or ask a regulator to "
+                 "suspend it",
                  "exit.oid");
   }
   if (std::ranges::any_of(organisation.kinds(), [](int kind) { return is_institution(kind); }))
-    return error(Code::E_STATE, "the members let an institution go: `circula decide release`", "exit.oid");
+    return error(Code::E_STATE,
+                 "an institution can leave only by a decision of the members; use `circula decide release`",
+                 "exit.oid");
   for (const Signer& signer : execution.signers()) {
     if (signer.oid != oid && is_active_kind(execution, signer.oid, {proto::ORG_KIND_EXCHANGE}))
       return signer.oid;
   }
-  return error(Code::E_POLICY, "an exchange signs, too", "signers");
+  return error(Code::E_POLICY, "an exchange must also sign", "signers");
 }
 
 // A member leaves with its officer's and its exchange's signature, when nothing of it is open: the row counts
@@ -181,7 +193,8 @@ Result<void> exit_org(Execution& execution, const proto::OrgExit& body) {
   if (auto signed_by = execution.require(body.oid(), kOfficer, "exit.oid"); !signed_by) return signed_by;
   if (auto signed_by = execution.require(*exchange, kExecutive, "exit.oid"); !signed_by) return signed_by;
   if (const std::uint64_t open = open_items_of(execution, body.oid()); open != 0)
-    return error(Code::E_OPEN_ITEMS, std::to_string(open) + " rights or deals are open", "exit.oid");
+    return error(Code::E_OPEN_ITEMS,
+                 fmt::format("the organisation still has open rights or deals ({})", open), "exit.oid");
   return set_status(execution, body.oid(), proto::ORG_STATUS_ACTIVE, proto::ORG_STATUS_EXITED, "",
                     "exit.oid");
 }
@@ -201,7 +214,7 @@ Result<void> apply_org(Execution& execution, const proto::Org& body) {
     case proto::Org::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kOrganisationRecords[] = {record_type<proto::Org, apply_org>(1, 1, "ORG")};

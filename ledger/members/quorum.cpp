@@ -1,5 +1,6 @@
 #include "ledger/members/quorum.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/format/membership.h"
@@ -34,8 +35,8 @@ Result<void> check_voters_agree(Execution& execution, const proto::Configuration
                is_active_kind(execution, member.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK});
       }));
   if (count >= needed) return {};
-  return error(Code::E_QUORUM, std::to_string(count) + " of " + std::to_string(voter_count(now)) +
-                                   " voters agree, " + std::to_string(needed) + " are needed");
+  return error(Code::E_QUORUM, fmt::format("approved by {} of {} voters, but the quorum is {}", count,
+                                           voter_count(now), needed));
 }
 
 Result<void> check_no_objection(Execution& execution, const AgreedOids& agreed,
@@ -45,8 +46,8 @@ Result<void> check_no_objection(Execution& execution, const AgreedOids& agreed,
     if (std::ranges::binary_search(agreed, regulator) ||
         !is_active_kind(execution, regulator, {proto::ORG_KIND_REGULATOR}))
       continue;
-    return error(Code::E_TOO_SOON, "regulator " + regulator + " may object until " +
-                                       std::to_string(window_ends_ms) + " ms of ledger time");
+    return error(Code::E_TOO_SOON, fmt::format("regulator {} can veto the proposal until {}", regulator,
+                                               format_time_ms(window_ends_ms)));
   }
   return {};
 }

@@ -1,6 +1,8 @@
 // Whose word counts when the members decide something, and when it is enough (govern.h, decisions/resolution.h).
 #pragma once
 
+#include <fmt/core.h>
+
 #include <google/protobuf/repeated_field.h>
 #include <google/protobuf/repeated_ptr_field.h>
 
@@ -44,11 +46,12 @@ template <class State>
 [[nodiscard]] Result<void> check_open(const Execution& execution, const State& decision,
                                       const std::string& field) {
   if (decision.status() == proto::DECISION_STATUS_VETOED)
-    return error(Code::E_VETOED, decision.vetoed_by() + " has vetoed it: " + decision.reason(), field);
+    return error(Code::E_VETOED,
+                 fmt::format("{} vetoed the decision: {}", decision.vetoed_by(), decision.reason()), field);
   if (decision.status() != proto::DECISION_STATUS_OPEN)
-    return error(Code::E_STATE, "the decision is enacted", field);
+    return error(Code::E_STATE, "the decision has already been enacted", field);
   if (execution.time_ms() >= decision.proposed_at_ms() + execution.parameters().record_lifetime_max_ms())
-    return error(Code::E_STATE, "the decision was proposed too long ago; propose it again", field);
+    return error(Code::E_STATE, "the proposal has expired; propose it again", field);
   return {};
 }
 
@@ -70,7 +73,7 @@ bool add_agreement(Execution& execution, State& decision, const HasASay& has_a_s
 template <class State>
 [[nodiscard]] Result<void> put_veto(Execution& execution, State& decision, const std::string& reason) {
   if (!std::ranges::binary_search(execution.chain().chain.regulators(), execution.author_oid()))
-    return error(Code::E_ROLE, "a regulator whose scope is the whole chain has a veto", "author");
+    return error(Code::E_ROLE, "only a regulator of the whole chain can veto a decision", "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
     return signed_by;
   decision.set_status(proto::DECISION_STATUS_VETOED);

@@ -1,5 +1,6 @@
 #include "ledger/members/record_key.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/members/identity.h"
@@ -26,7 +27,7 @@ Result<void> make_room(proto::OrgState& organisation, std::int64_t time_s, const
   });
   officers.erase(ended, officers.end());
   if (officers.size() < kOfficersMax) return {};
-  return error(Code::E_LIMIT, "at most 32 officer keys", field);
+  return error(Code::E_LIMIT, "the organisation has reached the limit of 32 officer keys", field);
 }
 
 // Takes the officer key out, or ends it, and checks that one remains that has begun and has no end.
@@ -43,7 +44,8 @@ Result<void> keep_an_officer(proto::OrgState& organisation, const std::string& p
     return officer.not_after_s() == 0 && officer.not_before_s() <= time_s;
   });
   if (remains) return {};
-  return error(Code::E_LAST_KEY, "no officer key without an end would be left", field);
+  return error(Code::E_LAST_KEY, "the organisation must keep at least one active officer key with no expiry",
+               field);
 }
 
 void write_officers(Execution& execution, std::string_view oid, const proto::OrgState& organisation) {
@@ -66,10 +68,11 @@ Result<void> add(Execution& execution, const proto::KeyAdd& body) {
   auto organisation = officers_organisation(execution);
   if (!organisation) return organisation.error();
   if (body.usage() == proto::KEY_USAGE_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a key has a usage", "add.usage");
+    return error(Code::E_FORMAT, "the key requires a usage", "add.usage");
   if (body.not_before_s() < 0 || body.not_after_s() < 0 ||
       (body.not_after_s() != 0 && body.not_after_s() <= std::max(body.not_before_s(), execution.time_s()))) {
-    return error(Code::E_TIME, "the key's period is empty or over", "add.not_after_s");
+    return error(Code::E_TIME, "the key's validity period must end after it starts, and in the future",
+                 "add.not_after_s");
   }
   if (auto good = check_new_key(execution, oid, body.public_key(), body.possession(), "add.public_key");
       !good)
@@ -88,10 +91,11 @@ Result<proto::KeyState> find_replaced(Execution& execution, const proto::KeyRota
                                       const std::string& oid) {
   const std::string field = "rotate.replaces";
   if (body.replaces().size() != PublicKey::kSize)
-    return error(Code::E_FORMAT, "a public key has 32 bytes", field);
+    return error(Code::E_FORMAT, "the public key must be 32 bytes", field);
   auto old = execution.read<proto::KeyState>(key_subject(body.replaces()));
-  if (!old || old->oid() != oid) return error(Code::E_NOT_FOUND, "no key of " + oid, field);
-  if (old->revoked_at_s() != 0) return error(Code::E_KEY_REVOKED, "the key was revoked", field);
+  if (!old || old->oid() != oid)
+    return error(Code::E_NOT_FOUND, fmt::format("the key is not registered to {}", oid), field);
+  if (old->revoked_at_s() != 0) return error(Code::E_KEY_REVOKED, "the key has already been revoked", field);
   if (old->not_after_s() != 0 && old->not_after_s() <= execution.time_s())
     return error(Code::E_KEY_EXPIRED, "the key has expired", field);
   return *old;
@@ -104,9 +108,10 @@ Result<void> rotate(Execution& execution, const proto::KeyRotate& body) {
   auto old = find_replaced(execution, body, oid);
   if (!old) return old.error();
   if (body.overlap_until_s() <= execution.time_s())
-    return error(Code::E_TIME, "the overlap ends later than now", "rotate.overlap_until_s");
+    return error(Code::E_TIME, "the overlap must end in the future", "rotate.overlap_until_s");
   if (old->not_after_s() != 0 && body.overlap_until_s() > old->not_after_s()) {
-    return error(Code::E_TIME, "an overlap does not lengthen the old key's period", "rotate.overlap_until_s");
+    return error(Code::E_TIME, "the overlap must not extend beyond the old key's expiry",
+                 "rotate.overlap_until_s");
   }
   if (auto good = check_new_key(execution, oid, body.public_key(), body.possession(), "rotate.public_key");
       !good)
@@ -148,16 +153,19 @@ bool may_take_the_last(Execution& execution, const std::string& oid, const proto
 Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
   if (auto good = check_text(body.reason(), kReasonBytesMax, "revoke.reason"); !good) return good;
   if (body.compromised_since_s() < 0 || body.compromised_since_s() > execution.time_s()) {
-    return error(Code::E_TIME, "compromised in the future", "revoke.compromised_since_s");
+    return error(Code::E_TIME, "the time of compromise must be between 1970 and now",
+                 "revoke.compromised_since_s");
   }
   if (body.public_key().size() != PublicKey::kSize)
-    return error(Code::E_FORMAT, "a public key has 32 bytes", "revoke.public_key");
+    return error(Code::E_FORMAT, "the public key must be 32 bytes", "revoke.public_key");
   auto key = execution.read<proto::KeyState>(key_subject(body.public_key()));
-  if (!key) return error(Code::E_NOT_FOUND, "no such key", "revoke.public_key");
+  if (!key) return error(Code::E_NOT_FOUND, "the key is not registered", "revoke.public_key");
   auto organisation = execution.read<proto::OrgState>(org_key(key->oid()));
-  if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + key->oid(), "revoke.public_key");
+  if (!organisation)
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", key->oid()), "revoke.public_key");
   if (auto allowed = check_may_revoke(execution, key->oid(), *organisation); !allowed) return allowed;
-  if (key->revoked_at_s() != 0) return error(Code::E_KEY_REVOKED, "the key was revoked", "revoke.public_key");
+  if (key->revoked_at_s() != 0)
+    return error(Code::E_KEY_REVOKED, "the key has already been revoked", "revoke.public_key");
   if (key->usage() == proto::KEY_USAGE_OFFICER) {
     if (auto kept =
             keep_an_officer(*organisation, body.public_key(), 0, execution.time_s(), "revoke.public_key");
@@ -182,21 +190,23 @@ Result<proto::OrgState> check_recovery(Execution& execution, const proto::KeyRec
   const auto exchange = active_organisation(execution, author, "author");
   if (!exchange) return exchange.error();
   if (!has_kind(*exchange, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, "an exchange vouches for an organisation", "author");
+    return error(Code::E_ROLE, "only an exchange can recover an organisation's officer key", "author");
   if (auto signed_by = execution.require(author, kOfficer, "author"); !signed_by) return signed_by.error();
   const auto officers = std::ranges::count_if(execution.signers(), [&](const Signer& signer) {
     return signer.oid == author && signer.usage == proto::KEY_USAGE_OFFICER;
   });
   if (officers < kKeyRecoveryOfficers)
-    return error(Code::E_POLICY, "two officers of the exchange sign", "signers");
+    return error(Code::E_POLICY, "two officers of the exchange must sign", "signers");
   auto organisation = execution.read<proto::OrgState>(org_key(body.oid()));
-  if (!organisation) return error(Code::E_NOT_FOUND, "no organisation " + body.oid(), "recover.oid");
-  if (body.oid() == author) return error(Code::E_REF, "another one vouches for an exchange", "recover.oid");
+  if (!organisation)
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.oid()), "recover.oid");
+  if (body.oid() == author)
+    return error(Code::E_REF, "an exchange cannot recover its own key; ask another exchange", "recover.oid");
   const std::string exchange_of_it = exchange_in_charge(execution, organisation->admitted_by());
   if (!exchange_of_it.empty() && exchange_of_it != author)
-    return error(Code::E_SCOPE, "another exchange's member", "recover.oid");
+    return error(Code::E_SCOPE, "the organisation is not a member of this exchange", "recover.oid");
   if (organisation->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, body.oid() + " has left", "recover.oid");
+    return error(Code::E_STATE, fmt::format("{} is no longer a member", body.oid()), "recover.oid");
   return *organisation;
 }
 
@@ -231,7 +241,7 @@ Result<void> apply_key(Execution& execution, const proto::Key& body) {
     case proto::Key::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 // Whoever suspends an organisation may also recover its officer key: its officers can object all the same.

@@ -1,5 +1,7 @@
 #include "ledger/money/account.h"
 
+#include <fmt/core.h>
+
 #include "crypto/hash.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
@@ -55,31 +57,29 @@ Result<void> require_account(Execution& execution, std::string_view oid, std::st
                              std::string_view field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(oid));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, "no organisation " + std::string(oid), std::string(field));
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), std::string(field));
   if (organisation->admitted_by().empty() || organisation->admitted_by() == exchange) return {};
   // Exchanges of which one has taken over the other are one: at the bank of the one that left its members
   // still pay what they owe.
   const std::string home = exchange_in_charge(execution, organisation->admitted_by());
   if (home == exchange_in_charge(execution, std::string(exchange))) return {};
   return error(Code::E_CROSS_EXCHANGE,
-               std::string(oid) + " has its accounts at " + home + ", not at " + std::string(exchange),
-               std::string(field));
+               fmt::format("{} has its accounts at {}, not at {}", oid, home, exchange), std::string(field));
 }
 
 Result<proto::BankState> settlement_bank(Execution& execution, std::string_view exchange,
                                          std::string_view currency, std::string_view field) {
   const auto organisation = execution.read<proto::OrgState>(org_key(exchange));
   if (!organisation)
-    return error(Code::E_NOT_FOUND, "no organisation " + std::string(exchange), std::string(field));
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", exchange), std::string(field));
   if (!has_kind(*organisation, proto::ORG_KIND_EXCHANGE))
-    return error(Code::E_ROLE, std::string(exchange) + " is no exchange", std::string(field));
+    return error(Code::E_ROLE, fmt::format("{} is not an exchange", exchange), std::string(field));
   const Venue venue{std::string(exchange), std::string(currency)};
   if (auto bank = execution.read<proto::BankState>(bank_key(venue))) {
     bank->set_bank(bank_at(bank_appointments(execution), venue, bank->bank(), execution.time_s()));
     return *bank;
   }
-  return error(Code::E_BANK,
-               std::string(exchange) + " has no settlement bank for \"" + std::string(currency) + "\"",
+  return error(Code::E_BANK, fmt::format("{} has no settlement bank for \"{}\"", exchange, currency),
                std::string(field));
 }
 
@@ -96,13 +96,15 @@ Result<void> require_settlement_bank(Execution& execution, const Venue& venue, s
       since_s == 0 ? present->bank() : bank_at(bank_appointments(execution), venue, present->bank(), since_s);
   if (bank != present->bank() && has_left(execution, bank)) bank = present->bank();
   if (bank != execution.author_oid())
-    return error(Code::E_BANK, bank + " is the settlement bank of " + venue.exchange, "author");
+    return error(Code::E_BANK,
+                 fmt::format("the record must come from {}, the settlement bank of {}", bank, venue.exchange),
+                 "author");
   return require_finance(execution, bank, amount_minor, "author");
 }
 
 Result<void> check_amount(std::int64_t amount_minor, const std::string& field) {
   if (amount_minor >= 1 && amount_minor <= kAmountMax) return {};
-  return error(Code::E_AMOUNT, "an amount is 1 to " + std::to_string(kAmountMax), field);
+  return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), field);
 }
 
 Result<void> check_bank_reference(Execution& execution, const proto::DataDigest& reference,
@@ -110,7 +112,8 @@ Result<void> check_bank_reference(Execution& execution, const proto::DataDigest&
   if (auto good = check_data_digest(reference, field); !good) return good;
   const auto taken = execution.read<proto::UniqueState>(bank_reference_key(execution, reference, venue));
   if (!taken) return {};
-  return error(Code::E_BANK_REF, "the reference stands at " + shown_key(taken->subject()), field);
+  return error(Code::E_BANK_REF,
+               fmt::format("the bank reference is already used by {}", shown_key(taken->subject())), field);
 }
 
 void take_bank_reference(Execution& execution, const proto::DataDigest& reference, const Venue& venue,

@@ -1,5 +1,6 @@
 #include "ledger/money/deposit.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/members/identity.h"
@@ -13,7 +14,10 @@ Result<void> check_correction(const proto::DepositCorrection& body) {
   if (auto good = check_text(body.reason(), kReasonBytesMax, "correct.reason"); !good) return good;
   if (!body.oid().empty()) return check_amount(body.amount_minor(), "correct.amount_minor");
   if (body.amount_minor() == 0 && !body.guarantee_fund()) return {};
-  return error(Code::E_FORMAT, "money that never came is nobody's, and has no amount", "correct.oid");
+  return error(
+      Code::E_FORMAT,
+      "specify the deposit's owner, or omit the amount and the guarantee fund to reverse the deposit",
+      "correct.oid");
 }
 
 // The bank in charge has the money now, whoever made the mistake: what is spent it pays itself, and is owed
@@ -23,7 +27,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   auto deposit = execution.find_object<proto::DepositState>(body.deposit(), "correct.deposit");
   if (!deposit && deposit.error().code == Code::E_NOT_FOUND) {
     return error(Code::E_NOT_FOUND,
-                 deposit.error().detail + ": what came in before rules 2 cannot be corrected",
+                 fmt::format("{}; deposits made before rules 2 cannot be corrected", deposit.error().detail),
                  "correct.deposit");
   }
   if (!deposit) return deposit.error();
@@ -35,7 +39,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
     return bank;
   const bool same_owner = deposit->oid() == body.oid() && deposit->guarantee_fund() == body.guarantee_fund();
   if (same_owner && before_minor == after_minor)
-    return error(Code::E_DUPLICATE, "the deposit says this already", "correct");
+    return error(Code::E_DUPLICATE, "the deposit already has this owner and amount", "correct");
   // Of one owner only the difference moves: it may have spent the rest, which is its own.
   const std::int64_t kept_minor = same_owner ? std::min(before_minor, after_minor) : 0;
   if (after_minor > kept_minor) {
@@ -69,7 +73,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
 
 Result<void> apply_deposit_change(Execution& execution, const proto::DepositChange& body) {
   if (body.has_correct()) return correct(execution, body.correct());
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kDepositRecords[] = {
@@ -92,9 +96,10 @@ Result<void> check_depositor(Execution& execution, const std::string& oid, const
   if (auto has = require_account(execution, oid, exchange, field); !has) return has;
   const auto owner = execution.read<proto::OrgState>(org_key(oid));
   if (owner && owner->status() == proto::ORG_STATUS_EXITED)
-    return error(Code::E_STATE, oid + " has left: the bank sends the money back", field);
+    return error(Code::E_STATE, fmt::format("{} is no longer a member; the bank must return the money", oid),
+                 field);
   if (guarantee_fund && oid != exchange)
-    return error(Code::E_ROLE, "the exchange feeds its guarantee fund", field);
+    return error(Code::E_ROLE, "only the exchange can pay into its guarantee fund", field);
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "ledger/money/frozen.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -50,8 +51,8 @@ std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string
 Error frozen_error(const std::string& what, const std::string& reg_order, const std::string& regulator,
                    const std::string& field) {
   return error(Code::E_FROZEN,
-               what + " is frozen by order " + object_text(ObjectKind::kRegOrder, short_id(reg_order)) +
-                   " of " + regulator,
+               fmt::format("{} is frozen by regulatory order {} of {}", what,
+                           object_text(ObjectKind::kRegOrder, short_id(reg_order)), regulator),
                field);
 }
 
@@ -60,7 +61,7 @@ Result<void> freeze_accounts(Execution& execution, const std::string& oid,
   constexpr int kOrdersMax = 64;
   proto::FrozenState state = frozen_state(execution, oid);
   if (state.accounts_size() >= kOrdersMax)
-    return error(Code::E_LIMIT, "64 orders freeze its money already", "freeze");
+    return error(Code::E_LIMIT, "the organisation's accounts have reached the limit of 64 freezes", "freeze");
   *state.add_accounts() = accounts;
   write(execution, oid, state);
   return {};

@@ -1,5 +1,7 @@
 #include "ledger/money/funds.h"
 
+#include <fmt/core.h>
+
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
@@ -30,7 +32,7 @@ Result<void> receive(Execution& execution, const proto::FundsIn& body) {
   if (auto may = check_depositor(execution, body.oid(), body.exchange(), body.guarantee_fund(), "oid"); !may)
     return may;
   if (body.value_date_s() > execution.time_s())
-    return error(Code::E_TIME, "the value date lies after ledger time", "value_date_s");
+    return error(Code::E_TIME, "the value date must not be later than ledger time", "value_date_s");
 
   proto::DepositState deposit;
   deposit.set_oid(body.oid());
@@ -59,25 +61,23 @@ Result<void> check_payout_reference(Execution& execution, const SubjectKey& refe
   const auto taken = execution.read<proto::UniqueState>(reference);
   if (!taken) return {};
   const auto first = execution.read<proto::PayoutState>(taken->subject()).value_or(proto::PayoutState());
-  return error(Code::E_DUPLICATE,
-               shown_key(taken->subject()) +
-                   " has this reference: " + amount_text(first.amount_minor(), first.currency()) +
-                   ", ordered " + format_time(first.ordered_at_s()) +
-                   (first.status() == proto::PAYOUT_STATUS_RETURNED
-                        ? "; its money came back, so order again by another reference"
-                        : ""),
-               "order.reference");
+  std::string detail =
+      fmt::format("{} already has this reference ({}, ordered at {})", shown_key(taken->subject()),
+                  amount_text(first.amount_minor(), first.currency()), format_time(first.ordered_at_s()));
+  if (first.status() == proto::PAYOUT_STATUS_RETURNED)
+    detail = fmt::format("{}; that payout was returned, so retry with a new reference", detail);
+  return error(Code::E_DUPLICATE, detail, "order.reference");
 }
 
 // The bank says how a payout ended.
 Result<void> end(Execution& execution, const std::string& payout, const proto::DataDigest& reference,
                  proto::PayoutStatus status, const std::string& op) {
   if (payout.size() != ShortId::kSize)
-    return error(Code::E_FORMAT, "a payout id has 16 bytes", op + ".payout");
+    return error(Code::E_FORMAT, "the payout id must be 16 bytes", op + ".payout");
   const ShortId id = ShortId::from(crypto::as_bytes(payout));
   const SubjectKey key = payout_key(id);
   auto state = execution.read<proto::PayoutState>(key);
-  if (!state) return error(Code::E_NOT_FOUND, "no " + key, op + ".payout");
+  if (!state) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key), op + ".payout");
   const Venue venue{state->exchange(), state->currency()};
   if (auto bank = require_settlement_bank(execution, venue, state->amount_minor(), op + ".payout",
                                           state->ordered_at_s());
@@ -86,7 +86,7 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
   if (auto good = check_bank_reference(execution, reference, venue, op + ".bank_reference"); !good)
     return good;
   if (state->status() != proto::PAYOUT_STATUS_ORDERED)
-    return error(Code::E_STATE, "the payout has been paid or returned", op + ".payout");
+    return error(Code::E_STATE, "the payout has already been paid or returned", op + ".payout");
 
   const bool paid = status == proto::PAYOUT_STATUS_PAID;
   Postings postings(execution, venue,
@@ -122,7 +122,7 @@ Result<void> apply_payout(Execution& execution, const proto::Payout& body) {
     case proto::Payout::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kFundsRecords[] = {
@@ -159,7 +159,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   Postings postings(execution, venue, proto::MONEY_CAUSE_PAYOUT, execution.new_id());
   if (const std::int64_t owed = postings.balance(AccountKind::kOwed, body.payee()); owed > 0) {
     return error(Code::E_CLAWBACK,
-                 body.payee() + " owes " + amount_text(owed, venue.currency) + " at this exchange",
+                 fmt::format("{} owes {} at this exchange", body.payee(), amount_text(owed, venue.currency)),
                  "order.payee");
   }
   const SubjectKey key = payout_key(execution.new_id());

@@ -1,5 +1,6 @@
 #include "ledger/money/payout_accounts.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/format/data_digest.h"
@@ -30,7 +31,7 @@ bool is_last_four(std::string_view text) {
 }
 
 std::string described(const proto::PayoutAccount& account) {
-  return "the account " + account.bank_name() + " " + account.last_four();
+  return account.bank_name() + " " + account.last_four();
 }
 
 // The payee's accounts, and which of them changes.
@@ -59,7 +60,8 @@ Change begin_change(Execution& execution, const std::string& payee, const Venue&
 
 Result<void> check_found(const Change& change, const std::string& payee, const std::string& field) {
   if (change.row < change.accounts.accounts_size()) return {};
-  return error(Code::E_NOT_FOUND, payee + " has registered no such account at this exchange", field);
+  return error(Code::E_NOT_FOUND,
+               fmt::format("{} has not registered this payout account at this exchange", payee), field);
 }
 
 }  // namespace
@@ -81,22 +83,28 @@ Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder
   if (account == nullptr) return {};
   const std::string field = "order.account";
   if (account->status() == proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN)
-    return error(Code::E_STATE, described(*account) + " has been withdrawn", field);
+    return error(Code::E_STATE, fmt::format("payout account {} has been withdrawn", described(*account)),
+                 field);
   if (account->status() != proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED)
-    return error(Code::E_STATE, "the settlement bank has not confirmed " + described(*account), field);
+    return error(Code::E_STATE,
+                 fmt::format("the settlement bank has not confirmed payout account {}", described(*account)),
+                 field);
   if (execution.time_s() >= account->counts_from_s()) return {};
   return error(Code::E_TOO_SOON,
-               described(*account) + " counts from " + format_time(account->counts_from_s()), field);
+               fmt::format("payout account {} cannot be used before {}", described(*account),
+                           format_time(account->counts_from_s())),
+               field);
 }
 
 Result<void> register_payout_account(Execution& execution, const proto::PayoutAccountRegistration& body) {
   if (auto good = check_data_digest(body.account(), "register.account"); !good) return good;
   if (!body.account().salted())
-    return error(Code::E_FORMAT, "the digest of an account is salted: its number could be guessed",
+    return error(Code::E_FORMAT, "the account's digest must be salted, so that its number cannot be guessed",
                  "register.account.salted");
   if (auto good = check_name(body.bank_name(), kBankNameBytesMax, "register.bank_name"); !good) return good;
   if (!is_last_four(body.last_four()))
-    return error(Code::E_FORMAT, "four digits or capital letters", "register.last_four");
+    return error(Code::E_FORMAT, "expected the last 4 digits or capital letters of the account number",
+                 "register.last_four");
   if (auto has = require_account(execution, body.payee(), body.exchange(), "register.payee"); !has)
     return has;
   if (auto signed_by = execution.require(body.payee(), kOfficer, "register.payee"); !signed_by)
@@ -108,10 +116,14 @@ Result<void> register_payout_account(Execution& execution, const proto::PayoutAc
     const bool has_name = other.bank_name() == body.bank_name() && other.last_four() == body.last_four();
     if (other.status() != proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN &&
         (has_name || other.account().digest() == body.account().digest()))
-      return error(Code::E_DUPLICATE, described(other) + " is registered: withdraw it first", "register");
+      return error(
+          Code::E_DUPLICATE,
+          fmt::format("payout account {} is already registered; withdraw it first", described(other)),
+          "register");
   }
   if (change.row == kPayoutAccountsMax)
-    return error(Code::E_LIMIT, body.payee() + " has registered " + std::to_string(change.row) + " accounts",
+    return error(Code::E_LIMIT,
+                 fmt::format("{} has reached the limit of {} payout accounts", body.payee(), change.row),
                  "register");
   if (change.row == change.accounts.accounts_size()) change.accounts.add_accounts();
   proto::PayoutAccount& account = change.account();
@@ -130,7 +142,9 @@ Result<void> confirm_payout_account(Execution& execution, const proto::PayoutAcc
   Change change = begin_change(execution, body.payee(), venue_of(body), body.account());
   if (auto found = check_found(change, body.payee(), "confirm.account"); !found) return found;
   if (change.account().status() != proto::PAYOUT_ACCOUNT_STATUS_REGISTERED)
-    return error(Code::E_STATE, described(change.account()) + " does not wait for this", "confirm.account");
+    return error(Code::E_STATE,
+                 fmt::format("payout account {} is not awaiting confirmation", described(change.account())),
+                 "confirm.account");
   const auto wait_s = static_cast<std::int64_t>(execution.parameters().policy_cooling_ms() / 1000);
   change.account().set_status(proto::PAYOUT_ACCOUNT_STATUS_CONFIRMED);
   change.account().set_counts_from_s(execution.time_s() + wait_s);
@@ -147,7 +161,9 @@ Result<void> withdraw_payout_account(Execution& execution, const proto::PayoutAc
   Change change = begin_change(execution, body.payee(), venue_of(body), body.account());
   if (auto found = check_found(change, body.payee(), "withdraw.account"); !found) return found;
   if (change.account().status() == proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN)
-    return error(Code::E_STATE, described(change.account()) + " has been withdrawn", "withdraw.account");
+    return error(Code::E_STATE,
+                 fmt::format("payout account {} has been withdrawn", described(change.account())),
+                 "withdraw.account");
   change.account().set_status(proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN);
   change.write(execution);
   return {};

@@ -39,7 +39,7 @@ Result<void> apply_payout_request(Execution& execution, const proto::PayoutReque
     case proto::PayoutRequest::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kPayoutRequestRecords[] = {

@@ -1,5 +1,6 @@
 #include "ledger/money/posting.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <deque>
 
@@ -64,17 +65,17 @@ void Postings::fund_receives(std::int64_t amount_minor, const SubjectKey& counte
 Result<void> Postings::take(std::string_view oid, std::int64_t amount_minor, const SubjectKey& counter,
                             const std::string& field) {
   if (const auto frozen = frozen_by(execution_, oid, venue_))
-    return frozen_error("the money of " + std::string(oid), frozen->reg_order(), frozen->regulator(), field);
+    return frozen_error(fmt::format("the account of {}", oid), frozen->reg_order(), frozen->regulator(),
+                        field);
   // Claims that more than one credit fills wait beside money: it is theirs.
   if (const std::int64_t owed = balance(AccountKind::kOwed, oid); owed > 0)
     return error(Code::E_CLAWBACK,
-                 std::string(oid) + " owes " + amount_text(owed, venue_.currency) + " at this exchange",
-                 field);
+                 fmt::format("{} owes {} at this exchange", oid, amount_text(owed, venue_.currency)), field);
   const std::int64_t there = balance(AccountKind::kAvailable, oid);
   if (there < amount_minor) {
     return error(Code::E_FUNDS,
-                 amount_text(there, venue_.currency) + " is available to " + std::string(oid) + ", not " +
-                     amount_text(amount_minor, venue_.currency),
+                 fmt::format("{} has {} available, but {} is required", oid,
+                             amount_text(there, venue_.currency), amount_text(amount_minor, venue_.currency)),
                  field);
   }
   post(AccountKind::kAvailable, oid, -amount_minor, counter);
@@ -162,7 +163,8 @@ Result<void> Postings::add_claim(const std::string& debtor, const std::string& c
   if (amount_minor == 0) return {};
   Account& owed = account(AccountKind::kOwed, debtor);
   if (owed.state.claims_size() >= kClaimsMax) {
-    return error(Code::E_LIMIT, debtor + " owes for " + std::to_string(kClaimsMax) + " refunds already",
+    return error(Code::E_LIMIT,
+                 fmt::format("{} has reached the limit of {} unpaid refunds", debtor, kClaimsMax),
                  "amount_minor");
   }
   proto::Claim& claim = *owed.state.add_claims();
@@ -212,7 +214,7 @@ Result<std::map<std::string, std::int64_t>> Postings::give_back(
 }
 
 Result<void> Postings::write(std::map<std::string, int>& open_items) {
-  if (overflowed_) return error(Code::E_AMOUNT, "a balance would leave its bounds", "amount_minor");
+  if (overflowed_) return error(Code::E_AMOUNT, "an account balance would overflow", "amount_minor");
   for (auto& [subject, account] : accounts_) {
     if (account.effect.lines().empty()) continue;
     account.state.set_lines(account.state.lines() + static_cast<std::uint64_t>(account.effect.lines_size()));

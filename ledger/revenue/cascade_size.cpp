@@ -1,5 +1,6 @@
 #include "ledger/revenue/cascade_size.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 namespace circula::ledger {
@@ -80,15 +81,16 @@ class WorstCase {
 
   Result<void> add_node(const std::string& product, const std::string& path) {
     if (std::find(ancestors_.begin(), ancestors_.end(), product) != ancestors_.end()) {
-      return error(Code::E_CYCLE, "product " + product + " is on its own path", path);
+      return error(Code::E_CYCLE, fmt::format("product {} would pay royalties to itself", product), path);
     }
     if (ancestors_.size() > kCascadeDepthMax) {
-      return error(Code::E_DEPTH, "at most " + std::to_string(kCascadeDepthMax) + " levels below the sale",
-                   path);
+      return error(Code::E_DEPTH,
+                   fmt::format("the royalties are nested more than {} levels deep", kCascadeDepthMax), path);
     }
     if (size_.nodes >= kCascadeNodesMax) {
       return error(Code::E_LIMIT,
-                   "a sale could make more than " + std::to_string(kCascadeNodesMax) + " nodes", path);
+                   fmt::format("a sale could produce more than {} distribution nodes", kCascadeNodesMax),
+                   path);
     }
     ++size_.nodes;
     size_.subjects += kSubjectsPerNode;
@@ -99,8 +101,8 @@ class WorstCase {
   Result<void> check_bounds(const std::string& path) const {
     if (size_.lines <= kCascadeLinesMax && size_.subjects <= kCascadeSubjectsMax) return {};
     return error(Code::E_LIMIT,
-                 "a sale could make more than " + std::to_string(kCascadeLinesMax) +
-                     " lines or touch more than " + std::to_string(kCascadeSubjectsMax) + " subjects",
+                 fmt::format("a sale could produce more than {} lines or access more than {} subjects",
+                             kCascadeLinesMax, kCascadeSubjectsMax),
                  path);
   }
 

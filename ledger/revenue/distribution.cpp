@@ -1,5 +1,6 @@
 #include "ledger/revenue/distribution.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <cassert>
@@ -72,7 +73,7 @@ class NodeSteps {
     const std::int64_t before = book_.counter(key);
     std::int64_t after = 0;
     if (__builtin_add_overflow(before, volume, &after)) {
-      failure_ = error(Code::E_AMOUNT, "the tier counter " + step.id + " is full", node_.path);
+      failure_ = error(Code::E_AMOUNT, fmt::format("tier counter {} would overflow", step.id), node_.path);
       return;
     }
     book_.set_counter(key, after);
@@ -196,19 +197,20 @@ class Cascade {
 
   Result<void> walk(const std::string& product, std::int64_t gross_minor, const std::string& path) {
     if (std::find(ancestors_.begin(), ancestors_.end(), product) != ancestors_.end()) {
-      return error(Code::E_CYCLE, "product " + product + " is on its own path", path);
+      return error(Code::E_CYCLE, fmt::format("product {} would pay royalties to itself", product), path);
     }
     if (ancestors_.size() > limits_.depth_max) {
-      return error(Code::E_DEPTH, "at most " + std::to_string(limits_.depth_max) + " levels below the sale",
-                   path);
+      return error(Code::E_DEPTH,
+                   fmt::format("the royalties are nested more than {} levels deep", limits_.depth_max), path);
     }
     if (nodes_.size() >= limits_.nodes_max) {
-      return error(Code::E_NODES, "at most " + std::to_string(limits_.nodes_max) + " nodes", path);
+      return error(Code::E_NODES, fmt::format("the distribution has more than {} nodes", limits_.nodes_max),
+                   path);
     }
     const RevenueAgreement* agreement = agreements_.in_force(product, time_s_);
     if (agreement == nullptr) {
       return error(Code::E_NO_AGREEMENT,
-                   "no agreement for product " + product + " at " + std::to_string(time_s_), path);
+                   fmt::format("no revenue agreement is in force for {} at time {}", product, time_s_), path);
     }
 
     const std::size_t index = nodes_.size();
@@ -222,7 +224,8 @@ class Cascade {
     if (!run) return run;
     lines_ += nodes_[index].lines.size();
     if (lines_ > limits_.lines_max) {
-      return error(Code::E_LIMIT, "at most " + std::to_string(limits_.lines_max) + " lines", path);
+      return error(Code::E_LIMIT, fmt::format("the distribution has more than {} lines", limits_.lines_max),
+                   path);
     }
     ancestors_.push_back(product);
     auto below = walk_children(index);
@@ -287,10 +290,10 @@ std::string_view to_string(IncomeKind kind) {
 Result<Distribution> distribute(const Sale& sale, const AgreementSource& agreements, const RevenueBook& book,
                                 const DistributionLimits& limits) {
   if (sale.gross_minor < 1 || sale.gross_minor > kAmountMax) {
-    return error(Code::E_AMOUNT, "an amount is 1 to " + std::to_string(kAmountMax), "amount");
+    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), "amount");
   }
   if (sale.time_s < kTimeMin || sale.time_s > kTimeMax) {
-    return error(Code::E_TIME, "the year is 1 to 9999", "time");
+    return error(Code::E_TIME, "the year must be 1 to 9999", "time");
   }
   Cascade cascade(sale.time_s, agreements, book, limits);
   if (auto walked = cascade.walk(std::string(sale.product), sale.gross_minor, "0"); !walked) {

@@ -1,5 +1,6 @@
 #include "ledger/revenue/refund.h"
 
+#include <fmt/core.h>
 #include <cassert>
 
 #include "ledger/values/apportion.h"
@@ -16,7 +17,7 @@ class Reversal {
     const IncomeNode& node = nodes_[index];
     const RevenueAgreement* agreement = agreements_.version(node.agreement, node.version);
     if (agreement == nullptr) {
-      return error(Code::E_NO_AGREEMENT, node.agreement + " has no version " + std::to_string(node.version),
+      return error(Code::E_NO_AGREEMENT, fmt::format("{} has no version {}", node.agreement, node.version),
                    node.path);
     }
     const std::vector<RevenueStep>& steps = agreement->list(node.is_royalty());
@@ -67,11 +68,12 @@ std::int64_t left_of(const IncomeNode& node) {
 Result<Refund> refund(std::span<const IncomeNode> nodes, std::int64_t amount_minor,
                       const AgreementSource& agreements, const RevenueBook& book) {
   if (amount_minor < 1 || amount_minor > kAmountMax) {
-    return error(Code::E_AMOUNT, "an amount is 1 to " + std::to_string(kAmountMax), "amount");
+    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax), "amount");
   }
   const std::int64_t left = nodes.empty() ? 0 : left_of(nodes.front());
   if (amount_minor > left) {
-    return error(Code::E_REFUND_EXCEEDS, "only " + std::to_string(left) + " is left of the event", "amount");
+    return error(Code::E_REFUND_EXCEEDS, fmt::format("only {} of the sale remains refundable", left),
+                 "amount");
   }
   Reversal reversal(nodes, agreements, book);
   if (auto walked = reversal.walk(0, amount_minor); !walked) return walked.error();

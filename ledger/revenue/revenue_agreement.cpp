@@ -1,5 +1,6 @@
 #include "ledger/revenue/revenue_agreement.h"
 
+#include <fmt/core.h>
 #include <set>
 
 #include "ledger/values/apportion.h"
@@ -15,11 +16,12 @@ std::string indexed(std::string_view list, std::size_t index) {
 class TermsCheck {
  public:
   Result<void> run(const RevenueAgreement& agreement) {
-    if (agreement.product.empty()) fail(Code::E_PRODUCT, "a product is needed", "product");
+    if (agreement.product.empty()) fail(Code::E_PRODUCT, "a product is required", "product");
     if (agreement.effective_to_s && *agreement.effective_to_s <= agreement.effective_from_s) {
       fail(Code::E_EFFECTIVE, "effective_to must be later than effective_from", "effective_to");
     }
-    if (agreement.rounding == Rounding::kUnknown) fail(Code::E_STEPS, "rounding is lrm or carry", "rounding");
+    if (agreement.rounding == Rounding::kUnknown)
+      fail(Code::E_STEPS, "rounding must be lrm or carry", "rounding");
     check_list(agreement.steps, "steps");
     if (!agreement.royalty_steps.empty()) check_list(agreement.royalty_steps, "royalty_steps");
     for (std::size_t i = 0; i < agreement.guarantees.size(); ++i) {
@@ -40,16 +42,16 @@ class TermsCheck {
       const std::string path = indexed(name, i);
       const bool last = i + 1 == steps.size();
       if (std::holds_alternative<TaxStep>(steps[i])) {
-        if (!taxes_may_follow) fail(Code::E_STEPS, "a tax step stands before all others", path);
+        if (!taxes_may_follow) fail(Code::E_STEPS, "tax steps must come before all other steps", path);
       } else {
         taxes_may_follow = false;
       }
       if (std::holds_alternative<SplitStep>(steps[i]) != last) {
-        fail(Code::E_STEPS, "exactly one split, as the last step", path);
+        fail(Code::E_STEPS, "there must be exactly one split, as the last step", path);
       }
       std::visit([&](const auto& step) { check(step, path); }, steps[i]);
     }
-    if (steps.empty()) fail(Code::E_STEPS, "a split is needed", std::string(name));
+    if (steps.empty()) fail(Code::E_STEPS, "a split step is required", std::string(name));
   }
 
   void check(const std::monostate&, const std::string& path) {
@@ -73,7 +75,8 @@ class TermsCheck {
     check_amount(step.min_minor, path + ".min");
     if (step.max_minor) {
       check_amount(*step.max_minor, path + ".max");
-      if (*step.max_minor < step.min_minor) fail(Code::E_AMOUNT, "max is below min", path + ".max");
+      if (*step.max_minor < step.min_minor)
+        fail(Code::E_AMOUNT, "max must not be less than min", path + ".max");
     }
     if (step.cap) {
       check_id(step.cap->id, path + ".cap.id");
@@ -86,19 +89,21 @@ class TermsCheck {
     check_party(step.payee, path + ".payee");
     check_base(step.base, path + ".base");
     if (step.period == TierPeriod::kUnknown) {
-      fail(Code::E_STEPS, "period is none, month or year", path + ".period");
+      fail(Code::E_STEPS, "period must be none, month or year", path + ".period");
     }
-    if (step.tiers.empty()) fail(Code::E_TIERS, "at least one tier is needed", path + ".tiers");
+    if (step.tiers.empty()) fail(Code::E_TIERS, "at least one tier is required", path + ".tiers");
     std::int64_t below = 0;
     for (std::size_t i = 0; i < step.tiers.size(); ++i) {
       const Tier& tier = step.tiers[i];
       const std::string at = path + indexed(".tiers", i);
       check_rate(tier.rate_ppm, at + ".rate_ppm");
       if (tier.upto_minor.has_value() == (i + 1 == step.tiers.size())) {
-        fail(Code::E_TIERS, "the last tier is open, all others have a bound", at + ".upto");
+        fail(Code::E_TIERS, "the last tier must have no upper bound, and every other tier must have one",
+             at + ".upto");
       }
       if (!tier.upto_minor) continue;
-      if (*tier.upto_minor <= below) fail(Code::E_TIERS, "bounds must rise, from above 0", at + ".upto");
+      if (*tier.upto_minor <= below)
+        fail(Code::E_TIERS, "tier bounds must be positive and ascending", at + ".upto");
       check_amount(*tier.upto_minor, at + ".upto");
       below = *tier.upto_minor;
     }
@@ -106,15 +111,16 @@ class TermsCheck {
 
   void check(const RoyaltyStep& step, const std::string& path) {
     check_base(step.base, path + ".base");
-    if (step.items.empty()) fail(Code::E_SHARE_SUM, "at least one item is needed", path + ".items");
+    if (step.items.empty()) fail(Code::E_SHARE_SUM, "at least one royalty item is required", path + ".items");
     Wide sum = 0;
     for (std::size_t i = 0; i < step.items.size(); ++i) {
       const std::string at = path + indexed(".items", i);
-      if (step.items[i].product.empty()) fail(Code::E_PRODUCT, "a product is needed", at + ".product");
+      if (step.items[i].product.empty()) fail(Code::E_PRODUCT, "a product is required", at + ".product");
       check_rate(step.items[i].rate_ppm, at + ".rate_ppm");
       sum += step.items[i].rate_ppm;
     }
-    if (sum > kWholePpm) fail(Code::E_SHARE_SUM, "the items exceed 1,000,000 ppm", path + ".items");
+    if (sum > kWholePpm)
+      fail(Code::E_SHARE_SUM, "the royalty rates must total at most 1,000,000 ppm", path + ".items");
   }
 
   void check(const RecoupStep& step, const std::string& path) {
@@ -132,7 +138,7 @@ class TermsCheck {
       const std::string at = path + indexed(".payees", i);
       check_payee(payee, at);
       if (!parties.insert(payee.party).second) {
-        fail(Code::E_PARTY, payee.party + " stands twice in the split", at + ".party");
+        fail(Code::E_PARTY, fmt::format("{} appears twice in the split", payee.party), at + ".party");
       }
       sum += payee.share_ppm;
     }
@@ -142,7 +148,7 @@ class TermsCheck {
   void check_payee(const SplitPayee& payee, const std::string& path) {
     check_party(payee.party, path + ".party");
     check_rate(payee.share_ppm, path + ".ppm");
-    if (payee.share_ppm < 1) fail(Code::E_RATE, "a share is at least 1 ppm", path + ".ppm");
+    if (payee.share_ppm < 1) fail(Code::E_RATE, "the share must be at least 1 ppm", path + ".ppm");
     if (payee.cap) {
       check_id(payee.cap->id, path + ".cap.id");
       check_amount(payee.cap->total_minor, path + ".cap.total");
@@ -164,34 +170,36 @@ class TermsCheck {
     check_party(guarantee.party, path + ".party");
     check_party(guarantee.guarantor, path + ".guarantor");
     if (guarantee.party == guarantee.guarantor) {
-      fail(Code::E_PARTY, "nobody guarantees an income to itself", path + ".guarantor");
+      fail(Code::E_PARTY, "a party cannot be its own guarantor", path + ".guarantor");
     }
     check_amount(guarantee.amount_minor, path + ".amount");
-    if (guarantee.amount_minor == 0) fail(Code::E_AMOUNT, "a guarantee is above 0", path + ".amount");
+    if (guarantee.amount_minor == 0)
+      fail(Code::E_AMOUNT, "the guaranteed amount must be positive", path + ".amount");
   }
 
   void check_party(const std::string& party, const std::string& path) {
-    if (party.empty()) fail(Code::E_PARTY, "a party is needed", path);
+    if (party.empty()) fail(Code::E_PARTY, "a party is required", path);
   }
 
   void check_rate(std::int64_t rate_ppm, const std::string& path) {
-    if (rate_ppm < 0 || rate_ppm > kWholePpm) fail(Code::E_RATE, "a rate is 0 to 1,000,000 ppm", path);
+    if (rate_ppm < 0 || rate_ppm > kWholePpm)
+      fail(Code::E_RATE, fmt::format("the rate must be 0 to 1,000,000 ppm, not {}", rate_ppm), path);
   }
 
   void check_amount(std::int64_t amount_minor, const std::string& path) {
     if (amount_minor < 0 || amount_minor > kAmountMax) {
-      fail(Code::E_AMOUNT, "an amount is 0 to " + std::to_string(kAmountMax), path);
+      fail(Code::E_AMOUNT, fmt::format("the amount must be 0 to {} minor units", kAmountMax), path);
     }
   }
 
   void check_base(ShareBase base, const std::string& path) {
-    if (base == ShareBase::kUnknown) fail(Code::E_STEPS, "base is gross, net or rem", path);
+    if (base == ShareBase::kUnknown) fail(Code::E_STEPS, "base must be gross, net or rem", path);
   }
 
   // One set for both lists: the counters are the agreement's.
   void check_id(const std::string& id, const std::string& path) {
-    if (id.empty()) fail(Code::E_FORMAT, "an id is needed", path);
-    if (!ids_.insert(id).second) fail(Code::E_DUP_ID, "the id " + id + " is used twice", path);
+    if (id.empty()) fail(Code::E_FORMAT, "a counter id is required", path);
+    if (!ids_.insert(id).second) fail(Code::E_DUP_ID, fmt::format("duplicate counter id {}", id), path);
   }
 
   std::optional<Error> defect_;
@@ -200,18 +208,22 @@ class TermsCheck {
 
 Result<void> check_list_size(const std::vector<RevenueStep>& steps, const std::string& name) {
   if (steps.size() > kAgreementStepsMax) {
-    return error(Code::E_LIMIT, "at most " + std::to_string(kAgreementStepsMax) + " steps", name);
+    return error(Code::E_LIMIT,
+                 fmt::format("at most {} steps are allowed, not {}", kAgreementStepsMax, steps.size()), name);
   }
   std::size_t royalty_items = 0;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (const auto* royalty = std::get_if<RoyaltyStep>(&steps[i])) royalty_items += royalty->items.size();
     if (royalty_items > kAgreementRoyaltyItemsMax) {
-      return error(Code::E_LIMIT, "at most " + std::to_string(kAgreementRoyaltyItemsMax) + " royalty items",
+      return error(Code::E_LIMIT,
+                   fmt::format("at most {} royalty items are allowed", kAgreementRoyaltyItemsMax),
                    indexed(name, i) + ".items");
     }
     const auto* split = std::get_if<SplitStep>(&steps[i]);
     if (split != nullptr && split->payees.size() > kAgreementSplitPayeesMax) {
-      return error(Code::E_LIMIT, "at most " + std::to_string(kAgreementSplitPayeesMax) + " split payees",
+      return error(Code::E_LIMIT,
+                   fmt::format("a split can have at most {} payees, not {}", kAgreementSplitPayeesMax,
+                               split->payees.size()),
                    indexed(name, i) + ".payees");
     }
   }
@@ -226,17 +238,21 @@ Result<void> check_succession(const RevenueAgreement& next, const RevenueAgreeme
                               std::string_view governing) {
   const std::int64_t expected = previous == nullptr ? 1 : previous->version + 1;
   if (next.version != expected) {
-    return error(Code::E_VERSION, "expected version " + std::to_string(expected), "version");
+    return error(Code::E_VERSION, fmt::format("the next version must be {}, not {}", expected, next.version),
+                 "version");
   }
   if (previous != nullptr && next.product != previous->product) {
-    return error(Code::E_PRODUCT, "the agreement is about " + previous->product, "product");
+    return error(Code::E_PRODUCT, fmt::format("the agreement's product must remain {}", previous->product),
+                 "product");
   }
   if (!governing.empty() && governing != next.id) {
-    return error(Code::E_PRODUCT, "agreement " + std::string(governing) + " governs this product", "product");
+    return error(Code::E_PRODUCT, fmt::format("agreement {} already governs this product", governing),
+                 "product");
   }
   if (previous != nullptr && next.effective_from_s <= previous->effective_from_s) {
     return error(Code::E_EFFECTIVE,
-                 "must be later than " + std::to_string(previous->effective_from_s) + ", the version before",
+                 fmt::format("the version must start after the previous one, which starts at {}",
+                             previous->effective_from_s),
                  "effective_from");
   }
   return {};

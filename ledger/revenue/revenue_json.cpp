@@ -127,7 +127,7 @@ Result<json::object> write_totals(const RevenueScenario& scenario) {
   json::object written;
   for (const auto& [payee, total] : scenario.totals()) {
     const auto narrow = static_cast<std::int64_t>(total);
-    if (narrow != total) return error(Code::E_AMOUNT, "the sum leaves 64 bits", "totals." + payee);
+    if (narrow != total) return error(Code::E_AMOUNT, "the total overflows 64 bits", "totals." + payee);
     written.emplace(payee, narrow);
   }
   return written;

@@ -52,21 +52,21 @@ class Fields {
   [[nodiscard]] std::string text(std::string_view name) const {
     const json::value* value = find(name);
     if (value == nullptr || !value->is_string()) {
-      fail(name, value == nullptr ? "a text is missing" : "expected a text");
+      fail(name, value == nullptr ? "a string is required" : "expected a string");
       return {};
     }
     return std::string(value->get_string());
   }
 
   [[nodiscard]] std::int64_t integer(std::string_view name) const {
-    if (find(name) == nullptr) fail(name, "an integer is missing");
+    if (find(name) == nullptr) fail(name, "an integer is required");
     return integer_or(name, 0);
   }
 
   [[nodiscard]] std::int64_t integer_or(std::string_view name, std::int64_t absent) const {
     const json::value* value = find(name);
     if (value == nullptr) return absent;
-    if (!value->is_int64()) fail(name, "expected an integer of 64 bits, without fraction or exponent");
+    if (!value->is_int64()) fail(name, "expected a 64-bit integer, without a fraction or exponent");
     return value->is_int64() ? value->get_int64() : 0;
   }
 
@@ -80,8 +80,8 @@ class Fields {
   void each(std::string_view name, bool needed, Read read) const {
     const Place list{&place_, name, 0};
     const json::value* value = find(name);
-    if (value == nullptr && needed) fail(name, "a list is missing");
-    if (value != nullptr && !value->is_array()) fail(name, "expected a list");
+    if (value == nullptr && needed) fail(name, "an array is required");
+    if (value != nullptr && !value->is_array()) fail(name, "expected an array");
     const json::array& elements = value != nullptr && value->is_array() ? value->get_array() : kNoElements;
     for (std::size_t i = 0; i < elements.size() && !defect_.first; ++i) {
       read(elements[i], Place{&list, {}, i});

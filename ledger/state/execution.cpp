@@ -1,5 +1,6 @@
 #include "ledger/state/execution.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -20,7 +21,7 @@ std::string name_of(Usages usages) {
       {usage(proto::KEY_USAGE_AUDIT), "audit"},
   };
   for (const auto& [one, text] : table) {
-    if ((usages & one) != 0) names += (names.empty() ? "" : " or ") + std::string(text);
+    if ((usages & one) != 0) names += (names.empty() ? "" : ", ") + std::string(text);
   }
   return names;
 }
@@ -70,8 +71,7 @@ Result<SubjectKey> Execution::object_key(const google::protobuf::Descriptor& fie
   assert(subject != nullptr);
   const std::string name(row_of(subject->kind).prefix);
   if (id.size() == ShortId::kSize) return key_parts::join(name, short_id(id));
-  const bool vowel = std::string_view("aeiou").find(name.front()) != std::string_view::npos;
-  return error(Code::E_FORMAT, (vowel ? "an " : "a ") + name + " id has 16 bytes", field);
+  return error(Code::E_FORMAT, fmt::format("the {} id must be 16 bytes", name), field);
 }
 
 std::uint64_t Execution::version(const SubjectKey& key) {
@@ -132,11 +132,12 @@ Result<void> Execution::require(std::string_view oid, Usages usages, std::string
   is_party_ = is_party_ || met;
   if (met) return {};
   if (!is_party_ && !touched_of_parties().empty())
-    return error(code, "none of its signers is a side of what this is about", std::string(field));
+    return error(code, "a party to the object must sign the record with a key of the required usage",
+                 std::string(field));
   const std::string keys =
-      count == 1 ? "a signature of " + std::string(oid) + " by its " + name_of(usages) + " key is missing"
-                 : std::string(oid) + " signs with " + std::to_string(count) + " of its " + name_of(usages) +
-                       " keys";
+      count == 1 ? fmt::format("missing a signature from {} (accepted key usages: {})", oid, name_of(usages))
+                 : fmt::format("{} must sign with {} different keys (accepted key usages: {})", oid, count,
+                               name_of(usages));
   return error(code, keys, std::string(field));
 }
 
@@ -151,17 +152,20 @@ std::vector<SubjectKey> Execution::touched_of_parties() const {
 Result<void> Execution::within_limits() const {
   const std::size_t most = rules().limits().subjects_per_entry;
   if (seen_.size() > most) {
-    return error(Code::E_LIMIT, "a record touches at most " + std::to_string(most) + " subjects, this one " +
-                                    std::to_string(seen_.size()));
+    return error(Code::E_LIMIT,
+                 fmt::format("a record can access at most {} subjects, not {}", most, seen_.size()));
   }
   if (effects_.size() > kSubjectsPerEntryMax) {
-    return error(Code::E_LIMIT, "a record changes at most " + std::to_string(kSubjectsPerEntryMax) +
-                                    " subjects, this one " + std::to_string(effects_.size()));
+    return error(Code::E_LIMIT, fmt::format("a record can change at most {} subjects, not {}",
+                                            kSubjectsPerEntryMax, effects_.size()));
   }
   for (const auto& [key, seen] : seen_) {
     const std::size_t size = seen.after ? seen.after->fields.size() : 0;
     if (size > kSubjectValueBytesMax - 42) {
-      return error(Code::E_LIMIT, key + " would have " + std::to_string(size) + " bytes; 16 KiB are allowed");
+      return error(
+          Code::E_LIMIT,
+          fmt::format("{} would grow to {} bytes; a subject is limited to 16 KiB including its header", key,
+                      size));
     }
   }
   return {};

@@ -7,6 +7,8 @@
 //  3. a rule never meets a fault of the storage: StorageFault leaves it, and nothing of the block counts.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <google/protobuf/message.h>
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -164,7 +166,7 @@ class Execution {
     const Result<SubjectKey> key = object_key(*Fields::descriptor(), id, field);
     if (!key) return key.error();
     if (auto fields = read<Fields>(*key)) return *std::move(fields);
-    return error(Code::E_NOT_FOUND, "no " + *key, field);
+    return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", *key), field);
   }
   [[nodiscard]] bool exists(const SubjectKey& key) { return find(key) != nullptr; }
   [[nodiscard]] std::uint64_t version(const SubjectKey& key);

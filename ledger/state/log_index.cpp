@@ -1,5 +1,7 @@
 #include "ledger/state/log_index.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
@@ -42,7 +44,7 @@ constexpr std::size_t kNumberBytes = 8;
 std::uint64_t last_u64(ByteView bytes) { return crypto::Reader(bytes.last(kNumberBytes)).u64be(); }
 
 Error corrupt(std::string_view what) {
-  return error(Code::E_STORAGE_CORRUPT, "index/: " + std::string(what) + " does not parse");
+  return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: cannot parse {}", what));
 }
 
 template <class Message>
@@ -81,19 +83,19 @@ class StoredHashes final : public crypto::HashSource {
   crypto::Result<Digest> subtree(unsigned level, std::uint64_t index) const override {
     if (level >= kStoredLevel) {
       auto row = rows_.get(head_key(head_prefix_, level, index));
-      if (!row || !*row || (*row)->size() != Digest::kSize) return missing("a subtree's head");
+      if (!row || !*row || (*row)->size() != Digest::kSize) return missing("a subtree hash");
       return Digest::from(**row);
     }
     const std::uint64_t begin = index << level;
     const std::uint64_t end = (index + 1) << level;
     auto leaves = leaves_(begin, end);
-    if (!leaves || leaves->size() != end - begin) return missing("a leaf");
+    if (!leaves || leaves->size() != end - begin) return missing("a leaf hash");
     return crypto::tree_head(*leaves);
   }
 
  private:
   static crypto::Error missing(std::string_view what) {
-    return {crypto::Fault::kEnvironment, "index/: " + std::string(what) + " is not there"};
+    return {crypto::Fault::kEnvironment, fmt::format("index/: {} is missing", what)};
   }
 
   const WriteBehind& rows_;
@@ -123,7 +125,7 @@ void LogIndex::publish(const WriteBatch& rows) {
 Result<std::optional<std::uint64_t>> LogIndex::height() const {
   auto row = rows_.get(tagged('p'));
   if (!row) return row.error();
-  if (*row && (*row)->size() != kNumberBytes) return corrupt("its height");
+  if (*row && (*row)->size() != kNumberBytes) return corrupt("the block height");
   if (*row) return std::optional(last_u64(**row));
   // The height is written with the rows: without it there are none.
   bool any = false;
@@ -132,7 +134,7 @@ Result<std::optional<std::uint64_t>> LogIndex::height() const {
     return false;
   });
   if (!scanned) return scanned.error();
-  if (any) return error(Code::E_STORAGE_CORRUPT, "index/ has rows and no height");
+  if (any) return error(Code::E_STORAGE_CORRUPT, "index/ contains rows but no block height");
   return std::optional<std::uint64_t>();
 }
 
@@ -212,7 +214,7 @@ Result<std::vector<HistoryRow>> LogIndex::history(const SubjectKey& key, std::ui
       return false;
     }
     if ((bytes += value.size()) > kBytesMax) {
-      outcome = error(Code::E_LIMIT, "more than 24 MiB of events: ask for a shorter period");
+      outcome = error(Code::E_LIMIT, "the events exceed 24 MiB; request a shorter period");
       return false;
     }
     crypto::Reader in(value);
@@ -235,7 +237,7 @@ Result<std::uint64_t> LogIndex::history_size_at(const SubjectKey& key, std::uint
     const std::uint64_t middle = low + (high - low) / 2;
     auto rows = history(key, middle, middle + 1);
     if (!rows) return rows.error();
-    if (rows->empty()) return corrupt("a history");
+    if (rows->empty()) return corrupt("a subject's history");
     if (rows->front().log_index < log_size) {
       low = middle + 1;
     } else {

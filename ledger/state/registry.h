@@ -128,7 +128,7 @@ constexpr RecordType record_type(std::uint16_t number, std::uint16_t version, st
   return {number, version, name, &Body::descriptor, [](Execution& execution, ByteView bytes) -> Result<void> {
             Body body;
             if (!body.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-              return error(Code::E_FORMAT, "the body does not parse", "body");
+              return error(Code::E_FORMAT, "cannot parse the record's body", "body");
             }
             return rule(execution, body);
           }};

@@ -1,5 +1,6 @@
 #include "ledger/state/state.h"
 
+#include <fmt/core.h>
 #include <mutex>
 
 #include "crypto/encoding.h"
@@ -47,7 +48,7 @@ Result<Position> Position::decode(ByteView bytes) {
   position.time_ms = in.u64be();
   position.block_hash = in.fixed<Digest>();
   auto log = crypto::CompactRange::parse(in.bytes(in.remaining()));
-  if (!in.ok() || !log) return error(Code::E_STORAGE_CORRUPT, "the stored position is malformed");
+  if (!in.ok() || !log) return error(Code::E_STORAGE_CORRUPT, "the stored chain position is malformed");
   position.log = std::move(*log);
   return position;
 }
@@ -66,7 +67,7 @@ Result<void> State::load(const StateStart& start) {
     // The position is written with the rows: without it there are none, or they are not to be built upon.
     auto any = storage_.first(KeyRange::all());
     if (!any) return any.error();
-    if (*any) return error(Code::E_STORAGE_CORRUPT, "state/ has rows and no position");
+    if (*any) return error(Code::E_STORAGE_CORRUPT, "state/ contains rows but no chain position");
     spent_.set_whole();
     return {};
   }
@@ -78,7 +79,7 @@ Result<void> State::load(const StateStart& start) {
   if (!secret) return secret.error();
   if (*secret) {
     if ((*secret)->size() != Digest::kSize)
-      return error(Code::E_STORAGE_CORRUPT, "the stored secret of the nodes is malformed");
+      return error(Code::E_STORAGE_CORRUPT, "the stored node secret is malformed");
     secret_ = NodeSecret(Digest::from(**secret));
   }
 
@@ -150,7 +151,7 @@ Result<SubjectPtr> State::find(const SubjectKey& key) {
   if (!*there) return SubjectPtr();
   const auto stored = rows_.get(subject_row_key(key_hash));
   if (!stored) return stored.error();
-  if (!*stored) return error(Code::E_STORAGE_CORRUPT, "state/ has lost the row of " + key);
+  if (!*stored) return error(Code::E_STORAGE_CORRUPT, fmt::format("state/ is missing the row of {}", key));
   auto subject = shared(**stored);
   if (subject) cache_.put(key, **stored);
   return subject;

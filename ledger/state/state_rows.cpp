@@ -1,5 +1,7 @@
 #include "ledger/state/state_rows.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
@@ -25,7 +27,7 @@ Result<DueRow> decode_due_row(ByteView key) {
   crypto::Reader in(key.subspan(1));
   DueRow row;
   row.time_ms = in.u64be();
-  if (in.remaining() < 3) return error(Code::E_STORAGE_CORRUPT, "a due row is too short");
+  if (in.remaining() < 3) return error(Code::E_STORAGE_CORRUPT, "a deadline row is truncated");
   row.subject = crypto::as_text(in.bytes(in.remaining() - 3));
   (void)in.u8();
   row.rule = in.u16be();
@@ -71,7 +73,8 @@ Result<SubjectRow> decode_subject_row(ByteView bytes) {
   if (!history || !decoded) return error(Code::E_STORAGE_CORRUPT, "a subject row is malformed");
   row.subject = {decoded->kind, std::move(*history), std::move(decoded->fields), newest_entry};
   if (row.subject.count() != decoded->count || row.subject.history.root() != decoded->history_root) {
-    return error(Code::E_STORAGE_CORRUPT, "the stored history of " + row.key + " is not the committed one");
+    return error(Code::E_STORAGE_CORRUPT,
+                 fmt::format("the stored history of {} does not match its root hash", row.key));
   }
   return row;
 }

@@ -1,5 +1,6 @@
 #include "ledger/state/subject_tree.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <bit>
 
@@ -46,7 +47,7 @@ Result<StateRow> hashed(ByteView key, ByteView row) {
   const Digest key_hash = crypto::sha256(subject);
   if (!std::ranges::equal(key.subspan(1), key_hash.view()))
     return error(Code::E_STORAGE_CORRUPT,
-                 "the row of " + std::string(crypto::as_text(subject)) + " stands in another's place");
+                 fmt::format("the row of {} is stored under the wrong key", crypto::as_text(subject)));
   return StateRow{key_hash, crypto::sha256(value)};
 }
 
@@ -101,7 +102,7 @@ Result<void> SubjectTree::read_all(const Progress& progress) {
         nodes_.apply(read);
         read.clear();
         if (!progress || progress(nodes_.size())) return {};
-        return error(Code::E_UNAVAILABLE, "told to stop while it read the subjects in state/");
+        return error(Code::E_UNAVAILABLE, "interrupted while loading the subjects in state/");
       });
   nodes_.apply(read);
   return scanned;
@@ -136,7 +137,7 @@ Error SubjectTree::misfit(std::size_t part) {
   batch.remove(head_row_key(part / kPartsPerGroup));
   if (auto written = storage_.write(batch); !written) return written.error();
   return error(Code::E_STORAGE_CORRUPT,
-               "the subjects in part " + std::to_string(part) + " of state/ are not those of the state root");
+               fmt::format("the subjects in part {} of state/ do not match the state root", part));
 }
 
 Result<bool> SubjectTree::read_ahead() {

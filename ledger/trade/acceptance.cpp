@@ -1,5 +1,7 @@
 #include "ledger/trade/acceptance.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -20,23 +22,28 @@ std::uint32_t score_of(const proto::Acceptance& body) {
 }
 
 Result<void> check_form(const proto::Acceptance& body) {
-  if (body.op_case() == proto::Acceptance::OP_NOT_SET) return error(Code::E_FORMAT, "no operation", "op");
+  if (body.op_case() == proto::Acceptance::OP_NOT_SET)
+    return error(Code::E_FORMAT, "the record specifies no operation", "op");
   const bool accepts = body.op_case() == proto::Acceptance::kAccept;
   if (score_of(body) > kWholePpm)
-    return error(Code::E_FORMAT, "a score is at most 1,000,000",
+    return error(Code::E_FORMAT,
+                 fmt::format("the score must be at most 1,000,000 ppm, not {}", score_of(body)),
                  accepts ? "accept.score_ppm" : "reject.score_ppm");
   if (body.has_findings()) return check_data_digest(body.findings(), "findings");
   if (accepts) return {};
-  return error(Code::E_FORMAT, "a rejection names what was found", "findings");
+  return error(Code::E_FORMAT, "a rejection requires the digest of the findings", "findings");
 }
 
 Result<void> check_state(const proto::MilestoneState& milestone) {
   if (milestone.deemed())
-    return error(Code::E_LATE, "it counts as accepted since " + format_time(milestone.accepted_at_s()),
-                 "milestone");
+    return error(
+        Code::E_LATE,
+        fmt::format("the delivery was deemed accepted at {}", format_time(milestone.accepted_at_s())),
+        "milestone");
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED) return {};
-  if (milestone.accepted_at_s() != 0) return error(Code::E_STATE, "it has been accepted", "milestone");
-  return error(Code::E_NOT_DELIVERED, "no delivery waits for acceptance", "milestone");
+  if (milestone.accepted_at_s() != 0)
+    return error(Code::E_STATE, "the delivery has already been accepted", "milestone");
+  return error(Code::E_NOT_DELIVERED, "no delivery is awaiting acceptance", "milestone");
 }
 
 // To the state as it counts, and written down as what the record says.

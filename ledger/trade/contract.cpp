@@ -1,5 +1,6 @@
 #include "ledger/trade/contract.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/agreements/agreement.h"
@@ -18,9 +19,11 @@ namespace {
 
 Result<void> check_form(const CodeBook& codes, const proto::ContractReport& body) {
   if (body.agreement_version() == 0 && !body.follows_versions())
-    return error(Code::E_FORMAT, "a contract pins a version or follows them", "report.agreement_version");
+    return error(Code::E_FORMAT, "the contract must either pin an agreement version or follow new versions",
+                 "report.agreement_version");
   if (body.agreement_version() != 0 && body.follows_versions())
-    return error(Code::E_FORMAT, "one that follows the versions pins none", "report.agreement_version");
+    return error(Code::E_FORMAT, "the contract cannot both pin an agreement version and follow new versions",
+                 "report.agreement_version");
   if (auto good = check_data_digest(body.text(), "report.text"); !good) return good;
   if (auto good = codes.check_currency(body.currency(), "report.currency"); !good) return good;
   return check_schedule(body.milestones(), body.total_minor(), false, "report");
@@ -37,18 +40,22 @@ Result<CascadeAgreements> check_agreement(Execution& execution, const proto::Con
   const auto state = execution.find_object<proto::AgreementState>(body.agreement(), "report.agreement");
   if (!state) return state.error();
   if (state->product() != body.product())
-    return error(Code::E_REF, "the agreement is about another product", "report.agreement");
+    return error(Code::E_REF, "the agreement is for a different product", "report.agreement");
   if (state->currency() != body.currency())
-    return error(Code::E_CURRENCY, "the agreement shares income in " + state->currency(), "report.currency");
+    return error(Code::E_CURRENCY,
+                 fmt::format("the currency must be {}, as in the revenue agreement", state->currency()),
+                 "report.currency");
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* terms =
       agreements.in_force(product_name(short_id(body.product())), body.signed_at_s());
   if (terms == nullptr || (!body.follows_versions() && terms->version != body.agreement_version())) {
-    return error(Code::E_NO_AGREEMENT,
-                 terms == nullptr
-                     ? "no version was in force when the deal was made"
-                     : "version " + std::to_string(terms->version) + " was in force when the deal was made",
-                 "report.agreement_version");
+    return error(
+        Code::E_NO_AGREEMENT,
+        terms == nullptr
+            ? "no agreement version was in force when the deal was signed"
+            : fmt::format("the agreement version must be {}, which was in force when the deal was signed",
+                          terms->version),
+        "report.agreement_version");
   }
   auto cascade = check_cascade(*terms, body.currency(), agreements, body.signed_at_s());
   if (!cascade) return error(cascade.error().code, cascade.error().detail, "report.agreement");
@@ -82,7 +89,7 @@ Result<void> report(Execution& execution, const proto::ContractReport& body) {
   if (auto good = check_parties(execution, body); !good) return good;
   if (auto good = check_sold_not_frozen(execution, body.product(), "report.product"); !good) return good;
   if (body.signed_at_s() > execution.time_s())
-    return error(Code::E_TERMS, "the deal is dated after ledger time", "report.signed_at_s");
+    return error(Code::E_TERMS, "the signing date must not be later than ledger time", "report.signed_at_s");
   const auto cascade = check_agreement(execution, body);
   if (!cascade) return cascade.error();
 
@@ -112,7 +119,7 @@ Result<void> apply_contract(Execution& execution, const proto::Contract& body) {
     case proto::Contract::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kContractRecords[] = {record_type<proto::Contract, apply_contract>(17, 1, "CONTRACT")};

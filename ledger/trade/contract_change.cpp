@@ -23,7 +23,7 @@ bool is_same(const proto::Milestone& milestone, const proto::MilestoneState& sta
 Result<void> check_amendment(Execution& execution, const proto::ContractAmend& body,
                              const LiveContract& contract) {
   if (contract.is_free() != (body.total_minor() == 0))
-    return error(Code::E_TERMS, "a deal for nothing stays one, and no other becomes one",
+    return error(Code::E_TERMS, "an amendment cannot switch a contract between free and paid",
                  "amend.total_minor");
   const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
   for (int item = 0; item < std::max(body.milestones_size(), contract.state.milestones_size()); ++item) {
@@ -32,11 +32,11 @@ Result<void> check_amendment(Execution& execution, const proto::ContractAmend& b
         item < contract.state.milestones_size() && !is_untouched(contract.state.milestones(item));
     if (kept &&
         (item >= body.milestones_size() || !is_same(body.milestones(item), contract.state.milestones(item))))
-      return error(Code::E_TERMS, "money is held for it, or it has been delivered: it stays as it is", at);
+      return error(Code::E_TERMS, "a milestone cannot be amended once it is funded, delivered or ended", at);
     if (kept || item >= body.milestones_size()) continue;
     const std::int64_t due_s = body.milestones(item).due_s();
     if (due_s <= std::max(execution.time_s(), licence->terms().from_s()) || due_s >= licence->terms().to_s())
-      return error(Code::E_TERMS, "a delivery is due later than now and while the licence runs",
+      return error(Code::E_TERMS, "the due date must be in the future and within the licence period",
                    at + ".due_s");
   }
   // A hold waits for the last delivery: with a later one it would expire too early.
@@ -48,7 +48,8 @@ Result<void> check_amendment(Execution& execution, const proto::ContractAmend& b
   }
   for (const proto::Milestone& each : body.milestones()) last_after_s = std::max(last_after_s, each.due_s());
   if (!held || last_after_s <= last_before_s) return {};
-  return error(Code::E_TERMS, "money is held until the present last delivery", "amend.milestones");
+  return error(Code::E_TERMS, "the last due date cannot be postponed while the contract has a hold",
+               "amend.milestones");
 }
 
 // What is added is shared as everything else in the contract. So it is a new deal when others are to be paid
@@ -67,8 +68,10 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
     const proto::AgreementState* agreement =
         agreements.state(agreement_name(short_id(contract.agreements(item))));
     if (version_in_force(*agreement, execution.time_s()) == contract.versions(item)) continue;
-    return error(Code::E_TERMS, "an agreement that shares the income has changed: more of it is a new order",
-                 "amend.total_minor");
+    return error(
+        Code::E_TERMS,
+        "the total cannot increase because a revenue agreement has changed; place a new purchase order",
+        "amend.total_minor");
   }
   return {};
 }
@@ -103,7 +106,8 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
   }
   const std::string& author = execution.author_oid();
   if (author != state.seller() && author != state.buyer())
-    return error(Code::E_ROLE, "a side of the contract terminates it", "terminate.contract");
+    return error(Code::E_ROLE, "only the buyer or the seller can terminate the contract",
+                 "terminate.contract");
   if (auto signed_by = execution.require(author, kExecutive, "terminate.contract"); !signed_by)
     return signed_by;
   const bool failed = std::ranges::any_of(state.milestones(), [&](const proto::MilestoneState& each) {
@@ -196,7 +200,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   if (effect.milestones().empty()) {
     if (both_signed(execution, contract->state) && any_accepted(contract->state))
       return execution.require(exchange_of(execution, contract->state), kExecutive, "terminate.contract");
-    return error(Code::E_STATE, "nothing is left to terminate", "terminate.contract");
+    return error(Code::E_STATE, "no milestone remains that can be terminated", "terminate.contract");
   }
   OpenItems open_items;
   write_contract(execution, *contract, kEffectContractTerminated, effect, open_items);

@@ -1,3 +1,4 @@
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/agreements/agreement.h"
@@ -23,9 +24,13 @@ namespace {
 Result<void> check_form(const proto::ContractSign& body) {
   if (auto good = check_data_digest(body.text(), "sign.text"); !good) return good;
   if (body.acceptance_days() < 1 || body.acceptance_days() > kAcceptanceDaysMax)
-    return error(Code::E_TERMS, "1 to 90 days to accept", "sign.acceptance_days");
+    return error(Code::E_TERMS,
+                 fmt::format("the acceptance period must be 1 to 90 days, not {}", body.acceptance_days()),
+                 "sign.acceptance_days");
   if (body.cure_days() > kCureDaysMax)
-    return error(Code::E_TERMS, "at most 90 days to deliver again", "sign.cure_days");
+    return error(Code::E_TERMS,
+                 fmt::format("the cure period must be at most 90 days, not {}", body.cure_days()),
+                 "sign.cure_days");
   return check_schedule(body.milestones(), body.total_minor(), true, "sign");
 }
 
@@ -33,7 +38,9 @@ Result<void> check_form(const proto::ContractSign& body) {
 Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
                          const proto::OrderState& order) {
   if (body.total_minor() != order.total_minor())
-    return error(Code::E_TERMS, "the order is about " + amount_text(order.total_minor(), order.currency()),
+    return error(Code::E_TERMS,
+                 fmt::format("the total must equal that of the purchase order, {}",
+                             amount_text(order.total_minor(), order.currency())),
                  "sign.total_minor");
   if (auto good =
           check_covers(execution.codes(), body.licence(), order.purpose(), order.territory(), "sign.licence");
@@ -46,13 +53,14 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
   for (const proto::Milestone& milestone : body.milestones()) {
     const std::int64_t after_s = std::max(execution.time_s(), body.licence().from_s());
     if (milestone.due_s() > after_s && milestone.due_s() < body.licence().to_s()) continue;
-    return error(Code::E_TERMS, "a delivery is due later than now and while the licence runs",
+    return error(Code::E_TERMS, "the due date must be in the future and within the licence period",
                  "sign.milestones[" + std::to_string(milestone.n() - 1) + "].due_s");
   }
   const auto forum = execution.read<proto::OrgState>(org_key(body.forum()));
-  if (!forum) return error(Code::E_NOT_FOUND, "no organisation " + body.forum(), "sign.forum");
+  if (!forum)
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.forum()), "sign.forum");
   if (has_kind(*forum, proto::ORG_KIND_ARBITRATOR)) return {};
-  return error(Code::E_ROLE, "an arbitrator rules on disputes", "sign.forum");
+  return error(Code::E_ROLE, "the dispute forum must be an arbitrator", "sign.forum");
 }
 
 Result<void> check_parties(Execution& execution, const proto::OrderState& order) {
@@ -87,7 +95,9 @@ Result<void> pin_cascade(Execution& execution, const proto::OrderState& order, p
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* terms =
       agreements.in_force(product_name(short_id(order.product())), execution.time_s());
-  if (terms == nullptr) return error(Code::E_NO_AGREEMENT, "no version is in force", "sign.order");
+  if (terms == nullptr)
+    return error(Code::E_NO_AGREEMENT, "no version of the product's revenue agreement is in force",
+                 "sign.order");
   const auto cascade = check_cascade(*terms, order.currency(), agreements, execution.time_s());
   if (!cascade) return error(cascade.error().code, cascade.error().detail, "sign.order");
   if (auto good = require_resolved(*cascade, "sign.order"); !good) return good;
@@ -155,9 +165,11 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
   if (!order) return order.error();
   if (auto good = check_parties(execution, *order); !good) return good;
   if (!can_be_contracted(*order, execution.time_s()))
-    return error(Code::E_STATE,
-                 "an accepted order becomes a contract before " + format_time(order->open_until_s()),
-                 "sign.order");
+    return error(
+        Code::E_STATE,
+        fmt::format("the purchase order must be accepted and unused, and the contract signed before {}",
+                    format_time(order->open_until_s())),
+        "sign.order");
   if (auto good = check_terms(execution, body, *order); !good) return good;
   const ShortId id = execution.new_id();
   proto::ContractState state = opened(execution, body, *order);

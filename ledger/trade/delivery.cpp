@@ -1,5 +1,6 @@
 #include "ledger/trade/delivery.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/asset.h"
@@ -33,7 +34,8 @@ Result<void> check_process(const std::string& name, const std::string& field) {
            std::string_view("._:-").find(c) != std::string_view::npos;
   });
   if (!plain || name.empty())
-    return error(Code::E_FORMAT, "a process is 1 to 64 letters, digits, '.', '_', ':' or '-'", field);
+    return error(Code::E_FORMAT, "the process name must be 1 to 64 letters, digits, '.', '_', ':' or '-'",
+                 field);
   return check_text(name, kProcessNameBytesMax, field);
 }
 
@@ -48,9 +50,9 @@ void write(Execution& execution, LiveContract& contract, std::uint16_t effect_ty
 
 Result<void> start(Execution& execution, DeliveryOf& about, const proto::DeliveryStart& body) {
   if (body.mode() == proto::DELIVERY_MODE_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a delivery has a mode", "start.mode");
+    return error(Code::E_FORMAT, "the delivery requires a mode", "start.mode");
   if (body.environment() == proto::DELIVERY_ENVIRONMENT_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a delivery has an environment", "start.environment");
+    return error(Code::E_FORMAT, "the delivery requires an environment", "start.environment");
   for (const auto& [name, field] : {std::pair(&body.provider_process(), "start.provider_process"),
                                     std::pair(&body.consumer_process(), "start.consumer_process")}) {
     if (auto good = check_process(*name, field); !good) return good;
@@ -58,13 +60,13 @@ Result<void> start(Execution& execution, DeliveryOf& about, const proto::Deliver
   proto::MilestoneState& milestone = *about.milestone;
   const bool again = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
   if (again && !milestone.suspended() && !milestone.rejected())
-    return wrong_state("the delivery is under way");
+    return wrong_state("the delivery is already in progress");
   const auto hold = live_hold(execution, about.contract.id, about.n);
   const bool funded = about.contract.is_free() || hold.has_value();
   if (!again && is_untouched(milestone) && !about.contract.is_free())
-    return error(Code::E_NOT_FUNDED, "no money is held for this milestone", "milestone");
+    return error(Code::E_NOT_FUNDED, "the milestone has no hold", "milestone");
   if (!again && !is_untouched(milestone) && milestone.status() != proto::CONTRACT_STATUS_FUNDED)
-    return wrong_state("the milestone has been delivered or has ended");
+    return wrong_state("the milestone has already been delivered or has ended");
   if (!funded) return error(Code::E_NOT_FUNDED, "the hold has expired", "milestone");
   if (auto good = check_delivery(execution, about.contract.id, body.mode(), "start.mode"); !good) return good;
 
@@ -86,7 +88,7 @@ Result<void> start(Execution& execution, DeliveryOf& about, const proto::Deliver
 Result<void> suspend(Execution& execution, DeliveryOf& about) {
   proto::MilestoneState& milestone = *about.milestone;
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING || milestone.suspended())
-    return wrong_state("no delivery is under way");
+    return wrong_state("no delivery is in progress");
   milestone.set_suspended(true);
   proto::DeliverySuspended effect;
   effect.set_n(about.n);
@@ -96,17 +98,20 @@ Result<void> suspend(Execution& execution, DeliveryOf& about) {
 
 Result<void> complete(Execution& execution, DeliveryOf& about, const proto::DeliveryComplete& body) {
   if (body.has_content() == body.has_endpoint())
-    return error(Code::E_DIGEST, "either the content or the endpoint is named", "complete");
+    return error(Code::E_DIGEST, "specify either the content digest or the endpoint digest, but not both",
+                 "complete");
   const proto::DataDigest& digest = body.has_content() ? body.content() : body.endpoint();
   if (auto good = check_data_digest(digest, body.has_content() ? "complete.content" : "complete.endpoint");
       !good)
     return good;
   proto::MilestoneState& milestone = *about.milestone;
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING || milestone.suspended())
-    return wrong_state("no delivery is under way");
+    return wrong_state("no delivery is in progress");
   if (milestone.rejected() && execution.time_s() >= milestone.cure_until_s())
-    return error(Code::E_LATE, "it was to be cured before " + format_time(milestone.cure_until_s()),
-                 "milestone");
+    return error(
+        Code::E_LATE,
+        fmt::format("the deadline for redelivery passed at {}", format_time(milestone.cure_until_s())),
+        "milestone");
   if (auto good = check_delivery(execution, about.contract.id, milestone.mode(), "milestone"); !good)
     return good;
   const std::int64_t until_s = execution.time_s() + about.contract.state.acceptance_days() * kSecondsPerDay;
@@ -124,7 +129,7 @@ Result<void> complete(Execution& execution, DeliveryOf& about, const proto::Deli
 
 Result<void> acknowledge(Execution& execution, DeliveryOf& about) {
   if (about.milestone->delivered_at_s() == 0)
-    return error(Code::E_NOT_DELIVERED, "nothing has been delivered", "milestone");
+    return error(Code::E_NOT_DELIVERED, "the milestone has not been delivered", "milestone");
   // A contract whose last milestone has ended is never written again: its parties are free already.
   if (has_ended(*about.milestone)) return wrong_state("the milestone has ended");
   proto::DeliveryAcknowledged effect;
@@ -136,7 +141,8 @@ Result<void> acknowledge(Execution& execution, DeliveryOf& about) {
 // The seller gives up: the buyer's money is free.
 Result<void> terminate(Execution& execution, DeliveryOf& about) {
   proto::MilestoneState& milestone = *about.milestone;
-  if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING) return wrong_state("no delivery is under way");
+  if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING)
+    return wrong_state("no delivery is in progress");
   const ShortId& id = about.contract.id;
   if (auto good = check_goes_on(execution, id, "contract"); !good) return good;
   Postings postings(execution, about.contract.venue(), proto::MONEY_CAUSE_HOLD_VOIDED, id);
@@ -182,7 +188,7 @@ Result<void> apply_delivery(Execution& execution, const proto::Delivery& body) {
     case proto::Delivery::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kDeliveryRecords[] = {record_type<proto::Delivery, apply_delivery>(20, 1, "DELIVERY")};

@@ -1,5 +1,6 @@
 #include "ledger/trade/hold.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -24,23 +25,27 @@ std::int64_t earliest_expiry(const proto::ContractState& contract) {
 
 Result<void> check_place(Execution& execution, const proto::HoldPlace& body, const LiveContract& contract,
                          const proto::MilestoneState& milestone) {
-  if (contract.is_free()) return error(Code::E_AMOUNT, "the deal is for nothing", "place.contract");
+  if (contract.is_free())
+    return error(Code::E_AMOUNT, "the contract is free of charge, so there is nothing to pay",
+                 "place.contract");
   if (body.amount_minor() != milestone.amount_minor())
     return error(Code::E_AMOUNT,
-                 "the milestone is about " + amount_text(milestone.amount_minor(), contract.state.currency()),
+                 fmt::format("the hold must equal the milestone's amount, {}",
+                             amount_text(milestone.amount_minor(), contract.state.currency())),
                  "place.amount_minor");
   const auto before = execution.read<proto::HoldState>(hold_key(contract.id, body.milestone()));
   if (before && before->status() == proto::HOLD_STATUS_LIVE)
-    return error(Code::E_HOLD_EXISTS, "money is held for this milestone", "place.milestone");
+    return error(Code::E_HOLD_EXISTS, "the milestone already has a hold", "place.milestone");
   if (!is_untouched(milestone))
-    return error(Code::E_STATE, "the milestone has been delivered or has ended", "place.milestone");
+    return error(Code::E_STATE, "the milestone has already been delivered or has ended", "place.milestone");
   if (auto good = check_not_over(execution, contract.id, "place.contract"); !good) return good;
   const std::int64_t earliest_s = earliest_expiry(contract.state);
   if (body.expires_s() >= earliest_s && body.expires_s() > execution.time_s() && body.expires_s() <= kTimeMax)
     return {};
   return error(Code::E_TIME,
-               "not before " + format_time(std::max(earliest_s, execution.time_s() + 1)) +
-                   ": the last delivery, its acceptance and 5 days",
+               fmt::format("the hold must last until at least {}, to cover the last due date, the acceptance "
+                           "period and 5 more days",
+                           format_time(std::max(earliest_s, execution.time_s() + 1))),
                "place.expires_s");
 }
 
@@ -104,13 +109,14 @@ Result<void> release(Execution& execution, const proto::HoldRelease& body) {
   if (!milestone) return milestone.error();
   const std::string& author = execution.author_oid();
   if (author != contract->state.seller() && author != contract->state.buyer())
-    return error(Code::E_ROLE, "a side of the contract frees the money", "release.contract");
+    return error(Code::E_ROLE, "only the buyer or the seller can release the hold", "release.contract");
   if (auto signed_by = execution.require(author, kBusiness, "release.contract"); !signed_by) return signed_by;
   const auto hold = live_hold(execution, contract->id, body.milestone());
-  if (!hold) return error(Code::E_NOT_FUNDED, "no money is held for this milestone", "release.milestone");
+  if (!hold) return error(Code::E_NOT_FUNDED, "the milestone has no hold", "release.milestone");
   // What has been started is ended by DELIVERY terminate or CONTRACT terminate, which say so to both sides.
   if ((*milestone)->status() != proto::CONTRACT_STATUS_FUNDED)
-    return error(Code::E_DELIVERED, "its delivery has started", "release.milestone");
+    return error(Code::E_DELIVERED, "the hold cannot be released because delivery has started",
+                 "release.milestone");
   if (auto good = check_goes_on(execution, contract->id, "release.contract"); !good) return good;
   return free_milestone(execution, *contract, body.milestone(), *hold, proto::HOLD_STATUS_VOIDED,
                         proto::MONEY_CAUSE_HOLD_VOIDED);
@@ -151,7 +157,7 @@ Result<void> apply_hold(Execution& execution, const proto::Hold& body) {
     case proto::Hold::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kHoldRecords[] = {record_type<proto::Hold, apply_hold>(19, 1, "HOLD")};

@@ -1,5 +1,6 @@
 #include "ledger/trade/lending.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <set>
 
@@ -56,10 +57,12 @@ Result<void> check_beside(Execution& execution, const proto::TitleState& title, 
     const bool is_exclusive = terms.exclusivity() != proto::EXCLUSIVITY_NONE ||
                               other->terms().exclusivity() != proto::EXCLUSIVITY_NONE;
     if (!is_exclusive || !overlap(execution.codes(), terms, other->terms())) continue;
-    return error(Code::E_EXCLUSIVE,
-                 "the licence " + object_text(ObjectKind::kGrant, short_id(lent.grant())) + " of " +
-                     lent.licensee() + " is for the same acts, place and time",
-                 field);
+    return error(
+        Code::E_EXCLUSIVE,
+        fmt::format(
+            "licence {} of {} overlaps in acts, territory and period, and one of the two is exclusive",
+            object_text(ObjectKind::kGrant, short_id(lent.grant())), lent.licensee()),
+        field);
   }
   return {};
 }
@@ -80,11 +83,13 @@ Result<void> check_within(const CodeBook& codes, const proto::LicenceTerms& term
                           const proto::GrantState& above, const std::string& field) {
   const proto::LicenceTerms& outer = above.terms();
   if (outer.onward_depth() == 0 || terms.onward_depth() >= outer.onward_depth())
-    return error(Code::E_NO_SUBLICENCE,
-                 "the licence above may be passed on " + std::to_string(outer.onward_depth()) + " times",
-                 field + ".onward_depth");
+    return error(
+        Code::E_NO_SUBLICENCE,
+        fmt::format("the sublicence exceeds the parent licence's onward depth of {}", outer.onward_depth()),
+        field + ".onward_depth");
   if (terms.exclusivity() > outer.exclusivity())
-    return error(Code::E_EXCLUSIVE, "the licence above is for less than that alone", field + ".exclusivity");
+    return error(Code::E_EXCLUSIVE, "a sublicence cannot be more exclusive than its parent licence",
+                 field + ".exclusivity");
   const bool in_place =
       outer.territory().empty() ||
       (!terms.territory().empty() && std::ranges::all_of(terms.territory(), [&](const auto& here) {
@@ -102,7 +107,9 @@ Result<void> check_within(const CodeBook& codes, const proto::LicenceTerms& term
       {is_subset(terms.modes(), outer.modes()), ".modes"},
       {is_bounded(terms.retention_days(), outer.retention_days()), ".retention_days"}};
   for (const auto& [holds, part] : within) {
-    if (!holds) return error(Code::E_SCOPE_EXCEEDS, "the licence above does not allow it", field + part);
+    if (!holds)
+      return error(Code::E_SCOPE_EXCEEDS, "the sublicence exceeds the scope of its parent licence",
+                   field + part);
   }
   return {};
 }
@@ -141,16 +148,22 @@ Result<void> require_lender(Execution& execution, const Lending& lending, bool e
 Result<void> check_form(Execution& execution, const proto::LicenceGrant& body) {
   if (auto good = check_licence_form(execution, body.terms(), "grant.terms"); !good) return good;
   if (body.royalty_ppm() > kWholePpm)
-    return error(Code::E_PPM, "a royalty is at most 1,000,000 ppm", "grant.royalty_ppm");
+    return error(Code::E_PPM,
+                 fmt::format("the royalty must be at most 1,000,000 ppm, not {}", body.royalty_ppm()),
+                 "grant.royalty_ppm");
   if (body.terms().onward_depth() > kOnwardDepthMax)
-    return error(Code::E_LIMIT, "a licence is passed on at most 4 times", "grant.terms.onward_depth");
+    return error(Code::E_LIMIT,
+                 fmt::format("the onward depth must be at most 4, not {}", body.terms().onward_depth()),
+                 "grant.terms.onward_depth");
   if (has_act(body.terms(), proto::LICENCE_ACT_SUBLICENSE) == (body.terms().onward_depth() > 0)) return {};
-  return error(Code::E_FORMAT, "whoever may sublicense does so at least once", "grant.terms.onward_depth");
+  return error(Code::E_FORMAT,
+               "the onward depth must be at least 1 if the acts include sublicensing, and 0 otherwise",
+               "grant.terms.onward_depth");
 }
 
 Result<void> check_signers(Execution& execution, const proto::LicenceGrant& body, const Lending& lending) {
   if (!has_right(title_of(execution, lending.subject), proto::RIGHT_KIND_OPERATION))
-    return error(Code::E_RIGHT_SOURCE, "a title without right O is not lent", "grant.subject");
+    return error(Code::E_RIGHT_SOURCE, "a title without right O cannot be licensed", "grant.subject");
   if (auto active = active_organisation(execution, body.licensee(), "grant.licensee"); !active)
     return active.error();
   const bool is_exclusive = body.terms().exclusivity() != proto::EXCLUSIVITY_NONE;
@@ -169,7 +182,8 @@ Result<void> check_place(Execution& execution, const proto::LicenceGrant& body, 
       return good;
     if (body.royalty_ppm() < lending.above->royalty_ppm())
       return error(Code::E_ROYALTY_BELOW,
-                   "the licence above asks for " + std::to_string(lending.above->royalty_ppm()) + " ppm",
+                   fmt::format("the parent licence requires a royalty of at least {} ppm",
+                               lending.above->royalty_ppm()),
                    "grant.royalty_ppm");
     for (auto next = lending.above; next;
          next = next->grant().empty() ? std::nullopt
@@ -199,11 +213,11 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   if (auto signed_by = check_signers(execution, body, *lending); !signed_by) return signed_by;
   if (auto good = check_not_held_up(execution, lending->subject, "grant.subject"); !good) return good;
   if (!lending->subject.is_in_force(body.terms().to_s() - 1))
-    return error(Code::E_TERMS, "the title ends before the licence would", "grant.terms.to_s");
+    return error(Code::E_TERMS, "the licence must not end after the title expires", "grant.terms.to_s");
   proto::TitleState title = title_of(execution, lending->subject);
   if (auto good = check_place(execution, body, *lending, title); !good) return good;
   const SubjectKey key = grant_key(execution.new_id());
-  if (execution.exists(key)) return error(Code::E_DUPLICATE, key + " is there already");
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
 
   proto::GrantState state;
   state.set_subject(std::string(lending->subject.id().text()));
@@ -239,7 +253,7 @@ Result<void> require_side(Execution& execution, const proto::GrantState& state, 
 }
 
 Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
-  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is given", "revoke.reason");
+  if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "revoke.reason");
   if (auto good = check_text(body.reason(), kEndReasonMax, "revoke.reason"); !good) return good;
   const auto state = execution.find_object<proto::GrantState>(body.grant(), "revoke.grant");
   if (!state) return state.error();
@@ -271,7 +285,7 @@ Result<void> apply_licence(Execution& execution, const proto::Licence& body) {
     case proto::Licence::OP_NOT_SET:
       break;
   }
-  return error(Code::E_FORMAT, "no operation", "op");
+  return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
 constexpr RecordType kLendingRecords[] = {record_type<proto::Licence, apply_licence>(12, 1, "LICENCE")};

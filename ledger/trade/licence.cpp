@@ -1,5 +1,6 @@
 #include "ledger/trade/licence.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/reg_order.h"
@@ -22,22 +23,26 @@ bool is_ascending(const Values& values) {
 
 Result<void> check_kinds(const google::protobuf::RepeatedField<int>& values, const std::string& field) {
   if (!values.empty() && values.Get(0) != 0 && is_ascending(values)) return {};
-  return error(Code::E_FORMAT, "at least one, ascending, each once", field);
+  return error(Code::E_FORMAT, "list at least one value, in ascending order and without duplicates", field);
 }
 
 Result<void> check_places(std::uint32_t rules, const proto::LicenceTerms& terms, const std::string& field) {
   if (terms.purposes().empty() || !is_ascending(terms.purposes()))
-    return error(Code::E_FORMAT, "at least one purpose, ascending, each once", field + ".purposes");
+    return error(Code::E_FORMAT, "list at least one purpose, in ascending order and without duplicates",
+                 field + ".purposes");
   if (terms.purposes_size() > kPurposesMax || terms.territory_size() > kTerritoriesMax)
-    return error(Code::E_LIMIT, "at most 16 purposes and 40 regions", field);
+    return error(Code::E_LIMIT, "at most 16 purposes and 40 regions are allowed", field);
   for (const std::string& purpose : terms.purposes()) {
     if (auto good = check_purpose(purpose, field + ".purposes"); !good) return good;
   }
   if (!is_ascending(terms.territory()))
-    return error(Code::E_FORMAT, "regions are ascending, each once", field + ".territory");
+    return error(Code::E_FORMAT, "regions must be in ascending order, without duplicates",
+                 field + ".territory");
   for (const std::string& region : terms.territory()) {
     if (region.empty())
-      return error(Code::E_FORMAT, "no region stands for the whole country", field + ".territory");
+      return error(Code::E_FORMAT,
+                   "a region code must not be empty; omit the territory to cover the whole country",
+                   field + ".territory");
     if (auto good = check_region(rules, region, field + ".territory"); !good) return good;
   }
   return {};
@@ -53,8 +58,8 @@ void change(Execution& execution, const ShortId& licence, proto::LicenceState st
 
 Error inactive(const proto::LicenceState& state, const std::string& field) {
   return error(Code::E_LICENCE_INACTIVE,
-               "the licence runs from " + format_time(state.terms().from_s()) + " until before " +
-                   format_time(state.terms().to_s()),
+               fmt::format("the licence is not in force; its term is {} to {} (exclusive)",
+                           format_time(state.terms().from_s()), format_time(state.terms().to_s())),
                field);
 }
 
@@ -100,10 +105,10 @@ Result<void> check_licence_form(Execution& execution, const proto::LicenceTerms&
   if (auto good = check_kinds(terms.modes(), field + ".modes"); !good) return good;
   if (auto good = check_places(execution.rules().number(), terms, field); !good) return good;
   if (terms.exclusivity() == proto::EXCLUSIVITY_UNSPECIFIED)
-    return error(Code::E_FORMAT, "a licence says whether it is exclusive", field + ".exclusivity");
+    return error(Code::E_FORMAT, "specify whether the licence is exclusive", field + ".exclusivity");
   if (terms.from_s() < 0 || terms.to_s() > kTimeMax || terms.to_s() <= terms.from_s() ||
       terms.to_s() <= execution.time_s())
-    return error(Code::E_TERMS, "a licence ends after it begins, and later than now", field + ".to_s");
+    return error(Code::E_TERMS, "the licence must end after it starts, and in the future", field + ".to_s");
   return {};
 }
 
@@ -111,26 +116,34 @@ Result<void> check_licence_terms(Execution& execution, const proto::LicenceTerms
                                  const std::string& field) {
   if (auto good = check_licence_form(execution, terms, field); !good) return good;
   if (terms.exclusivity() != proto::EXCLUSIVITY_NONE)
-    return error(Code::E_EXCLUSIVE, "exclusive licences are granted by record 12, since rules 2",
+    return error(Code::E_EXCLUSIVE,
+                 "a contract cannot grant an exclusive licence; use `circula submit licence grant`, which "
+                 "requires rules 2",
                  field + ".exclusivity");
   const bool passes_on =
       std::ranges::find(terms.acts(), static_cast<int>(proto::LICENCE_ACT_SUBLICENSE)) != terms.acts().end();
   if (passes_on || terms.onward_depth() != 0)
-    return error(Code::E_NO_SUBLICENCE, "sublicences are granted by record 12, since rules 2",
-                 field + ".onward_depth");
+    return error(
+        Code::E_NO_SUBLICENCE,
+        "a contract cannot allow sublicensing; use `circula submit licence grant`, which requires rules 2",
+        field + ".onward_depth");
   return {};
 }
 
 Result<void> check_covers(const CodeBook& codes, const proto::LicenceTerms& terms, const std::string& purpose,
                           const std::string& territory, const std::string& field) {
   if (!purpose.empty() && std::ranges::find(terms.purposes(), purpose) == terms.purposes().end())
-    return error(Code::E_PURPOSE, "the order's purpose is \"" + purpose + "\"", field + ".purposes");
+    return error(Code::E_PURPOSE,
+                 fmt::format("the licence must include the purchase order's purpose, \"{}\"", purpose),
+                 field + ".purposes");
   const bool within =
       terms.territory().empty() || std::ranges::any_of(terms.territory(), [&](const std::string& region) {
         return !territory.empty() && codes.region_lies_within(territory, region);
       });
   if (within) return {};
-  return error(Code::E_SCOPE_EXCEEDS, "the order is for \"" + territory + "\"", field + ".territory");
+  return error(Code::E_SCOPE_EXCEEDS,
+               fmt::format("the licence must cover the purchase order's territory, \"{}\"", territory),
+               field + ".territory");
 }
 
 void grant_licence(Execution& execution, const ShortId& licence, const proto::LicenceState& granted) {
@@ -154,7 +167,7 @@ Result<void> check_delivery(Execution& execution, const ShortId& licence, proto:
   if (execution.time_s() < state.terms().from_s()) return inactive(state, field);
   const auto& modes = state.terms().modes();
   if (std::ranges::find(modes, static_cast<int>(mode)) != modes.end()) return {};
-  return error(Code::E_SCOPE_EXCEEDS, "the licence does not allow this mode of delivery", field);
+  return error(Code::E_SCOPE_EXCEEDS, "the licence does not allow this delivery mode", field);
 }
 
 Result<void> check_goes_on(Execution& execution, const ShortId& licence, const std::string& field) {

@@ -1,5 +1,6 @@
 #include "ledger/trade/milestone.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/agreements/income.h"
@@ -76,7 +77,8 @@ Result<LiveContract> live_contract(Execution& execution, const std::string& id, 
   auto state = execution.find_object<proto::ContractState>(id, field);
   if (!state) return state.error();
   if (state->exchange().empty())
-    return error(Code::E_TERMS, "the deal was made off the exchange: it is settled and nothing else", field);
+    return error(Code::E_TERMS, "this action does not apply to a reported deal, which can only be settled",
+                 field);
   LiveContract contract{ShortId::from(crypto::as_bytes(id)), std::move(*state)};
   deem_accepted(contract, execution.time_s());
   return contract;
@@ -86,7 +88,7 @@ Result<proto::MilestoneState*> find_milestone(LiveContract& contract, std::uint3
                                               const std::string& field) {
   if (n >= 1 && n <= static_cast<std::uint32_t>(contract.state.milestones_size()))
     return contract.state.mutable_milestones(static_cast<int>(n) - 1);
-  return error(Code::E_NOT_FOUND, "the contract has no such milestone", field);
+  return error(Code::E_NOT_FOUND, fmt::format("the contract has no milestone {}", n), field);
 }
 
 void write_contract(Execution& execution, LiveContract& contract, std::uint16_t effect_type,

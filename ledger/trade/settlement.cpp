@@ -1,5 +1,7 @@
 #include "ledger/trade/settlement.h"
 
+#include <fmt/core.h>
+
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
@@ -16,19 +18,26 @@ namespace {
 Result<void> check_reported(const proto::Settle& body, const proto::MilestoneState& milestone,
                             const std::string& currency) {
   if (body.amount_minor() < 1 || body.amount_minor() > kAmountMax)
-    return error(Code::E_AMOUNT, "an amount is 1 to " + std::to_string(kAmountMax), "amount_minor");
+    return error(Code::E_AMOUNT, fmt::format("the amount must be 1 to {} minor units", kAmountMax),
+                 "amount_minor");
   if (body.amount_minor() <= milestone.amount_minor()) return {};
   return error(Code::E_EXCEEDS_HOLD,
-               "the milestone is about " + amount_text(milestone.amount_minor(), currency), "amount_minor");
+               fmt::format("the amount exceeds the milestone's amount, {}",
+                           amount_text(milestone.amount_minor(), currency)),
+               "amount_minor");
 }
 
 Result<void> check_acceptance(Execution& execution, const proto::Settle& body,
                               const proto::ContractState& contract) {
   if (body.accepted_at_s() > execution.time_s())
-    return error(Code::E_NOT_ACCEPTED, "ledger time is " + format_time(execution.time_s()), "accepted_at_s");
+    return error(Code::E_NOT_ACCEPTED,
+                 fmt::format("the acceptance must not be later than the current ledger time, {}",
+                             format_time(execution.time_s())),
+                 "accepted_at_s");
   if (body.accepted_at_s() >= contract.signed_at_s()) return {};
   return error(Code::E_NOT_ACCEPTED,
-               "the deal was made at " + format_time(contract.signed_at_s()) + ", acceptance is later",
+               fmt::format("the acceptance must not be earlier than the signing of the deal, {}",
+                           format_time(contract.signed_at_s())),
                "accepted_at_s");
 }
 
@@ -87,7 +96,8 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
   const auto contract = execution.find_object<proto::ContractState>(body.contract(), "contract");
   if (!contract) return contract.error();
   if (body.milestone() < 1 || body.milestone() > static_cast<std::uint32_t>(contract->milestones_size()))
-    return error(Code::E_NOT_FOUND, "the contract has no such milestone", "milestone");
+    return error(Code::E_NOT_FOUND, fmt::format("the contract has no milestone {}", body.milestone()),
+                 "milestone");
   if (!contract->exchange().empty()) return settle_on_exchange(execution, body);
   if (auto signed_by = require_each(execution, {contract->seller(), contract->buyer()}, kBusiness, "contract",
                                     Code::E_POLICY);
@@ -96,7 +106,7 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
   if (auto good = check_sold_not_frozen(execution, contract->product(), "contract"); !good) return good;
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(body.milestone()) - 1);
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
-    return error(Code::E_SETTLED, "the milestone is settled", "milestone");
+    return error(Code::E_SETTLED, "the milestone is already settled", "milestone");
   if (auto good = check_reported(body, milestone, contract->currency()); !good) return good;
   if (auto good = check_acceptance(execution, body, *contract); !good) return good;
   const auto reported = [](const Distribution&) -> Result<MoneyByPayee> { return MoneyByPayee(); };

@@ -1,5 +1,7 @@
 #include "ledger/trade/settlement_exchange.h"
 
+#include <fmt/core.h>
+
 #include "crypto/hash.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/members/identity.h"
@@ -28,23 +30,29 @@ Result<void> check_signature(Execution& execution, const proto::ContractState& c
   const std::int64_t from_s =
       work_calendar(execution.parameters()).deadline(milestone.accepted_at_s(), kExchangeWorkingDays);
   if (execution.time_s() >= from_s) return {};
-  return error(Code::E_POLICY, exchange + " settles; the seller may from " + format_time(from_s), "contract");
+  return error(Code::E_POLICY,
+               fmt::format("only exchange {} can settle now; the seller can settle from {}", exchange,
+                           format_time(from_s)),
+               "contract");
 }
 
 Result<void> check_state(Execution& execution, const proto::Settle& body,
                          const proto::ContractState& contract, const proto::MilestoneState& milestone) {
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
-    return error(Code::E_SETTLED, "the milestone is settled", "milestone");
+    return error(Code::E_SETTLED, "the milestone is already settled", "milestone");
   if (milestone.status() == proto::CONTRACT_STATUS_CLOSED)
-    return error(Code::E_SETTLED, "the deal is for nothing", "milestone");
+    return error(Code::E_SETTLED, "the contract is free of charge, so there is nothing to pay", "milestone");
   if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED)
-    return error(Code::E_NOT_ACCEPTED, "the milestone is not accepted", "milestone");
+    return error(Code::E_NOT_ACCEPTED, "the milestone has not been accepted", "milestone");
   if (body.accepted_at_s() != 0)
-    return error(Code::E_FORMAT, "the ledger knows when it was accepted", "accepted_at_s");
+    return error(Code::E_FORMAT, "omit the acceptance time, which the ledger has already recorded",
+                 "accepted_at_s");
   if (auto good = check_amount(body.amount_minor(), "amount_minor"); !good) return good;
   if (body.amount_minor() > milestone.amount_minor())
     return error(Code::E_EXCEEDS_HOLD,
-                 amount_text(milestone.amount_minor(), contract.currency()) + " is held", "amount_minor");
+                 fmt::format("the amount exceeds the hold of {}",
+                             amount_text(milestone.amount_minor(), contract.currency())),
+                 "amount_minor");
   if (body.amount_minor() == milestone.amount_minor()) return {};
   // Its income belongs to more than the seller, who may not give it away alone when the exchange is late.
   const std::string exchange = exchange_of(execution, contract);

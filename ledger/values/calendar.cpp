@@ -1,5 +1,6 @@
 #include "ledger/values/calendar.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -81,8 +82,7 @@ Period period_between(const CivilDate& first, const CivilDate& next) {
 }
 
 Error not_a(std::string_view what, std::string_view text, std::string_view field) {
-  return error(Code::E_TIME, std::string(what) + " expected, found \"" + std::string(text) + "\"",
-               std::string(field));
+  return error(Code::E_TIME, fmt::format("expected {}, found \"{}\"", what, text), std::string(field));
 }
 
 }  // namespace
@@ -131,7 +131,7 @@ std::string year_key(Seconds time) { return day_key(time).substr(0, 4); }
 Result<Period> parse_period(std::string_view text, std::string_view field) {
   const std::string first = std::string(text) + (text.size() == 7 ? "-01" : text.size() == 4 ? "-01-01" : "");
   const std::optional<CivilDate> date = read_date(first);
-  if (!date) return not_a("a day 2023-05-01, a month 2023-05 or a year 2023", text, field);
+  if (!date) return not_a("a day (2023-05-01), a month (2023-05) or a year (2023)", text, field);
   if (text.size() == 4) return period_between(*date, {date->year + 1, 1, 1});
   if (text.size() == 7) {
     const bool december = date->month == 12;
@@ -169,7 +169,7 @@ std::string format_time_ms(std::uint64_t time_ms) {
 }
 
 Result<Seconds> parse_time(std::string_view text, std::string_view field) {
-  constexpr std::string_view kExpected = "a time such as 2023-05-01T08:00:00+08:00, or a date,";
+  constexpr std::string_view kExpected = "a date or a time such as 2023-05-01T08:00:00+08:00";
   if (text.size() == 10) {
     const std::optional<CivilDate> date = read_date(text);
     if (!date) return not_a(kExpected, text, field);

@@ -1,5 +1,6 @@
 #include "ledger/values/certificate_number.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/values/organisation_code.h"
@@ -33,10 +34,10 @@ std::string_view take_part(std::string_view& text) {
 }
 
 Result<std::uint32_t> parse_digits(std::string_view text, std::string_view what, std::size_t digits_max) {
-  if (text.size() > digits_max) return error(Code::E_CERT_NO, std::string(what) + " has too many digits");
+  if (text.size() > digits_max) return error(Code::E_CERT_NO, fmt::format("{} has too many digits", what));
   std::uint32_t number = 0;
   for (const char c : text) {
-    if (c < '0' || c > '9') return error(Code::E_CERT_NO, std::string(what) + " must be digits");
+    if (c < '0' || c > '9') return error(Code::E_CERT_NO, fmt::format("{} must contain only digits", what));
     number = number * 10 + static_cast<std::uint32_t>(c - '0');
   }
   return number;
@@ -48,7 +49,7 @@ Result<void> check_registrar_code(std::string_view code, std::string_view field)
   if (is_of_alphabet(code) && code.size() >= kCodeCharactersMin && code.size() <= kCodeCharactersMax)
     return {};
   return error(Code::E_CERT_NO,
-               "a registrar code has 2 to 8 of the characters " + std::string(kGb32100Alphabet),
+               fmt::format("the registrar code must be 2 to 8 characters from {}", kGb32100Alphabet),
                std::string(field));
 }
 
@@ -62,14 +63,14 @@ std::string certificate_mark(const crypto::Digest& source) {
 Result<std::string> format_certificate_number(const CertificateNumber& number) {
   if (auto checked = check_registrar_code(number.registrar_code); !checked) return checked.error();
   if (number.year < kNumberYearMin || number.year > kNumberYearMax) {
-    return error(Code::E_CERT_NO, "the year must have four digits");
+    return error(Code::E_CERT_NO, "the year must have 4 digits");
   }
   if (number.serial < 1 || number.serial > kCertificateSerialMax) {
-    return error(Code::E_CERT_NO, "the serial must be 1 to 999999999");
+    return error(Code::E_CERT_NO, "the serial number must be 1 to 999999999");
   }
   if (!number.mark.empty() && (number.mark.size() != kMarkCharacters || !is_of_alphabet(number.mark))) {
-    return error(Code::E_CERT_NO,
-                 "the part after the serial has six of the characters " + std::string(kGb32100Alphabet));
+    return error(Code::E_CERT_NO, fmt::format("the part after the serial number must be 6 characters from {}",
+                                              kGb32100Alphabet));
   }
   const std::string year = padded(number.year, kYearDigits);
   const std::string serial = padded(number.serial, kSerialDigits);
@@ -84,13 +85,13 @@ Result<CertificateNumber> parse_certificate_number(std::string_view text) {
   const std::ptrdiff_t hyphens = std::ranges::count(text, '-');
   if (hyphens != kHyphens && hyphens != kHyphens + 1) {
     return error(Code::E_CERT_NO,
-                 "a certificate number looks like FJ-2023-000042-C or FJ-2023-000042-7K3QXW-K");
+                 "expected a certificate number such as FJ-2023-000042-C or FJ-2023-000042-7K3QXW-K");
   }
   std::string_view rest = text;
   CertificateNumber number{.registrar_code = std::string(take_part(rest))};
   const Result<std::uint32_t> year = parse_digits(take_part(rest), "the year", kYearDigits);
   if (!year) return year.error();
-  const Result<std::uint32_t> serial = parse_digits(take_part(rest), "the serial", kSerialDigitsMax);
+  const Result<std::uint32_t> serial = parse_digits(take_part(rest), "the serial number", kSerialDigitsMax);
   if (!serial) return serial.error();
   number.year = *year;
   number.serial = *serial;
@@ -98,7 +99,9 @@ Result<CertificateNumber> parse_certificate_number(std::string_view text) {
   const Result<std::string> expected = format_certificate_number(number);
   if (!expected) return expected.error();
   if (*expected != text) {
-    return error(Code::E_CERT_NO, *expected + " expected: the check character or a digit is wrong");
+    return error(
+        Code::E_CERT_NO,
+        fmt::format("the check character or another character is mistyped (expected {})", *expected));
   }
   return number;
 }

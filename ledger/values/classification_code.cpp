@@ -1,5 +1,6 @@
 #include "ledger/values/classification_code.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <iterator>
 #include <optional>
@@ -48,7 +49,7 @@ Result<void> check_industry_1(std::string_view code, std::string_view field) {
       std::ranges::all_of(code.substr(1), is_code_digit)) {
     return {};
   }
-  return error(Code::E_FORMAT, "not a GB/T 4754 industry code such as I64", std::string(field));
+  return error(Code::E_FORMAT, "expected a GB/T 4754 industry code such as I64", std::string(field));
 }
 
 Result<void> check_industry_2(std::string_view code, std::string_view field) {
@@ -56,16 +57,17 @@ Result<void> check_industry_2(std::string_view code, std::string_view field) {
   const bool has_section = is_section(code.front());
   const std::string_view digits = code.substr(has_section ? 1 : 0);
   if (digits.size() == 1 || digits.size() > 4 || !std::ranges::all_of(digits, is_code_digit))
-    return fault("not a GB/T 4754 industry code such as I, 64, I64 or 6421");
+    return fault("expected a GB/T 4754 industry code such as I, 64, I64 or 6421");
   if (digits.empty()) {
     if (code.front() <= kLastSection) return {};
-    return fault("GB/T 4754 has sections A to T, not " + std::string(code));
+    return fault(fmt::format("the GB/T 4754 section must be A to T, not {}", code));
   }
   const std::string division(digits.substr(0, 2));
   const auto section = section_of(division);
-  if (!section) return fault("GB/T 4754 has divisions 01 to 97, not " + division);
+  if (!section) return fault(fmt::format("the GB/T 4754 division must be 01 to 97, not {}", division));
   if (!has_section || code.front() == *section) return {};
-  return fault("division " + division + " of GB/T 4754 is in section " + *section + ", not " + code.front());
+  return fault(
+      fmt::format("division {} of GB/T 4754 is in section {}, not {}", division, *section, code.front()));
 }
 
 }  // namespace
@@ -74,10 +76,11 @@ Result<void> check_region(std::uint32_t rules, std::string_view code, std::strin
   if (code.empty()) return {};
   if (std::ranges::find(kRegionSizes, code.size()) == std::end(kRegionSizes) ||
       !std::ranges::all_of(code, is_code_digit)) {
-    return error(Code::E_FORMAT, "not a GB/T 2260 region code: 2, 4, 6, 9 or 12 digits", std::string(field));
+    return error(Code::E_FORMAT, "expected a GB/T 2260 region code of 2, 4, 6, 9 or 12 digits",
+                 std::string(field));
   }
   if (rules == 1 || !code.starts_with("00")) return {};
-  return error(Code::E_FORMAT, "GB/T 2260 has no province 00; for the whole country leave the region out",
+  return error(Code::E_FORMAT, "GB/T 2260 has no province 00; omit the region to cover the whole country",
                std::string(field));
 }
 

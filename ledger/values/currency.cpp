@@ -1,5 +1,6 @@
 #include "ledger/values/currency.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <iterator>
 
@@ -67,17 +68,17 @@ std::optional<unsigned> currency_decimals(std::string_view currency) {
 Result<void> check_currency(std::uint32_t rules, std::string_view currency, std::string_view field) {
   const Currency* found = find_currency(currency);
   if (found != nullptr && found->since <= rules) return {};
-  return error(Code::E_CURRENCY,
-               "an ISO 4217 code such as CNY expected, found \"" + std::string(currency) + "\"",
+  return error(Code::E_CURRENCY, fmt::format("expected an ISO 4217 code such as CNY, found \"{}\"", currency),
                std::string(field));
 }
 
 Result<void> check_current_currency(std::uint32_t rules, std::string_view currency, std::string_view field) {
   if (auto known = check_currency(rules, currency, field); !known) return known;
   if (rules <= find_currency(currency)->until) return {};
-  return error(Code::E_CURRENCY,
-               std::string(currency) + " has left ISO 4217: what has it goes on, but nothing begins with it",
-               std::string(field));
+  return error(
+      Code::E_CURRENCY,
+      fmt::format("{} has been withdrawn from ISO 4217 and cannot be used for new business", currency),
+      std::string(field));
 }
 
 std::string format_amount(std::int64_t amount_minor, std::string_view currency) {

@@ -1,5 +1,6 @@
 #include "ledger/values/nearest_name.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -45,7 +46,7 @@ std::optional<std::string> nearest_name(std::string_view name, std::span<const s
 
 std::string nearest_name_hint(std::string_view name, std::span<const std::string> candidates) {
   const std::optional<std::string> nearest = nearest_name(name, candidates);
-  return nearest ? ", did you mean \"" + *nearest + "\"?" : "";
+  return nearest ? "; " + fmt::format("did you mean \"{}\"?", *nearest) : "";
 }
 
 }  // namespace circula::ledger

@@ -1,5 +1,6 @@
 #include "ledger/values/object_id.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <utility>
 
@@ -51,7 +52,7 @@ Result<ObjectName> parse_object_name(std::string_view text, std::string_view fie
   const std::optional<ObjectKind> kind =
       dash == std::string_view::npos ? std::nullopt : kind_of_prefix(text.substr(0, dash));
   if (!kind) {
-    return error(Code::E_FORMAT, "an object id such as as-... expected, found \"" + std::string(text) + "\"",
+    return error(Code::E_FORMAT, fmt::format("expected an object id such as as-..., found \"{}\"", text),
                  std::string(field));
   }
   const auto id = crypto::short_id_from_base32(text.substr(dash + 1));
@@ -64,8 +65,7 @@ Result<ObjectId> parse_object_id(ObjectKind kind, std::string_view text, std::st
   if (!name) return name.error();
   if (name->kind != kind) {
     return error(Code::E_FORMAT,
-                 "an id that begins with " + std::string(prefix(kind)) + "- expected, found \"" +
-                     std::string(text) + "\"",
+                 fmt::format("expected an id that starts with {}-, found \"{}\"", prefix(kind), text),
                  std::string(field));
   }
   return name->id;

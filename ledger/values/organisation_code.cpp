@@ -1,5 +1,7 @@
 #include "ledger/values/organisation_code.h"
 
+#include <fmt/core.h>
+
 namespace circula::ledger {
 namespace {
 
@@ -57,11 +59,16 @@ Result<void> check_oid(std::string_view oid, std::string_view field) {
   if (lei ? is_lei(oid.substr(kLeiPrefix.size())) : is_uscc(oid)) return {};
   if (!lei && oid.size() == kUsccCharacters) {
     if (const auto expected = gb32100_check_character(oid.substr(0, kUsccCharacters - 1))) {
-      return error(Code::E_USCC, std::string("check character ") + *expected + " expected",
-                   std::string(field));
+      return error(
+          Code::E_USCC,
+          fmt::format("the check character or another character is mistyped (expected check character {})",
+                      *expected),
+          std::string(field));
     }
   }
-  return error(Code::E_USCC, "a code of 18 characters by GB 32100, or lei: and 20 characters, expected",
+  return error(Code::E_USCC,
+               "expected an 18-character unified social credit code (GB 32100), or lei: followed by a "
+               "20-character LEI",
                std::string(field));
 }
 

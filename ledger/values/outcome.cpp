@@ -31,7 +31,7 @@ constexpr std::string_view test_of(Code code) {
 
 constexpr std::array kTable = {
     OutcomeRow{Code::E_OK, "E_OK", Stage::kExecution, 200, false, 0, "The record took effect.",
-               "Nothing to do.", "Done", "成功", test_of(Code::E_OK)},
+               "No action is needed.", "Success", "成功", test_of(Code::E_OK)},
 #define CIRCULA_CODE(number, name, stage, http, retryable, exit, cause, remedy, english, chinese) \
   OutcomeRow{Code::name, #name,  Stage::stage, http,    retryable,          exit,                 \
              cause,      remedy, english,      chinese, test_of(Code::name)},

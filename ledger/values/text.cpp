@@ -1,5 +1,6 @@
 #include "ledger/values/text.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <array>
 #include <string>
@@ -41,21 +42,21 @@ bool is_forbidden_in_text(char32_t code_point) {
 
 Result<void> check_plain_text(std::string_view text, std::size_t bytes_max, std::string_view field) {
   if (text.size() > bytes_max) {
-    return error(
-        Code::E_FORMAT,
-        std::to_string(text.size()) + " bytes, at most " + std::to_string(bytes_max) + " are allowed",
-        std::string(field));
+    return error(Code::E_FORMAT,
+                 fmt::format("the text must be at most {} bytes, not {}", bytes_max, text.size()),
+                 std::string(field));
   }
   for (std::size_t offset = 0; offset < text.size();) {
     const std::optional<crypto::CodePoint> point = crypto::decode_code_point(text, offset);
     if (!point) {
-      return error(Code::E_FORMAT, "no UTF-8 at byte " + std::to_string(offset), std::string(field));
+      return error(Code::E_FORMAT, fmt::format("invalid UTF-8 at byte {}", offset), std::string(field));
     }
     if (is_forbidden_in_text(point->value)) {
-      return error(Code::E_FORMAT,
-                   code_point_name(point->value) + " at byte " + std::to_string(offset) +
-                       ": control, bidirectional and line-separator characters are not allowed",
-                   std::string(field));
+      return error(
+          Code::E_FORMAT,
+          fmt::format("{} at byte {}: control, bidirectional and line-separator characters are not allowed",
+                      code_point_name(point->value), offset),
+          std::string(field));
     }
     offset += point->length;
   }
@@ -66,8 +67,8 @@ Result<void> check_text(std::string_view text, std::size_t bytes_max, std::strin
   if (auto plain = check_plain_text(text, bytes_max, field); !plain) return plain;
   if (const auto found = find_personal_data(text)) {
     return error(Code::E_PI_FIELD,
-                 "looks like a clear-text " + std::string(to_string(found->pattern)) + " at byte " +
-                     std::to_string(found->offset),
+                 fmt::format("the text appears to contain personal information ({}) at byte {}",
+                             to_string(found->pattern), found->offset),
                  std::string(field));
   }
   return {};
@@ -75,18 +76,19 @@ Result<void> check_text(std::string_view text, std::size_t bytes_max, std::strin
 
 Result<void> check_name(std::string_view text, std::size_t bytes_max, std::string_view field) {
   if (auto good = check_text(text, bytes_max, field); !good) return good;
-  if (text.empty()) return error(Code::E_FORMAT, "a name is missing", std::string(field));
+  if (text.empty()) return error(Code::E_FORMAT, "a name is required", std::string(field));
   if (text.starts_with(' ') || text.ends_with(' ') || text.find("  ") != std::string_view::npos)
-    return error(Code::E_FORMAT, "a name has single spaces, and only inside", std::string(field));
+    return error(Code::E_FORMAT, "the name must not have leading, trailing or repeated spaces",
+                 std::string(field));
   char32_t before = 0;
   for (std::size_t offset = 0; offset < text.size();) {
     const std::optional<crypto::CodePoint> point = crypto::decode_code_point(text, offset);
     const char32_t value = point->value;
     if (is_unseen(value, before))
-      return error(
-          Code::E_FORMAT,
-          code_point_name(value) + " at byte " + std::to_string(offset) + " cannot be seen in a name",
-          std::string(field));
+      return error(Code::E_FORMAT,
+                   fmt::format("the name contains the invisible character {} at byte {}",
+                               code_point_name(value), offset),
+                   std::string(field));
     before = value;
     offset += point->length;
   }

@@ -45,11 +45,11 @@ TEST(Parameters, that_nodes_and_proofs_have_from_genesis_stay_as_they_are) {
     EXPECT_EQ(refused.code, Code::E_FORMAT);
     return refused.detail;
   };
-  EXPECT_EQ(refusal("finality_extra"), "finality_extra stays as the chain was founded with it");
+  EXPECT_EQ(refusal("finality_extra"), "finality_extra is fixed at genesis and cannot be changed");
   EXPECT_EQ(refusal("record_lifetime_max_ms"),
-            "record_lifetime_max_ms stays as the chain was founded with it");
-  EXPECT_EQ(refusal("holidays"), "holidays are changed with the calendar of their year");
-  EXPECT_EQ(refusal("notice"), "no parameter is called \"notice\"");
+            "record_lifetime_max_ms is fixed at genesis and cannot be changed");
+  EXPECT_EQ(refusal("holidays"), "holidays can be changed only by a calendar proposal");
+  EXPECT_EQ(refusal("notice"), "unknown parameter \"notice\"");
 }
 
 TEST(Parameters, of_titles_limit_the_certificates_that_are_issued_afterwards) {

@@ -55,12 +55,13 @@ class Leaving : public Institutions {
 
 TEST_F(Leaving, waits_for_listings_and_for_the_money_of_members) {
   const OnSale sale = on_sale();
-  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: rights, listings");
+  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: the organisation still has rights, listings");
   delist(sale);
   chain_.fund("buyer", 500);
-  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: money (CNY) of its members");
+  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: the exchange's members still have CNY balances");
   const ShortId payout = chain_.order_payout("buyer", 500);
-  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: money (CNY) of its members") << "it is on its way";
+  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: the exchange's members still have CNY balances")
+      << "it is on its way";
   must(chain_.paid_spec(payout, "paid"));
   chain_.feed_guarantee_fund(700);
   EXPECT_EQ(refusal(exchange_leaves()), "") << "the fund is its own";
@@ -72,7 +73,7 @@ TEST_F(Leaving, waits_for_held_money) {
   chain_.fund("buyer", 1'000);
   must(chain_.hold_spec("buyer", deal, 1, 1'000));
   delist(sale);
-  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: money (CNY) of its members");
+  EXPECT_SAYS(refusal(exchange_leaves()), "E_OPEN_ITEMS: the exchange's members still have CNY balances");
   must(chain_.release_spec("buyer", deal, 1));
   pay_out("buyer");
   EXPECT_EQ(refusal(exchange_leaves()), "");
@@ -87,7 +88,7 @@ TEST_F(Leaving, waits_until_it_owes_nothing) {
   must(chain_.exchange_refund_spec("provider", event, 1'000));
   EXPECT_EQ(chain_.balance(AccountKind::kOwed, "exchange"), 20);
   pay_out("buyer");
-  EXPECT_SAYS(refusal(exchange_leaves()), "pays what it owes");
+  EXPECT_SAYS(refusal(exchange_leaves()), "pay its debts");
   chain_.fund("exchange", 20);
   pay_out("buyer");
   EXPECT_EQ(refusal(exchange_leaves()), "");
@@ -101,33 +102,35 @@ TEST_F(Leaving, waits_until_rights_and_nodes_are_others) {
                         {from, to, "registrar"}));
   };
   pass("provider", "arbitrator");
-  EXPECT_SAYS(refusal(release("arbitrator")), "E_OPEN_ITEMS: rights");
+  EXPECT_SAYS(refusal(release("arbitrator")), "E_OPEN_ITEMS: the organisation still has rights");
   pass("arbitrator", "provider");
   EXPECT_EQ(refusal(release("arbitrator")), "");
 
-  EXPECT_SAYS(refusal(release("exchange-2", "exchange"), {"exchange"}), "E_IN_USE: it runs node 1");
+  EXPECT_SAYS(refusal(release("exchange-2", "exchange"), {"exchange"}),
+              "E_IN_USE: the organisation still runs node 1");
   must(add_node(9, "auditor", {"auditor"}));
-  EXPECT_SAYS(refusal(release("auditor")), "E_IN_USE: it runs node 9");
+  EXPECT_SAYS(refusal(release("auditor")), "E_IN_USE: the organisation still runs node 9");
 }
 
 TEST_F(Leaving, of_a_bank_waits_until_another_one_serves_its_exchanges) {
   decided(chain_.admission("bank-2", {proto::ORG_KIND_BANK}));
   decided(bank("exchange", "bank", "bank-2"), {"bank-2"});
   must(spec("regulator", kOrg, testing::suspension(oid("exchange"))));
-  EXPECT_SAYS(refusal(release("bank-2")), "appoint another one") << "a suspended exchange comes back";
+  EXPECT_SAYS(refusal(release("bank-2")), "appoint another bank") << "a suspended exchange comes back";
   must(spec("regulator", kOrg, testing::reinstatement(oid("exchange"))));
   decided(exchange_leaves());
-  EXPECT_SAYS(refusal(release("bank-2")), "appoint another one") << "its members may owe something there";
+  EXPECT_SAYS(refusal(release("bank-2")), "appoint another bank") << "its members may owe something there";
   decided(bank("exchange", "bank-2", "bank"));
   EXPECT_EQ(refusal(release("bank-2")), "");
   EXPECT_EQ(refusal(bank("exchange", "bank", "bank-2")).substr(0, 7), "E_STATE");
 }
 
 TEST_F(Leaving, needs_somebody_who_does_the_same) {
-  EXPECT_SAYS(refusal(release("exchange")), "E_REF: another exchange takes over its members");
+  EXPECT_SAYS(refusal(release("exchange")), "E_REF: the successor must be another exchange");
   EXPECT_SAYS(refusal(release("exchange", "registrar"), {"registrar"}), "E_ROLE");
-  EXPECT_SAYS(refusal(release("registrar")), "E_REF: another registrar");
-  EXPECT_SAYS(refusal(release("arbitrator", "registrar"), {"registrar"}), "E_REF: it hands nothing on");
+  EXPECT_SAYS(refusal(release("registrar")), "E_REF: the successor must be another registrar");
+  EXPECT_SAYS(refusal(release("arbitrator", "registrar"), {"registrar"}),
+              "E_REF: there are no duties to hand over");
   EXPECT_SAYS(refusal(release("registrar", "registrar-2")), "E_POLICY") << "it has not signed";
   must(spec("regulator", kOrg, testing::suspension(oid("registrar-2"))));
   EXPECT_SAYS(refusal(release("registrar", "registrar-2")), "E_ORG_SUSPENDED");
@@ -297,7 +300,7 @@ TEST_F(Leaving, ends_orders_without_a_contract) {
   sign.signers = {"buyer", "exchange-2"};
   const Error refused = chain_.submit(sign);
   EXPECT_EQ(refused.code, Code::E_STATE);
-  EXPECT_SAYS(refused.detail, "has left");
+  EXPECT_SAYS(refused.detail, "is no longer a member");
   EXPECT_EQ(submit(chain_.order_accept_spec("provider", open)), "E_STATE");
   move_clock(6 * kDayMs);
   for (const ShortId& one : {order, open})
@@ -325,7 +328,7 @@ TEST_F(Leaving, leaves_agreements_that_paid_it_a_fee_to_their_parties) {
       chain_.by_cdos(testing::kAgreement, chain_.version_body(sale.agreement, sale.product, 2, guaranteed),
                      {"provider", "vendor-b"}));
   EXPECT_EQ(refused.code, Code::E_STATE);
-  EXPECT_SAYS(refused.detail, oid("exchange-2") + " has its members");
+  EXPECT_SAYS(refused.detail, "use its successor, " + oid("exchange-2"));
   EXPECT_EQ(submit(chain_.by_cdos(testing::kAgreement, next("exchange-2"), {"provider", "exchange-2"})),
             "E_OK");
 }

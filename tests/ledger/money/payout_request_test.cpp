@@ -48,8 +48,9 @@ TEST_F(PayoutRequests, count_a_reference_once_for_its_payee) {
   const ShortId first = chain_.made_by(order("provider", 176'400, "rent May"));
   const Error again = chain_.submit(order("provider", 500, "rent May"));
   EXPECT_EQ(again.code, Code::E_DUPLICATE);
-  EXPECT_EQ(again.detail, object_text(ObjectKind::kPayout, first) +
-                              " has this reference: 1,764.00 CNY, ordered 2023-03-28T18:40:00+08:00");
+  EXPECT_EQ(again.detail,
+            object_text(ObjectKind::kPayout, first) +
+                " already has this reference (1,764.00 CNY, ordered at 2023-03-28T18:40:00+08:00)");
   EXPECT_EQ(chain_.submit_name(order("provider", 500, "rent June")), "E_OK");
   EXPECT_EQ(chain_.submit_name(order("vendor-b", 500, "rent May")), "E_OK");
   EXPECT_EQ(chain_.submit_name(chain_.payout_spec("provider", 500)), "E_OK") << "version 1 has no reference";
@@ -71,7 +72,7 @@ TEST_F(PayoutRequests, of_a_day_count_together_for_the_limit_above_which_two_key
   const Error refused = pay(1);
   EXPECT_EQ(refused.code, Code::E_POLICY);
   EXPECT_TRUE(
-      refused.detail.ends_with(": 1,000,000.00 CNY was ordered in the last 24 hours, and counts with this"))
+      refused.detail.ends_with("; payouts of 1,000,000.00 CNY in the last 24 hours count towards the limit"))
       << refused.detail;
   RecordSpec both = chain_.payout_spec("buyer", 1);
   both.signers = {"buyer.finance-2"};
@@ -150,11 +151,12 @@ TEST_F(PayoutAccounts, are_paid_to_a_day_after_the_bank_has_confirmed_them) {
   EXPECT_EQ(submit("provider", registration()), "E_OK");
   const Error waits = pay();
   EXPECT_EQ(waits.code, Code::E_STATE);
-  EXPECT_EQ(waits.detail, "the settlement bank has not confirmed the account ICBC 4711");
+  EXPECT_EQ(waits.detail, "the settlement bank has not confirmed payout account ICBC 4711");
   EXPECT_EQ(confirm(), "E_OK");
   const Error young = pay();
   EXPECT_EQ(young.code, Code::E_TOO_SOON);
-  EXPECT_EQ(young.detail, "the account ICBC 4711 counts from " + format_time(chain_.now_s() + kDay_s));
+  EXPECT_EQ(young.detail,
+            "payout account ICBC 4711 cannot be used before " + format_time(chain_.now_s() + kDay_s));
   chain_.advance_ms(kDayMs - 1'000);
   EXPECT_EQ(pay().code, Code::E_TOO_SOON);
   chain_.advance_ms(1'000);

@@ -56,7 +56,7 @@ TEST(Execution, a_record_that_expects_no_text_leaves_an_entry_that_can_be_read) 
   const std::uint64_t index = chain.ledger().position().log.size() - 2;
   const auto row = chain.ledger().index().entry(index);
   ASSERT_TRUE(row && *row) << row.error().detail;
-  EXPECT_EQ((*row)->error_detail(), "?? is no subject");
+  EXPECT_EQ((*row)->error_detail(), "?? is not a valid subject");
 }
 
 TEST(Execution, an_id_is_spent_once_whatever_its_outcome) {
@@ -124,8 +124,10 @@ TEST(Execution, an_expected_version_that_has_passed_is_a_conflict) {
   EXPECT_EQ(name(done.error.code), "E_OK");
   const Error conflict = chain.submit(one);
   EXPECT_EQ(name(conflict.code), "E_CONFLICT");
-  EXPECT_EQ(conflict.detail, org_key(chain.oid("provider")) + " has version 2 since entry " +
-                                 std::to_string(done.log_index) + ", the author saw 1");
+  EXPECT_EQ(conflict.detail,
+            org_key(chain.oid("provider")) +
+                " is at version 2, but the record expects version 1; it last changed in entry " +
+                std::to_string(done.log_index));
 }
 
 // Who signed is judged first, then what the author expects, then what the record refers to.

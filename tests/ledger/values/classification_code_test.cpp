@@ -20,7 +20,7 @@ TEST(Region, has_the_sizes_of_the_standard) {
   }
   EXPECT_TRUE(check_region(1, "000000", "region"));
   EXPECT_EQ(refusal(check_region(2, "000000", "region")),
-            "GB/T 2260 has no province 00; for the whole country leave the region out");
+            "GB/T 2260 has no province 00; omit the region to cover the whole country");
 }
 
 TEST(Region, of_rules_1_lies_within_the_texts_that_it_begins_with) {
@@ -64,7 +64,7 @@ TEST(Industry, of_rules_1_is_a_letter_and_digits) {
   for (const char* code : {"", "I", "I6", "I64", "I6421", "A64", "Z99"})
     EXPECT_TRUE(check_industry(1, code, "industry")) << code;
   for (const char* code : {"64", "6421", "i64", "I64210", "I-64"})
-    EXPECT_EQ(refusal(check_industry(1, code, "industry")), "not a GB/T 4754 industry code such as I64")
+    EXPECT_EQ(refusal(check_industry(1, code, "industry")), "expected a GB/T 4754 industry code such as I64")
         << code;
   EXPECT_TRUE(industry_lies_within(1, "I6421", "I64"));
   EXPECT_FALSE(industry_lies_within(1, "I6421", "I6400"));
@@ -76,15 +76,16 @@ TEST(Industry, of_rules_2_is_a_section_or_digits_with_or_without_its_letter) {
     EXPECT_TRUE(check_industry(2, code, "industry")) << code;
   for (const char* code : {"i64", "6", "I6", "64210", "I64210", "I-64", "6A", " 64"}) {
     EXPECT_EQ(refusal(check_industry(2, code, "industry")),
-              "not a GB/T 4754 industry code such as I, 64, I64 or 6421")
+              "expected a GB/T 4754 industry code such as I, 64, I64 or 6421")
         << code;
   }
   EXPECT_EQ(check_industry(2, "A64", "industry").error().code, Code::E_FORMAT);
   EXPECT_EQ(check_industry(2, "A64", "industry").error().field, "industry");
   EXPECT_EQ(refusal(check_industry(2, "A64", "industry")), "division 64 of GB/T 4754 is in section I, not A");
-  EXPECT_EQ(refusal(check_industry(2, "00", "industry")), "GB/T 4754 has divisions 01 to 97, not 00");
-  EXPECT_EQ(refusal(check_industry(2, "T981", "industry")), "GB/T 4754 has divisions 01 to 97, not 98");
-  EXPECT_EQ(refusal(check_industry(2, "U", "industry")), "GB/T 4754 has sections A to T, not U");
+  EXPECT_EQ(refusal(check_industry(2, "00", "industry")), "the GB/T 4754 division must be 01 to 97, not 00");
+  EXPECT_EQ(refusal(check_industry(2, "T981", "industry")),
+            "the GB/T 4754 division must be 01 to 97, not 98");
+  EXPECT_EQ(refusal(check_industry(2, "U", "industry")), "the GB/T 4754 section must be A to T, not U");
 }
 
 TEST(Industry, each_division_is_in_the_section_of_the_standard) {

@@ -28,7 +28,8 @@ TEST(OrganisationCode, refuses_other_lengths_letters_and_check_characters) {
     EXPECT_EQ(checked.error().code, Code::E_USCC);
     EXPECT_EQ(checked.error().field, "oid");
   }
-  EXPECT_EQ(check_oid("9144030071526726XH").error().detail, "check character G expected");
+  EXPECT_EQ(check_oid("9144030071526726XH").error().detail,
+            "the check character or another character is mistyped (expected check character G)");
 }
 
 TEST(OrganisationCode, the_check_character_notices_each_changed_character_and_each_swap) {

@@ -22,7 +22,7 @@ TEST(Text, accepts_what_people_write) {
 
 TEST(Text, counts_bytes_and_not_characters) {
   EXPECT_EQ(text_verdict("数据", 6), "ok");
-  EXPECT_EQ(text_verdict("数据", 5), "E_FORMAT 6 bytes, at most 5 are allowed");
+  EXPECT_EQ(text_verdict("数据", 5), "E_FORMAT the text must be at most 5 bytes, not 6");
 }
 
 TEST(Text, refuses_what_hides_or_reorders) {
@@ -56,12 +56,13 @@ TEST(Text, the_neighbours_of_the_refused_code_points_pass) {
 }
 
 TEST(Text, refuses_ill_formed_utf8) {
-  EXPECT_EQ(text_verdict("a\xff"), "E_FORMAT no UTF-8 at byte 1");
-  EXPECT_EQ(text_verdict("a\xc0\x80"), "E_FORMAT no UTF-8 at byte 1");
+  EXPECT_EQ(text_verdict("a\xff"), "E_FORMAT invalid UTF-8 at byte 1");
+  EXPECT_EQ(text_verdict("a\xc0\x80"), "E_FORMAT invalid UTF-8 at byte 1");
 }
 
 TEST(Text, refuses_personal_data) {
-  EXPECT_EQ(text_verdict("tel 13812345678"), "E_PI_FIELD looks like a clear-text mobile number at byte 4");
+  EXPECT_EQ(text_verdict("tel 13812345678"),
+            "E_PI_FIELD the text appears to contain personal information (mobile number) at byte 4");
 }
 
 // All code points, encoded by the rule of the Unicode Standard and not by the code under test.

@@ -24,23 +24,43 @@ export function checkSuccession(
   governing: string | undefined,
 ): void {
   const expected = previous ? previous.version + 1n : 1n;
-  need(next.version === expected, "E_VERSION", `expected version ${expected}`, "version");
+  need(
+    next.version === expected,
+    "E_VERSION",
+    `the next version must be ${expected}, not ${next.version}`,
+    "version",
+  );
   if (previous) {
-    need(next.product === previous.product, "E_PRODUCT", `it is about ${previous.product}`, "product");
+    need(
+      next.product === previous.product,
+      "E_PRODUCT",
+      `the agreement's product must remain ${previous.product}`,
+      "product",
+    );
   }
   const isFree = governing === undefined || governing === next.agreement;
-  need(isFree, "E_PRODUCT", `agreement ${governing} has this product`, "product");
+  need(isFree, "E_PRODUCT", `agreement ${governing} already governs this product`, "product");
   if (previous) {
     const begins = next.effective_from > previous.effective_from;
-    need(begins, "E_EFFECTIVE", "must be later than that of the version before", "effective_from");
+    need(
+      begins,
+      "E_EFFECTIVE",
+      `the version must start after the previous one, which starts at ${previous.effective_from}`,
+      "effective_from",
+    );
   }
 }
 
 export function checkTerms(agreement: RevenueAgreement): void {
   const { effective_from: from, effective_to: to } = agreement;
-  need(agreement.product !== "", "E_PRODUCT", "a product is needed", "product");
-  need(to === undefined || to > from, "E_EFFECTIVE", "must be later than effective_from", "effective_to");
-  need(roundings.includes(agreement.rounding), "E_STEPS", "is lrm or carry", "rounding");
+  need(agreement.product !== "", "E_PRODUCT", "a product is required", "product");
+  need(
+    to === undefined || to > from,
+    "E_EFFECTIVE",
+    "effective_to must be later than effective_from",
+    "effective_to",
+  );
+  need(roundings.includes(agreement.rounding), "E_STEPS", "rounding must be lrm or carry", "rounding");
   const ids = new Set<string>(); // of both lists, since counters are the agreement's
   checkList(agreement.steps, "steps", ids);
   if (agreement.royalty_steps?.length) checkList(agreement.royalty_steps, "royalty_steps", ids);
@@ -53,18 +73,23 @@ function checkList(steps: readonly RevenueStep[], name: string, ids: Set<string>
   let taxesMayFollow = true;
   steps.forEach((step, i) => {
     const place = `${name}[${i}]`;
-    need(step.kind !== "tax" || taxesMayFollow, "E_STEPS", "a tax stands before all other steps", place);
+    need(
+      step.kind !== "tax" || taxesMayFollow,
+      "E_STEPS",
+      "tax steps must come before all other steps",
+      place,
+    );
     taxesMayFollow = step.kind === "tax";
     const isLast = i + 1 === steps.length;
     need(
       (step.kind === "split") === isLast,
       "E_STEPS",
-      "exactly one split is needed, as the last step",
+      "there must be exactly one split, as the last step",
       place,
     );
     checkStep(step, `${place}.`, ids);
   });
-  need(steps.length > 0, "E_STEPS", "a split is needed", name);
+  need(steps.length > 0, "E_STEPS", "a split step is required", name);
 }
 
 function checkStep(step: RevenueStep, at: string, ids: Set<string>): void {
@@ -83,7 +108,12 @@ function checkStep(step: RevenueStep, at: string, ids: Set<string>): void {
       checkWord(step.base, bases, `${at}base`);
       checkAmount(step.min ?? 0n, `${at}min`);
       checkAmount(step.max ?? 0n, `${at}max`);
-      need((step.max ?? amountMax) >= (step.min ?? 0n), "E_AMOUNT", "is below min", `${at}max`);
+      need(
+        (step.max ?? amountMax) >= (step.min ?? 0n),
+        "E_AMOUNT",
+        "max must not be less than min",
+        `${at}max`,
+      );
       if (step.cap) checkTotal(step.cap, `${at}cap.`, ids);
       return;
     case "tiered":
@@ -95,15 +125,15 @@ function checkStep(step: RevenueStep, at: string, ids: Set<string>): void {
       return;
     case "royalty":
       checkWord(step.base, bases, `${at}base`);
-      need(step.items.length > 0, "E_SHARE_SUM", "an item is needed", `${at}items`);
+      need(step.items.length > 0, "E_SHARE_SUM", "at least one royalty item is required", `${at}items`);
       step.items.forEach((item, i) => {
-        need(item.product !== "", "E_PRODUCT", "a product is needed", `${at}items[${i}].product`);
+        need(item.product !== "", "E_PRODUCT", "a product is required", `${at}items[${i}].product`);
         checkRate(item.rate_ppm, `${at}items[${i}].rate_ppm`);
       });
       need(
         sumOf(step.items.map((item) => item.rate_ppm)) <= wholePpm,
         "E_SHARE_SUM",
-        "exceed 1,000,000 ppm",
+        "the royalty rates must total at most 1,000,000 ppm",
         `${at}items`,
       );
       return;
@@ -117,20 +147,25 @@ function checkStep(step: RevenueStep, at: string, ids: Set<string>): void {
       checkSplit(step.payees, `${at}payees`, ids);
       return;
     default:
-      throw new LedgerError("E_STEPS", "is no kind of step", `${at}kind`);
+      throw new LedgerError("E_STEPS", "unknown kind of step", `${at}kind`);
   }
 }
 
 function checkTiers(tiers: readonly { upto?: bigint; rate_ppm: bigint }[], at: string): void {
-  need(tiers.length > 0, "E_TIERS", "a tier is needed", at);
+  need(tiers.length > 0, "E_TIERS", "at least one tier is required", at);
   let below = 0n;
   tiers.forEach(({ upto, rate_ppm }, i) => {
     checkRate(rate_ppm, `${at}[${i}].rate_ppm`);
     const isOpen = upto === undefined;
     const place = `${at}[${i}].upto`;
-    need(isOpen === (i + 1 === tiers.length), "E_TIERS", "all tiers but the last have one", place);
+    need(
+      isOpen === (i + 1 === tiers.length),
+      "E_TIERS",
+      "the last tier must have no upper bound, and every other tier must have one",
+      place,
+    );
     if (isOpen) return;
-    need(upto > below, "E_TIERS", "must be above the one before, and above 0", place);
+    need(upto > below, "E_TIERS", "tier bounds must be positive and ascending", place);
     checkAmount(upto, place);
     below = upto;
   });
@@ -140,17 +175,27 @@ function checkSplit(payees: readonly SplitPayee[], at: string, ids: Set<string>)
   const parties = new Set<string>();
   payees.forEach((payee, i) => {
     checkPayee(payee, `${at}[${i}].`, ids);
-    need(!parties.has(payee.party), "E_PARTY", `${payee.party} stands twice`, `${at}[${i}].party`);
+    need(
+      !parties.has(payee.party),
+      "E_PARTY",
+      `${payee.party} appears twice in the split`,
+      `${at}[${i}].party`,
+    );
     parties.add(payee.party);
   });
-  need(sumOf(payees.map((payee) => payee.ppm)) === wholePpm, "E_SHARE_SUM", "must sum to 1,000,000 ppm", at);
+  need(
+    sumOf(payees.map((payee) => payee.ppm)) === wholePpm,
+    "E_SHARE_SUM",
+    "the shares must sum to 1,000,000 ppm",
+    at,
+  );
 }
 
 function checkPayee(payee: SplitPayee, at: string, ids: Set<string>): void {
   const { cap, advance, withhold } = payee;
   checkParty(payee.party, `${at}party`);
   checkRate(payee.ppm, `${at}ppm`);
-  need(payee.ppm > 0n, "E_RATE", "is at least 1", `${at}ppm`);
+  need(payee.ppm > 0n, "E_RATE", "the share must be at least 1 ppm", `${at}ppm`);
   if (cap) {
     checkTotal(cap, `${at}cap.`, ids);
     checkParty(cap.overflow, `${at}cap.overflow`);
@@ -170,9 +215,9 @@ function checkPayee(payee: SplitPayee, at: string, ids: Set<string>): void {
 function checkGuarantee({ party, guarantor, amount }: Guarantee, at: string): void {
   checkParty(party, `${at}.party`);
   checkParty(guarantor, `${at}.guarantor`);
-  need(party !== guarantor, "E_PARTY", "nobody guarantees an income to itself", `${at}.guarantor`);
+  need(party !== guarantor, "E_PARTY", "a party cannot be its own guarantor", `${at}.guarantor`);
   checkAmount(amount, `${at}.amount`);
-  need(amount > 0n, "E_AMOUNT", "is at least 1", `${at}.amount`);
+  need(amount > 0n, "E_AMOUNT", "the guaranteed amount must be positive", `${at}.amount`);
 }
 
 function checkTotal(cap: { id: string; total: bigint }, at: string, ids: Set<string>): void {
@@ -181,23 +226,39 @@ function checkTotal(cap: { id: string; total: bigint }, at: string, ids: Set<str
 }
 
 function checkId(id: string, place: string, ids: Set<string>): void {
-  need(id !== "", "E_FORMAT", "an id is needed", place);
-  need(!ids.has(id), "E_DUP_ID", `the id ${id} is used twice`, place);
+  need(id !== "", "E_FORMAT", "a counter id is required", place);
+  need(!ids.has(id), "E_DUP_ID", `duplicate counter id ${id}`, place);
   ids.add(id);
 }
 
 function checkParty(party: string, place: string): void {
-  need(party !== "", "E_PARTY", "a party is needed", place);
+  need(party !== "", "E_PARTY", "a party is required", place);
 }
 
 function checkRate(ratePpm: bigint, place: string): void {
-  need(ratePpm >= 0n && ratePpm <= wholePpm, "E_RATE", "is 0 to 1,000,000 ppm", place);
+  need(
+    ratePpm >= 0n && ratePpm <= wholePpm,
+    "E_RATE",
+    `the rate must be 0 to 1,000,000 ppm, not ${ratePpm}`,
+    place,
+  );
 }
 
 function checkAmount(amount: bigint, place: string): void {
-  need(amount >= 0n && amount <= amountMax, "E_AMOUNT", `is 0 to ${amountMax}`, place);
+  need(
+    amount >= 0n && amount <= amountMax,
+    "E_AMOUNT",
+    `the amount must be 0 to ${amountMax} minor units`,
+    place,
+  );
 }
 
 function checkWord(word: string, known: readonly string[], place: string): void {
-  need(known.includes(word), "E_STEPS", `is ${known.join(", ")}`, place);
+  const name = place.slice(place.lastIndexOf(".") + 1);
+  need(
+    known.includes(word),
+    "E_STEPS",
+    `${name} must be ${known.slice(0, -1).join(", ")} or ${known.at(-1)}`,
+    place,
+  );
 }

@@ -27,5 +27,5 @@ export function evaluateDocument(json: string): string {
 }
 
 function expectIs(value: bigint | string, expected: bigint | string, place: string): void {
-  if (value !== expected) throw new LedgerError("E_FORMAT", `${expected} is expected`, place);
+  if (value !== expected) throw new LedgerError("E_FORMAT", `expected ${expected}`, place);
 }

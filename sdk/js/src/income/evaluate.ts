@@ -65,7 +65,7 @@ export function outcomeOf({ agreements, events }: Scenario, place: string): Outc
   const results = events.map((event) => happen(event, books));
   for (const [payee, total] of books.totals) {
     if (total === BigInt.asIntN(64, total)) continue;
-    throw new LedgerError("E_AMOUNT", "the sum leaves 64 bits", `${place}totals.${payee}`);
+    throw new LedgerError("E_AMOUNT", "the total overflows 64 bits", `${place}totals.${payee}`);
   }
   const totals = [...books.totals].filter(([, total]) => total !== 0n);
   return { agreements: registered, results, totals: sortedObject(totals), state: stateOf(books.counters) };
@@ -102,7 +102,7 @@ function newBooks(register: Register): Books {
 function happen(event: IncomeEvent, books: Books): EventResult {
   const { id } = event;
   const result = attempt(() => {
-    if (books.ids.has(id)) throw new LedgerError("E_DUP_EVENT", `event ${id} exists`, "id");
+    if (books.ids.has(id)) throw new LedgerError("E_DUP_EVENT", `event ${id} already exists`, "id");
     if (event.type === "revenue") return { nodes: sell(event, books) };
     if (event.type === "refund") return { nodes: giveBack(event, books) };
     return { topups: close(event, books) };
@@ -127,7 +127,7 @@ function sell(event: SaleEvent, { register, counters, sales, totals }: Books): S
 
 function giveBack(event: RefundEvent, { counters, sales, totals }: Books): SharedNode[] {
   const sale = sales.get(event.of)?.nodes[0];
-  if (!sale) throw new LedgerError("E_UNKNOWN_EVENT", `there is no sale ${event.of}`, "of");
+  if (!sale) throw new LedgerError("E_UNKNOWN_EVENT", `unknown sale ${event.of}`, "of");
   const nodes = refund(sale, event.amount, counters);
   for (const { lines } of nodes) {
     for (const { line, amount } of lines) if (line.kind !== "royalty") credit(totals, line.payee, -amount);
@@ -138,7 +138,11 @@ function giveBack(event: RefundEvent, { counters, sales, totals }: Books): Share
 function close({ agreement, from, to }: CloseEvent, { register, sales, totals }: Books): TopUp[] {
   const rules = register.lastBefore(agreement, to);
   if (!rules || to <= from) {
-    throw new LedgerError("E_NO_AGREEMENT", `${agreement} has no version in the period`, "agreement");
+    throw new LedgerError(
+      "E_NO_AGREEMENT",
+      `no version of ${agreement} is in force during the period`,
+      "agreement",
+    );
   }
   const nodes = [...sales.values()]
     .filter(({ time }) => from <= time && time < to)

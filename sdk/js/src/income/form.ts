@@ -14,20 +14,20 @@ const isAbsent = (value: unknown) => value === undefined || value === null;
 function fail(place: string, value: unknown, expected: string): never {
   throw new LedgerError(
     "E_FORMAT",
-    isAbsent(value) ? `${expected} is missing` : `${expected} is expected`,
+    isAbsent(value) ? `${expected} is required` : `expected ${expected}`,
     place,
   );
 }
 
 export const text: Reader<string> = (value, place) =>
-  typeof value === "string" ? value : fail(place, value, "a text");
+  typeof value === "string" ? value : fail(place, value, "a string");
 
 /** A text of which only some are known; whoever uses it finds the others. */
 export const word = text as Reader<never>;
 
 export const integer: Reader<bigint> = (value, place) => {
   const isInteger = typeof value === "bigint" && value === BigInt.asIntN(64, value);
-  return isInteger ? value : fail(place, value, "an integer of 64 bits");
+  return isInteger ? value : fail(place, value, "a 64-bit integer");
 };
 
 export function optional<T>(reader: Reader<T>): Reader<T | undefined> {
@@ -38,7 +38,7 @@ export function list<T>(reader: Reader<T>): Reader<T[]> {
   return (value, place) =>
     Array.isArray(value)
       ? value.map((element, i) => reader(element, `${place}[${i}]`))
-      : fail(place, value, "a list");
+      : fail(place, value, "an array");
 }
 
 /** Fields that are absent are left out, and those of `ignored` too. */
@@ -49,7 +49,7 @@ export function object<T extends object>(readers: Readers<T>, ignored: readonly 
     const given = asObject(value, place);
     const at = place && `${place}.`;
     const unknown = Object.keys(given).find((name) => !names.has(name));
-    if (unknown !== undefined) throw new LedgerError("E_FORMAT", "there is no such field", at + unknown);
+    if (unknown !== undefined) throw new LedgerError("E_FORMAT", "unknown field", at + unknown);
     const read: Record<string, unknown> = {};
     for (const [name, reader] of fields) {
       const field = reader(given[name], at + name);

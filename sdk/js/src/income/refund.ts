@@ -16,7 +16,8 @@ export interface RefundNode {
 export function refund(sale: IncomeNode, amount: bigint, counters: Counters): RefundNode[] {
   checkAmount(amount);
   const left = sumOf(sale.lines.map((line) => line.left));
-  if (amount > left) throw new LedgerError("E_REFUND_EXCEEDS", `only ${left} is left of the sale`, "amount");
+  if (amount > left)
+    throw new LedgerError("E_REFUND_EXCEEDS", `only ${left} of the sale remains refundable`, "amount");
   const nodes: RefundNode[] = [];
 
   const walk = (node: IncomeNode, gross: bigint): void => {

@@ -43,17 +43,28 @@ export function shareSale(
 ): IncomeNode[] {
   checkAmount(sale.amount);
   if (sale.time < timeMin || sale.time > timeMax)
-    throw new LedgerError("E_TIME", "the year is 1 to 9999", "time");
+    throw new LedgerError("E_TIME", "the year must be 1 to 9999", "time");
   const nodes: IncomeNode[] = [];
   let lines = 0;
 
   const walk = (product: string, gross: bigint, path: string, above: readonly string[]): IncomeNode => {
-    if (above.includes(product)) throw new LedgerError("E_CYCLE", `${product} is a royalty of itself`, path);
-    if (above.length > nodesAboveMax) throw new LedgerError("E_DEPTH", "royalties are nested too deep", path);
+    if (above.includes(product))
+      throw new LedgerError("E_CYCLE", `product ${product} would pay royalties to itself`, path);
+    if (above.length > nodesAboveMax)
+      throw new LedgerError(
+        "E_DEPTH",
+        `the royalties are nested more than ${nodesAboveMax} levels deep`,
+        path,
+      );
     if (nodes.length === limits.nodes)
-      throw new LedgerError("E_NODES", `more than ${limits.nodes} nodes`, path);
+      throw new LedgerError("E_NODES", `the distribution has more than ${limits.nodes} nodes`, path);
     const agreement = inForce(product, sale.time);
-    if (!agreement) throw new LedgerError("E_NO_AGREEMENT", `nothing is in force for ${product}`, path);
+    if (!agreement)
+      throw new LedgerError(
+        "E_NO_AGREEMENT",
+        `no revenue agreement is in force for ${product} at time ${sale.time}`,
+        path,
+      );
     const { agreement: name, version } = agreement;
     const node: IncomeNode = {
       path,
@@ -67,7 +78,8 @@ export function shareSale(
     nodes.push(node);
     node.lines = shareIncome(agreement, { path, gross, time: sale.time }, counters);
     lines += node.lines.length;
-    if (lines > limits.lines) throw new LedgerError("E_LIMIT", `more than ${limits.lines} lines`, path);
+    if (lines > limits.lines)
+      throw new LedgerError("E_LIMIT", `the distribution has more than ${limits.lines} lines`, path);
     const below = [...above, product];
     for (const line of node.lines) {
       if (line.kind !== "royalty") continue;
@@ -80,5 +92,6 @@ export function shareSale(
 }
 
 export function checkAmount(amount: bigint): void {
-  if (amount < 1n || amount > amountMax) throw new LedgerError("E_AMOUNT", `is 1 to ${amountMax}`, "amount");
+  if (amount < 1n || amount > amountMax)
+    throw new LedgerError("E_AMOUNT", `the amount must be 1 to ${amountMax} minor units`, "amount");
 }

@@ -131,7 +131,7 @@ const event = choice<IncomeEvent>(
     close: object<CloseEvent>({ type: word, id: text, agreement: text, from: integer, to: integer }),
   },
   (_, place) => {
-    throw new LedgerError("E_FORMAT", "revenue, refund or close is expected", `${place}.type`);
+    throw new LedgerError("E_FORMAT", "expected revenue, refund or close", `${place}.type`);
   },
 );
 

@@ -134,7 +134,7 @@ function takeTiered(pot: Pot, step: TieredStep): void {
   const before = pot.counters.tiers.get(key) ?? 0n;
   const after = before + pot.base[step.base];
   if (after > counterMax)
-    throw new LedgerError("E_AMOUNT", `the counter of ${step.id} is full`, pot.income.path);
+    throw new LedgerError("E_AMOUNT", `tier counter ${step.id} would overflow`, pot.income.path);
   pot.counters.tiers.set(key, after);
   take(pot, "tiered", step.payee, min(price(after, step) - price(before, step), pot.base.rem));
 }

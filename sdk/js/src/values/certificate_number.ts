@@ -19,14 +19,11 @@ export function parseCertificateNumber(text: string): CertificateNumber {
   if (check === undefined || Number(serial) === 0) {
     throw new LedgerError(
       "E_CERT_NO",
-      `"${text}" is no number such as FJ-2023-000042-C or FJ-2023-000042-7K3QXW-K`,
+      `expected a certificate number such as FJ-2023-000042-C or FJ-2023-000042-7K3QXW-K, found "${text}"`,
     );
   }
   if (check !== checkCharacter(registrarCode + year + serial + mark)) {
-    throw new LedgerError(
-      "E_CERT_NO",
-      `a character of ${text} is mistyped: its check character does not fit`,
-    );
+    throw new LedgerError("E_CERT_NO", `${text}: the check character or another character is mistyped`);
   }
   return { registrarCode, year: Number(year), serial: Number(serial), mark };
 }

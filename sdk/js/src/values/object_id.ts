@@ -16,7 +16,7 @@ const kindOf = new Map(
 
 /** "as-7k2m4q…" of an asset. */
 export function objectText(kind: ObjectKind, id: Uint8Array): string {
-  if (id.length !== idBytes) throw new LedgerError("E_FORMAT", `an id has 16 bytes, this one ${id.length}`);
+  if (id.length !== idBytes) throw new LedgerError("E_FORMAT", `the id must be 16 bytes, not ${id.length}`);
   const digits = (BigInt(`0x${toHex(id)}`) << spareBits).toString(32).padStart(26, "0");
   return `${objectKinds[kind]}-${Array.from(digits, (digit) => alphabet[Number.parseInt(digit, 32)]).join("")}`;
 }
@@ -25,7 +25,8 @@ export function parseObjectId(text: string): { kind: ObjectKind; id: Uint8Array 
   const dash = text.indexOf("-");
   const kind = kindOf.get(text.slice(0, Math.max(dash, 0)));
   const id = kind && bytesOf(text.slice(dash + 1));
-  if (!kind || !id) throw new LedgerError("E_FORMAT", `an object id such as as-… expected, found "${text}"`);
+  if (!kind || !id)
+    throw new LedgerError("E_FORMAT", `expected an object id such as as-..., found "${text}"`);
   return { kind, id };
 }
 
@@ -33,7 +34,7 @@ export function parseObjectId(text: string): { kind: ObjectKind; id: Uint8Array 
 export function objectId(kind: ObjectKind, text: string): Uint8Array {
   const found = parseObjectId(text);
   if (found.kind === kind) return found.id;
-  throw new LedgerError("E_FORMAT", `an id that begins with ${objectKinds[kind]}- expected, found "${text}"`);
+  throw new LedgerError("E_FORMAT", `expected an id that starts with ${objectKinds[kind]}-, found "${text}"`);
 }
 
 function bytesOf(characters: string): Uint8Array | undefined {

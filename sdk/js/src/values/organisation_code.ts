@@ -36,7 +36,7 @@ export function checkOrganisationCode(oid: string): string {
   throw new LedgerError(
     "E_USCC",
     expected === undefined
-      ? `a code of 18 characters by GB 32100, or lei: and 20 characters, expected, found "${oid}"`
-      : `${oid} ends with the wrong check character: ${expected} expected, or another one is mistyped`,
+      ? `expected an 18-character unified social credit code (GB 32100), or lei: followed by a 20-character LEI, found "${oid}"`
+      : `${oid}: the check character or another character is mistyped (expected check character ${expected})`,
   );
 }

@@ -43,7 +43,7 @@ export function parseTime(text: string): bigint {
   if (Number.isNaN(local.getTime()) || date < "0001" || !local.toISOString().startsWith(date)) {
     throw new LedgerError(
       "E_TIME",
-      `a time such as 2023-05-01T08:00:00+08:00, or a date, expected, found "${text}"`,
+      `expected a date or a time such as 2023-05-01T08:00:00+08:00, found "${text}"`,
     );
   }
   const minutes = offset === "Z" ? 0 : Number(offset.slice(1, 3)) * 60 + Number(offset.slice(4));

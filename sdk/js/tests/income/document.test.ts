@@ -102,6 +102,6 @@ describe("a scenario", () => {
   it("takes numbers of JavaScript as far as they are exact", () => {
     expect(evaluate(cases[0]).totals).toEqual({ provider: 10n });
     const inexact = { ...cases[0], events: [{ ...cases[0].events[0], amount: 2 ** 53 }] };
-    expect(() => evaluate(inexact)).toThrow("events[0].amount: an integer of 64 bits is expected");
+    expect(() => evaluate(inexact)).toThrow("events[0].amount: expected a 64-bit integer");
   });
 });

@@ -26,11 +26,11 @@ describe("ids of objects", () => {
       `${text}0`,
       text.replace("as", "xx"),
     ]) {
-      expect(() => parseObjectId(other), other).toThrow("an object id such as as-…");
+      expect(() => parseObjectId(other), other).toThrow("an object id such as as-...");
     }
     // The two bits that fill the last character.
     expect(() => parseObjectId(`${text.slice(0, -1)}9`)).toThrow("an object id");
-    expect(() => objectId("contract", text)).toThrow("an id that begins with ct-");
+    expect(() => objectId("contract", text)).toThrow("an id that starts with ct-");
   });
 });
 
@@ -54,7 +54,7 @@ describe("codes of organisations", () => {
   });
 
   it("are refused with the character that is expected", () => {
-    expect(() => checkOrganisationCode(`${ids.oids[0].slice(0, -1)}7`)).toThrow("8 expected");
+    expect(() => checkOrganisationCode(`${ids.oids[0].slice(0, -1)}7`)).toThrow("expected check character 8");
   });
 });
 
