@@ -1,5 +1,7 @@
 #include "crypto/checkpoint.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -18,16 +20,16 @@ Result<Checkpoint> Checkpoint::parse(std::string_view text) {
   std::vector<std::string_view> lines;
   while (!text.empty()) {
     const std::size_t end = text.find('\n');
-    if (end == std::string_view::npos) return malformed("checkpoint: the last line does not end");
-    if (end == 0) return malformed("checkpoint: an empty line");
+    if (end == std::string_view::npos) return malformed("checkpoint: missing final newline");
+    if (end == 0) return malformed("checkpoint: unexpected empty line");
     lines.push_back(text.substr(0, end));
     text.remove_prefix(end + 1);
   }
-  if (lines.size() < 3) return malformed("checkpoint: origin, size and root expected in three lines");
+  if (lines.size() < 3) return malformed("checkpoint: expected three lines with origin, size and root hash");
   const auto size = u64_from_decimal(lines[1]);
-  if (!size) return malformed("checkpoint: size: " + size.error().detail);
+  if (!size) return malformed(fmt::format("checkpoint: size: {}", size.error().detail));
   const auto root = to_fixed<Digest>(from_base64(lines[2]), "root");
-  if (!root) return malformed("checkpoint: root: " + root.error().detail);
+  if (!root) return malformed(fmt::format("checkpoint: root: {}", root.error().detail));
   Checkpoint checkpoint{std::string(lines[0]), *size, *root, {}};
   checkpoint.extensions.assign(lines.begin() + 3, lines.end());
   return checkpoint;

@@ -56,7 +56,7 @@ void ensure_sodium() {
 
 Result<void> init() {
   if (sodium_init() < 0)
-    return Error{Fault::kEnvironment, "libsodium does not start: no source of random bytes"};
+    return Error{Fault::kEnvironment, "cannot initialise libsodium: no source of random bytes"};
   return {};
 }
 

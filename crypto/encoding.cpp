@@ -1,5 +1,7 @@
 #include "crypto/encoding.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/endian/conversion.hpp>
 #include <charconv>
@@ -29,7 +31,7 @@ constexpr DecodeTable kFromBase64Url = decode_table(kBase64Url);
 constexpr DecodeTable kFromBase32 = decode_table(kBase32);
 
 Error bad_character(std::string_view encoding, std::size_t position) {
-  return malformed(std::string(encoding) + ": unexpected character at position " + std::to_string(position));
+  return malformed(fmt::format("{}: unexpected character at position {}", encoding, position));
 }
 
 // Regroups bytes into characters of `kBits` bits, most significant first, the last one filled with zeros.
@@ -65,10 +67,9 @@ Result<Bytes> decode_bits(std::string_view text, const DecodeTable& table, unsig
       bytes.push_back(static_cast<std::uint8_t>(held >> held_bits));
     }
   }
-  if (held_bits >= bits)
-    return malformed(std::string(encoding) + ": " + std::to_string(text.size()) + " is no length");
+  if (held_bits >= bits) return malformed(fmt::format("{}: invalid length {}", encoding, text.size()));
   if ((held & ((1U << held_bits) - 1)) != 0)
-    return malformed(std::string(encoding) + ": spare bits are not zero");
+    return malformed(fmt::format("{}: padding bits are not zero", encoding));
   return bytes;
 }
 
@@ -99,7 +100,7 @@ std::string to_base64(ByteView bytes) {
 
 Result<Bytes> from_base64(std::string_view text) {
   if (text.size() % 4 != 0) {
-    return malformed("base64: the length is a multiple of 4, " + std::to_string(text.size()) + " found");
+    return malformed(fmt::format("base64: the length must be a multiple of 4, not {}", text.size()));
   }
   for (int padding = 0; padding < 2 && text.ends_with('='); ++padding) text.remove_suffix(1);
   return decode_bits(text, kFromBase64, 6, "base64");
@@ -114,7 +115,7 @@ std::string to_base32(const ShortId& id) { return encode_bits<5>(id, kBase32); }
 
 Result<ShortId> short_id_from_base32(std::string_view text) {
   if (text.size() != kShortIdCharacters) {
-    return malformed("id: 26 characters expected, " + std::to_string(text.size()) + " found");
+    return malformed(fmt::format("id: expected 26 characters, found {}", text.size()));
   }
   return to_fixed<ShortId>(decode_bits(text, kFromBase32, 5, "base32"), "id");
 }
@@ -129,7 +130,7 @@ Result<std::uint64_t> u64_from_decimal(std::string_view text) {
   const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), value);
   const bool canonical = !text.empty() && (text.size() == 1 || text[0] != '0');
   if (code != std::errc{} || end != text.data() + text.size() || !canonical) {
-    return malformed("a decimal number of 64 bits without leading zeros expected");
+    return malformed("expected a 64-bit decimal number without leading zeros");
   }
   return value;
 }
@@ -155,9 +156,8 @@ ByteView Reader::bytes(std::size_t count) {
 }
 
 Result<void> Reader::finish(std::string_view what) const {
-  if (short_) return malformed(std::string(what) + ": cut short");
-  if (!rest_.empty())
-    return malformed(std::string(what) + ": " + std::to_string(rest_.size()) + " bytes too many");
+  if (short_) return malformed(fmt::format("{}: truncated data", what));
+  if (!rest_.empty()) return malformed(fmt::format("{}: unexpected trailing bytes ({})", what, rest_.size()));
   return {};
 }
 

@@ -5,6 +5,8 @@
 // size.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <concepts>
 #include <string>
 
@@ -37,8 +39,8 @@ template <class Fixed>
 [[nodiscard]] Result<Fixed> to_fixed(Result<Bytes> bytes, std::string_view what) {
   if (!bytes) return std::move(bytes).error();
   if (bytes->size() != Fixed::kSize) {
-    return Error{Fault::kMalformed, std::string(what) + ": " + std::to_string(Fixed::kSize) +
-                                        " bytes expected, " + std::to_string(bytes->size()) + " found"};
+    return Error{Fault::kMalformed,
+                 fmt::format("{}: expected {} bytes, found {}", what, Fixed::kSize, bytes->size())};
   }
   return Fixed::from(*bytes);
 }

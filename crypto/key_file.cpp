@@ -7,6 +7,8 @@
 #include <openssl/x509.h>
 #include <sodium.h>
 
+#include <fmt/core.h>
+
 #include <memory>
 
 #include "crypto/private_file.h"
@@ -52,7 +54,7 @@ Error library_fault(const std::string& what) {
 
 Error not_a_key(const std::string& detail) {
   ERR_clear_error();
-  return {Fault::kInvalidKey, "key file: " + detail};
+  return {Fault::kInvalidKey, fmt::format("key file: {}", detail)};
 }
 
 // The first PEM block: its label and DER bytes.
@@ -69,7 +71,7 @@ Result<PemBlock> first_pem_block(std::string_view pem) {
   unsigned char* der = nullptr;
   long length = 0;
   if (PEM_read_bio(input.get(), &label, &header, &der, &length) != 1) {
-    return not_a_key("no PEM block \"-----BEGIN PRIVATE KEY-----\" in it");
+    return not_a_key("missing PEM block \"-----BEGIN PRIVATE KEY-----\"");
   }
   PemBlock block{label, Bytes(der, der + length)};
   OPENSSL_free(label);
@@ -82,21 +84,21 @@ Result<Pkcs8> decrypt(const Bytes& der, std::optional<std::string_view> passphra
   const std::uint8_t* at = der.data();
   const EncryptedPkcs8 encrypted(d2i_X509_SIG(nullptr, &at, static_cast<long>(der.size())));
   if (!encrypted) return not_a_key("its encrypted content is not PKCS#8");
-  if (!passphrase) return Error{Fault::kPassphrase, "key file: it is encrypted; a passphrase is needed"};
+  if (!passphrase) return Error{Fault::kPassphrase, "the key file is encrypted and requires a passphrase"};
   Pkcs8 info(PKCS8_decrypt(encrypted.get(), passphrase->data(), static_cast<int>(passphrase->size())));
   ERR_clear_error();
-  if (!info) return Error{Fault::kPassphrase, "key file: the passphrase does not open it"};
+  if (!info) return Error{Fault::kPassphrase, "wrong passphrase for the key file"};
   return info;
 }
 
 Result<SigningKey> signing_key_of(const PKCS8_PRIV_KEY_INFO& info) {
   const PrivateKey key(EVP_PKCS82PKEY(&info));
-  if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519) return not_a_key("an Ed25519 key expected");
+  if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519) return not_a_key("expected an Ed25519 key");
   std::array<std::uint8_t, SigningKey::kSeedBytes> seed;
   const Wiped wiped(seed);
   std::size_t length = seed.size();
   if (EVP_PKEY_get_raw_private_key(key.get(), seed.data(), &length) != 1 || length != seed.size()) {
-    return not_a_key("an Ed25519 key of 32 bytes expected");
+    return not_a_key("expected a 32-byte Ed25519 key");
   }
   return SigningKey::from_seed(seed);
 }
@@ -118,8 +120,7 @@ Result<EncryptedPkcs8> encrypt(PKCS8_PRIV_KEY_INFO& info, std::string_view passp
 }  // namespace
 
 Result<std::string> key_to_pem(const SigningKey& key, std::optional<std::string_view> passphrase) {
-  if (passphrase && passphrase->empty())
-    return Error{Fault::kPassphrase, "an empty passphrase protects nothing"};
+  if (passphrase && passphrase->empty()) return Error{Fault::kPassphrase, "the passphrase must not be empty"};
   const auto seed = key.seed();
   const PrivateKey private_key(
       EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size()));
@@ -149,7 +150,8 @@ Result<SigningKey> key_from_pem(std::string_view pem, std::optional<std::string_
     if (!info) return info.error();
     return signing_key_of(**info);
   }
-  if (block->label != kPlainLabel) return not_a_key("PRIVATE KEY expected, " + block->label + " found");
+  if (block->label != kPlainLabel)
+    return not_a_key(fmt::format("expected PRIVATE KEY, found {}", block->label));
   const std::uint8_t* at = block->der.data();
   const Pkcs8 info(d2i_PKCS8_PRIV_KEY_INFO(nullptr, &at, static_cast<long>(block->der.size())));
   if (!info) return not_a_key("its content is not PKCS#8");

@@ -1,5 +1,7 @@
 #include "crypto/merkle.h"
 
+#include <fmt/core.h>
+
 #include <bit>
 
 #include "crypto/encoding.h"
@@ -13,10 +15,10 @@ std::uint64_t split_of(std::uint64_t n) { return std::bit_floor(n - 1); }
 Error out_of_range(std::string detail) { return {Fault::kOutOfRange, std::move(detail)}; }
 Error wrong_root(std::string detail) { return {Fault::kWrongRoot, std::move(detail)}; }
 Error path_too_long() {
-  return {Fault::kMalformed, "proof: the path is longer than index and size call for"};
+  return {Fault::kMalformed, "proof: the path is too long for this index and tree size"};
 }
 Error path_too_short() {
-  return {Fault::kMalformed, "proof: the path is shorter than index and size call for"};
+  return {Fault::kMalformed, "proof: the path is too short for this index and tree size"};
 }
 
 Digest fold_right(std::span<const Digest> heads) {
@@ -138,8 +140,8 @@ Result<Digest> MemoryTree::root_at(std::uint64_t size) const { return head_at(*t
 
 Result<Digest> MemoryTree::subtree(unsigned level, std::uint64_t index) const {
   if (level >= levels_.size() || index >= levels_[level].size()) {
-    return out_of_range("tree of " + std::to_string(size()) + " leaves: no perfect subtree " +
-                        std::to_string(index) + " at level " + std::to_string(level));
+    return out_of_range(
+        fmt::format("tree of {} leaves: no perfect subtree {} at level {}", size(), index, level));
   }
   return levels_[level][static_cast<std::size_t>(index)];
 }
@@ -154,8 +156,7 @@ Result<Digest> head_at(const HashSource& source, std::uint64_t size) { return no
 
 Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index, std::uint64_t size) {
   if (index >= size) {
-    return out_of_range("inclusion: no leaf " + std::to_string(index) + " in a tree of " +
-                        std::to_string(size));
+    return out_of_range(fmt::format("inclusion: no leaf {} in a tree of size {}", index, size));
   }
   HashPath path;  // from the root down first
   Span node{0, size};
@@ -175,8 +176,7 @@ Result<HashPath> prove_inclusion(const HashSource& source, std::uint64_t index, 
 // RFC 9162 section 2.1.4.1: PROOF(m, D[n]) = SUBPROOF(m, D[n], true).
 Result<HashPath> prove_consistency(const HashSource& source, std::uint64_t old_size, std::uint64_t size) {
   if (old_size == 0 || old_size > size) {
-    return out_of_range("consistency: no proof from size " + std::to_string(old_size) + " to " +
-                        std::to_string(size));
+    return out_of_range(fmt::format("consistency: no proof from size {} to {}", old_size, size));
   }
   HashPath path;  // from the root down first
   Span node{0, size};
@@ -203,8 +203,7 @@ Result<HashPath> prove_consistency(const HashSource& source, std::uint64_t old_s
 Result<HashPath> prove_range(const HashSource& source, std::uint64_t begin, std::uint64_t end,
                              std::uint64_t size) {
   if (begin >= end || end > size) {
-    return out_of_range("range: [" + std::to_string(begin) + ", " + std::to_string(end) + ") of a tree of " +
-                        std::to_string(size));
+    return out_of_range(fmt::format("range: [{}, {}) is invalid in a tree of size {}", begin, end, size));
   }
   HashPath path;
   if (auto done = collect_outside(source, {0, size}, begin, end, path); !done) return done.error();
@@ -214,8 +213,7 @@ Result<HashPath> prove_range(const HashSource& source, std::uint64_t begin, std:
 Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint64_t size,
                               std::span<const Digest> path, const Digest& root) {
   if (index >= size) {
-    return out_of_range("inclusion: no leaf " + std::to_string(index) + " in a tree of " +
-                        std::to_string(size));
+    return out_of_range(fmt::format("inclusion: no leaf {} in a tree of size {}", index, size));
   }
   std::uint64_t fn = index;
   std::uint64_t sn = size - 1;
@@ -236,7 +234,8 @@ Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint
   }
   if (sn != 0) return path_too_short();
   if (head != root) {
-    return wrong_root("inclusion: root " + to_hex(root) + " expected, the path leads to " + to_hex(head));
+    return wrong_root(
+        fmt::format("inclusion: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
   }
   return {};
 }
@@ -244,13 +243,13 @@ Result<void> verify_inclusion(const Digest& leaf, std::uint64_t index, std::uint
 Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, std::uint64_t size,
                                 const Digest& root, std::span<const Digest> path) {
   if (old_size == 0 || old_size > size) {
-    return out_of_range("consistency: no proof from size " + std::to_string(old_size) + " to " +
-                        std::to_string(size));
+    return out_of_range(fmt::format("consistency: no proof from size {} to {}", old_size, size));
   }
   if (old_size == size) {
     if (!path.empty()) return path_too_long();
     if (old_root != root)
-      return wrong_root("consistency: equal sizes, but roots " + to_hex(old_root) + " and " + to_hex(root));
+      return wrong_root(fmt::format("consistency: the sizes are equal, but the root hashes {} and {} differ",
+                                    to_hex(old_root), to_hex(root)));
     return {};
   }
   if (path.empty()) return path_too_short();
@@ -283,12 +282,12 @@ Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, 
   }
   if (sn != 0) return path_too_short();
   if (old_head != old_root) {
-    return wrong_root("consistency: old root " + to_hex(old_root) + " expected, the path leads to " +
-                      to_hex(old_head));
+    return wrong_root(fmt::format("consistency: expected old root hash {}, computed {}", to_hex(old_root),
+                                  to_hex(old_head)));
   }
   if (head != root) {
-    return wrong_root("consistency: new root " + to_hex(root) + " expected, the path leads to " +
-                      to_hex(head));
+    return wrong_root(
+        fmt::format("consistency: expected new root hash {}, computed {}", to_hex(root), to_hex(head)));
   }
   return {};
 }
@@ -296,15 +295,15 @@ Result<void> verify_consistency(std::uint64_t old_size, const Digest& old_root, 
 Result<void> verify_range(std::span<const Digest> leaves, std::uint64_t begin, std::uint64_t size,
                           std::span<const Digest> path, const Digest& root) {
   if (leaves.empty() || begin >= size || leaves.size() > size - begin) {
-    return out_of_range("range: " + std::to_string(leaves.size()) + " leaves from " + std::to_string(begin) +
-                        " of a tree of " + std::to_string(size));
+    return out_of_range(fmt::format("range: length {} from leaf {} is invalid in a tree of size {}",
+                                    leaves.size(), begin, size));
   }
   RangeFold fold(leaves, begin, path);
   Digest head;
   if (!fold.head({0, size}, head)) return path_too_short();
   if (!fold.path_used_up()) return path_too_long();
   if (head != root)
-    return wrong_root("range: root " + to_hex(root) + " expected, the path leads to " + to_hex(head));
+    return wrong_root(fmt::format("range: expected root hash {}, computed {}", to_hex(root), to_hex(head)));
   return {};
 }
 

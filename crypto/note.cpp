@@ -1,5 +1,7 @@
 #include "crypto/note.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -57,7 +59,7 @@ Result<Claim> claim_of(const NoteSignature& line, std::size_t number, SignatureT
     if (!parts) return parts.error();
     return Claim{number, parts->time_s, cosignature_message(text, parts->time_s), parts->signature};
   }
-  const auto signature = to_fixed<Signature>(line.signature, "signature of " + line.name);
+  const auto signature = to_fixed<Signature>(line.signature, fmt::format("signature of {}", line.name));
   if (!signature) return Error{Fault::kBadSignature, signature.error().detail};
   return Claim{number, 0, text, *signature};
 }
@@ -82,27 +84,27 @@ std::string VerifierKey::format() const {
 Result<VerifierKey> VerifierKey::parse(std::string_view text) {
   const std::size_t first = text.find('+');
   const std::size_t second = first == std::string_view::npos ? first : text.find('+', first + 1);
-  if (second == std::string_view::npos) return malformed("verifier key: name+id+key expected");
+  if (second == std::string_view::npos) return malformed("verifier key: expected name+id+key");
   const std::string_view name = text.substr(0, first);
   if (!is_key_name(name))
     return malformed("verifier key: the name is empty or has spaces or control characters");
   const auto bytes = from_base64(text.substr(second + 1));
   if (!bytes) return bytes.error();
   if (bytes->empty() || !is_known_type(bytes->front())) {
-    return malformed("verifier key of " + std::string(name) +
-                     ": type 0x01 (Ed25519) or 0x04 (cosignature) expected");
+    return malformed(
+        fmt::format("verifier key of {}: expected type 0x01 (Ed25519) or 0x04 (cosignature)", name));
   }
   const auto key =
-      to_fixed<PublicKey>(Bytes(bytes->begin() + 1, bytes->end()), "verifier key of " + std::string(name));
+      to_fixed<PublicKey>(Bytes(bytes->begin() + 1, bytes->end()), fmt::format("verifier key of {}", name));
   if (!key) return key.error();
   const VerifierKey parsed{std::string(name), static_cast<SignatureType>(bytes->front()), *key};
   if (const std::string id = hex8(parsed.id()); text.substr(first + 1, second - first - 1) != id) {
-    return malformed("verifier key of " + parsed.name + ": id " + id + " expected, " +
-                     std::string(text.substr(first + 1, second - first - 1)) + " found");
+    return malformed(fmt::format("verifier key of {}: expected id {}, found {}", parsed.name, id,
+                                 text.substr(first + 1, second - first - 1)));
   }
   if (!is_valid_key(parsed.key)) {
     return Error{Fault::kInvalidKey,
-                 "verifier key of " + parsed.name + ": not a point of the prime-order subgroup"};
+                 fmt::format("verifier key of {}: not a point of the prime-order subgroup", parsed.name)};
   }
   return parsed;
 }
@@ -115,17 +117,19 @@ std::string NoteSignature::line() const {
 }
 
 Result<NoteSignature> NoteSignature::parse(std::string_view line) {
-  if (!line.starts_with(kDash)) return malformed("note: a signature line begins with an em dash and a space");
+  if (!line.starts_with(kDash))
+    return malformed("note: a signature line must begin with an em dash and a space");
   line.remove_prefix(kDash.size());
   const std::size_t space = line.find(' ');
   if (space == std::string_view::npos)
-    return malformed("note: a signature line is a key name, a space and base64");
+    return malformed("note: a signature line must contain a key name, a space and base64");
   NoteSignature signature{std::string(line.substr(0, space)), 0, {}};
-  if (!is_key_name(signature.name)) return malformed("note: a signature line has an unusable key name");
+  if (!is_key_name(signature.name)) return malformed("note: a signature line has an invalid key name");
   const auto bytes = from_base64(line.substr(space + 1));
-  if (!bytes) return malformed("note: signature of " + signature.name + ": " + bytes.error().detail);
+  if (!bytes)
+    return malformed(fmt::format("note: signature of {}: {}", signature.name, bytes.error().detail));
   if (bytes->size() <= kKeyIdBytes)
-    return malformed("note: signature of " + signature.name + " is cut short");
+    return malformed(fmt::format("note: the signature of {} is truncated", signature.name));
   signature.key_id = Reader(*bytes).u32be();
   signature.signature.assign(bytes->begin() + kKeyIdBytes, bytes->end());
   return signature;
@@ -141,7 +145,8 @@ Result<Note> Note::parse(std::string_view bytes) {
   if (bytes.size() > kMaxNoteBytes) return malformed("note: more than 262144 bytes");
   if (!is_utf8(bytes)) return malformed("note: not UTF-8");
   const auto is_control = [](char c) { return static_cast<std::uint8_t>(c) < 0x20 && c != '\n'; };
-  if (std::any_of(bytes.begin(), bytes.end(), is_control)) return malformed("note: a control character");
+  if (std::any_of(bytes.begin(), bytes.end(), is_control))
+    return malformed("note: unexpected control character");
   const std::size_t split = bytes.rfind("\n\n");
   if (split == std::string_view::npos) return malformed("note: no empty line before the signatures");
   Note note{std::string(bytes.substr(0, split + 1)), {}};
@@ -149,7 +154,7 @@ Result<Note> Note::parse(std::string_view bytes) {
   if (lines.empty()) return malformed("note: no signature");
   while (!lines.empty()) {
     const std::size_t end = lines.find('\n');
-    if (end == std::string_view::npos) return malformed("note: the last line does not end");
+    if (end == std::string_view::npos) return malformed("note: missing final newline");
     if (note.signatures.size() == kMaxNoteSignatures) return malformed("note: more than 100 signatures");
     auto signature = NoteSignature::parse(lines.substr(0, end));
     if (!signature) return signature.error();
@@ -184,11 +189,12 @@ Result<Cosignature> parse_cosignature(const NoteSignature& line) {
   Cosignature parts;
   parts.time_s = reader.u64be();
   parts.signature = reader.fixed<Signature>();
-  if (auto done = reader.finish("cosignature of " + line.name); !done) {
+  if (auto done = reader.finish(fmt::format("cosignature of {}", line.name)); !done) {
     return Error{Fault::kBadSignature, done.error().detail};
   }
   if (parts.time_s > kMaxCosignatureTime) {
-    return Error{Fault::kBadSignature, "cosignature of " + line.name + ": the time is beyond 2^63 - 1"};
+    return Error{Fault::kBadSignature,
+                 fmt::format("cosignature of {}: the time exceeds 2^63 - 1", line.name)};
   }
   return parts;
 }
@@ -207,8 +213,8 @@ Result<std::vector<NoteSigner>> verify_note(const Note& note, std::span<const Ve
     claims.push_back(std::move(*claim));
   }
   if (claims.empty()) {
-    return Error{Fault::kUnknownKey, "note: none of its " + std::to_string(note.signatures.size()) +
-                                         " signatures is by a known key"};
+    return Error{Fault::kUnknownKey,
+                 fmt::format("note: none of its {} signatures is by a known key", note.signatures.size())};
   }
 
   std::vector<VerifyJob> jobs;
@@ -219,7 +225,7 @@ Result<std::vector<NoteSigner>> verify_note(const Note& note, std::span<const Ve
   for (std::size_t i = 0; i < claims.size(); ++i) {
     if (!verdicts[i]) {
       return Error{Fault::kBadSignature,
-                   "note: the signature of " + keys[claims[i].key].name + " does not verify"};
+                   fmt::format("note: the signature of {} does not verify", keys[claims[i].key].name)};
     }
     std::uint64_t& time_s = signers[claims[i].key];
     time_s = std::max(time_s, claims[i].time_s);

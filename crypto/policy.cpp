@@ -1,5 +1,7 @@
 #include "crypto/policy.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -10,7 +12,7 @@ namespace circula::crypto {
 namespace {
 
 Error malformed_line(std::size_t line, const std::string& detail) {
-  return {Fault::kMalformed, "policy line " + std::to_string(line) + ": " + detail};
+  return {Fault::kMalformed, fmt::format("policy line {}: {}", line, detail)};
 }
 
 using Words = std::vector<std::string_view>;
@@ -37,7 +39,7 @@ class PolicyParser {
     if (words[0] == "witness") return witness(words);
     if (words[0] == "group") return group(words);
     if (words[0] == "quorum") return quorum(words);
-    return fault("log, witness, group or quorum expected, " + std::string(words[0]) + " found");
+    return fault(fmt::format("expected log, witness, group or quorum, found {}", words[0]));
   }
 
   Result<Policy> finish() {
@@ -49,21 +51,21 @@ class PolicyParser {
   [[nodiscard]] Error fault(const std::string& detail) const { return malformed_line(number_, detail); }
 
   Result<void> log(const Words& words) {
-    if (words.size() < 2 || words.size() > 3) return fault("log <vkey> [<url>] expected");
+    if (words.size() < 2 || words.size() > 3) return fault("expected log <vkey> [<url>]");
     if (policy_.logs.size() == Policy::kMaxLines) return fault("more than 256 logs");
-    auto key = parse_key(words[1], SignatureType::kEd25519, "a log signs with type 0x01");
+    auto key = parse_key(words[1], SignatureType::kEd25519, "a log key must have type 0x01");
     if (!key) return key.error();
-    if (!log_keys_.insert(key->key).second) return fault("the key of this log is listed already");
+    if (!log_keys_.insert(key->key).second) return fault("duplicate log key");
     policy_.logs.push_back({std::move(*key), words.size() > 2 ? std::string(words[2]) : std::string()});
     return {};
   }
 
   Result<void> witness(const Words& words) {
-    if (words.size() < 3 || words.size() > 4) return fault("witness <name> <vkey> [<url>] expected");
+    if (words.size() < 3 || words.size() > 4) return fault("expected witness <name> <vkey> [<url>]");
     if (policy_.witnesses.size() == Policy::kMaxLines) return fault("more than 256 witnesses");
-    auto key = parse_key(words[2], SignatureType::kCosignature, "a witness signs with type 0x04");
+    auto key = parse_key(words[2], SignatureType::kCosignature, "a witness key must have type 0x04");
     if (!key) return key.error();
-    if (!witness_keys_.insert(key->key).second) return fault("the key of this witness is listed already");
+    if (!witness_keys_.insert(key->key).second) return fault("duplicate witness key");
     if (auto defined = define(words[1]); !defined) return defined;
     policy_.witnesses.push_back(
         {std::string(words[1]), std::move(*key), words.size() > 3 ? std::string(words[3]) : std::string()});
@@ -71,13 +73,13 @@ class PolicyParser {
   }
 
   Result<void> group(const Words& words) {
-    if (words.size() < 4) return fault("group <name> <k|all|any> <name>... expected");
+    if (words.size() < 4) return fault("expected group <name> <k|all|any> <name>...");
     if (policy_.groups.size() == Policy::kMaxLines) return fault("more than 256 groups");
     Policy::Group group{std::string(words[1]), 0, {}};
     for (const std::string_view member : std::span(words).subspan(3)) {
-      if (!defined_.contains(member)) return fault(std::string(member) + " is not defined above");
+      if (!defined_.contains(member)) return fault(fmt::format("{} is not defined above", member));
       if (!members_.emplace(member).second)
-        return fault(std::string(member) + " is a member of a group already");
+        return fault(fmt::format("{} already belongs to a group", member));
       group.members.emplace_back(member);
     }
     if (words[2] == "all") {
@@ -87,8 +89,8 @@ class PolicyParser {
     } else {
       const auto threshold = u64_from_decimal(words[2]);
       if (!threshold || *threshold == 0 || *threshold > group.members.size()) {
-        return fault("all, any or a number from 1 to " + std::to_string(group.members.size()) +
-                     " expected, " + std::string(words[2]) + " found");
+        return fault(fmt::format("expected all, any or a number from 1 to {}, found {}", group.members.size(),
+                                 words[2]));
       }
       group.threshold = static_cast<std::size_t>(*threshold);
     }
@@ -98,10 +100,10 @@ class PolicyParser {
   }
 
   Result<void> quorum(const Words& words) {
-    if (words.size() != 2) return fault("quorum <name|none> expected");
-    if (!policy_.quorum.empty()) return fault("a second quorum line");
+    if (words.size() != 2) return fault("expected quorum <name|none>");
+    if (!policy_.quorum.empty()) return fault("duplicate quorum line");
     if (words[1] != Policy::kNoQuorum && !defined_.contains(words[1])) {
-      return fault(std::string(words[1]) + " is not defined above");
+      return fault(fmt::format("{} is not defined above", words[1]));
     }
     policy_.quorum = std::string(words[1]);
     return {};
@@ -110,18 +112,18 @@ class PolicyParser {
   Result<VerifierKey> parse_key(std::string_view text, SignatureType type, const char* expected) {
     auto key = VerifierKey::parse(text);
     if (!key) return Error{key.error().fault, malformed_line(number_, key.error().detail).detail};
-    if (key->type != type) return fault(std::string(expected) + "; " + key->name + " has another type");
+    if (key->type != type) return fault(fmt::format("{}; {} has a different type", expected, key->name));
     // A key ground to share another's name and id would turn that one's signatures into bad ones.
     if (!signature_names_.emplace(key->name, key->id()).second && !log_keys_.contains(key->key) &&
         !witness_keys_.contains(key->key)) {
-      return fault("another key has the name and the id of " + key->name);
+      return fault(fmt::format("another key has the same name and id as {}", key->name));
     }
     return key;
   }
 
   Result<void> define(std::string_view name) {
-    if (name == Policy::kNoQuorum) return fault("the name none is taken");
-    if (!defined_.emplace(name).second) return fault("the name " + std::string(name) + " is defined already");
+    if (name == Policy::kNoQuorum) return fault("the name none is reserved");
+    if (!defined_.emplace(name).second) return fault(fmt::format("the name {} is already defined", name));
     return {};
   }
 
@@ -142,7 +144,7 @@ std::string joined(const std::vector<std::string>& names) {
 Result<void> check_quorum(const Policy& policy, const std::set<std::string>& signed_by) {
   if (policy.quorum == Policy::kNoQuorum) return {};
   std::set<std::string> witnessed = signed_by;
-  std::string detail = policy.quorum + " has not cosigned";
+  std::string detail = fmt::format("{} has not cosigned", policy.quorum);
   for (const Policy::Group& group : policy.groups) {
     std::vector<std::string> missing;
     for (const std::string& member : group.members) {
@@ -152,13 +154,12 @@ Result<void> check_quorum(const Policy& policy, const std::set<std::string>& sig
     if (found >= group.threshold) {
       witnessed.insert(group.name);
     } else if (group.name == policy.quorum) {
-      detail = group.name + " needs " + std::to_string(group.threshold) + " of " +
-               std::to_string(group.members.size()) + ", found " + std::to_string(found) +
-               "; not there: " + joined(missing);
+      detail = fmt::format("{} needs {} of {}, found {}; missing: {}", group.name, group.threshold,
+                           group.members.size(), found, joined(missing));
     }
   }
   if (witnessed.contains(policy.quorum)) return {};
-  return Error{Fault::kQuorum, "checkpoint: quorum not reached: " + detail};
+  return Error{Fault::kQuorum, fmt::format("checkpoint: quorum not reached: {}", detail)};
 }
 
 }  // namespace
@@ -171,17 +172,17 @@ Result<Policy> Policy::parse(std::string_view text) {
   PolicyParser parser;
   for (std::size_t number = 1; !text.empty(); ++number) {
     const std::size_t end = text.find('\n');
-    if (end == std::string_view::npos) return malformed_line(number, "the last line does not end");
+    if (end == std::string_view::npos) return malformed_line(number, "missing final newline");
     const std::string_view line = text.substr(0, end);
     text.remove_prefix(end + 1);
     if (line.ends_with('\r'))
       return malformed_line(number,
-                            "the file was saved with Windows line ends (CR LF): save it with Unix ones (LF)");
+                            "the file has Windows line endings (CR LF); save it with Unix line endings (LF)");
     const auto is_control = [](char c) {
       return (static_cast<std::uint8_t>(c) < 0x20 && c != '\t') || static_cast<std::uint8_t>(c) == 0x7F;
     };
     if (std::any_of(line.begin(), line.end(), is_control))
-      return malformed_line(number, "a control character");
+      return malformed_line(number, "unexpected control character");
     const Words words = words_of(line);
     if (words.empty() || words[0].starts_with('#')) continue;
     if (auto done = parser.line(number, words); !done) return done.error();
@@ -217,14 +218,15 @@ Result<AcceptedCheckpoint> Policy::accept(std::string_view signed_note) const {
   const std::size_t log_keys = keys.size();
   if (log_keys == 0) {
     return Error{Fault::kUnknownKey,
-                 "checkpoint: its origin " + checkpoint->origin + " is no log of the policy"};
+                 fmt::format("checkpoint: the trust policy does not list the log {}", checkpoint->origin)};
   }
   for (const Witness& witness : witnesses) keys.push_back(witness.key);
   const auto signers = verify_note(*note, keys);
   if (!signers) return signers.error();
   if (signers->front().key >= log_keys) {
     return Error{Fault::kUnknownKey,
-                 "checkpoint: no key of the log " + checkpoint->origin + " that the policy lists has signed"};
+                 fmt::format("checkpoint: not signed by any key that the trust policy lists for the log {}",
+                             checkpoint->origin)};
   }
 
   AcceptedCheckpoint accepted{std::move(*checkpoint), {}};

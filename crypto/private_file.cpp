@@ -4,6 +4,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
+
 #include <cerrno>
 #include <cstdio>
 #include <system_error>
@@ -14,8 +16,9 @@
 namespace circula::crypto {
 namespace {
 
-Error environment(const std::string& what, const std::filesystem::path& path, int code) {
-  return {Fault::kEnvironment, what + " " + path.string() + ": " + std::generic_category().message(code)};
+Error environment(fmt::format_string<std::string> what, const std::filesystem::path& path, int code) {
+  return {Fault::kEnvironment,
+          fmt::format(what, path.string()) + ": " + std::generic_category().message(code)};
 }
 
 class Descriptor {
@@ -55,11 +58,11 @@ bool rename_to_new(const std::filesystem::path& from, const std::filesystem::pat
 // A synced file of its own under a name that nobody uses.
 Result<void> write_beside(const std::filesystem::path& path, std::string_view content) {
   const Descriptor file(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600));
-  if (!file.open()) return environment("cannot create", path, errno);
+  if (!file.open()) return environment("cannot create {}", path, errno);
   if (fchmod(file.number(), 0600) != 0 || !write_all(file.number(), content) || fsync(file.number()) != 0) {
     const int code = errno;
     unlink(path.c_str());
-    return environment("cannot write", path, code);
+    return environment("cannot write {}", path, code);
   }
   return {};
 }
@@ -76,38 +79,41 @@ Result<void> write_private_file(const std::filesystem::path& path, std::string_v
     const int code = errno;
     unlink(fresh.c_str());
     if (code == EEXIST)
-      return Error{Fault::kEnvironment, path.string() + " exists already and is not replaced"};
-    return environment("cannot create", path, code);
+      return Error{Fault::kEnvironment,
+                   fmt::format("{} already exists and will not be overwritten", path.string())};
+    return environment("cannot create {}", path, code);
   }
   const Descriptor directory(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!directory.open() || fsync(directory.number()) != 0) return environment("cannot sync", folder, errno);
+  if (!directory.open() || fsync(directory.number()) != 0)
+    return environment("cannot sync {}", folder, errno);
   return {};
 }
 
 Result<std::string> read_private_file(const std::filesystem::path& path, std::size_t max_bytes) {
   const Descriptor file(
       open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));  // a pipe must not hang the start
-  if (!file.open()) return environment("cannot open", path, errno);
+  if (!file.open()) return environment("cannot open {}", path, errno);
   struct stat status {};
-  if (fstat(file.number(), &status) != 0) return environment("cannot read", path, errno);
-  if (!S_ISREG(status.st_mode)) return Error{Fault::kEnvironment, path.string() + " is not a regular file"};
+  if (fstat(file.number(), &status) != 0) return environment("cannot read {}", path, errno);
+  if (!S_ISREG(status.st_mode))
+    return Error{Fault::kEnvironment, fmt::format("{} is not a regular file", path.string())};
   if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
     std::array<char, 8> mode{};
     std::snprintf(mode.data(), mode.size(), "%04o", status.st_mode & 07777U);
-    return Error{Fault::kEnvironment,
-                 path.string() + " is open to others (mode " + mode.data() +
-                     "): run chmod 600 on it, and replace the key if others could read it"};
+    return Error{Fault::kEnvironment, fmt::format("{} is accessible to other users (mode {}); run chmod 600 "
+                                                  "on it, and replace the key if it may have been read",
+                                                  path.string(), mode.data())};
   }
   if (status.st_size < 0 || static_cast<std::uint64_t>(status.st_size) > max_bytes) {
-    return Error{Fault::kMalformed, path.string() + ": at most " + std::to_string(max_bytes) +
-                                        " bytes expected, " + std::to_string(status.st_size) + " found"};
+    return Error{Fault::kMalformed, fmt::format("{}: expected at most {} bytes, found {}", path.string(),
+                                                max_bytes, status.st_size)};
   }
   std::string content(static_cast<std::size_t>(status.st_size), '\0');
   std::size_t have = 0;
   while (have < content.size()) {
     const ssize_t got = read(file.number(), content.data() + have, content.size() - have);
     if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return environment("cannot read", path, errno);
+    if (got < 0) return environment("cannot read {}", path, errno);
     if (got == 0) break;
     have += static_cast<std::size_t>(got);
   }

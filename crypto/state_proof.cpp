@@ -1,5 +1,7 @@
 #include "crypto/state_proof.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 
@@ -27,9 +29,8 @@ Digest fold(const Digest& key_hash, Digest head, std::span<const Digest> sibling
 Result<void> check_root(std::string_view claim, std::string_view key, const Digest& expected,
                         const Digest& found) {
   if (expected == found) return {};
-  return Error{Fault::kWrongRoot, "state proof: " + std::string(claim) + " of " + std::string(key) +
-                                      ": root " + to_hex(expected) + " expected, the proof leads to " +
-                                      to_hex(found)};
+  return Error{Fault::kWrongRoot, fmt::format("{} for {}: expected state root {}, computed {}", claim, key,
+                                              to_hex(expected), to_hex(found))};
 }
 
 }  // namespace
@@ -58,17 +59,17 @@ Result<StateProof> StateProof::decode(ByteView bytes) {
   StateProof proof;
   const std::size_t count = reader.u16be();
   if (count > kMaxSiblings) {
-    return malformed("state proof: at most 256 siblings, " + std::to_string(count) + " found");
+    return malformed(fmt::format("state proof: expected at most 256 siblings, found {}", count));
   }
   const ByteView bitmap = reader.bytes((count + 7) / 8);
-  if (!reader.ok()) return malformed("state proof: cut short");
+  if (!reader.ok()) return malformed("state proof: truncated data");
   for (std::size_t i = 0; i < 8 * bitmap.size(); ++i) {
     const bool empty = (bitmap[i / 8] & (0x80 >> (i % 8))) != 0;
-    if (i >= count && empty) return malformed("state proof: spare bits of the bitmap are not zero");
+    if (i >= count && empty) return malformed("state proof: padding bits of the bitmap are not zero");
     if (i >= count) continue;
     proof.siblings.push_back(empty ? empty_state_root() : reader.fixed<Digest>());
     if (!empty && proof.siblings.back() == empty_state_root()) {
-      return malformed("state proof: an empty subtree is written out");
+      return malformed("state proof: an empty subtree must be omitted");
     }
   }
   if (reader.remaining() != 0) {
@@ -83,28 +84,28 @@ Result<StateProof> StateProof::decode(ByteView bytes) {
 
 Result<void> verify_member(const Digest& root, std::string_view key, ByteView value,
                            const StateProof& proof) {
-  if (key.empty() || value.empty())
-    return malformed("state proof: empty keys and values are not in the state");
+  if (key.empty() || value.empty()) return malformed("state proof: the key and value must not be empty");
   if (proof.siblings.size() > StateProof::kMaxSiblings)
     return malformed("state proof: more than 256 siblings");
-  if (proof.other) return malformed("state proof: a proof of membership names no other leaf");
+  if (proof.other) return malformed("state proof: a membership proof must not contain another leaf");
   const StateRow row{sha256(key), sha256(value)};
-  return check_root("membership", key, root, fold(row.key_hash, state_leaf_hash(row), proof.siblings));
+  return check_root("membership proof", key, root, fold(row.key_hash, state_leaf_hash(row), proof.siblings));
 }
 
 Result<void> verify_absent(const Digest& root, std::string_view key, const StateProof& proof) {
-  if (key.empty()) return malformed("state proof: empty keys are not in the state");
+  if (key.empty()) return malformed("state proof: the key must not be empty");
   if (proof.siblings.size() > StateProof::kMaxSiblings)
     return malformed("state proof: more than 256 siblings");
   const Digest key_hash = sha256(key);
   if (!proof.other)
-    return check_root("absence", key, root, fold(key_hash, empty_state_root(), proof.siblings));
+    return check_root("absence proof", key, root, fold(key_hash, empty_state_root(), proof.siblings));
   if (proof.other->key_hash == key_hash)
-    return malformed("state proof: the leaf shown for absence is the key's own");
+    return malformed("state proof: the absence proof contains the key's own leaf");
   if (!share_prefix(key_hash, proof.other->key_hash, proof.siblings.size())) {
-    return malformed("state proof: the leaf shown for absence does not stand in the key's place");
+    return malformed("state proof: the leaf in the absence proof is not on the key's path");
   }
-  return check_root("absence", key, root, fold(key_hash, state_leaf_hash(*proof.other), proof.siblings));
+  return check_root("absence proof", key, root,
+                    fold(key_hash, state_leaf_hash(*proof.other), proof.siblings));
 }
 
 }  // namespace circula::crypto

@@ -1,5 +1,7 @@
 #include "crypto/tiles.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -26,16 +28,15 @@ Result<std::uint64_t> parse_index(std::string_view path) {
   while (more) {
     more = path.starts_with('x');
     if (more) path.remove_prefix(1);
-    if (path.size() < 3) return malformed("tile path: groups of three digits expected");
+    if (path.size() < 3) return malformed("tile path: expected groups of three digits");
     for (int i = 0; i < 3; ++i) {
       const auto digit = static_cast<unsigned>(path[i] - '0');
-      if (digit > 9) return malformed("tile path: groups of three digits expected");
+      if (digit > 9) return malformed("tile path: expected groups of three digits");
       if (index > (UINT64_MAX - digit) / 10) return malformed("tile path: the tile number is too large");
       index = index * 10 + digit;
     }
     path.remove_prefix(3);
-    if (more && !path.starts_with('/'))
-      return malformed("tile path: a group that begins with x is not the last");
+    if (more && !path.starts_with('/')) return malformed("tile path: the last group must not begin with x");
     if (more) path.remove_prefix(1);
   }
   if (!path.empty()) return malformed("tile path: unexpected text after the tile number");
@@ -68,27 +69,28 @@ std::string TileName::path() const {
 
 Result<TileName> TileName::parse(std::string_view path) {
   std::string_view rest = path;
-  if (!rest.starts_with(kTilePrefix)) return malformed("tile path: it begins with tile/");
+  if (!rest.starts_with(kTilePrefix)) return malformed("tile path: expected the prefix tile/");
   rest.remove_prefix(kTilePrefix.size());
   TileName name;
   if (rest.starts_with(kEntriesPrefix)) {
     rest.remove_prefix(kEntriesPrefix.size());
   } else {
     const auto level = u64_from_decimal(take_part(rest));
-    if (!level || *level > kMaxTileLevel) return malformed("tile path: the level is 0 to 63, or entries");
+    if (!level || *level > kMaxTileLevel)
+      return malformed("tile path: the level must be 0 to 63, or entries");
     name.level = static_cast<unsigned>(*level);
   }
   if (const std::size_t mark = rest.find(".p/"); mark != std::string_view::npos) {
     const auto width = u64_from_decimal(rest.substr(mark + 3));
     if (!width || *width == 0 || *width >= kTileWidth)
-      return malformed("tile path: a partial width is 1 to 255");
+      return malformed("tile path: a partial width must be 1 to 255");
     name.width = static_cast<unsigned>(*width);
     rest = rest.substr(0, mark);
   }
   const auto index = parse_index(rest);
   if (!index) return index.error();
   name.index = *index;
-  if (name.path() != path) return malformed("tile path: " + name.path() + " expected");
+  if (name.path() != path) return malformed(fmt::format("tile path: expected {}", name.path()));
   return name;
 }
 

@@ -1,5 +1,7 @@
 #include "crypto/tlog_proof.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::crypto {
@@ -8,7 +10,9 @@ namespace {
 constexpr std::string_view kExtra = "extra ";
 constexpr std::string_view kIndex = "index ";
 
-Error malformed_file(std::string detail) { return {Fault::kMalformed, "proof file: " + std::move(detail)}; }
+Error malformed_file(std::string detail) {
+  return {Fault::kMalformed, fmt::format("proof file: {}", std::move(detail))};
+}
 
 // The next line without its LF, taken from the front; nothing when no line ends.
 bool take_line(std::string_view& text, std::string_view& line) {
@@ -33,19 +37,19 @@ Result<TlogProof> TlogProof::parse(std::string_view text) {
   if (text.size() > kMaxBytes) return malformed_file("more than 1048576 bytes");
   std::string_view line;
   if (!take_line(text, line) || line != kFirstLine)
-    return malformed_file("c2sp.org/tlog-proof@v1 expected as the first line");
+    return malformed_file("the first line must be c2sp.org/tlog-proof@v1");
   TlogProof proof;
   if (!take_line(text, line)) return malformed_file("no index line");
   if (line.starts_with(kExtra)) {
     auto extra = from_base64(line.substr(kExtra.size()));
-    if (!extra) return malformed_file("extra: " + extra.error().detail);
-    if (extra->empty()) return malformed_file("extra: without data the line is left out");
+    if (!extra) return malformed_file(fmt::format("invalid extra line: {}", extra.error().detail));
+    if (extra->empty()) return malformed_file("an empty extra line must be omitted");
     proof.extra = std::move(*extra);
     if (!take_line(text, line)) return malformed_file("no index line");
   }
   if (!line.starts_with(kIndex)) return malformed_file("no index line");
   const auto index = u64_from_decimal(line.substr(kIndex.size()));
-  if (!index) return malformed_file("index: " + index.error().detail);
+  if (!index) return malformed_file(fmt::format("invalid index line: {}", index.error().detail));
   proof.index = *index;
   for (;;) {
     if (!take_line(text, line)) return malformed_file("no empty line before the checkpoint");

@@ -1,5 +1,7 @@
 #include "node/daemon.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -62,7 +64,8 @@ Result<void> Daemon::open() {
   std::error_code failed;
   std::filesystem::create_directories(config_.data_dir, failed);
   if (failed)
-    return error(Code::E_FILE, "cannot make " + config_.data_dir.string() + ": " + failed.message());
+    return error(Code::E_FILE,
+                 fmt::format("cannot create {}: {}", config_.data_dir.string(), failed.message()));
   count_evidence();
   reserve_.emplace(ledger::system_disk(), config_.data_dir.string(), config_.reserve_bytes,
                    config_.resume_bytes);

@@ -4,6 +4,8 @@
 #include <prometheus/registry.h>
 #include <prometheus/text_serializer.h>
 
+#include <fmt/core.h>
+
 #include <chrono>
 
 #include "crypto/encoding.h"
@@ -66,14 +68,14 @@ bool Daemon::alive() const { return last_step_ms_.load(std::memory_order_relaxed
 std::optional<std::string> Daemon::not_ready() const {
   const NodeStatus now = status();
   if (stopping_) return "stopping";
-  if (now.role == "left") return "this node has left the chain: it can be switched off";
+  if (now.role == "left") return "this node has left the chain and can be shut down";
   const bool pulls = now.role == "learner" || now.role == "guest";
   if (!pulls && now.leader == 0) return "no leader is known";
   if (now.is_far_behind || now.executed_height + kReadyLagBlocks < now.committed_height)
     return "execution is behind";
   if (const std::uint64_t height = lacks_before_; height != 0)
-    return "what happened before block " + std::to_string(height) + " is being filled in";
-  if (now.read_only) return "the disk is at its reserve";
+    return fmt::format("this node is backfilling the history before block {}", height);
+  if (now.read_only) return "this node's free disk space is below the reserve";
   return std::nullopt;
 }
 
@@ -145,7 +147,7 @@ ledger::Result<Daemon::Charge> Daemon::admit(const ledger::Envelope& envelope) {
     if (!*subject) continue;
     const Charge charge{key, envelope.records().size()};
     if (!quota_.has_room(key, charge.records, mono_ms()))
-      return error(Code::E_QUOTA, "this key sends more than 5,000 records a second");
+      return error(Code::E_QUOTA, "this key exceeds the limit of 5,000 records per second");
     return charge;
   }
   return error(Code::E_KEY_UNKNOWN, "none of the signing keys is registered", "signatures");
@@ -195,7 +197,7 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
         }
         const std::uint64_t token = submissions_.add(envelope->id(), wait, deadline_ms, done);
         if (token == 0) {
-          refused.refusal = error(Code::E_QUOTA, "too many clients wait");
+          refused.refusal = error(Code::E_QUOTA, "too many clients are waiting; retry later");
           done(std::move(refused));
           return;
         }

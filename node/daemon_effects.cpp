@@ -102,7 +102,7 @@ void Daemon::end_if_stuck() {
   constexpr unsigned kLastWordsSeconds = 5;
   (void)alarm(kLastWordsSeconds);
   end_process(kExitPasses, same_write ? "the disk has not finished a write for 20 s"
-                                      : "the node has stood still for 20 s, as it does when its disk hangs");
+                                      : "the node has made no progress for 20 s; its disk may be hanging");
 }
 
 void Daemon::carry_out(ReplicaEffects effects) {

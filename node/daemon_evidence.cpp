@@ -59,7 +59,7 @@ Result<proto::Evidence> Daemon::read_evidence(const std::string& id) const {
   proto::Evidence evidence;
   if (!is_id || !in) return error(Code::E_NOT_FOUND, "there is no such evidence", "id");
   if (!evidence.ParseFromIstream(&in))
-    return error(Code::E_STORAGE_CORRUPT, "the evidence does not parse", "id");
+    return error(Code::E_STORAGE_CORRUPT, "cannot parse the evidence", "id");
   return evidence;
 }
 

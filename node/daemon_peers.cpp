@@ -1,4 +1,6 @@
 // Who this node is to the chain, and to whom it talks.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -29,11 +31,12 @@ Result<void> Daemon::check_identity(const MemberLog::ByHeight& members) const {
   const MemberLog log(members);
   const ledger::proto::Member* self = log.member(config_.node_id);
   if (self == nullptr && invite_ && invite_->guest().node_id() == config_.node_id) self = &invite_->guest();
-  const std::string name = "node " + std::to_string(config_.node_id);
+
   if (self == nullptr)
     return error(Code::E_CONFIG,
-                 "neither genesis nor a block that is here names " + name +
-                     ": start it by an invite, with `circula node join`",
+                 fmt::format("node {} is not in the genesis or any stored block; start it from an invite, "
+                             "with `circula node join`",
+                             config_.node_id),
                  "node_id");
   return check_own_keys(*self, *keys_, config_.keys_dir, genesis_->configuration());
 }

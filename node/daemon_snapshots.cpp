@@ -129,17 +129,17 @@ Result<void> Daemon::begin_with_snapshot(const SnapshotJoin::Place& place,
   SnapshotPace pace(Clock::now());
   while (outcome && join.state() == SnapshotJoin::State::kAsking) {
     if (skips_ahead_ && pace.is_hopeless(Clock::now())) break;
-    if (told_to_stop()) outcome = error(Code::E_UNAVAILABLE, "told to stop while it began with a snapshot");
+    if (told_to_stop()) outcome = error(Code::E_UNAVAILABLE, "interrupted while installing a snapshot");
     if (Clock::now() >= told + kProgressInterval) {
       const bool is_late = invite_ && !skips_ahead_ && wall_ms() >= invite_->expires_at_ms();
       const std::string progress = donor != 0 ? join.progress()
-                                   : is_late  ? "nobody lets this node in: the invite is out of time"
-                                              : "nobody is connected yet";
+                                   : is_late  ? "no peer accepts this node: the invite has expired"
+                                              : "no peer is connected yet";
       log_event(LogLevel::kInfo, "snapshot", {{"from", donor}, {"progress", progress}});
       told = Clock::now();
       // Below its reserve the disk is left to others.
       if (auto looked = reserve_->look(); looked && !*looked)
-        outcome = error(Code::E_DISK_FULL, "the disk is at its reserve");
+        outcome = error(Code::E_DISK_FULL, "this node's free disk space is below the reserve");
     }
     if (donor == 0) donor = donors.next(donor);
     if (donor == 0 || !outcome) continue;

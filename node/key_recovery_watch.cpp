@@ -1,5 +1,7 @@
 #include "node/key_recovery_watch.h"
 
+#include <fmt/core.h>
+
 #include "ledger/members/identity.pb.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
@@ -13,7 +15,7 @@ ledger::Result<std::optional<ledger::KeyRecovery>> recovery_of_key(const Backend
                                                                    const std::string& public_key) {
   const ledger::SubjectKey key = ledger::key_key(crypto::PublicKey::from(crypto::as_bytes(public_key)));
   const auto missing =
-      ledger::error(ledger::Code::E_NOT_FOUND, "the record that added " + key + " is missing");
+      ledger::error(ledger::Code::E_NOT_FOUND, fmt::format("the record that added {} is missing", key));
   const auto history = backend.index().history(key, 0, 1);
   if (!history) return history.error();
   if (history->empty()) return missing;
@@ -65,7 +67,8 @@ ledger::Result<void> KeyRecoveryWatch::inspect(const Backend& backend, const led
   }
   ledger::proto::OrgState state;
   if (!state.ParseFromString(organisation.fields))
-    return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "the stored value of " + key + " does not parse");
+    return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
+                         fmt::format("cannot parse the stored value of {}", key));
   Inspected found{organisation.count(), {}};
   bool has_future_key = false;
   for (const ledger::proto::OfficerKey& officer : state.officers()) {

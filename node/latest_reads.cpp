@@ -9,7 +9,7 @@ using ledger::error;
 
 std::uint64_t LatestReads::add(std::uint64_t deadline_ms, Done done) {
   if (readers_.size() >= kReadersMax) {
-    done(error(Code::E_QUOTA, "too many readers wait"));
+    done(error(Code::E_QUOTA, "too many reads are waiting; retry later"));
     return 0;
   }
   readers_.emplace(next_token_, Reader{deadline_ms, std::move(done)});
@@ -17,7 +17,7 @@ std::uint64_t LatestReads::add(std::uint64_t deadline_ms, Done done) {
 }
 
 void LatestReads::confirmed(std::uint64_t token, std::optional<std::uint64_t> height) {
-  if (!height) return answer(token, error(Code::E_UNAVAILABLE, "no leader could confirm what is newest"));
+  if (!height) return answer(token, error(Code::E_UNAVAILABLE, "no leader could confirm the latest block"));
   const auto reader = readers_.find(token);
   if (reader == readers_.end()) return;  // out of time
   reader->second.height = *height;
@@ -34,7 +34,7 @@ void LatestReads::expire(std::uint64_t now_ms) {
     if (reader.deadline_ms <= now_ms) late.push_back(token);
   }
   for (const std::uint64_t token : late)
-    answer(token, error(Code::E_UNAVAILABLE, "what is newest was not known here in time"));
+    answer(token, error(Code::E_UNAVAILABLE, "timed out waiting for this node to reach the latest block"));
 }
 
 void LatestReads::answer(std::uint64_t token, const ledger::Result<void>& result) {

@@ -1,5 +1,7 @@
 #include "node/reload.h"
 
+#include <fmt/core.h>
+
 #include <utility>
 
 #include "node/runtime/event_log.h"
@@ -94,7 +96,8 @@ void Reload::everything(const Users& users) {
     log_event(LogLevel::kInfo, "reloaded", {{"changed", changed.empty() ? "nothing" : changed}});
   if (needs_restart)
     log_event(LogLevel::kWarn, "needs_restart",
-              {{"reason", config_file_.string() + " has other changes, which count after a restart"}});
+              {{"reason", fmt::format("{} has other changes, which take effect after a restart",
+                                      config_file_.string())}});
 }
 
 }  // namespace circula::node

@@ -5,6 +5,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
@@ -199,9 +201,9 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   std::signal(SIGPIPE, SIG_IGN);
 
   if (const rlim_t limit = raise_descriptor_limit(); limit < kDescriptorsMin)
-    return fail(error(Code::E_FILE, "the limit on open files is " + std::to_string(limit) +
-                                        ", and a node requires at least " + std::to_string(kDescriptorsMin) +
-                                        ": raise it with `ulimit -n` or LimitNOFILE"));
+    return fail(error(Code::E_FILE, fmt::format("the limit on open files is {}, and a node requires at least "
+                                                "{}: raise it with `ulimit -n` or LimitNOFILE",
+                                                limit, kDescriptorsMin)));
   if (auto ready = crypto::init(); !ready) return fail(error(Code::E_UNAVAILABLE, ready.error().detail));
   const ConfigReading reading = read_whole_config(config_file);
   const NodeConfig& config = reading.config;

@@ -17,7 +17,7 @@ export const status = {
   ledger_time_ms: String(Date.parse("2026-12-22T21:40:00+08:00")),
   log_size: "48211",
   findings: [],
-  survives: { ordering: 1, finality: 1, text: "one more voter may fail" },
+  survives: { ordering: 1, finality: 1, text: "tolerates the failure of one more voter" },
   checkpoint: { size: "48211", height: "1204", root: "00".repeat(32) },
   ready: true,
 } satisfies Partial<Status>;
@@ -34,7 +34,7 @@ export function statusWithRecovery(institution: string, untilMs: number) {
 export const nodes: NodesAnswer = {
   summary: {
     state: "running",
-    en: "Running; one more failure is survived",
+    en: "Running; tolerates one node failure",
     zh: "运行正常；还能承受 1 个节点故障",
   },
   node: 1,
@@ -61,7 +61,7 @@ export const nodesWithOneAway: NodesAnswer = {
   ...nodes,
   summary: {
     state: "at_risk",
-    en: "Running; the next failure of a voter stops it. Node 3 is not reached. Start it, or correct its address",
+    en: "Running; one more voter failure would stop the chain. Node 3 is unreachable. Start it or correct its address",
     zh: "运行正常；再有一个投票节点故障就会停止。节点 3 无法连接。启动它或更正地址",
   },
   nodes: nodes.nodes.map((node) => ({
@@ -79,13 +79,13 @@ export const nodesWithOneAway: NodesAnswer = {
           text: "",
           remedy: "",
           command: "systemctl start circula",
-          symptom: { en: "Node 3 is not reached", zh: "节点 3 无法连接" },
+          symptom: { en: "Node 3 is unreachable", zh: "节点 3 无法连接" },
           impact: { en: "The chain survives one failure fewer", zh: "链可承受的故障减少一个" },
           cause: {
             en: "It is switched off, the network is interrupted, or its address is another one",
             zh: "节点已关闭、网络中断或地址有误",
           },
-          action: { en: "Start it, or correct its address", zh: "启动它或更正地址" },
+          action: { en: "Start it or correct its address", zh: "启动它或更正地址" },
         },
       ],
     }),

@@ -5,9 +5,12 @@ import { barriers, describePages } from "./browser.ts";
 describePages("nodes", (pages) => {
   test("tells who runs them what to do first", async () => {
     const page = await pages.open("#/nodes", { "/v1/status": status, "/v1/nodes": nodesWithOneAway });
-    const heading = page.getByRole("heading", { level: 1, name: "the next failure of a voter stops it" });
-    expect(await heading.innerText()).toBe("Running; the next failure of a voter stops it.");
-    const section = page.locator("section").filter({ hasText: "Node 3 is not reached" });
+    const heading = page.getByRole("heading", {
+      level: 1,
+      name: "one more voter failure would stop the chain",
+    });
+    expect(await heading.innerText()).toBe("Running; one more voter failure would stop the chain.");
+    const section = page.locator("section").filter({ hasText: "Node 3 is unreachable" });
     expect(await section.getByRole("term").allInnerTexts()).toEqual(
       expect.arrayContaining(["Impact", "Cause", "What to do"]),
     );

@@ -35,9 +35,9 @@ describePages("what each sees first", (pages) => {
   test("an operator: whether the ledger runs, or what to do now", async () => {
     const exchange = { kinds: ["exchange"], runs_node: true };
     const well = await signedIn(exchange);
-    await well.getByRole("heading", { level: 1, name: "one more failure is survived" }).waitFor();
+    await well.getByRole("heading", { level: 1, name: "tolerates one node failure" }).waitFor();
     const away = await signedIn(exchange, { "/v1/nodes": nodesWithOneAway });
-    await away.getByText("Node 3 is not reached. Start it, or correct its address.").waitFor();
+    await away.getByText("Node 3 is unreachable. Start it or correct its address.").waitFor();
     expect(await barriers(away)).toEqual([]);
   });
 

@@ -1,5 +1,8 @@
 #include "ledger/audit/audit.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -31,7 +34,7 @@ class ChainAudit {
     while (!is_broken_) {
       auto next = ahead.next(configuration_);
       if (!next) {
-        find("I01", "the next block cannot be read: " + next.error().detail);
+        find("I01", fmt::format("the next block cannot be read: {}", next.error().detail));
         is_broken_ = true;
         break;
       }
@@ -43,7 +46,7 @@ class ChainAudit {
       if (options_.progress) options_.progress(ledger_->position().height);
     }
     if (report_.blocks == 0 && report_.good() && report_.continued_from == 0)
-      return error(Code::E_NOTHING, "the chain has no block");
+      return error(Code::E_NOTHING, "the chain has no blocks");
     return finish();
   }
 
@@ -60,7 +63,7 @@ class ChainAudit {
     report_.chain_id = genesis->chain_id();
     report_.signatures += source_.genesis.signatures.size();
     if (auto signed_by_all = genesis->check_signatures(source_.genesis.signatures); !signed_by_all) {
-      find("I03", "genesis: " + signed_by_all.error().detail);
+      find("I03", fmt::format("genesis: {}", signed_by_all.error().detail));
     }
     configuration_ = configuration_before_ = genesis->configuration();
     rules_ = audit_rules();
@@ -93,10 +96,11 @@ class ChainAudit {
     memory(version, chain_id);
     if (version != kMemoryVersion)
       return error(Code::E_FORMAT_VERSION,
-                   "another version of this program has made the earlier audit: begin with genesis again");
+                   "the earlier audit was run by a different version; audit again from genesis");
     if (chain_id != report_.chain_id)
-      return error(Code::E_CHAIN, "the earlier audit was of chain " + crypto::to_hex(chain_id.view()) +
-                                      ", this is " + crypto::to_hex(report_.chain_id.view()));
+      return error(Code::E_CHAIN,
+                   fmt::format("the earlier audit was of chain {}, but this is chain {}",
+                               crypto::to_hex(chain_id.view()), crypto::to_hex(report_.chain_id.view())));
     proto::IndexedBlock last, first;
     remember(memory, last);
     std::uint64_t rows = 0;
@@ -127,8 +131,9 @@ class ChainAudit {
     if (is_broken_) {
       report_.findings.add(
           "I37", here.height,
-          "the chain has no such block " + std::to_string(here.height) +
-              " as the earlier audit has executed: its end was cut off, or it was written anew");
+          fmt::format(
+              "block {} of the earlier audit is not in the chain: the chain was truncated or rewritten",
+              here.height));
     } else {
       stored_->begin_behind(*ledger_);
     }
@@ -174,7 +179,7 @@ class ChainAudit {
   Result<bool> block(const VerifiedBlock& read) {
     const Result<Block>& decoded = read.block;
     if (!decoded) {
-      find("I02", "the block does not decode: " + decoded.error().detail);
+      find("I02", fmt::format("cannot decode the block: {}", decoded.error().detail));
       return false;
     }
     const Position& parent = ledger_->position();
@@ -208,13 +213,13 @@ class ChainAudit {
     const proto::Member* proposer = find_member(configuration_, frame.header.proposer);
     if (proposer == nullptr) proposer = find_member(configuration_before_, frame.header.proposer);
     assert(proposer != nullptr && "check_block() has found it in one of them");
-    const auto forged = [this](const std::string& whose, const PublicKey& key) {
-      find("I03", whose + " signature by " + crypto::to_hex(key.view()) + " does not verify");
-    };
+
     // The members may have changed since it was read.
     const auto key = PublicKey::from(crypto::as_bytes(proposer->node_key()));
-    if (read.header_signed_by != key && !is_signed_by(frame, key)) forged("the header's", key);
-    for (const PublicKey& signer : read.forged) forged("an envelope's", signer);
+    if (read.header_signed_by != key && !is_signed_by(frame, key))
+      find("I03", fmt::format("the header's signature by {} is invalid", crypto::to_hex(key.view())));
+    for (const PublicKey& signer : read.forged)
+      find("I03", fmt::format("an envelope's signature by {} is invalid", crypto::to_hex(signer.view())));
     report_.signatures += 1 + read.signatures;
   }
 
@@ -226,17 +231,16 @@ class ChainAudit {
       return change_rules(block.frame.header, next);
     const bool authorised = members.next && serialise_canonical(next_step(configuration_, *members.next)) ==
                                                 block.frame.configuration;
-    if (!authorised) find("I36", "a configuration that no executed record authorises");
+    if (!authorised) find("I36", "no executed record authorises this configuration");
     follow(*parse_canonical<proto::Configuration>(block.frame.configuration));
   }
 
   void change_rules(const BlockHeader& header, const proto::Configuration& next) {
     const auto agreed = check_agreed_rules(*ledger_, next.rules(), header.time_ms);
-    if (!agreed) find("I36", "new rules that nobody agreed to: " + agreed.error().detail);
-    report_.findings.observe(
-        "rules", header.height,
-        "rules " + std::to_string(next.rules().number()) + " are in force from this block on",
-        ledger_->position().log.size());
+    if (!agreed) find("I36", fmt::format("the rules upgrade was not approved: {}", agreed.error().detail));
+    report_.findings.observe("rules", header.height,
+                             fmt::format("rules {} are in force from this block on", next.rules().number()),
+                             ledger_->position().log.size());
     follow(next);
   }
 
@@ -245,16 +249,15 @@ class ChainAudit {
     proto::Configuration next = *parse_canonical<proto::Configuration>(frame.configuration);
     const Position& parent = ledger_->position();
     const auto officers = recovery_officers(*ledger_, frame.header.height, frame.header.parent, next);
-    if (!officers) find("I36", "a recovery without its officers: " + officers.error().detail);
-    std::string text = "node " + std::to_string(frame.header.proposer) + " went on alone without nodes " +
-                       lost_nodes(next.recovery()) + "; what they alone knew after block " +
-                       std::to_string(parent.height) + " is lost; final was, by its own word, block " +
-                       std::to_string(next.recovery().final_height()) + "; signed by officers of";
-    if (officers) {
-      for (const std::string& organisation : *officers) text += " " + organisation;
-    } else {
-      text += " nobody who may";
-    }
+    if (!officers)
+      find("I36", fmt::format("the recovery lacks valid officer approvals: {}", officers.error().detail));
+    const std::string approval = officers ? fmt::format("signed by officers of {}", fmt::join(*officers, " "))
+                                          : "not signed by authorised officers";
+    std::string text = fmt::format(
+        "node {} continued alone without nodes {}; any blocks after {} that only they stored are lost; it "
+        "reported block {} as final; {}",
+        frame.header.proposer, lost_nodes(next.recovery()), parent.height, next.recovery().final_height(),
+        approval);
     report_.findings.observe("recovery", frame.header.height, std::move(text), parent.log.size());
     follow(std::move(next));
     checkpoints_->recovered(*ledger_, configuration_);
@@ -269,7 +272,7 @@ class ChainAudit {
     const Position& here = ledger_->position();
     auto row = ledger_->index().block(here.height);
     if (!row) return row.error();
-    if (!*row) return error(Code::E_STORAGE_CORRUPT, "re-execution gave no row for its block");
+    if (!*row) return error(Code::E_STORAGE_CORRUPT, "re-execution produced no row for the block");
     for (std::uint64_t at = (*row)->first(); at < (*row)->size_after(); ++at) {
       if (auto looked = look_at_entry(at, block); !looked) return looked;
     }
@@ -294,7 +297,7 @@ class ChainAudit {
     auto row = ledger_->index().entry(at);
     if (!row) return row.error();
     auto decoded = *row ? decode_entry(crypto::as_bytes((*row)->entry()))
-                        : Result<Entry>(error(Code::E_STORAGE_CORRUPT, "re-execution gave no entry"));
+                        : Result<Entry>(error(Code::E_STORAGE_CORRUPT, "re-execution produced no entry"));
     if (!decoded) return decoded.error();
     std::vector<AppliedEffect> effects;
     for (const proto::IndexedEffect& effect : (*row)->effects()) {

@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_about.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json.hpp>
 #include <set>
@@ -80,8 +82,9 @@ void each_word(std::string_view text, Visit&& visit) {
 
 std::string about_entry(const AuditedEntry& entry, const Ledger& ledger) {
   if (entry.record == nullptr) {
-    return entry.effects.empty() ? std::string()
-                                 : "due for " + with_readable_ids(entry.effects.front().subject);
+    return entry.effects.empty()
+               ? std::string()
+               : fmt::format("deadline processing for {}", with_readable_ids(entry.effects.front().subject));
   }
   const proto::Record& record = entry.record->fields;
   const json::object body = body_view(record.type(), record.version(), crypto::as_bytes(record.body()));
@@ -94,7 +97,8 @@ std::string about_entry(const AuditedEntry& entry, const Ledger& ledger) {
   for (const std::string& object : named.objects) text += ", " + object;
   for (const std::int64_t amount : named.amounts_minor) text += ", " + amount_text(amount, named.currency);
   for (const std::string& organisation : named.organisations) text += ", " + organisation;
-  if (const std::string author = signed_by(record, ledger); !author.empty()) text += ", signed by " + author;
+  if (const std::string author = signed_by(record, ledger); !author.empty())
+    return fmt::format("{}, signed by {}", text, author);
   return text;
 }
 

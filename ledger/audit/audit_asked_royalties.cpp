@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <optional>
 
@@ -38,14 +40,15 @@ class AskedRoyalties final : public AuditRule {
           } else if (effect.type == effect_number::kProductVersionMade) {
             const auto made = read_effect<proto::ProductVersionMade>(effect);
             if (!note_licences(id_in_key(key), maker, made.description(), seconds_of(entry)))
-              findings.add("I17", entry.height, key + " is made by a licence that its maker does not have",
+              findings.add("I17", entry.height,
+                           fmt::format("{} relies on a licence that its maker does not hold", key),
                            entry.index);
           } else if (effect.type == effect_number::kAgreementOpened) {
             product = id_in_field(read_effect<proto::AgreementVersionOpened>(effect).product());
           } else if (effect.type == effect_number::kAgreementTerms) {
             if (!gives_enough(product, read_effect<proto::AgreementVersionRegistered>(effect).terms()))
-              findings.add("I17", entry.height, key + " gives less royalty than a licence asks for",
-                           entry.index);
+              findings.add("I17", entry.height,
+                           fmt::format("{} pays a lower royalty than a licence requires", key), entry.index);
           }
         });
   }

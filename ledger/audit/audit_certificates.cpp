@@ -43,7 +43,7 @@ class Certificates final : public AuditRule {
     each_effect(entry, {"config/", "asset/", "product/", "certificate/", "title/", "objection/"},
                 [&](const SubjectKey& key, const Effect& effect) {
                   if (const std::string wrong = look_at(entry, key, effect); !wrong.empty())
-                    findings.add("I28", entry.height, key + " " + wrong, entry.index);
+                    findings.add("I28", entry.height, key + ": " + wrong, entry.index);
                 });
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -72,7 +72,7 @@ class Certificates final : public AuditRule {
       case effect_number::kNoticeOpened:
         return publish(entry, key, read_effect<proto::AssetNoticeOpened>(effect).notice_ends_s());
       case effect_number::kCertificateIssued:
-        if (effect.seq != 0) return "is a number that was given before";
+        if (effect.seq != 0) return "the certificate number was already issued";
         return certify(entry, id_in_field(read_effect<proto::CertificateIssued>(effect).asset()));
       default:
         return {};
@@ -84,19 +84,19 @@ class Certificates final : public AuditRule {
     const std::int64_t least_s =
         work_calendar(parameters_).deadline(seconds_of(entry), parameters_.notice_working_days());
     if (ends_s >= least_s || !decision_in(entry).notice().waived_because().empty()) return {};
-    return "is published for less time than the parameters ask for";
+    return "the public notice is shorter than the parameters require";
   }
 
   std::string certify(const AuditedEntry& entry, const std::string& id) {
     Certification& title = titles_[id];
-    if (std::exchange(title.is_certified, true)) return "is a second certificate of one title";
+    if (std::exchange(title.is_certified, true)) return "the title already has a certificate";
     const auto objection = open_objections_.lower_bound({id, {}});
     if (objection != open_objections_.end() && objection->first == id)
-      return "is issued while an objection is open";
+      return "the certificate was issued while an objection was open";
     const bool is_over = title.notice_ends_s != 0 && title.notice_ends_s <= seconds_of(entry);
     // What another registrar has certified was published there.
     if (is_over || decision_in(entry).has_adopt()) return {};
-    return "is issued before the notice is over";
+    return "the certificate was issued before the public notice ended";
   }
 
   std::string end_title(const AuditedEntry& entry, const SubjectKey& key, const proto::TitleState& next) {
@@ -105,7 +105,7 @@ class Certificates final : public AuditRule {
     const std::int64_t last_s = from_s + std::int64_t{terms_.title_days_max()} * kSecondsPerDay;
     const bool is_too_late = next.ends_s() != ends_s && next.ends_s() > last_s;
     ends_s = next.ends_s();
-    return is_too_late ? "ends later than the terms allow" : "";
+    return is_too_late ? "the title expires later than the terms allow" : "";
   }
 
   std::uint64_t height_ = 0;

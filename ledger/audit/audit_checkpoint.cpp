@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_checkpoint.h"
 
+#include <fmt/core.h>
+
 #include <utility>
 
 #include "crypto/encoding.h"
@@ -18,7 +20,8 @@ CheckpointAudit::CheckpointAudit(const std::string& final_note,
   auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   if (!checkpoint) {
-    report_.findings.add("I37", 0, "the final checkpoint is malformed: " + checkpoint.error().detail);
+    report_.findings.add("I37", 0,
+                         fmt::format("the final checkpoint is malformed: {}", checkpoint.error().detail));
   } else {
     final_ = std::move(*checkpoint);
   }
@@ -26,12 +29,13 @@ CheckpointAudit::CheckpointAudit(const std::string& final_note,
 
 Result<void> CheckpointAudit::begin_at(const Position& here) {
   if (known_ && known_->size < here.log.size())
-    return error(Code::E_USAGE, "the checkpoint is older than the earlier audit, which ended with " +
-                                    std::to_string(here.log.size()) + " entries");
+    return error(Code::E_USAGE,
+                 fmt::format("the checkpoint is older than the earlier audit, which ended with {} entries",
+                             here.log.size()));
   compare_known(here);
   if (!final_ || final_->size > here.log.size()) return {};
   if (final_->size == here.log.size() && final_->root != here.log.root())
-    report_.findings.add("I37", here.height, "the voters have signed another log than was audited");
+    report_.findings.add("I37", here.height, "the log that the voters signed differs from the audited log");
   final_.reset();
   return {};
 }
@@ -51,12 +55,12 @@ void CheckpointAudit::finish(const Position& here) {
   const std::string ends = std::to_string(here.log.size());
   if (known_)
     report_.findings.add("I37", here.height + 1,
-                         "the chain ends with size " + ends + ", before the checkpoint of size " +
-                             std::to_string(known_->size) + " that was given");
+                         fmt::format("the log ends at size {}, before the supplied checkpoint of size {}",
+                                     ends, known_->size));
   if (final_)
-    report_.findings.add("I37", here.height + 1,
-                         "the final checkpoint has size " + std::to_string(final_->size) +
-                             ", the chain ends with size " + ends);
+    report_.findings.add(
+        "I37", here.height + 1,
+        fmt::format("the final checkpoint has size {}, but the log ends at size {}", final_->size, ends));
   if (unaccepted_) report_.findings.add(unaccepted_->rule, unaccepted_->height, unaccepted_->text);
 }
 
@@ -72,19 +76,21 @@ void CheckpointAudit::compare_final(const Ledger& ledger, const proto::Configura
   if (checkpoint.size != here.log.size()) {
     report_.findings.add(
         "I37", here.height,
-        "the final checkpoint has size " + std::to_string(checkpoint.size) + ", where no block ends");
+        fmt::format("the final checkpoint has size {}, which is not a block boundary", checkpoint.size));
     return;
   }
   if (auto accepted = accept_note(ledger, voters); !accepted) {
-    unaccepted_ = {"I37", here.height, std::nullopt, "the final checkpoint: " + accepted.error().detail};
+    unaccepted_ = {"I37", here.height, std::nullopt,
+                   fmt::format("the final checkpoint: {}", accepted.error().detail)};
   } else {
     report_.signatures += accepted->cosigners.size() + 1;
   }
   ++report_.roots_compared;
   if (checkpoint.root != here.log.root()) {
-    report_.findings.add("I37", here.height,
-                         "the voters signed root " + crypto::to_hex(checkpoint.root.view()) +
-                             ", execution gives " + crypto::to_hex(here.log.root().view()));
+    report_.findings.add(
+        "I37", here.height,
+        fmt::format("the voters signed root hash {}, but re-execution produces {}",
+                    crypto::to_hex(checkpoint.root.view()), crypto::to_hex(here.log.root().view())));
     return;
   }
   report_.checkpoint_size = checkpoint.size;
@@ -107,9 +113,9 @@ void CheckpointAudit::compare_known(const Position& here) {
   if (!known_ || known_->size > here.log.size()) return;
   ++report_.roots_compared;
   if (known_->size != here.log.size() || known_->root != here.log.root()) {
-    report_.findings.add("I37", here.height,
-                         "the log is another one than that of the checkpoint of size " +
-                             std::to_string(known_->size) + " that was given");
+    report_.findings.add(
+        "I37", here.height,
+        fmt::format("the log does not match the supplied checkpoint of size {}", known_->size));
   }
   known_.reset();
 }

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
@@ -85,12 +87,12 @@ class Decisions final : public AuditRule {
       roll_.follow(key, effect, static_cast<std::int64_t>(entry.time_ms / 1000));
     if (!std::holds_alternative<GenesisEntry>(entry.entry)) {
       if (enacted != nullptr && decided.empty())
-        find(entry, "a decision counts, and nothing comes of it", findings);
+        find(entry, "a decision was enacted but changed nothing", findings);
       for (const SubjectKey& key : decided) {
         if (enacted == nullptr) {
-          find(entry, key + " changes without a decision of the members", findings);
+          find(entry, fmt::format("{} changed without a decision of the members", key), findings);
         } else if (!is_decided(*enacted, members, key, effects[key])) {
-          find(entry, key + " becomes something else than what the members decided", findings);
+          find(entry, fmt::format("{} differs from the members' decision", key), findings);
         }
       }
     }
@@ -102,12 +104,12 @@ class Decisions final : public AuditRule {
   void finish(const Ledger& ledger, AuditFindings& findings) override {
     const std::uint64_t height = ledger.position().height;
     for (const SubjectKey& key : roll_.differences(ledger))
-      findings.add("I36", height, "the state has another standing of " + key);
+      findings.add("I36", height, fmt::format("the state of {} differs from its history", key));
     proto::ChainFounded founded;
     (void)founded.ParseFromString(values_[config_key("chain")]);
     const auto& regulators = founded.chain().regulators();
     if (std::set<std::string>(regulators.begin(), regulators.end()) != roll_.next_with_veto())
-      findings.add("I36", height, "config/chain has other regulators than those with a veto");
+      findings.add("I36", height, "the regulators in config/chain differ from those with a veto");
   }
 
   void remember(AuditMemory& memory) override { memory(height_, roll_, decisions_, values_); }
@@ -135,13 +137,13 @@ class Decisions final : public AuditRule {
                                : decision_of<proto::ResolutionState>(effect.fields);
       Decision& decision = decisions_[key];
       if (const std::string wrong = check(entry, decision, next); !wrong.empty())
-        find(entry, key + " " + wrong, findings);
+        find(entry, key + ": " + wrong, findings);
       decision = std::move(next);
       if (decision.status == proto::DECISION_STATUS_ENACTED) enacted = &decision;
     }
     if (const auto vetoed = vetoed_by(entry);
         vetoed && decisions_[*vetoed].status != proto::DECISION_STATUS_VETOED)
-      find(entry, *vetoed + " goes on after a veto", findings);
+      find(entry, fmt::format("{} was not closed by its veto", *vetoed), findings);
     return enacted;
   }
 
@@ -194,14 +196,14 @@ class Decisions final : public AuditRule {
   // What is wrong with the newest effect of a decision; empty: nothing.
   [[nodiscard]] std::string check(const AuditedEntry& entry, const Decision& before,
                                   const Decision& next) const {
-    if (before.status == proto::DECISION_STATUS_ENACTED) return "changes after it has counted";
-    if (before.status == proto::DECISION_STATUS_VETOED) return "changes after a veto";
+    if (before.status == proto::DECISION_STATUS_ENACTED) return "the decision changed after it was enacted";
+    if (before.status == proto::DECISION_STATUS_VETOED) return "the decision changed after a veto";
     if (before.status == proto::DECISION_STATUS_UNSPECIFIED) {
       if (next.proposed_at_ms != entry.time_ms ||
           next.window_ends_ms < entry.time_ms + roll_.parameters().veto_window_ms())
-        return "gives regulators less time to object than the parameters do";
+        return "the veto window is shorter than the parameters require";
     } else if (!next.is_as_proposed(before)) {
-      return "is no longer what was proposed";
+      return "the decision differs from the proposal";
     }
     const auto officers =
         entry.record == nullptr
@@ -209,11 +211,11 @@ class Decisions final : public AuditRule {
             : roll_.officers_of(entry.record->fields, static_cast<std::int64_t>(entry.time_ms / 1000));
     for (const std::string& oid : next.agreed) {
       if (!before.agreed.contains(oid) && !officers.contains(oid))
-        return "counts " + oid + ", none of whose officers has signed";
+        return fmt::format("the approval of {} has no officer's signature", oid);
     }
     if (next.status == proto::DECISION_STATUS_VETOED &&
         (!officers.contains(next.vetoed_by) || !roll_.with_veto().contains(next.vetoed_by)))
-      return "ends with a veto of somebody who has none";
+      return "the veto was not authorised";
     if (next.status != proto::DECISION_STATUS_ENACTED) return {};
     return next.is_about_nodes() ? check_nodes(entry, next) : check_enough(entry, next);
   }
@@ -236,14 +238,14 @@ class Decisions final : public AuditRule {
     const bool stops = decision.proposal.has_stop();
     const std::uint32_t needed = stops ? (voters + 1) / 2 : (2 * voters + 2) / 3;
     if (const std::uint32_t agreed = voters_for(decision); agreed < needed)
-      return "counts with " + std::to_string(agreed) + " of " + std::to_string(voters) + " voters";
+      return fmt::format("the decision was enacted with only {} of {} voters", agreed, voters);
     const bool attested = stops || decision.members.silent();
     if (attested && regulator_agrees(decision)) return {};
-    if (stops) return "counts without a regulator";
+    if (stops) return "the decision was enacted without a regulator";
     if (entry.time_ms >= decision.window_ends_ms) return {};
     for (const std::string& oid : roll_.with_veto()) {
       if (!decision.agreed.contains(oid) && roll_.is_active(oid, {proto::ORG_KIND_REGULATOR}))
-        return "counts while regulator " + oid + " may object";
+        return fmt::format("the decision was enacted while regulator {} could still veto it", oid);
     }
     return {};
   }
@@ -251,7 +253,7 @@ class Decisions final : public AuditRule {
   // Some changes of nodes are for their owners and one more organisation.
   [[nodiscard]] std::string check_nodes(const AuditedEntry& entry, const Decision& decision) const {
     const auto next = changed_members(roll_.members(), decision.members, roll_.parameters().finality_extra());
-    if (!next) return "makes impossible members: " + next.error().detail;
+    if (!next) return fmt::format("the resulting membership is invalid: {}", next.error().detail);
     const MemberDifference change = difference(roll_.members(), *next);
     const auto agrees = [&](const proto::Member& member) { return decision.agreed.contains(member.oid()); };
     const auto exchange_agrees = [&] {

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -75,7 +77,7 @@ class Deposits final : public AuditRule {
     } else {
       const auto correction = read_as<proto::DepositCorrection>(effect->fields);
       if (entry.record != nullptr && !says(entry.record->fields, correction))
-        findings.add("I39", entry.height, changed->subject + " becomes something else than its record says",
+        findings.add("I39", entry.height, fmt::format("{} differs from its record", changed->subject),
                      entry.index);
       deposit.set_oid(correction.oid());
       deposit.set_amount_minor(correction.amount_minor());
@@ -93,14 +95,16 @@ class Deposits final : public AuditRule {
              roll_.finance_keys_of(one.first, entry.record->fields, time_s) > 0;
     });
     if (!is_banks || owed_minor != covered_minor)
-      findings.add("I39", entry.height, changed->subject + " moves other money than it says", entry.index);
+      findings.add("I39", entry.height,
+                   fmt::format("{} does not match the money that was moved", changed->subject), entry.index);
   }
 
   void finish(const Ledger& ledger, AuditFindings& findings) override {
     for (const auto& [key, deposit] : deposits_) {
       const auto subject = ledger.subject(key);
       if (!subject || !*subject || (*subject)->fields != deposit.SerializeAsString())
-        findings.add("I39", ledger.position().height, "the state has another " + key);
+        findings.add("I39", ledger.position().height,
+                     fmt::format("the state of {} differs from its history", key));
     }
   }
   void remember(AuditMemory& memory) override { memory(roll_, deposits_); }

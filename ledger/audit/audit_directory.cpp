@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_directory.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/proof/chain_file.h"
 #include "ledger/runs/open_store.h"
@@ -38,9 +40,9 @@ Result<std::string> read_final_note(const std::string& directory, std::uint64_t*
   if (!base) return base.error();
   if (*base) {
     return error(Code::E_UNAVAILABLE,
-                 "the node in " + directory +
-                     " began with a snapshot and lacks what came before: let it run until "
-                     "its log says history_complete");
+                 fmt::format("the node in {} started from a snapshot and has not finished its backfill; run "
+                             "it until it logs history_complete",
+                             directory));
   }
   // The other rows are the node's own memory, which no chain can confirm; what an audit sees of them is
   // whether they are as they were written.
@@ -63,13 +65,14 @@ bool holds_a_chain(const std::string& directory) { return is_filled(directory + 
 
 Result<AuditReport> audit_directory(const std::string& directory, const GenesisFile& genesis,
                                     const AuditOptions& options) {
-  if (!holds_a_chain(directory)) return error(Code::E_NOTHING, "nothing to audit in " + directory);
+  if (!holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("nothing to audit in {}", directory));
   std::uint64_t torn_tails = 0;
   auto chain = open_instance(directory, "chain", Instance::kChain, &torn_tails);
   if (!chain && !is_broken(chain)) return chain.error();
   if (!chain) {
     AuditReport report;
-    report.findings.add("I01", 0, "chain/ cannot be opened: " + chain.error().detail);
+    report.findings.add("I01", 0, fmt::format("chain/ cannot be opened: {}", chain.error().detail));
     return report;
   }
   auto note = read_final_note(directory, &torn_tails);
@@ -94,11 +97,14 @@ Result<AuditReport> audit_directory(const std::string& directory, const GenesisF
   for (const auto& [store, name] : {std::pair(&state, "state/"), std::pair(&index, "index/")}) {
     if (!*store || **store != nullptr) continue;
     report->findings.observe("absent", report->height,
-                             std::string(name) + " is not there, and was not compared", report->log_size);
+                             fmt::format("{} is missing and was not compared", name), report->log_size);
   }
-  if (is_broken(note)) report->findings.add("I37", 0, "meta/ cannot be read: " + note.error().detail);
-  if (is_broken(state)) report->findings.add("I05", 0, "state/ cannot be opened: " + state.error().detail);
-  if (is_broken(index)) report->findings.add("I05", 0, "index/ cannot be opened: " + index.error().detail);
+  if (is_broken(note))
+    report->findings.add("I37", 0, fmt::format("meta/ cannot be read: {}", note.error().detail));
+  if (is_broken(state))
+    report->findings.add("I05", 0, fmt::format("state/ cannot be opened: {}", state.error().detail));
+  if (is_broken(index))
+    report->findings.add("I05", 0, fmt::format("index/ cannot be opened: {}", index.error().detail));
   return report;
 }
 
@@ -110,7 +116,8 @@ Result<AuditReport> audit_file(const std::string& path, const AuditOptions& opti
 
 Result<std::uint64_t> export_directory(const std::string& directory, const GenesisFile& genesis,
                                        const std::string& path) {
-  if (!holds_a_chain(directory)) return error(Code::E_NOTHING, "nothing to export in " + directory);
+  if (!holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("nothing to export in {}", directory));
   auto chain = open_instance(directory, "chain", Instance::kChain);
   if (!chain) return chain.error();
   auto note = read_final_note(directory);

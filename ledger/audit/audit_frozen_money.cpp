@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -24,7 +26,8 @@ class FrozenMoney final : public AuditRule {
       if (order.empty()) return;
       const auto posted = read_effect<proto::Posted>(effect);
       if (std::ranges::any_of(posted.lines(), [](const auto& line) { return line.amount_minor() < 0; }))
-        findings.add("I29", entry.height, key + " loses money, though frozen by " + order, entry.index);
+        findings.add("I29", entry.height, fmt::format("{} was debited while frozen by {}", key, order),
+                     entry.index);
     });
   }
   void finish(const Ledger&, AuditFindings&) override {}

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -76,7 +78,8 @@ class FrozenTitles final : public AuditRule {
         order = order_on_sale(sold_[key]);
       }
       if (!order.empty())
-        findings.add("I29", entry.height, key + " moves, though stopped by " + order, entry.index);
+        findings.add("I29", entry.height, fmt::format("{} changed while frozen by {}", key, order),
+                     entry.index);
     });
   }
   void finish(const Ledger&, AuditFindings&) override {}

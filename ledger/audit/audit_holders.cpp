@@ -1,4 +1,7 @@
 #include "ledger/assets/holder_table.h"
+
+#include <fmt/core.h>
+
 #include "ledger/assets/rights.pb.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
@@ -18,8 +21,8 @@ class HoldersRule final : public AuditRule {
         findings.add("I19", entry.height, effect.subject + ": " + applied.error().detail, entry.index);
       }
       if (table.sum_ppm() != kWholePpm) {
-        findings.add("I18", entry.height,
-                     effect.subject + " sums to " + std::to_string(table.sum_ppm()) + " ppm", entry.index);
+        findings.add("I18", entry.height, fmt::format("{} sums to {} ppm", effect.subject, table.sum_ppm()),
+                     entry.index);
       }
     }
   }
@@ -33,7 +36,8 @@ class HoldersRule final : public AuditRule {
         for (const proto::Holder& holder : state.holders()) stored[holder.oid()] += holder.ppm();
       }
       if (stored != table.ppm_by_oid()) {
-        findings.add("I18", ledger.position().height, key + " is not the table that its events give");
+        findings.add("I18", ledger.position().height,
+                     fmt::format("the holders of {} differ from its history", key));
       }
     }
   }

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -49,7 +51,8 @@ class Licences final : public AuditRule {
     for (const auto& [title, above] : ended) {
       for (const auto& [id, grant] : running_.of(title)) {
         if (id_in_field(grant.grant()) == above && grant.terms().to_s() > seconds_of(entry))
-          findings.add("I21", entry.height, "grant/" + id + " goes on, though the licence above has ended",
+          findings.add("I21", entry.height,
+                       fmt::format("grant/{} remains in force after its parent licence ended", id),
                        entry.index);
       }
     }
@@ -71,10 +74,11 @@ class Licences final : public AuditRule {
     if (!grant.grant().empty()) {
       const auto outer = all.find(id_in_field(grant.grant()));
       if (outer == all.end() || outer->second.terms().to_s() <= seconds_of(entry)) {
-        findings.add("I21", entry.height, key + " is passed on from a licence that does not run",
-                     entry.index);
+        findings.add("I21", entry.height,
+                     fmt::format("{} is a sublicence of a licence that is not in force", key), entry.index);
       } else if (const std::string part = part_beyond(grant, outer->second); !part.empty()) {
-        findings.add("I21", entry.height, key + " goes beyond the licence above in its " + part, entry.index);
+        findings.add("I21", entry.height, fmt::format("{} exceeds its parent licence in its {}", key, part),
+                     entry.index);
       }
     }
     look_beside(entry, key, {title, grant.licensee(), grant.terms()}, lenders, findings);
@@ -112,7 +116,8 @@ class Licences final : public AuditRule {
         continue;
       findings.add(
           "I23", entry.height,
-          key + " is for the same acts, place and time as grant/" + id + ", and one of them is exclusive",
+          fmt::format("{} overlaps grant/{} in acts, territory and time, and one of them is exclusive", key,
+                      id),
           entry.index);
     }
   }

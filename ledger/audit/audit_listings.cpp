@@ -67,14 +67,14 @@ class Listings final : public AuditRule {
     const proto::ListingOpen& offer = live_[key];
     const std::string product = id_in_field(offer.product());
     const auto find = [&](const std::string& text) {
-      findings.add("I26", entry.height, key + text, entry.index);
+      findings.add("I26", entry.height, key + ": " + text, entry.index);
     };
     if (const auto certificate = valid_to_s_.find(product);
         certificate == valid_to_s_.end() || certificate->second <= seconds_of(entry))
-      find(" is listed without a certificate in force");
-    if (!operated_.contains(product)) find(" is listed, and the product has no right O");
+      find("the product was listed without a certificate in force");
+    if (!operated_.contains(product)) find("the product was listed without the right to operate (O)");
     if (!has_agreement(offer, std::max(offer.from_s(), seconds_of(entry))))
-      find(" is listed without an agreement in force");
+      find("the product was listed without an agreement in force");
   }
 
   [[nodiscard]] bool has_agreement(const proto::ListingOpen& offer, std::int64_t time_s) const {

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <array>
 #include <set>
 
@@ -56,7 +58,8 @@ class Money final : public AuditRule {
       const auto subject = ledger.subject(key);
       const auto state = subject && *subject ? parsed<proto::AccountState>((*subject)->fields) : std::nullopt;
       if (!state || state->balance_minor() != balance)
-        findings.add("I07", ledger.position().height, "the state has another balance of " + key);
+        findings.add("I07", ledger.position().height,
+                     fmt::format("the stored balance of {} differs from its history", key));
     }
   }
 
@@ -104,8 +107,8 @@ class Money final : public AuditRule {
     }
     if (balance < 0 || balance != posted->balance_minor())
       findings.add("I07", entry.height,
-                   key + " says " + std::to_string(posted->balance_minor()) + ", its lines give " +
-                       std::to_string(balance),
+                   fmt::format("{} has a balance of {}, but its lines add up to {}", key,
+                               posted->balance_minor(), balance),
                    entry.index);
   }
 
@@ -114,14 +117,16 @@ class Money final : public AuditRule {
     if (effect.type == kEffectHoldPlaced) {
       const auto placed = parsed<proto::HoldPlaced>(effect.fields);
       if (!placed) return;
-      if (hold.live) findings.add("I09", entry.height, key + " is held twice", entry.index);
+      if (hold.live) findings.add("I09", entry.height, fmt::format("{} is held twice", key), entry.index);
       hold = {placed->exchange() + "/" + placed->currency(), placed->amount_minor(), true};
       add(hold.venue, kHeld, hold.amount_minor);
     } else if (effect.type == kEffectHoldEnded) {
       const auto ended = parsed<proto::HoldEnded>(effect.fields);
       if (!ended) return;
       if (!hold.live || ended->posted_minor() + ended->freed_minor() != hold.amount_minor)
-        findings.add("I09", entry.height, key + " ends without a hold, or not with all of it", entry.index);
+        findings.add("I09", entry.height,
+                     fmt::format("{} ended without an active hold, or not for the full amount", key),
+                     entry.index);
       if (hold.live) add(hold.venue, kHeld, -hold.amount_minor);
       hold.live = false;
     }
@@ -145,7 +150,7 @@ class Money final : public AuditRule {
     if (effect.type != kEffectMilestoneSettled) return;
     const auto settled = parsed<proto::MilestoneSettled>(effect.fields);
     if (settled && !settled_.insert(key + "/" + std::to_string(settled->n())).second)
-      findings.add("I10", entry.height, key + " settles milestone " + std::to_string(settled->n()) + " twice",
+      findings.add("I10", entry.height, fmt::format("{} settles milestone {} twice", key, settled->n()),
                    entry.index);
   }
 
@@ -154,12 +159,13 @@ class Money final : public AuditRule {
     const auto& sums = venue.sums;
     const std::int64_t claimed = sums[kAvail] + sums[kSusp] + sums[kFundMoney] + sums[kHeld] + sums[kTransit];
     if (claimed != sums[kBankMoney])
-      findings.add("I06", entry.height,
-                   name + " has " + std::to_string(sums[kBankMoney]) + " at its bank, and accounts of " +
-                       std::to_string(claimed),
-                   entry.index);
+      findings.add(
+          "I06", entry.height,
+          fmt::format("{} has {} at its bank, but its accounts total {}", name, sums[kBankMoney], claimed),
+          entry.index);
     if (sums[kClaw] != sums[kDueTo] + venue.advanced)
-      findings.add("I06", entry.height, "what is owed in " + name + " is not what is due and advanced",
+      findings.add("I06", entry.height,
+                   fmt::format("the debts in {} do not equal the amounts due and advanced", name),
                    entry.index);
   }
 

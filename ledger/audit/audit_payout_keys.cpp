@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <deque>
 #include <map>
 
@@ -57,10 +59,12 @@ class PayoutKeys final : public AuditRule {
     const auto time_s = static_cast<std::int64_t>(entry.time_ms / 1000);
     if (limit_minor > 0 && is_above && entry.record != nullptr &&
         roll_.finance_keys_of(order.payee(), entry.record->fields, time_s) < 2) {
-      findings.add("I40", entry.height,
-                   key + " was ordered with one key, though its payee had ordered more than " +
-                       amount_text(limit_minor, order.currency()) + " within 24 hours",
-                   entry.index);
+      findings.add(
+          "I40", entry.height,
+          fmt::format(
+              "{} was ordered with one key, though its payee had ordered more than {} within 24 hours", key,
+              amount_text(limit_minor, order.currency())),
+          entry.index);
     }
   }
 

@@ -1,6 +1,7 @@
 #include "ledger/audit/audit_point.h"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -18,9 +19,10 @@ Result<void> check_audit_point_head(const std::string& path) {
   const Descriptor file(system_disk(), system_disk().open(path, O_RDONLY));
   std::string head(kHead.size(), '\0');
   if (!file.is_open() || pread_all(system_disk(), file.number(), head.data(), head.size(), 0) < 0)
-    return error(Code::E_FILE, disk_error("read", path).detail);
+    return error(Code::E_FILE, disk_error("cannot read {}", path).detail);
   if (head == kHead) return {};
-  return error(Code::E_FILE, path + " was not written by `circula audit --continue`: name another file");
+  return error(Code::E_FILE,
+               fmt::format("{} was not written by `circula audit --continue`; specify another file", path));
 }
 
 }  // namespace
@@ -33,7 +35,7 @@ Result<Bytes> read_audit_point(const std::string& path) {
   const ByteView all(*bytes);
   if (all.size() < kPrefixBytes ||
       crypto::sha256(all.subspan(kPrefixBytes)) != Digest::from(all.subspan(kHead.size(), Digest::kSize)))
-    return error(Code::E_FILE, path + " is damaged: remove it, and the audit begins with genesis");
+    return error(Code::E_FILE, fmt::format("{} is damaged; remove it to audit from genesis", path));
   bytes->erase(bytes->begin(), bytes->begin() + kPrefixBytes);
   return bytes;
 }

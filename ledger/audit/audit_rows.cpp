@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_rows.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <string_view>
 
@@ -23,7 +25,7 @@ char tag_of(ByteView key) { return key.empty() ? '\0' : static_cast<char>(key.fr
 bool holds(std::string_view tags, char tag) { return tags.find(tag) != std::string_view::npos; }
 
 std::string row_name(std::string_view instance, ByteView key) {
-  return std::string(instance) + "/: the row " + crypto::to_hex(key);
+  return fmt::format("{}/: row {}", instance, crypto::to_hex(key));
 }
 
 // Whether an envelope's row points at entries of that envelope, in the block and body that it names: the
@@ -68,7 +70,7 @@ Result<std::optional<Bytes>> IndexRows::get(ByteView key) const {
 void IndexRows::remember(AuditMemory& memory) { memory(written_); }
 
 void IndexRows::unreadable(const Error& fault) {
-  findings_.add("I05", 0, "index/ cannot be read: " + fault.detail);
+  findings_.add("I05", 0, fmt::format("index/ cannot be read: {}", fault.detail));
   stored_ = nullptr;
 }
 
@@ -88,9 +90,9 @@ void IndexRows::compare(ByteView key, ByteView value) {
   auto stored = stored_->get(key);
   if (!stored) return unreadable(stored.error());
   if (!*stored) {
-    findings_.add("I05", 0, row_name("index", key) + " is missing");
+    findings_.add("I05", 0, fmt::format("{}: missing from the store", row_name("index", key)));
   } else if (tag_of(key) != kEnvelopeTag && crypto::as_text(**stored) != crypto::as_text(value)) {
-    findings_.add("I05", 0, row_name("index", key) + " is another than execution gives");
+    findings_.add("I05", 0, fmt::format("{}: differs from re-execution", row_name("index", key)));
   }
 }
 
@@ -101,7 +103,8 @@ void IndexRows::check_envelope(const Row& row, std::uint64_t height) {
   auto leads = good ? leads_to_its_entries(*index_, Digest::from(ByteView(row.key).subspan(1)), parsed)
                     : Result<bool>(false);
   if (!leads || !*leads) {
-    findings_.add("I05", height, row_name("index", row.key) + " does not lead to its envelope's entries");
+    findings_.add("I05", height,
+                  fmt::format("{}: does not point to its envelope's entries", row_name("index", row.key)));
   }
 }
 
@@ -128,7 +131,7 @@ void IndexRows::finish(std::uint64_t height) {
       } else if (holds(kWrittenOnce, tag)) {
         ++found[tag];
       } else if (key.size() != 1 || tag != kHeightTag) {
-        findings_.add("I05", height, row_name("index", key) + " is of no kind that an index has");
+        findings_.add("I05", height, fmt::format("{}: unknown kind of row", row_name("index", key)));
       }
       return true;
     });
@@ -138,8 +141,8 @@ void IndexRows::finish(std::uint64_t height) {
   for (const char tag : kWrittenOnce) {
     if (found[tag] != written_[tag]) {
       findings_.add("I05", height,
-                    "index/ has " + std::to_string(found[tag]) + " rows of kind " + std::string(1, tag) +
-                        ", execution gives " + std::to_string(written_[tag]));
+                    fmt::format("index/ has {} rows of kind {}, but re-execution produces {}", found[tag],
+                                std::string(1, tag), written_[tag]));
     }
   }
   stored_ = nullptr;
@@ -148,7 +151,7 @@ void IndexRows::finish(std::uint64_t height) {
 void compare_state_rows(const Reader& stored, const Reader& computed, const Position& position,
                         AuditFindings& findings) {
   const auto find = [&](ByteView key, const char* what) {
-    findings.add("I05", position.height, row_name("state", key) + what);
+    findings.add("I05", position.height, row_name("state", key) + ": " + what);
   };
   const KeyRange expired{row_tag(kSpentRows), spent_row_key({expiry_hour(position.time_ms), {}})};
   // A node writes the heads when it knows them all, and each of its starts compares them with the state root. How
@@ -176,8 +179,8 @@ void compare_state_rows(const Reader& stored, const Reader& computed, const Posi
     const auto ours = computed.get(key);
     if (!ours) return ours.error();
     if (*ours && is_needed(key)) --missing;
-    if (!*ours) find(key, " is one too many");
-    if (*ours && !std::ranges::equal(**ours, value)) find(key, " is another than execution gives");
+    if (!*ours) find(key, "not produced by re-execution");
+    if (*ours && !std::ranges::equal(**ours, value)) find(key, "differs from re-execution");
     return {};
   });
   // Only to name them: each is a look at the disk.
@@ -185,11 +188,12 @@ void compare_state_rows(const Reader& stored, const Reader& computed, const Posi
     each(computed, [&](ByteView key, ByteView) -> Result<void> {
       const auto theirs = stored.get(key);
       if (!theirs) return theirs.error();
-      if (!*theirs && is_needed(key)) find(key, " is missing");
+      if (!*theirs && is_needed(key)) find(key, "missing from the store");
       return {};
     });
   }
-  if (!outcome) findings.add("I05", position.height, "state/ cannot be read: " + outcome.error().detail);
+  if (!outcome)
+    findings.add("I05", position.height, fmt::format("state/ cannot be read: {}", outcome.error().detail));
 }
 
 }  // namespace circula::ledger

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -25,9 +27,10 @@ class SpentOnce final : public AuditRule {
     const std::uint64_t expires_ms = entry.record->fields.expires_at_ms();
     const std::string id = crypto::to_hex(record->record_id.view());
     if (expires_ms <= entry.time_ms) {
-      findings.add("I02", entry.height, "record " + id + " took effect after it had expired", entry.index);
+      findings.add("I02", entry.height, fmt::format("record {} took effect after it had expired", id),
+                   entry.index);
     } else if (!spent_[expires_ms / kHourMs].insert(record->record_id).second) {
-      findings.add("I02", entry.height, "record " + id + " took effect twice", entry.index);
+      findings.add("I02", entry.height, fmt::format("record {} took effect twice", id), entry.index);
     }
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -52,14 +55,14 @@ class RebuiltHistories final : public AuditRule {
       if (!decoded || decoded->seq != history.size()) {
         findings.add(
             "I04", entry.height,
-            "the versions of " + effect.subject + " are not contiguous at " + std::to_string(history.size()),
+            fmt::format("the versions of {} are not contiguous at {}", effect.subject, history.size()),
             entry.index);
       }
       history.append(history_leaf(entry.index, effect.bytes));
     }
     if (committed(entry.entry) != std::pair(leaves.size(), crypto::tree_head(leaves)) &&
         !std::holds_alternative<BlockEntry>(entry.entry)) {
-      findings.add("I38", entry.height, "the entry commits other effects", entry.index);
+      findings.add("I38", entry.height, "the entry commits to different effects", entry.index);
     }
   }
 
@@ -69,18 +72,18 @@ class RebuiltHistories final : public AuditRule {
     for (const auto& [key, history] : histories_) {
       const auto subject = ledger.subject(key);
       if (!subject || !*subject) {
-        findings.add("I38", height, key + " has a history and is not in the state");
+        findings.add("I38", height, fmt::format("{} has a history but is missing from the state", key));
         continue;
       }
       if ((*subject)->count() != history.size() || (*subject)->history.root() != history.root()) {
-        findings.add("I38", height, "the state commits another history of " + key);
+        findings.add("I38", height, fmt::format("the state commits to a different history of {}", key));
       }
       rows.push_back({crypto::sha256(key), crypto::sha256((*subject)->value())});
     }
     std::sort(rows.begin(), rows.end(),
               [](const auto& left, const auto& right) { return left.key_hash < right.key_hash; });
     if (crypto::StateTree(rows).root() != ledger.state_root()) {
-      findings.add("I38", height, "the state root is not that of the subjects with a history");
+      findings.add("I38", height, "the state root does not match the subjects that have a history");
     }
   }
   void remember(AuditMemory& memory) override { memory(histories_); }

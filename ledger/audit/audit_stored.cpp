@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_stored.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::ledger {
@@ -19,7 +21,7 @@ StoredComparison::StoredComparison(const AuditSource& source, AuditReport& repor
   if (source.state == nullptr) return;
   auto state = State::open(*source.state);
   if (!state) {
-    report_.findings.add("I05", 0, "state/ cannot be read: " + state.error().detail);
+    report_.findings.add("I05", 0, fmt::format("state/ cannot be read: {}", state.error().detail));
   } else if ((*state)->position()) {
     state_ = StoredState{*(*state)->position(), (*state)->tree().root()};
     state_height_ = state_->position.height;
@@ -27,7 +29,7 @@ StoredComparison::StoredComparison(const AuditSource& source, AuditReport& repor
 }
 
 void StoredComparison::unreadable(std::uint64_t height, const Error& fault) {
-  report_.findings.add("I05", height, "index/ cannot be read: " + fault.detail);
+  report_.findings.add("I05", height, fmt::format("index/ cannot be read: {}", fault.detail));
   index_ = nullptr;
   index_height_.reset();
 }
@@ -51,19 +53,19 @@ void StoredComparison::compare_block(const Ledger& ledger, const proto::IndexedB
   auto stored = index_->block(height);
   if (!stored) return unreadable(height, stored.error());
   if (!*stored) {
-    report_.findings.add("I05", height, "index/ has no row of the block");
+    report_.findings.add("I05", height, "index/ has no row for the block");
     return;
   }
   report_.roots_compared += 2;
   if ((*stored)->state_root() != ours.state_root()) {
-    report_.findings.add("I05", height, "the node stored another state root");
+    report_.findings.add("I05", height, "the node stored a different state root");
   }
   if ((*stored)->root_after() != ours.root_after()) {
-    report_.findings.add("I05", height, "the node stored another root of the log");
+    report_.findings.add("I05", height, "the node stored a different root hash of the log");
   }
   if ((*stored)->block_hash() != ours.block_hash() || (*stored)->first() != ours.first() ||
       (*stored)->size_after() != ours.size_after() || (*stored)->time_ms() != ours.time_ms()) {
-    report_.findings.add("I05", height, "the node stored another block hash, place or time");
+    report_.findings.add("I05", height, "the node stored a different block hash, position or time");
   }
   compare_entries(ledger, ours);
 }
@@ -83,7 +85,7 @@ void StoredComparison::compare_entries(const Ledger& ledger, const proto::Indexe
       }
     }
     if (!*stored || (*stored)->SerializeAsString() != (*computed)->SerializeAsString()) {
-      report_.findings.add("I05", height, "the node stored another entry, or other effects of it", at);
+      report_.findings.add("I05", height, "the node stored a different entry or different effects", at);
       continue;
     }
     for (const proto::IndexedEffect& effect : (*computed)->effects()) compare_history(height, at, effect);
@@ -101,8 +103,7 @@ void StoredComparison::compare_history(std::uint64_t height, std::uint64_t log_i
       crypto::as_text(rows->front().effect) != effect.effect()) {
     report_.findings.add(
         "I38", height,
-        "the node stored another event " + std::to_string(decoded->seq) + " of " + effect.subject(),
-        log_index);
+        fmt::format("the node stored a different event {} of {}", decoded->seq, effect.subject()), log_index);
   }
 }
 
@@ -111,10 +112,10 @@ void StoredComparison::compare_state(const Ledger& ledger) {
   if (!state_ || state_->position.height != here.height) return;
   report_.roots_compared += 2;
   if (state_->root != ledger.state_root()) {
-    report_.findings.add("I05", here.height, "the subjects in state/ give another state root");
+    report_.findings.add("I05", here.height, "the subjects in state/ produce a different state root");
   }
   if (state_->position.log.root() != here.log.root() || state_->position.block_hash != here.block_hash) {
-    report_.findings.add("I05", here.height, "state/ stands at another block or root of the log");
+    report_.findings.add("I05", here.height, "state/ has a different block hash or root hash of the log");
   }
   state_.reset();
 }
@@ -122,14 +123,13 @@ void StoredComparison::compare_state(const Ledger& ledger) {
 void StoredComparison::finish(const Ledger& ledger) {
   const std::uint64_t height = ledger.position().height;
   if (index_ != nullptr && *index_height_ > height) {
-    report_.findings.add(
-        "I01", height,
-        "index/ stands at block " + std::to_string(*index_height_) + ", and the chain has no such block");
+    report_.findings.add("I01", height,
+                         fmt::format("index/ is at block {}, which is not in the chain", *index_height_));
   }
   if (state_) {
-    report_.findings.add("I01", height,
-                         "state/ stands at block " + std::to_string(state_->position.height) +
-                             ", and the chain has no such block");
+    report_.findings.add(
+        "I01", height,
+        fmt::format("state/ is at block {}, which is not in the chain", state_->position.height));
   }
 }
 

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -50,14 +52,15 @@ class TitleMoves final : public AuditRule {
     for (const auto& [key, request] : requests) answer(entry, key, request, moves, findings);
     for (const auto& [key, move] : moves) {
       const auto find = [&, &subject = key](const std::string& who) {
-        findings.add("I19", entry.height, subject + " moves without the signature of its " + who,
+        findings.add("I19", entry.height,
+                     fmt::format("{} was transferred without the signature of {}", subject, who),
                      entry.index);
       };
-      if (!registrar_has_signed(entry, id_in_key(key))) find("registrar");
+      if (!registrar_has_signed(entry, id_in_key(key))) find("its registrar");
       // Who has agreed before has signed then.
       proto::RightTransferred said;
       if (requests.empty() && (!said.ParseFromString(move) || !has_signed(entry, said.from())))
-        find("holder");
+        find("its holder");
     }
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -90,7 +93,8 @@ class TitleMoves final : public AuditRule {
     if (request.status() == proto::TITLE_REQUEST_STATUS_AGREED) {
       waiting_[key] = request;
     } else if (asked == waiting_.end()) {
-      findings.add("I19", entry.height, key + " is answered, and does not wait", entry.index);
+      findings.add("I19", entry.height, fmt::format("{} was decided although it was not pending", key),
+                   entry.index);
       return;
     } else {
       if (request.status() == proto::TITLE_REQUEST_STATUS_COUNTED) {
@@ -100,7 +104,8 @@ class TitleMoves final : public AuditRule {
       waiting_.erase(asked);
     }
     if (moves != due)
-      findings.add("I19", entry.height, key + " moves other shares than it is to", entry.index);
+      findings.add("I19", entry.height, fmt::format("the shares transferred do not match {}", key),
+                   entry.index);
   }
 
   // The one that has certified it, or whoever has taken over from that one. An exchange hands on what it has looked up with

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <map>
 #include <set>
 
@@ -24,7 +26,8 @@ class TitleTables final : public AuditRule {
           if (key.starts_with("title/")) {
             const RightLetters rights = rights_in(read_effect<proto::TitleState>(effect));
             if (rights_.try_emplace(id_in_key(key), rights).first->second != rights)
-              findings.add("I18", entry.height, key + " has other rights than were applied for", entry.index);
+              findings.add("I18", entry.height,
+                           fmt::format("the rights of {} differ from the application", key), entry.index);
           } else if (effect.type == effect_number::kCertificateIssued) {
             certified.insert(id_in_field(read_effect<proto::CertificateIssued>(effect).asset()));
           } else if (effect.type == kEffectRightOpened) {
@@ -36,11 +39,12 @@ class TitleTables final : public AuditRule {
       const auto title = rights_.find(id);
       const RightLetters rights = title == rights_.end() ? RightLetters{'H', 'U', 'O'} : title->second;
       if (!certified.contains(id)) {
-        findings.add("I18", entry.height, "title/" + id + " gets tables without a certificate", entry.index);
+        findings.add("I18", entry.height,
+                     fmt::format("title/{} received holder tables without a certificate", id), entry.index);
       } else if (tables != rights) {
         findings.add("I18", entry.height,
-                     "title/" + id + " gets tables of \"" + text(tables) + "\" and has the rights \"" +
-                         text(rights) + "\"",
+                     fmt::format("title/{} received holder tables for \"{}\" but has the rights \"{}\"", id,
+                                 text(tables), text(rights)),
                      entry.index);
       }
     }

@@ -1,3 +1,5 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -119,13 +121,14 @@ class TradePatterns final : public AuditRule {
       if (ring.empty()) continue;
       in_rings.insert(ring.begin(), ring.end());
       if (ring.back()->entry < told_) continue;
-      std::string text =
-          "about " + first.amount(first.total_minor) + " goes round at " + first.exchange() + ":";
-      for (const Deal* deal : ring) text += " " + deal->seller + " sells to";
-      findings.observe_all("ring", first.height,
-                           text + " " + first.seller + ", from " + format_time(first.time_s) + " to " +
-                               format_time(ring.back()->time_s),
-                           entries_of(ring));
+      std::string sellers;
+      for (const Deal* deal : ring) sellers += deal->seller + " → ";
+      findings.observe_all(
+          "ring", first.height,
+          fmt::format("circular sales of about {} at {}: {}, from {} to {}", first.amount(first.total_minor),
+                      first.exchange(), sellers + first.seller, format_time(first.time_s),
+                      format_time(ring.back()->time_s)),
+          entries_of(ring));
     }
   }
 
@@ -160,12 +163,12 @@ class TradePatterns final : public AuditRule {
         if (const Deal& one = **first; end - first > 1 && (*(end - 1))->entry >= told_) {
           std::int64_t total_minor = 0;
           for (auto deal = first; deal != end; ++deal) total_minor += (*deal)->total_minor;
-          findings.observe_all("split", one.height,
-                               std::to_string(end - first) + " deals of up to " +
-                                   one.amount(one.limit_minor) + ", together " + one.amount(total_minor) +
-                                   ", in the week from " + format_time(one.time_s) + " at " + one.exchange() +
-                                   ": " + one.seller + " sells to " + one.buyer,
-                               entries_of({first, end}));
+          findings.observe_all(
+              "split", one.height,
+              fmt::format("{} deals of up to {}, totalling {}, in the week from {} at {}: {} sells to {}",
+                          end - first, one.amount(one.limit_minor), one.amount(total_minor),
+                          format_time(one.time_s), one.exchange(), one.seller, one.buyer),
+              entries_of({first, end}));
         }
         first = end;
       }

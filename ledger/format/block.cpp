@@ -15,13 +15,13 @@ namespace {
 Result<void> check_shape(const BlockFrame& frame) {
   const BlockHeader& header = frame.header;
   if (header.bodies != frame.body_hashes.size()) {
-    return error(Code::E_FORMAT, "the header counts other bodies than the block lists", "header.bodies");
+    return error(Code::E_FORMAT, "the header's body count does not match the block", "header.bodies");
   }
   std::vector<Digest> leaves;
   leaves.reserve(frame.body_hashes.size());
   for (const Digest& hash : frame.body_hashes) leaves.push_back(crypto::leaf_hash(hash.view()));
   if (crypto::tree_head(leaves) != header.bodies_root) {
-    return error(Code::E_FORMAT, "the body hashes do not have the header's root", "header.bodies_root");
+    return error(Code::E_FORMAT, "the body hashes do not match the header's root hash", "header.bodies_root");
   }
   std::set<Digest> once(frame.body_hashes.begin(), frame.body_hashes.end());
   if (once.size() != frame.body_hashes.size())
@@ -29,15 +29,16 @@ Result<void> check_shape(const BlockFrame& frame) {
 
   const bool configures = header.kind == BlockKind::kConfiguration || header.kind == BlockKind::kRecovery;
   if (configures != !frame.configuration.empty()) {
-    return error(Code::E_FORMAT, "a configuration stands in configuration blocks, and only there",
+    return error(Code::E_FORMAT,
+                 "a configuration is required in configuration blocks and not allowed in others",
                  "configuration");
   }
   const Digest expected = configures ? crypto::sha256(frame.configuration) : Digest{};
   if (header.config_hash != expected) {
-    return error(Code::E_FORMAT, "the configuration does not have the header's hash", "header.config_hash");
+    return error(Code::E_FORMAT, "the configuration does not match the header's hash", "header.config_hash");
   }
   if (header.kind != BlockKind::kRecords && header.bodies != 0) {
-    return error(Code::E_FORMAT, "only a block of records has bodies", "header.bodies");
+    return error(Code::E_FORMAT, "only a block of records may have bodies", "header.bodies");
   }
   return {};
 }
@@ -64,7 +65,7 @@ Result<BlockHeader> decode_header(ByteView bytes, const Digest& chain_id) {
     return error(Code::E_FORMAT, "not a block header", "header");
   }
   if (in.fixed<Digest>() != chain_id)
-    return error(Code::E_CHAIN, "a block of another chain", "header.chain_id");
+    return error(Code::E_CHAIN, "the block belongs to a different chain", "header.chain_id");
   BlockHeader header;
   header.height = in.u64be();
   header.term = in.u64be();
@@ -81,7 +82,7 @@ Result<BlockHeader> decode_header(ByteView bytes, const Digest& chain_id) {
   if (kind > static_cast<std::uint8_t>(BlockKind::kRecovery)) {
     return error(Code::E_FORMAT, "unknown kind of block", "header.kind");
   }
-  if (header.term > UINT32_MAX) return error(Code::E_FORMAT, "a term has at most 32 bits", "header.term");
+  if (header.term > UINT32_MAX) return error(Code::E_FORMAT, "the term exceeds 32 bits", "header.term");
   return header;
 }
 
@@ -108,7 +109,7 @@ Result<BlockFrame> decode_signed_header(const proto::BlockFrame& message, const 
   frame.header_bytes.assign(header.begin(), header.end());
   frame.hash = crypto::sha256(header);
   if (message.signature().size() != Signature::kSize)
-    return error(Code::E_FORMAT, "a signature has 64 bytes", "signature");
+    return error(Code::E_FORMAT, "a signature must be 64 bytes long", "signature");
   frame.signature = Signature::from(crypto::as_bytes(message.signature()));
   return frame;
 }
@@ -119,7 +120,8 @@ Result<BlockFrame> decode_frame(const proto::BlockFrame& message, const Digest& 
   BlockFrame frame = std::move(*signed_header);
   frame.body_hashes.reserve(static_cast<std::size_t>(message.body_hashes_size()));
   for (const std::string& hash : message.body_hashes()) {
-    if (hash.size() != Digest::kSize) return error(Code::E_FORMAT, "a body hash has 32 bytes", "body_hashes");
+    if (hash.size() != Digest::kSize)
+      return error(Code::E_FORMAT, "a body hash must be 32 bytes long", "body_hashes");
     frame.body_hashes.push_back(Digest::from(crypto::as_bytes(hash)));
   }
   const ByteView configuration = crypto::as_bytes(message.configuration());
@@ -206,7 +208,7 @@ Result<void> check_header(const BlockFrame& frame, const ParentLink& parent, con
     return error(Code::E_FORMAT, "the first block of a term that has begun", "header.kind");
   const bool leaves = header.kind == BlockKind::kFirstOfTerm && is_voter(members.before, header.proposer);
   if (!is_voter(members.now, header.proposer) && !leaves)
-    return error(Code::E_FORMAT, "the proposer is no voter", "header.proposer");
+    return error(Code::E_FORMAT, "the proposer is not a voter", "header.proposer");
   if (header.kind == BlockKind::kRecovery) {
     if (header.term == parent.term) return error(Code::E_FORMAT, "a recovery begins a term", "header.term");
     return check_recovery_step(members.now, frame.configuration, header);
@@ -219,7 +221,8 @@ Result<void> check_block(const Block& block, const ParentLink& parent, proto::Cl
                          const InForce& members) {
   const BlockHeader& header = block.frame.header;
   if (auto good = check_header(block.frame, parent, members); !good) return good;
-  if (!has_its_bodies(block)) return error(Code::E_FORMAT, "bodies are missing, or others", "bodies");
+  if (!has_its_bodies(block))
+    return error(Code::E_FORMAT, "the bodies are missing or do not match the block", "bodies");
   std::size_t bytes = 0;
   std::size_t records = 0;
   for (const EnvelopePtr& body : block.bodies) {

@@ -5,6 +5,8 @@
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/message.h>
 
+#include <fmt/core.h>
+
 #include <limits>
 #include <optional>
 #include <set>
@@ -84,7 +86,7 @@ class WireReader {
     constexpr std::size_t kVarintBytesMax = 10;  // 64 bits in groups of 7
     value = 0;
     for (std::size_t i = 0; i < kVarintBytesMax; ++i) {
-      if (i == rest_.size()) return fault("the bytes end within a number");
+      if (i == rest_.size()) return fault("truncated number");
       const std::uint64_t group = rest_[i] & 0x7fU;
       if (i + 1 == kVarintBytesMax && rest_[i] > 1) return fault("a number is wider than 64 bits");
       value |= group << (7 * i);
@@ -97,7 +99,7 @@ class WireReader {
   }
 
   [[nodiscard]] Verdict read_fixed(std::size_t width, std::uint64_t& value) {
-    if (rest_.size() < width) return fault("the bytes end within a number");
+    if (rest_.size() < width) return fault("truncated number");
     value = 0;
     for (std::size_t i = 0; i < width; ++i) value |= std::uint64_t{rest_[i]} << (8 * i);
     rest_ = rest_.subspan(width);
@@ -108,8 +110,7 @@ class WireReader {
     std::uint64_t length = 0;
     if (auto bad = read_varint(length)) return bad;
     if (length > rest_.size()) {
-      return fault("length " + std::to_string(length) + ", but " + std::to_string(rest_.size()) +
-                   " bytes are left");
+      return fault(fmt::format("length {} exceeds the remaining {} bytes", length, rest_.size()));
     }
     content = rest_.first(static_cast<std::size_t>(length));
     rest_ = rest_.subspan(static_cast<std::size_t>(length));
@@ -142,8 +143,8 @@ Verdict check_varint_width(const FieldDescriptor& field, std::uint64_t value) {
     case FieldDescriptor::TYPE_ENUM:
       if (!fits_int32() || field.enum_type()->FindValueByNumber(
                                static_cast<int>(static_cast<std::int64_t>(value))) == nullptr) {
-        return fault(std::to_string(static_cast<std::int64_t>(value)) + " is no value of " +
-                     field.enum_type()->name());
+        return fault(fmt::format("{} is not a value of {}", static_cast<std::int64_t>(value),
+                                 field.enum_type()->name()));
       }
       return std::nullopt;
     default:
@@ -165,7 +166,7 @@ class Walk {
 
   [[nodiscard]] Verdict message(ByteView bytes, const MessageType& type, std::size_t depth) {
     if (depth > limits_.depth_max) {
-      return fault("messages nest deeper than " + std::to_string(limits_.depth_max));
+      return fault(fmt::format("messages are nested more than {} levels deep", limits_.depth_max));
     }
     WireReader reader(bytes);
     int last_number = 0;
@@ -177,10 +178,9 @@ class Walk {
       const FieldDescriptor* field = nullptr;
       if (auto bad = find_field(type, tag, field)) return bad;
       const bool again = field->number() == last_number;
-      if (field->number() < last_number)
-        return below(field->name(), fault("the field stands after a later one"));
+      if (field->number() < last_number) return below(field->name(), fault("the field is out of order"));
       if (again && (!field->is_repeated() || field->is_packed())) {
-        return below(field->name(), fault("the field stands twice"));
+        return below(field->name(), fault("duplicate field"));
       }
       index = again ? index + 1 : 0;
       last_number = field->number();
@@ -200,7 +200,7 @@ class Walk {
     const std::uint64_t number = tag >> 3;
     field = tag > kTagMax ? nullptr : type.FindFieldByNumber(static_cast<int>(number));
     if (field == nullptr) {
-      return fault("field number " + std::to_string(number) + " is unknown in " + type.name());
+      return fault(fmt::format("field number {} is unknown in {}", number, type.name()));
     }
     std::optional<WireType> expected = wire_type_of(*field);
     if (!expected || field->is_map()) {
@@ -208,8 +208,8 @@ class Walk {
     }
     if (field->is_packed()) expected = WireType::kLengthDelimited;
     if ((tag & 7) != static_cast<std::uint64_t>(*expected)) {
-      return below(field->name(), fault("wire type " + std::to_string(tag & 7) + ", expected " +
-                                        std::to_string(static_cast<int>(*expected))));
+      return below(field->name(),
+                   fault(fmt::format("wire type {}, expected {}", tag & 7, static_cast<int>(*expected))));
     }
     return std::nullopt;
   }
@@ -218,7 +218,7 @@ class Walk {
     const OneofDescriptor* choice = field.real_containing_oneof();
     if (choice == nullptr || choice->index() >= kOneofsMax) return std::nullopt;
     const std::uint64_t bit = std::uint64_t{1} << choice->index();
-    if ((seen & bit) != 0) return fault("another member of " + choice->name() + " is set before it");
+    if ((seen & bit) != 0) return fault(fmt::format("another member of {} is already set", choice->name()));
     seen |= bit;
     return std::nullopt;
   }
@@ -255,7 +255,7 @@ class Walk {
     if (nested) return message(bytes, *field.message_type(), depth + 1);
     if (field.type() == FieldDescriptor::TYPE_STRING) {
       if (const auto offset = crypto::first_invalid_utf8(crypto::as_text(bytes))) {
-        return fault("no UTF-8 at byte " + std::to_string(*offset));
+        return fault(fmt::format("invalid UTF-8 at byte {}", *offset));
       }
     }
     return std::nullopt;
@@ -276,11 +276,13 @@ class Walk {
     return std::nullopt;
   }
 
-  [[nodiscard]] static Fault default_value() { return fault("a field with its default value is left out"); }
+  [[nodiscard]] static Fault default_value() {
+    return fault("a field with its default value must be omitted");
+  }
 
   [[nodiscard]] Verdict count_element() {
     if (++elements_ > limits_.elements_max) {
-      return fault("more than " + std::to_string(limits_.elements_max) + " elements");
+      return fault(fmt::format("more than {} elements", limits_.elements_max));
     }
     return std::nullopt;
   }
@@ -351,7 +353,7 @@ Result<void> parse_canonical_into(ByteView bytes, google::protobuf::Message& mes
   if (auto checked = check_canonical(bytes, *message.GetDescriptor(), limits, code); !checked) return checked;
   if (bytes.size() > static_cast<std::size_t>(std::numeric_limits<int>::max()) ||
       !message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-    return error(code, "the bytes are no " + message.GetDescriptor()->name());
+    return error(code, fmt::format("cannot decode the bytes as {}", message.GetDescriptor()->name()));
   }
   return {};
 }

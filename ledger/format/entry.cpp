@@ -1,5 +1,7 @@
 #include "ledger/format/entry.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::ledger {
@@ -96,7 +98,7 @@ Result<Entry> decode_entry(ByteView bytes) {
   const std::uint8_t version = in.u8();
   const bool is_known = version == kEntryVersion ||
                         (version == kRulesEntryVersion && (tag == BlockEntry::kTag || tag == DueEntry::kTag));
-  if (!in.ok() || !is_known) return error(Code::E_FORMAT, "entry of an unknown version");
+  if (!in.ok() || !is_known) return error(Code::E_FORMAT, "unknown entry version");
   Entry entry;
   switch (tag) {
     case RecordEntry::kTag:
@@ -112,12 +114,12 @@ Result<Entry> decode_entry(ByteView bytes) {
       entry = GenesisEntry{in.fixed<Digest>(), in.u16be(), in.fixed<Digest>()};
       break;
     default:
-      return error(Code::E_FORMAT, "entry of unknown kind " + std::to_string(tag));
+      return error(Code::E_FORMAT, fmt::format("unknown entry kind {}", tag));
   }
   if (auto done = in.finish("entry"); !done) return error(Code::E_FORMAT, done.error().detail);
   if (const auto* block = std::get_if<BlockEntry>(&entry);
       block != nullptr && (block->rules == 1) != (version == kEntryVersion))
-    return error(Code::E_FORMAT, "an entry of another version names these rules");
+    return error(Code::E_FORMAT, "the entry version does not match its rules version");
   return entry;
 }
 

@@ -1,5 +1,7 @@
 #include "ledger/format/envelope.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -16,7 +18,7 @@ std::string numbered(std::string_view what, std::size_t number) {
 
 Result<void> check_key_size(const std::string& bytes, const std::string& field) {
   if (bytes.size() == PublicKey::kSize) return {};
-  return error(Code::E_CANONICAL, "a public key has 32 bytes, this one " + std::to_string(bytes.size()),
+  return error(Code::E_CANONICAL, fmt::format("a public key must be 32 bytes long, not {}", bytes.size()),
                field);
 }
 
@@ -26,27 +28,28 @@ Result<void> check_record(const proto::Record& record, const std::string& field)
   for (const std::string& signer : record.signers()) {
     if (auto good = check_key_size(signer, field + ".signers"); !good) return good;
     if (signer == record.author() || (previous != nullptr && !(*previous < signer))) {
-      return error(Code::E_CANONICAL, "signers are ascending, each once, without the author",
+      return error(Code::E_CANONICAL, "signers must be sorted and unique, and exclude the author",
                    field + ".signers");
     }
     previous = &signer;
   }
   if (record.nonce().size() != ShortId::kSize) {
-    return error(Code::E_CANONICAL, "a nonce has 16 bytes", field + ".nonce");
+    return error(Code::E_CANONICAL, "a nonce must be 16 bytes long", field + ".nonce");
   }
   if (!record.delegation().empty() && record.delegation().size() != ShortId::kSize) {
-    return error(Code::E_CANONICAL, "a delegation has 16 bytes, or is absent", field + ".delegation");
+    return error(Code::E_CANONICAL, "a delegation must be 16 bytes long or absent", field + ".delegation");
   }
   if (record.type() == 0 || record.type() > kTypeMax || record.version() == 0 ||
       record.version() > kTypeMax) {
-    return error(Code::E_CANONICAL, "type and version are 1 to 65,535", field + ".type");
+    return error(Code::E_CANONICAL, "type and version must be 1 to 65,535", field + ".type");
   }
   if (static_cast<std::size_t>(record.expects_size()) > kExpectationsMax) {
-    return error(Code::E_LIMIT, "at most 64 expectations", field + ".expects");
+    return error(Code::E_LIMIT, "at most 64 expectations are allowed", field + ".expects");
   }
   for (int item = 1; item < record.expects_size(); ++item) {
     if (!(record.expects(item - 1).subject() < record.expects(item).subject())) {
-      return error(Code::E_CANONICAL, "expectations are ascending by subject, each once", field + ".expects");
+      return error(Code::E_CANONICAL, "expectations must be unique and sorted by subject",
+                   field + ".expects");
     }
   }
   return {};
@@ -68,8 +71,7 @@ Bytes envelope_signing_bytes(const Digest& chain_id, const std::vector<Digest>& 
 
 Result<std::shared_ptr<const Envelope>> Envelope::decode(Bytes bytes, const Digest& chain_id) {
   if (bytes.size() > kEnvelopeBytesMax) {
-    return error(Code::E_SIZE,
-                 "an envelope has at most 1 MiB, this one " + std::to_string(bytes.size()) + " bytes");
+    return error(Code::E_SIZE, fmt::format("the envelope has {} bytes; the limit is 1 MiB", bytes.size()));
   }
   std::shared_ptr<Envelope> envelope(new Envelope(std::move(bytes)));
   if (auto good = envelope->read(chain_id); !good) return good.error();
@@ -80,15 +82,15 @@ Result<void> Envelope::read(const Digest& chain_id) {
   auto message = parse_canonical<proto::Envelope>(bytes_, Code::E_CANONICAL);
   if (!message) return message.error();
   if (message->suite() != kSuiteEd25519) {
-    return error(Code::E_SUITE, "suite 1 expected, " + std::to_string(message->suite()) + " found", "suite");
+    return error(Code::E_SUITE, fmt::format("expected suite 1, found {}", message->suite()), "suite");
   }
   const auto count = static_cast<std::size_t>(message->records_size());
   if (count == 0 || count > kEnvelopeRecordsMax) {
-    return error(Code::E_LIMIT, "an envelope has 1 to 4,096 records, this one " + std::to_string(count),
+    return error(Code::E_LIMIT, fmt::format("an envelope must contain 1 to 4,096 records, not {}", count),
                  "records");
   }
   if (static_cast<std::size_t>(message->signatures_size()) > kEnvelopeSignaturesMax) {
-    return error(Code::E_LIMIT, "an envelope has at most 32 signatures", "signatures");
+    return error(Code::E_LIMIT, "the envelope has more than 32 signatures", "signatures");
   }
 
   records_.reserve(count);
@@ -98,7 +100,7 @@ Result<void> Envelope::read(const Digest& chain_id) {
   for (std::size_t number = 0; number < count; ++number) {
     const std::string& bytes = message->records(static_cast<int>(number));
     const std::string field = numbered("records", number);
-    if (bytes.size() > kRecordBytesMax) return error(Code::E_SIZE, "a record has at most 32 KiB", field);
+    if (bytes.size() > kRecordBytesMax) return error(Code::E_SIZE, "the record exceeds 32 KiB", field);
     // The record's place in the envelope's own bytes: fields stand in order, so it begins after the last.
     const auto place = std::search(bytes_.begin() + static_cast<std::ptrdiff_t>(offset), bytes_.end(),
                                    crypto::as_bytes(bytes).begin(), crypto::as_bytes(bytes).end());
@@ -129,8 +131,8 @@ Result<void> Envelope::check_signers(const proto::Envelope& message) {
   }
   if (expected.size() != static_cast<std::size_t>(message.signatures_size())) {
     return error(Code::E_SIGNERS,
-                 std::to_string(expected.size()) + " keys must sign, " +
-                     std::to_string(message.signatures_size()) + " signatures found",
+                 fmt::format("wrong number of signatures: expected {}, found {}", expected.size(),
+                             message.signatures_size()),
                  "signatures");
   }
   int number = 0;
@@ -138,13 +140,14 @@ Result<void> Envelope::check_signers(const proto::Envelope& message) {
     const proto::EnvelopeSignature& found = message.signatures(number);
     const std::string field = numbered("signatures", static_cast<std::size_t>(number++));
     if (found.public_key() != key) {
-      return error(Code::E_SIGNERS,
-                   "signature of " + crypto::to_hex(crypto::as_bytes(key)) + " expected, " +
-                       crypto::to_hex(crypto::as_bytes(found.public_key())) + " found",
-                   field);
+      return error(
+          Code::E_SIGNERS,
+          fmt::format("expected a signature by {}, found one by {}", crypto::to_hex(crypto::as_bytes(key)),
+                      crypto::to_hex(crypto::as_bytes(found.public_key()))),
+          field);
     }
     if (found.signature().size() != Signature::kSize) {
-      return error(Code::E_CANONICAL, "a signature has 64 bytes", field);
+      return error(Code::E_CANONICAL, "a signature must be 64 bytes long", field);
     }
     keys_.push_back(PublicKey::from(crypto::as_bytes(key)));
     signatures_.push_back(Signature::from(crypto::as_bytes(found.signature())));

@@ -1,5 +1,7 @@
 #include "ledger/format/genesis.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -40,7 +42,7 @@ Result<void> check_founding_member(const proto::Member& member, const std::strin
                                    std::set<std::string>& keys) {
   if (auto good = check_member(member, field); !good) return good;
   for (const std::string* key : keys_of(member)) {
-    if (!keys.insert(*key).second) return error(Code::E_KEY_REUSED, "a key stands twice", field);
+    if (!keys.insert(*key).second) return error(Code::E_KEY_REUSED, "duplicate key", field);
   }
   return {};
 }
@@ -50,7 +52,7 @@ Result<void> check_settlement_banks(const proto::Genesis& genesis) {
   const std::string list = "settlement_banks";
   if (!strictly_ascending(genesis.settlement_banks(),
                           [](const auto& item) { return std::pair(item.exchange(), item.currency()); })) {
-    return error(Code::E_FORMAT, "settlement banks are ascending by exchange and currency, each once", list);
+    return error(Code::E_FORMAT, "settlement banks must be unique and sorted by exchange and currency", list);
   }
   const auto has_kind = [&](const std::string& oid, proto::OrgKind kind) {
     return std::ranges::any_of(genesis.organisations(), [&](const proto::GenesisOrganisation& each) {
@@ -60,9 +62,9 @@ Result<void> check_settlement_banks(const proto::Genesis& genesis) {
   for (const proto::SettlementBank& each : genesis.settlement_banks()) {
     if (auto good = check_current_currency(genesis.rules(), each.currency(), list); !good) return good;
     if (!has_kind(each.exchange(), proto::ORG_KIND_EXCHANGE))
-      return error(Code::E_ROLE, each.exchange() + " is no exchange of this genesis", list);
+      return error(Code::E_ROLE, fmt::format("{} is not an exchange in this genesis", each.exchange()), list);
     if (!has_kind(each.bank(), proto::ORG_KIND_BANK))
-      return error(Code::E_ROLE, each.bank() + " is no bank of this genesis", list);
+      return error(Code::E_ROLE, fmt::format("{} is not a bank in this genesis", each.bank()), list);
   }
   return {};
 }
@@ -76,30 +78,31 @@ Result<void> check_organisation(std::uint32_t rules, const proto::GenesisOrganis
   if (organisation.kinds().empty() ||
       std::adjacent_find(organisation.kinds().begin(), organisation.kinds().end(), std::greater_equal<>()) !=
           organisation.kinds().end()) {
-    return error(Code::E_FORMAT, "kinds are ascending, each once, at least one", field + ".kinds");
+    return error(Code::E_FORMAT, "kinds must be a sorted, non-empty list without duplicates",
+                 field + ".kinds");
   }
   if (auto good = check_profile(rules, organisation.profile(), field + ".profile"); !good) return good;
   if (!strictly_ascending(organisation.keys(), [](const auto& key) { return key.public_key(); })) {
-    return error(Code::E_FORMAT, "keys are ascending, each once", field + ".keys");
+    return error(Code::E_FORMAT, "keys must be sorted and unique", field + ".keys");
   }
   if (!organisation.registrar_code().empty()) {
     if (auto good = check_registrar_code(organisation.registrar_code(), field + ".registrar_code"); !good)
       return good;
     if (std::find(organisation.kinds().begin(), organisation.kinds().end(), proto::ORG_KIND_REGISTRAR) ==
         organisation.kinds().end())
-      return error(Code::E_ROLE, "only a registrar has a registrar code", field + ".registrar_code");
+      return error(Code::E_ROLE, "only a registrar may have a registrar code", field + ".registrar_code");
   }
   bool has_officer = false;
   const Bytes possession = possession_statement(Digest{}, organisation.oid());
   for (const proto::GenesisKey& key : organisation.keys()) {
     if (auto good = check_key(key.public_key(), field + ".keys"); !good) return good;
     if (!keys.insert(key.public_key()).second)
-      return error(Code::E_KEY_REUSED, "a key stands twice", field + ".keys");
+      return error(Code::E_KEY_REUSED, "duplicate key", field + ".keys");
     if (key.usage() == proto::KEY_USAGE_UNSPECIFIED)
-      return error(Code::E_FORMAT, "a key has a usage", field + ".keys");
+      return error(Code::E_FORMAT, "a key requires a usage", field + ".keys");
     has_officer = has_officer || key.usage() == proto::KEY_USAGE_OFFICER;
     if (key.possession().size() != Signature::kSize)
-      return error(Code::E_POP, "a proof of possession has 64 bytes", field);
+      return error(Code::E_POP, "a proof of possession must be 64 bytes long", field);
     const crypto::VerifyJob job{PublicKey::from(crypto::as_bytes(key.public_key())), possession,
                                 Signature::from(crypto::as_bytes(key.possession()))};
     if (!crypto::verify_batch({&job, 1})[0]) {
@@ -123,37 +126,41 @@ Result<Genesis> Genesis::decode(Bytes canonical) {
 
 Result<void> Genesis::check() const {
   if (message_.format() != kFormatVersion || message_.rules() == 0 || message_.rules() > kNewestRules) {
-    return error(Code::E_FORMAT_VERSION, "genesis has format " + std::to_string(message_.format()) +
-                                             " and rules " + std::to_string(message_.rules()) +
-                                             ", this program format 1 and rules 1 to " +
-                                             std::to_string(kNewestRules));
+    return error(
+        Code::E_FORMAT_VERSION,
+        fmt::format(
+            "the genesis uses format {} and rules {}, but this version supports format 1 and rules 1 to {}",
+            message_.format(), message_.rules(), kNewestRules));
   }
   if (!are_rules_approved(message_, message_.rules()))
     return error(Code::E_FORMAT_VERSION, unapproved_rules_text(message_.rules()));
   if (configuration().has_rules() != (message_.rules() > 1) ||
       serialise_canonical(configuration().rules()) != serialise_canonical(founding_rules(message_.rules())))
-    return error(Code::E_FORMAT, "the configuration has other rules than genesis", "configuration.rules");
+    return error(Code::E_FORMAT, "the configuration and the genesis specify different rules",
+                 "configuration.rules");
   // It is the log's name in every checkpoint: what no signed note can hold would never become final.
   if (message_.origin().size() > kOriginBytesMax || !crypto::is_key_name(message_.origin()) ||
       !check_plain_text(message_.origin(), kOriginBytesMax, "origin")) {
-    return error(Code::E_FORMAT, "an origin has 1 to 128 bytes without space, plus or control character",
+    return error(Code::E_FORMAT,
+                 "the origin must be 1 to 128 bytes long, without spaces, plus signs or control characters",
                  "origin");
   }
   if (message_.clock() == proto::CLOCK_UNSPECIFIED || message_.profile() == proto::PROFILE_UNSPECIFIED) {
-    return error(Code::E_FORMAT, "clock and profile are given", "clock");
+    return error(Code::E_FORMAT, "clock and profile are required", "clock");
   }
   if (message_.generated_keys() && is_production(message_)) {
-    return error(Code::E_FORMAT, "keys that come from a seed are for rehearsal and scripted chains",
+    return error(Code::E_FORMAT, "keys derived from a seed are allowed only on rehearsal and scripted chains",
                  "generated_keys");
   }
   if (message_.parameters().record_lifetime_max_ms() == 0) {
-    return error(Code::E_FORMAT, "records live longer than 0 ms", "parameters.record_lifetime_max_ms");
+    return error(Code::E_FORMAT, "the record lifetime must be greater than 0 ms",
+                 "parameters.record_lifetime_max_ms");
   }
   if (!strictly_ascending(message_.addresses(), [](const auto& item) { return item.node_id(); })) {
-    return error(Code::E_FORMAT, "addresses are ascending by node id, each once", "addresses");
+    return error(Code::E_FORMAT, "addresses must be unique and sorted by node id", "addresses");
   }
   if (!strictly_ascending(message_.organisations(), [](const auto& item) { return item.oid(); })) {
-    return error(Code::E_FORMAT, "organisations are ascending, each once", "organisations");
+    return error(Code::E_FORMAT, "organisations must be sorted and unique", "organisations");
   }
   std::set<std::string> keys;  // of records and of nodes: each has one use
   std::set<std::string> oids;
@@ -165,25 +172,27 @@ Result<void> Genesis::check() const {
     oids.insert(organisation.oid());
     const std::string& code = organisation.registrar_code();
     if (!code.empty() && !registrar_codes.insert(code).second)
-      return error(Code::E_DUPLICATE, "a registrar code stands twice", field + ".registrar_code");
+      return error(Code::E_DUPLICATE, "duplicate registrar code", field + ".registrar_code");
   }
   for (const proto::GenesisOrganisation& organisation : message_.organisations()) {
     const std::string& parent = organisation.profile().parent();
     if (!parent.empty() && (parent == organisation.oid() || !oids.contains(parent)))
-      return error(Code::E_NOT_FOUND, "no parent " + parent, "organisations");
+      return error(Code::E_NOT_FOUND,
+                   fmt::format("the parent {} must be another organisation in the genesis", parent),
+                   "organisations");
   }
   if (auto good = check_settlement_banks(message_); !good) return good;
   if (message_.parameters().two_finance_above_minor() < 0)
-    return error(Code::E_AMOUNT, "an amount is not negative", "parameters.two_finance_above_minor");
+    return error(Code::E_AMOUNT, "the amount must not be negative", "parameters.two_finance_above_minor");
   const auto& members = configuration().members();
   if (!strictly_ascending(members, [](const auto& item) { return item.node_id(); })) {
-    return error(Code::E_FORMAT, "members are ascending by node id, each once", "configuration");
+    return error(Code::E_FORMAT, "members must be unique and sorted by node id", "configuration");
   }
   for (int item = 0; item < members.size(); ++item) {
     const std::string field = "configuration.members[" + std::to_string(item) + "]";
     if (auto good = check_founding_member(members[item], field, keys); !good) return good;
     if (!oids.contains(members[item].oid())) {
-      return error(Code::E_NOT_FOUND, "a node of an organisation that genesis does not have", field + ".oid");
+      return error(Code::E_NOT_FOUND, "the node's organisation is not in the genesis", field + ".oid");
     }
   }
   // Four bytes of their keys tell the lines of the log apart: no policy could name two that have the same.
@@ -192,20 +201,21 @@ Result<void> Genesis::check() const {
     const crypto::VerifierKey line{message_.origin(), crypto::SignatureType::kEd25519,
                                    PublicKey::from(crypto::as_bytes(member.log_key()))};
     if (!lines.insert(line.id()).second)
-      return error(Code::E_KEY_REUSED, "two log keys have one key id: make another", "configuration");
+      return error(Code::E_KEY_REUSED, "two log keys have the same key id; replace one of them",
+                   "configuration");
   }
   if (configuration().has_recovery())
-    return error(Code::E_FORMAT, "nothing was lost before genesis", "configuration.recovery");
+    return error(Code::E_FORMAT, "a genesis must not contain a recovery", "configuration.recovery");
   const std::uint32_t voters = voter_count(configuration());
   if (voters == 0 || voters > kVotersMax)
-    return error(Code::E_LIMIT, "a chain has 1 to 9 voters", "configuration");
+    return error(Code::E_LIMIT, "a chain must have 1 to 9 voters", "configuration");
   if (message_.parameters().finality_extra() > voters - finality_quorum(voters, 0)) {
     return error(Code::E_LIMIT, "finality needs more cosignatures than there are voters",
                  "parameters.finality_extra");
   }
   if (!strictly_ascending(message_.active(),
                           [](const auto& item) { return std::pair(item.type(), item.version()); })) {
-    return error(Code::E_FORMAT, "active types are ascending, each once", "active");
+    return error(Code::E_FORMAT, "active types must be sorted and unique", "active");
   }
   return {};
 }
@@ -227,9 +237,10 @@ bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules) {
 }
 
 std::string unapproved_rules_text(std::uint64_t rules) {
-  return "rules " + std::to_string(rules) +
-         " are not approved for production: a production chain stays on rules " +
-         std::to_string(kProductionRules) + " until a release approves later ones";
+  return fmt::format(
+      "rules {} are not approved for production: a production chain stays on rules {} until a release "
+      "approves later ones",
+      rules, kProductionRules);
 }
 
 Bytes genesis_statement(const Digest& chain_id) { return statement(kGenesisContext, chain_id, {}); }
@@ -247,7 +258,7 @@ Result<void> Genesis::check_signatures(const std::map<PublicKey, Signature>& sig
     const crypto::VerifyJob job{key, signed_bytes, signature};
     if (!crypto::verify_batch({&job, 1})[0]) {
       return error(Code::E_SIG,
-                   "the genesis signature of " + crypto::to_hex(key.view()) + " does not verify");
+                   fmt::format("the genesis signature of {} does not verify", crypto::to_hex(key.view())));
     }
     if (const auto owner = owners.find(key); owner != owners.end()) signed_by.insert(owner->second);
   }
@@ -259,7 +270,7 @@ Result<void> Genesis::check_signatures(const std::map<PublicKey, Signature>& sig
     missing += (missing.empty() ? "\"" : ", \"") + organisation.profile().name() + "\" (" + oid + ")";
   }
   if (missing.empty()) return {};
-  return error(Code::E_SIGNERS, "genesis still needs the signature of " + missing);
+  return error(Code::E_SIGNERS, fmt::format("genesis still needs the signature of {}", missing));
 }
 
 std::string Genesis::fingerprint() const {

@@ -1,5 +1,6 @@
 #include "ledger/format/genesis_file.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -34,18 +35,19 @@ std::string write_genesis_file(const GenesisFile& file) {
 Result<GenesisFile> read_genesis_file(std::string_view text) {
   const auto parsed = parse_json(text);
   if (!parsed)
-    return error(Code::E_FORMAT, "not a genesis file: " + parsed.error().detail, parsed.error().field);
+    return error(Code::E_FORMAT, fmt::format("not a genesis file: {}", parsed.error().detail),
+                 parsed.error().field);
   const auto* object = parsed->if_object();
   const auto* genesis = object == nullptr ? nullptr : object->if_contains("genesis");
   const auto* signatures = object == nullptr ? nullptr : object->if_contains("signatures");
   const auto* format = object == nullptr ? nullptr : object->if_contains("format");
   if (format == nullptr || !format->is_string() || format->get_string() != kGenesisFormat) {
     return error(Code::E_FORMAT_VERSION,
-                 "not a genesis file of this version: " + std::string(kGenesisFormat) + " expected");
+                 fmt::format("unsupported genesis file format: expected {}", kGenesisFormat));
   }
   if (genesis == nullptr || !genesis->is_string() || signatures == nullptr || !signatures->is_array()) {
     return error(Code::E_FORMAT,
-                 "not a genesis file: an object with \"genesis\" and \"signatures\" expected");
+                 "not a genesis file: expected an object with \"genesis\" and \"signatures\"");
   }
   GenesisFile file;
   auto bytes = crypto::from_base64(std::string_view(genesis->get_string()));
@@ -56,15 +58,16 @@ Result<GenesisFile> read_genesis_file(std::string_view text) {
     const auto* key = entry == nullptr ? nullptr : entry->if_contains("key");
     const auto* signature = entry == nullptr ? nullptr : entry->if_contains("signature");
     if (key == nullptr || !key->is_string() || signature == nullptr || !signature->is_string()) {
-      return error(Code::E_FORMAT, "a signature is {\"key\", \"signature\"}", "signatures");
+      return error(Code::E_FORMAT, "a signature must be an object with \"key\" and \"signature\"",
+                   "signatures");
     }
     auto key_bytes = crypto::fixed_from_hex<PublicKey>(std::string_view(key->get_string()), "key");
     auto signature_bytes = crypto::to_fixed<Signature>(
         crypto::from_base64(std::string_view(signature->get_string())), "signature");
     if (!key_bytes || !signature_bytes)
-      return error(Code::E_FORMAT, "a key or signature has a wrong form", "signatures");
+      return error(Code::E_FORMAT, "malformed key or signature", "signatures");
     if (!file.signatures.emplace(*key_bytes, *signature_bytes).second)
-      return error(Code::E_FORMAT, "a key signs once", "signatures");
+      return error(Code::E_FORMAT, "duplicate signature by the same key", "signatures");
   }
   return file;
 }

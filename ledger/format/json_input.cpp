@@ -1,6 +1,7 @@
 // The reading half of json_view.h.
 #include <google/protobuf/message.h>
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <charconv>
 #include <limits>
@@ -58,7 +59,7 @@ class Input {
   [[nodiscard]] Result<void> message(const json::value& value, Message& message,
                                      const std::string& path) const {
     const json::object* object = value.if_object();
-    if (object == nullptr) return wrong(path, "an object {...} expected");
+    if (object == nullptr) return wrong(path, "expected an object");
     for (const auto& [key, member] : *object) {
       if (auto read = this->member(*object, std::string(key), member, message, path); !read) return read;
     }
@@ -82,7 +83,7 @@ class Input {
       return time(value, object.if_contains(field->name()), message, *field, below(path, key));
     }
     return wrong(below(path, key),
-                 "\"" + key + "\" is unknown in " + type.name() + unknown_key_hint(type, key));
+                 fmt::format("unknown field \"{}\" in {}", key, type.name()) + unknown_key_hint(type, key));
   }
 
   [[nodiscard]] static std::string unknown_key_hint(const MessageType& type, const std::string& key) {
@@ -95,21 +96,21 @@ class Input {
                                             const std::string& path) const {
     const OneofDescriptor* choice = field.real_containing_oneof();
     if (choice == nullptr || !message.GetReflection()->HasOneof(message, choice)) return {};
-    return wrong(path, "only one member of " + choice->name() + " may be given");
+    return wrong(path, fmt::format("only one member of {} may be given", choice->name()));
   }
 
   [[nodiscard]] Result<void> time(const json::value& value, const json::value* number, Message& message,
                                   const FieldDescriptor& field, const std::string& path) const {
     const json::string* text = value.if_string();
-    if (text == nullptr) return wrong(path, "a time such as \"2023-05-01T08:00:00+08:00\" expected");
+    if (text == nullptr) return wrong(path, "expected a time such as \"2023-05-01T08:00:00+08:00\"");
     if (number != nullptr) {
       const std::optional<std::uint64_t> given = to_integer<std::uint64_t>(*number);
       if (given && time_text(field, *given) == std::string_view(*text)) return {};
-      return wrong(path, "not the time of " + field.name() + "; leave one of them out");
+      return wrong(path, fmt::format("the time conflicts with {}; omit one of them", field.name()));
     }
     const Result<Seconds> seconds = parse_time(std::string_view(*text), path);
     if (!seconds) return wrong(path, seconds.error().detail);
-    if (*seconds < 0) return wrong(path, "a time from 1970 on expected");
+    if (*seconds < 0) return wrong(path, "the time must not be before 1970");
     const auto units = static_cast<std::uint64_t>(*seconds) * 1000 / time_unit_ms(field);
     return this->value(json::value(units), message, field, path);
   }
@@ -117,7 +118,7 @@ class Input {
   [[nodiscard]] Result<void> repeated(const json::value& value, Message& message,
                                       const FieldDescriptor& field, const std::string& path) const {
     const json::array* elements = value.if_array();
-    if (elements == nullptr) return wrong(path, "a list [...] expected");
+    if (elements == nullptr) return wrong(path, "expected a list");
     for (std::size_t i = 0; i < elements->size(); ++i) {
       const std::string element_path = path + "[" + std::to_string(i) + "]";
       if (auto read = this->value((*elements)[i], message, field, element_path); !read) return read;
@@ -139,7 +140,7 @@ class Input {
         return integer(value, message, field, path, &Reflection::SetUInt64, &Reflection::AddUInt64);
       case FieldDescriptor::CPPTYPE_BOOL: {
         const bool* flag = value.if_bool();
-        if (flag == nullptr) return wrong(path, "true or false expected");
+        if (flag == nullptr) return wrong(path, "expected true or false");
         store(message, field, *flag, &Reflection::SetBool, &Reflection::AddBool);
         return {};
       }
@@ -171,8 +172,8 @@ class Input {
                                          const) const {
     const std::optional<Number> number = to_integer<Number>(value);
     if (!number) {
-      return wrong(path, "a whole number from " + std::to_string(std::numeric_limits<Number>::min()) +
-                             " to " + std::to_string(std::numeric_limits<Number>::max()) + " expected");
+      return wrong(path, fmt::format("expected an integer from {} to {}", std::numeric_limits<Number>::min(),
+                                     std::numeric_limits<Number>::max()));
     }
     store(message, field, *number, set, add);
     return {};
@@ -192,13 +193,13 @@ class Input {
       }
       if (candidate.number() != 0) names += (names.empty() ? "" : ", ") + name;
     }
-    return wrong(path, "one of " + names + " expected");
+    return wrong(path, fmt::format("expected one of {}", names));
   }
 
   [[nodiscard]] Result<void> text(const json::value& value, Message& message, const FieldDescriptor& field,
                                   const std::string& path) const {
     const json::string* text = value.if_string();
-    if (text == nullptr) return wrong(path, "a text \"...\" expected");
+    if (text == nullptr) return wrong(path, "expected a string");
     std::string content(text->data(), text->size());
     if (field.type() == FieldDescriptor::TYPE_BYTES) {
       Result<std::string> bytes = bytes_of(content, field, path);
@@ -219,14 +220,14 @@ class Input {
     const BytesForm form = bytes_form(field, options_);
     if (const auto bytes = crypto::from_hex(text)) return std::string(crypto::as_text(*bytes));
     if (form.text) return text;
-    if (!form.object) return wrong(path, "lower-case hexadecimal expected");
+    if (!form.object) return wrong(path, "expected lower-case hexadecimal");
     const Result<ObjectName> name = parse_object_name(text, path);
     if (!name) return wrong(path, name.error().detail);
     const bool registered = name->kind == ObjectKind::kAsset || name->kind == ObjectKind::kProduct;
     if (name->kind != *form.object && !(form.either && registered)) {
       return wrong(path, form.either
-                             ? "an id that begins with as- or pd- expected"
-                             : "an id that begins with " + std::string(prefix(*form.object)) + "- expected");
+                             ? "expected an id that begins with as- or pd-"
+                             : fmt::format("expected an id that begins with {}-", prefix(*form.object)));
     }
     return std::string(name->id.text());
   }

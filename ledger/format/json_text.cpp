@@ -1,5 +1,7 @@
 #include "ledger/format/json_text.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/parse.hpp>
@@ -76,23 +78,22 @@ struct KeyWatch {
 std::string place_of(std::string_view before) {
   const auto lines = std::count(before.begin(), before.end(), '\n');
   const std::size_t line_start = before.rfind('\n') + 1;  // npos + 1 is 0
-  return "line " + std::to_string(lines + 1) + ", column " + std::to_string(before.size() - line_start + 1);
+  return fmt::format("line {}, column {}", lines + 1, before.size() - line_start + 1);
 }
 
 // What people do to a file, where the parser only says "syntax error".
 std::string cause(std::string_view text, std::size_t at, const json::error_code& failed) {
   constexpr std::string_view kBlank = " \t\r\n";
-  if (text.find_first_not_of(kBlank) == std::string_view::npos) return "it is empty";
+  if (text.find_first_not_of(kBlank) == std::string_view::npos) return "the input is empty";
   const std::string_view rest = text.substr(at);
   for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019", "\uff02"}) {
-    if (rest.starts_with(quote)) return "a straight quote (\") is expected in place of " + std::string(quote);
+    if (rest.starts_with(quote)) return fmt::format("use a straight quote (\") instead of {}", quote);
   }
   const auto before = text.substr(0, at).find_last_not_of(kBlank);
   const bool closes = rest.starts_with('}') || rest.starts_with(']');
-  if (closes && before != std::string_view::npos && text[before] == ',')
-    return "nothing follows the last comma: leave it out";
+  if (closes && before != std::string_view::npos && text[before] == ',') return "remove the trailing comma";
   if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
-    return "JSON has no comments";
+    return "comments are not allowed";
   return failed.message();
 }
 
@@ -103,7 +104,7 @@ Result<json::value> parse_json(std::string_view text, const json::storage_ptr& m
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-    return error(Code::E_FORMAT, "no JSON: it was saved as UTF-16; save it as UTF-8");
+    return error(Code::E_FORMAT, "invalid JSON: the file is UTF-16; save it as UTF-8");
   json::parse_options options;
   options.max_depth = kDepthMax;
   json::basic_parser<KeyWatch> watch(options);
@@ -111,16 +112,17 @@ Result<json::value> parse_json(std::string_view text, const json::storage_ptr& m
   json::error_code failed;
   const std::size_t read = watch.write_some(false, text.data(), text.size(), failed);
   if (watch.handler().values > values_max)
-    return error(Code::E_FORMAT, "more than " + std::to_string(values_max) + " JSON values");
+    return error(Code::E_FORMAT, fmt::format("more than {} JSON values", values_max));
   if (!failed && read < text.size()) failed = json::error::extra_data;
   if (failed) {
     const std::optional<std::string>& twice = watch.handler().twice;
-    const std::string why = twice ? "the key \"" + *twice + "\" stands twice in one object"
-                                  : "no JSON: " + cause(text, std::min(read, text.size()), failed);
+    const std::string why =
+        twice ? fmt::format("duplicate key \"{}\" in an object", *twice)
+              : fmt::format("invalid JSON: {}", cause(text, std::min(read, text.size()), failed));
     return error(Code::E_FORMAT, why, place_of(text.substr(0, std::min(read, text.size()))));
   }
   json::value value = json::parse(text, failed, memory, options);
-  if (failed) return error(Code::E_FORMAT, "no JSON: " + failed.message());
+  if (failed) return error(Code::E_FORMAT, fmt::format("invalid JSON: {}", failed.message()));
   return value;
 }
 

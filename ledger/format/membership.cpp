@@ -1,5 +1,7 @@
 #include "ledger/format/membership.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -30,8 +32,6 @@ proto::Configuration listed(const ById& members, const proto::Configuration& now
   return configuration;
 }
 
-std::string node(std::uint32_t id) { return "node " + std::to_string(id); }
-
 // Only the incoming half, or only the outgoing one, with the role that its members have outside of a change.
 ById voters_of(const proto::Configuration& configuration, proto::MemberRole half) {
   ById voters;
@@ -50,7 +50,8 @@ bool same(const ById& left, const ById& right) {
 Result<void> check_limits(const proto::Configuration& configuration, std::uint32_t finality_extra) {
   const std::uint32_t voters = voter_count(configuration);
   if (voters == 0 || voters > kVotersMax)
-    return error(Code::E_LIMIT, "a chain has 1 to 9 voters, this would leave " + std::to_string(voters),
+    return error(Code::E_LIMIT,
+                 fmt::format("a chain must have 1 to 9 voters; this change would leave {}", voters),
                  "members");
   if (finality_extra > voters - finality_quorum(voters, 0))
     return error(Code::E_LIMIT, "finality would need more cosignatures than there are voters", "members");
@@ -90,21 +91,24 @@ Result<void> check_rules_step(const proto::Configuration& now, const proto::Conf
   constexpr int kApprovalsMax = 64;  // of at most nine voters, and regulators
   const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "members"); };
   const proto::RulesInForce& rules = next.rules();
-  if (rules.number() != rules_of(now) + 1) return fault("rules follow one after the other");
+  if (rules.number() != rules_of(now) + 1) return fault("an upgrade must go to the next rules version");
   if (rules.program().empty() || rules.program().size() > kProgramBytesMax ||
       !std::ranges::all_of(rules.program(), [](char c) { return c > ' ' && c < 0x7f; }))
-    return fault("new rules name the program that brings them");
+    return fault("a rules upgrade must name the release that implements it");
   if (is_joint(now) || serialise_canonical(with_rules(now, rules)) != serialise_canonical(next))
-    return fault("a step to new rules changes no member");
+    return fault("a rules upgrade must not change the membership");
   const bool whole = std::ranges::all_of(rules.approvals(), [](const proto::RulesApproval& approval) {
     return approval.officer().size() == PublicKey::kSize && approval.signature().size() == Signature::kSize;
   });
   if (!whole || rules.approvals_size() > kApprovalsMax ||
       !std::ranges::is_sorted(rules.approvals(), std::ranges::less_equal(), &proto::RulesApproval::officer))
-    return fault("officers sign a step to new rules, ascending by key");
+    return fault("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   // Later rules have a record for it.
-  return rules.approvals().empty() == (rules_of(now) == 1) ? fault("officers sign the step from rules 1")
-                                                           : Result<void>();
+  return rules.approvals().empty() == (rules_of(now) == 1)
+             ? fault(
+                   "officer approvals are required to upgrade from rules 1, and not allowed for later "
+                   "upgrades")
+             : Result<void>();
 }
 
 std::uint32_t rules_of(const proto::Configuration& configuration) {
@@ -133,14 +137,14 @@ Result<void> check_rules_repeated(const proto::Configuration& now, const proto::
   if (serialise_canonical(listed({}, now)) == serialise_canonical(listed({}, next)) &&
       next.rules().approvals().empty())
     return {};
-  return error(Code::E_FORMAT, "a configuration repeats the rules of the one before", "members");
+  return error(Code::E_FORMAT, "the configuration must keep the rules of the previous one", "members");
 }
 
 Result<void> check_member(const proto::Member& member, const std::string& field) {
   if (member.node_id() == 0 || member.node_id() > UINT16_MAX)
-    return error(Code::E_FORMAT, "node ids are 1 to 65,535", field + ".node_id");
+    return error(Code::E_FORMAT, "a node id must be 1 to 65,535", field + ".node_id");
   if (member.role() != proto::MEMBER_ROLE_VOTER && member.role() != proto::MEMBER_ROLE_LEARNER)
-    return error(Code::E_FORMAT, "a member is a voter or a learner", field + ".role");
+    return error(Code::E_FORMAT, "a node must be a voter or a learner", field + ".role");
   for (const std::string* key : keys_of(member)) {
     if (key->size() != PublicKey::kSize || !crypto::is_valid_key(PublicKey::from(crypto::as_bytes(*key))))
       return error(Code::E_FORMAT, "not a valid Ed25519 public key", field);
@@ -155,18 +159,20 @@ Result<proto::Configuration> changed_members(const proto::Configuration& now,
   for (const std::uint32_t id : change.promote()) {
     const auto found = members.find(id);
     if (found == members.end())
-      return error(Code::E_NOT_FOUND, node(id) + " is no member", "members.promote");
+      return error(Code::E_NOT_FOUND, fmt::format("node {} is not a member", id), "members.promote");
     if (found->second.role() != proto::MEMBER_ROLE_LEARNER)
-      return error(Code::E_STATE, node(id) + " votes already", "members.promote");
+      return error(Code::E_STATE, fmt::format("node {} is already a voter", id), "members.promote");
     found->second.set_role(proto::MEMBER_ROLE_VOTER);
   }
   for (const std::uint32_t id : change.remove()) {
-    if (members.erase(id) == 0) return error(Code::E_NOT_FOUND, node(id) + " is no member", "members.remove");
+    if (members.erase(id) == 0)
+      return error(Code::E_NOT_FOUND, fmt::format("node {} is not a member", id), "members.remove");
   }
   for (const proto::Member& member : change.add()) {
     if (auto good = check_member(member, "members.add"); !good) return good.error();
     if (find_member(now, member.node_id()) != nullptr || !members.emplace(member.node_id(), member).second)
-      return error(Code::E_DUPLICATE, node(member.node_id()) + " is or was a member; an id is used once",
+      return error(Code::E_DUPLICATE,
+                   fmt::format("node {} is or was a member; node ids cannot be reused", member.node_id()),
                    "members.add.node_id");
   }
   proto::Configuration next = listed(members, now);
@@ -238,7 +244,7 @@ Result<void> check_configuration_step(const proto::Configuration& now, ByteView 
   if (rules_of(*configuration) != rules_of(now)) return check_rules_step(now, *configuration);
   if (auto repeated = check_rules_repeated(now, *configuration); !repeated) return repeated;
   if (!std::ranges::is_sorted(configuration->members(), std::ranges::less_equal(), &proto::Member::node_id))
-    return fault("members are ascending by node id, each once");
+    return fault("members must be unique and sorted by node id");
   for (proto::Member member : configuration->members()) {
     if (votes(member)) member.set_role(proto::MEMBER_ROLE_VOTER);
     if (auto good = check_member(member, "configuration"); !good) return good;
@@ -247,13 +253,13 @@ Result<void> check_configuration_step(const proto::Configuration& now, ByteView 
   const auto step = [](const std::string& what) { return error(Code::E_FORMAT, what, "members"); };
   if (is_joint(now)) {
     if (serialise_canonical(members_after(now)) == serialise_canonical(*configuration)) return {};
-    return step("after a joint configuration its incoming half follows");
+    return step("a joint configuration must be followed by its new voters");
   }
   if (voters_of(*configuration, proto::MEMBER_ROLE_JOINING).empty())
     return fault("a configuration has voters");
   if (same(voters_of(*configuration, proto::MEMBER_ROLE_LEAVING), voters_of(now, proto::MEMBER_ROLE_VOTER)))
     return {};
-  return step("the voters of before are one half of the next configuration");
+  return step("the next configuration must have the current voters as its outgoing set");
 }
 
 }  // namespace circula::ledger

@@ -1,5 +1,7 @@
 #include "ledger/format/recovery.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -23,20 +25,23 @@ Result<proto::Configuration> members_after_loss(const proto::Configuration& now,
                                                 const std::set<std::uint32_t>& lost,
                                                 std::uint64_t final_height) {
   if (!is_voter(now, survivor))
-    return error(Code::E_USAGE, "node " + std::to_string(survivor) +
-                                    " is not a voter: plan at a voter, if necessary after restoring it from "
-                                    "a backup of this node (docs/operations/runbook.md)");
+    return error(Code::E_USAGE,
+                 fmt::format("node {} is not a voter; plan the recovery on a voter, if necessary after "
+                             "restoring it from a backup of this node (docs/operations/runbook.md)",
+                             survivor));
   if (lost.contains(survivor))
-    return error(Code::E_USAGE, "node " + std::to_string(survivor) + " cannot go on and be lost");
+    return error(Code::E_USAGE,
+                 fmt::format("node {} is the surviving node and cannot be listed as lost", survivor));
   for (const std::uint32_t node : lost) {
     if (find_member(now, node) == nullptr)
-      return error(Code::E_USAGE, "node " + std::to_string(node) + " is no member");
+      return error(Code::E_USAGE, fmt::format("node {} is not a member", node));
   }
   const auto lost_voters =
       std::ranges::count_if(lost, [&](std::uint32_t node) { return is_voter(now, node); });
   // A sole voter that was restored from a backup has no other voter to give up.
   if (voter_count(now) > 1 && 2 * lost_voters < voter_count(now))
-    return error(Code::E_USAGE, "a majority of the voters is left: `circula voter replace` does it safely");
+    return error(Code::E_USAGE,
+                 "a majority of the voters remains; use `circula voter replace`, which is safe");
   proto::Configuration next;
   for (const proto::Member& member : now.members()) {
     if (lost.contains(member.node_id())) continue;
@@ -74,32 +79,35 @@ Result<void> check_recovery_step(const proto::Configuration& now, ByteView next,
   const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "configuration"); };
   const auto configuration = parse_canonical<proto::Configuration>(next, Code::E_FORMAT);
   if (!configuration) return fault(configuration.error().detail);
-  if (!configuration->has_recovery()) return fault("a recovery says what it goes on from");
+  if (!configuration->has_recovery()) return fault("the recovery block has no recovery details");
   if (auto repeated = check_rules_repeated(now, *configuration); !repeated) return repeated;
   if (!std::ranges::is_sorted(configuration->members(), std::ranges::less_equal(), &proto::Member::node_id))
-    return fault("members are ascending by node id, each once");
+    return fault("members must be unique and sorted by node id");
   for (const proto::Member& member : configuration->members()) {
     const proto::Member* before = find_member(now, member.node_id());
-    if (before == nullptr || !same_identity(*before, member)) return fault("a recovery brings nobody in");
+    if (before == nullptr || !same_identity(*before, member)) return fault("a recovery must not add nodes");
     const bool survives = member.node_id() == header.proposer;
     if (member.role() != (survives ? proto::MEMBER_ROLE_VOTER : proto::MEMBER_ROLE_LEARNER))
-      return fault("after a recovery its proposer votes alone");
+      return fault("the proposer must be the only voter after a recovery");
   }
-  if (!is_voter(*configuration, header.proposer)) return fault("after a recovery its proposer votes alone");
+  if (!is_voter(*configuration, header.proposer))
+    return fault("the proposer must be the only voter after a recovery");
   const proto::Recovery& recovery = configuration->recovery();
   std::vector<std::uint32_t> lost;
   for (const proto::Member& member : now.members()) {
     if (find_member(*configuration, member.node_id()) == nullptr) lost.push_back(member.node_id());
   }
-  if (!std::ranges::equal(recovery.lost(), lost)) return fault("a recovery names whom it leaves out");
-  if (recovery.final_height() >= header.height) return fault("what is final stands before the recovery");
+  if (!std::ranges::equal(recovery.lost(), lost))
+    return fault("a recovery must list exactly the nodes that it removes");
+  if (recovery.final_height() >= header.height)
+    return fault("the last final block must precede the recovery");
   const auto& approvals = recovery.approvals();
   const bool whole = std::ranges::all_of(approvals, [](const proto::RecoveryApproval& approval) {
     return approval.officer().size() == PublicKey::kSize && approval.signature().size() == Signature::kSize;
   });
   if (approvals.size() != kRecoveryOfficers || !whole ||
       !std::ranges::is_sorted(approvals, std::ranges::less_equal(), &proto::RecoveryApproval::officer))
-    return fault("two officers sign a recovery, ascending by key");
+    return fault("a recovery requires the signatures of two officers, sorted by key");
   return {};
 }
 

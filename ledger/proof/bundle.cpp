@@ -1,5 +1,7 @@
 #include "ledger/proof/bundle.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -32,8 +34,7 @@ class BundleMaker {
  private:
   Result<void> state() {
     const StateAnswer& state = source_.state;
-    if (!is_subject_key(state.key))
-      return error(Code::E_NOT_FOUND, "no subject can have this key", "subject");
+    if (!is_subject_key(state.key)) return error(Code::E_NOT_FOUND, "invalid subject key", "subject");
     auto note = strip_note(source_.policy, source_.final_note);
     if (!note) return note.error();
     auto accepted = source_.policy.accept(*note);
@@ -52,9 +53,9 @@ class BundleMaker {
   Result<BlockProof> prove_block(std::uint64_t height) {
     auto row = source_.index.block(height);
     if (!row) return row.error();
-    if (!*row) return error(Code::E_NOT_FOUND, "block " + std::to_string(height) + " is not executed here");
+    if (!*row) return error(Code::E_NOT_FOUND, fmt::format("this node has not executed block {}", height));
     if ((*row)->size_after() > tree_size_) {
-      return error(Code::E_FINALITY_STALLED, "block " + std::to_string(height) + " is not final yet");
+      return error(Code::E_FINALITY_STALLED, fmt::format("block {} is not final yet", height));
     }
     const std::uint64_t at = (*row)->size_after() - 1;
     auto entry = source_.index.entry(at);
@@ -63,7 +64,7 @@ class BundleMaker {
                           : Result<Entry>(error(Code::E_STORAGE_CORRUPT, ""));
     const auto* found = decoded ? std::get_if<BlockEntry>(&*decoded) : nullptr;
     if (found == nullptr) {
-      return error(Code::E_STORAGE_CORRUPT, "index/: entry " + std::to_string(at) + " is no block entry");
+      return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: entry {} is not a block entry", at));
     }
     auto path = crypto::prove_inclusion(*hashes_, at, tree_size_);
     if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
@@ -72,7 +73,7 @@ class BundleMaker {
 
   Result<void> history() {
     if (kind_of(bundle_.subject) == SubjectKind::kReplay) {
-      return error(Code::E_NOT_FOUND, "the history of spent ids is not kept for proofs");
+      return error(Code::E_NOT_FOUND, "history proofs are not available for spent record ids");
     }
     auto value = decode_state_value(*bundle_.value);
     if (!value) return value.error();
@@ -80,13 +81,15 @@ class BundleMaker {
     if (!range) return range.error();
     const auto [begin, end] = *range;
     if (end - begin > kBundleLeavesMax) {
-      return error(Code::E_LIMIT, std::to_string(end - begin) + " events, at most " +
-                                      std::to_string(kBundleLeavesMax) + " in a bundle: ask for periods");
+      return error(Code::E_LIMIT,
+                   fmt::format("{} events exceed the limit of {} per bundle; request shorter periods",
+                               end - begin, kBundleLeavesMax));
     }
     auto leaves = source_.index.history(bundle_.subject, begin, end);
     if (!leaves) return leaves.error();
     if (leaves->size() != end - begin) {
-      return error(Code::E_STORAGE_CORRUPT, "index/: the history of " + bundle_.subject + " has a gap");
+      return error(Code::E_STORAGE_CORRUPT,
+                   fmt::format("index/: the history of {} has a gap", bundle_.subject));
     }
     bundle_.leaves = std::move(*leaves);
     auto path = crypto::prove_range(*source_.index.history_hashes(bundle_.subject), begin, end, value->count);
@@ -100,7 +103,7 @@ class BundleMaker {
     const std::pair all{std::uint64_t{0}, count};
     if (std::holds_alternative<AskHistory>(bundle_.question)) return all;
     if (const auto* period = std::get_if<AskPeriod>(&bundle_.question)) {
-      if (period->from_ms >= period->to_ms) return error(Code::E_TIME, "an empty period");
+      if (period->from_ms >= period->to_ms) return error(Code::E_TIME, "the period is empty");
       auto from = leaves_before(period->from_ms, count);
       if (!from) return from.error();
       auto to = leaves_before(period->to_ms, count);
@@ -133,11 +136,11 @@ class BundleMaker {
 
   Result<std::uint64_t> leaves_up_to(std::uint64_t height, std::uint64_t count) {
     if (height > bundle_.block.entry.height) {
-      return error(Code::E_NOT_FOUND, "block " + std::to_string(height) + " is not executed yet");
+      return error(Code::E_NOT_FOUND, fmt::format("block {} has not been executed yet", height));
     }
     auto block = source_.index.block(height);
     if (!block) return block.error();
-    if (!*block) return error(Code::E_NOT_FOUND, "block " + std::to_string(height) + " is not executed here");
+    if (!*block) return error(Code::E_NOT_FOUND, fmt::format("this node has not executed block {}", height));
     return source_.index.history_size_at(bundle_.subject, count, (*block)->size_after());
   }
 
@@ -163,43 +166,47 @@ class BundleMaker {
   Bundle bundle_;
 };
 
-std::string events(std::size_t count) { return std::to_string(count) + (count == 1 ? " event" : " events"); }
+std::string events(std::size_t count) { return count == 1 ? "1 event" : fmt::format("{} events", count); }
 
 std::string claim_of(const Bundle& bundle) {
-  if (!bundle.value) return "there is no " + bundle.subject + ".";
-  const auto value = decode_state_value(*bundle.value);
-  const std::string version = value ? std::to_string(value->count) : "0";
-  const std::uint64_t block_ms = bundle.block.entry.time_ms;
-  const std::string open = ", up to that block; what comes later may be in it too.";
-  if (const auto* period = std::get_if<AskPeriod>(&bundle.question)) {
-    return "the " + events(answer_leaves(bundle).size()) + " of " + bundle.subject +
-           " in this file, but for the neighbours, are all that were posted from " +
-           format_time_ms(period->from_ms) + " to before " + format_time_ms(period->to_ms) +
-           (block_ms < period->to_ms ? open : ".");
-  }
-  const auto last = [&](const std::string& when, const std::string& end) {
-    const auto answer = answer_leaves(bundle);
-    return answer.empty()
-               ? "nothing had happened to " + bundle.subject + " " + when + end
-               : "event " + std::to_string(answer.front().seq) + " of " + bundle.subject + ", entry " +
-                     std::to_string(answer.front().log_index) + ", was its last one " + when + end;
+  const std::string& subject = bundle.subject;
+  if (!bundle.value) return fmt::format("there is no {}", subject);
+  const auto until = [&](std::uint64_t end_ms, const std::string& claim) {
+    return bundle.block.entry.time_ms < end_ms
+               ? fmt::format("{}, up to that block; what comes later may be in it too", claim)
+               : claim;
   };
+  if (const auto* period = std::get_if<AskPeriod>(&bundle.question)) {
+    return until(period->to_ms, fmt::format("the {} of {} in this file, but for the neighbours, are all that "
+                                            "were posted from {} to before {}",
+                                            events(answer_leaves(bundle).size()), subject,
+                                            format_time_ms(period->from_ms), format_time_ms(period->to_ms)));
+  }
   if (const auto* before = std::get_if<AskBefore>(&bundle.question)) {
-    return last("before " + format_time_ms(before->before_ms), block_ms < before->before_ms ? open : ".");
+    const auto answer = answer_leaves(bundle);
+    const std::string time = format_time_ms(before->before_ms);
+    return until(before->before_ms,
+                 answer.empty() ? fmt::format("nothing had happened to {} before {}", subject, time)
+                                : fmt::format("event {} of {}, entry {}, was its last one before {}",
+                                              answer.front().seq, subject, answer.front().log_index, time));
   }
   if (const auto* height = std::get_if<AskHeight>(&bundle.question)) {
-    return last("up to block " + std::to_string(height->height), ".");
+    const auto answer = answer_leaves(bundle);
+    return answer.empty()
+               ? fmt::format("nothing had happened to {} up to block {}", subject, height->height)
+               : fmt::format("event {} of {}, entry {}, was its last one up to block {}", answer.front().seq,
+                             subject, answer.front().log_index, height->height);
   }
   if (const auto* up_to = std::get_if<AskHistoryTo>(&bundle.question)) {
-    return "the " + events(answer_leaves(bundle).size()) + " of " + bundle.subject +
-           " in this file, but for the one after them, are all up to block " + std::to_string(up_to->height) +
-           ".";
+    return fmt::format("the {} of {} in this file, but for the one after them, are all up to block {}",
+                       events(answer_leaves(bundle).size()), subject, up_to->height);
   }
   if (std::holds_alternative<AskHistory>(bundle.question)) {
-    return "the " + events(bundle.leaves.size()) + " in this file are the whole history of " +
-           bundle.subject + ": nothing is missing.";
+    return fmt::format("the {} in this file are the whole history of {}: nothing is missing",
+                       events(bundle.leaves.size()), subject);
   }
-  return bundle.subject + " had version " + version + " and the value in this file.";
+  const auto value = decode_state_value(*bundle.value);
+  return fmt::format("{} had version {} and the value in this file", subject, value ? value->count : 0);
 }
 
 }  // namespace
@@ -213,15 +220,14 @@ std::string_view Bundle::kind() const {
 }
 
 std::string Bundle::shows() const {
-  return "As of block " + std::to_string(block.entry.height) + " of the log " +
-         checkpoint.substr(0, checkpoint.find('\n')) + ", ledger time " +
-         format_time_ms(block.entry.time_ms) + ", " + claim_of(*this);
+  return fmt::format("As of block {} of the log {}, ledger time {}, {}.", block.entry.height,
+                     checkpoint.substr(0, checkpoint.find('\n')), format_time_ms(block.entry.time_ms),
+                     claim_of(*this));
 }
 
 std::string Bundle::does_not_show() const {
   return "It does not show that the nodes executed every record by the rules: re-execution from genesis "
-         "does, "
-         "and a record in the log that should be here and is not is evidence against the checkpoint's "
+         "does, and a record in the log that should be here and is not is evidence against the checkpoint's "
          "signers.";
 }
 

@@ -1,5 +1,7 @@
 #include "ledger/proof/bundle_file.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/proof/proof_json.h"
 
@@ -98,7 +100,7 @@ Result<BundleFile> read_bundle(std::string_view text) {
   std::optional<Error> fault;
   ProofFields fields(*parsed, "", fault);
   if (const std::string format = fields.text("format"); !fault && format != kBundleFormat) {
-    return error(Code::E_PROOF, "not a bundle of this version: " + std::string(kBundleFormat) + " expected");
+    return error(Code::E_PROOF, fmt::format("unsupported bundle format: expected {}", kBundleFormat));
   }
   BundleFile file;
   Bundle& bundle = file.bundle;

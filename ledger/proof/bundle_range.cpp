@@ -1,5 +1,7 @@
 #include "ledger/proof/bundle_range.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -39,28 +41,28 @@ Result<void> check_period(const Bundle& bundle, std::uint64_t count) {
   const auto at = [&](std::size_t number) { return side_of(bundle, leaves[number]); };
   const std::size_t size = leaves.size();
   if (at(0) != Side::kBefore && leaves.front().seq != 0) {
-    return proof_error("the event before the period is not there");
+    return proof_error("the event before the period is missing");
   }
   if (at(size - 1) != Side::kAfter && leaves.back().seq + 1 != count) {
-    return proof_error("the event after the period is not there");
+    return proof_error("the event after the period is missing");
   }
   if (size > 1 && (at(1) == Side::kBefore || at(size - 2) == Side::kAfter)) {
-    return proof_error("events outside the period beyond its neighbours");
+    return proof_error("the bundle has more than one event before or after the period");
   }
   return {};
 }
 
 Result<void> check_as_of(const Bundle& bundle, std::uint64_t count) {
   const std::vector<HistoryRow>& leaves = bundle.leaves;
-  if (leaves.size() > 2) return proof_error("an as-of bundle has one or two events");
+  if (leaves.size() > 2) return proof_error("an as-of bundle must contain one or two events");
   const Side first = side_of(bundle, leaves.front());
   if (leaves.size() == 2) {
     if (first == Side::kInside && side_of(bundle, leaves.back()) == Side::kAfter) return {};
-    return proof_error("the two events do not stand on the two sides of the bound");
+    return proof_error("the two events are not on opposite sides of the requested point");
   }
   if (first == Side::kInside && leaves.front().seq + 1 != count)
-    return proof_error("the next event is not there");
-  if (first == Side::kAfter && leaves.front().seq != 0) return proof_error("the event before is not there");
+    return proof_error("the next event is missing");
+  if (first == Side::kAfter && leaves.front().seq != 0) return proof_error("the previous event is missing");
   return {};
 }
 
@@ -101,14 +103,14 @@ Result<void> check_range(const Bundle& bundle, std::uint64_t count) {
   for (const std::size_t number : outermost(bundle)) {
     const BlockEntry* block = block_of(bundle, bundle.leaves[number]);
     if (block == nullptr) {
-      return proof_error("the block of event " + std::to_string(bundle.leaves[number].seq) + " is not there");
+      return proof_error(fmt::format("the block of event {} is missing", bundle.leaves[number].seq));
     }
     heights.insert(block->height);
   }
   if (!std::equal(
           heights.begin(), heights.end(), bundle.blocks.begin(), bundle.blocks.end(),
           [](std::uint64_t height, const BlockProof& block) { return height == block.entry.height; })) {
-    return proof_error("not exactly the blocks of the outermost events, in order");
+    return proof_error("the bundle must list exactly the blocks of its outermost events, in order");
   }
   const bool as_of = std::holds_alternative<AskBefore>(bundle.question) ||
                      std::holds_alternative<AskHeight>(bundle.question);

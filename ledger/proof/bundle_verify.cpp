@@ -1,4 +1,6 @@
 // The checking half of bundle.h.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -39,8 +41,7 @@ class BundleCheck {
     const Digest leaf = crypto::leaf_hash(encode(Entry(block.entry)));
     auto included = crypto::verify_inclusion(leaf, block.index(), tree.size, block.path, tree.root);
     if (included) return {};
-    return proof_error("the entry of block " + std::to_string(block.entry.height) + ": " +
-                       included.error().detail);
+    return proof_error(fmt::format("the entry of block {}: {}", block.entry.height, included.error().detail));
   }
 
   Result<std::string> block() {
@@ -48,54 +49,53 @@ class BundleCheck {
     for (const BlockProof& block : bundle_.blocks) {
       if (auto good = included(block); !good) return good.error();
     }
-    return "block " + std::to_string(bundle_.block.entry.height) + " of " +
-           format_time_ms(bundle_.block.entry.time_ms) + " is entry " +
-           std::to_string(bundle_.block.index()) + " of " +
-           std::to_string(facts_.checkpoint.checkpoint.size) + ", executed by rules " +
-           std::to_string(bundle_.block.entry.rules);
+    return fmt::format("block {} of {} is entry {} of {}, executed by rules {}", bundle_.block.entry.height,
+                       format_time_ms(bundle_.block.entry.time_ms), bundle_.block.index(),
+                       facts_.checkpoint.checkpoint.size, bundle_.block.entry.rules);
   }
 
   Result<std::string> state() {
     if (!find_kind(bundle_.subject))
-      return error(Code::E_VERSION, "a kind of subject that this program does not know: " + bundle_.subject);
+      return error(Code::E_VERSION,
+                   fmt::format("this version does not support the subject kind of {}", bundle_.subject));
     if (!is_subject_key(bundle_.subject))
-      return proof_error("no subject can have this key: " + bundle_.subject);
+      return proof_error(fmt::format("invalid subject key: {}", bundle_.subject));
     const Digest& root = bundle_.block.entry.state_root;
     if (!bundle_.value) {
       if (auto absent = crypto::verify_absent(root, bundle_.subject, bundle_.state_proof); !absent) {
         return proof_error(absent.error().detail);
       }
-      return "no " + bundle_.subject + " under the state root of the block";
+      return fmt::format("no {} under the state root of the block", bundle_.subject);
     }
     if (auto member = crypto::verify_member(root, bundle_.subject, *bundle_.value, bundle_.state_proof);
         !member) {
       return proof_error(member.error().detail);
     }
     auto value = decode_state_value(*bundle_.value);
-    if (!value) return proof_error("the value: " + value.error().detail);
+    if (!value) return proof_error(fmt::format("invalid state value: {}", value.error().detail));
     if (value->kind != kind_of(bundle_.subject))
-      return proof_error("the value is one of another kind of subject");
+      return proof_error("the value belongs to a different kind of subject");
     facts_.value = std::move(*value);
-    return bundle_.subject + ", version " + std::to_string(facts_.value->count) + ", under the state root, " +
-           std::to_string(bundle_.state_proof.siblings.size()) + " siblings";
+    return fmt::format("{}, version {}, under the state root, {} siblings", bundle_.subject,
+                       facts_.value->count, bundle_.state_proof.siblings.size());
   }
 
   Result<std::string> history() {
     if (!bundle_.value || std::holds_alternative<AskState>(bundle_.question)) {
-      if (!bundle_.leaves.empty()) return proof_error("events that nobody asked for");
+      if (!bundle_.leaves.empty()) return proof_error("the bundle contains events that were not requested");
       return std::string("not asked for");
     }
-    if (bundle_.leaves.empty()) return proof_error("no event of the history is there");
+    if (bundle_.leaves.empty()) return proof_error("the bundle contains no events");
     std::vector<Digest> leaves;
     const HistoryRow* previous = nullptr;
     for (const HistoryRow& leaf : bundle_.leaves) {
       const auto effect = decode_effect(leaf.effect);
       if (!effect || effect->seq != leaf.seq) {
-        return proof_error("event " + std::to_string(leaf.seq) + " is not that event of the history");
+        return proof_error(fmt::format("event {} is malformed or has the wrong sequence number", leaf.seq));
       }
       if ((previous != nullptr && previous->log_index >= leaf.log_index) ||
           leaf.log_index >= bundle_.block.index()) {
-        return proof_error("the entries of the events do not rise up to the block");
+        return proof_error("the events' entries must be in ascending order and precede the block entry");
       }
       previous = &leaf;
       leaves.push_back(crypto::leaf_hash(leaf.leaf()));
@@ -103,10 +103,11 @@ class BundleCheck {
     const std::uint64_t begin = bundle_.leaves.front().seq;
     const std::uint64_t count = facts_.value->count;
     const bool whole = std::holds_alternative<AskHistory>(bundle_.question);
-    if (whole && !bundle_.blocks.empty()) return proof_error("blocks that nobody asked for");
+    if (whole && !bundle_.blocks.empty())
+      return proof_error("the bundle contains blocks that were not requested");
     if (whole && leaves.size() != count) {
-      return proof_error("the history has " + std::to_string(count) + " events, " +
-                         std::to_string(leaves.size()) + " are there");
+      return proof_error(
+          fmt::format("the history has {} events, but the bundle contains {}", count, leaves.size()));
     }
     if (auto good =
             crypto::verify_range(leaves, begin, count, bundle_.history_path, facts_.value->history_root);
@@ -115,8 +116,8 @@ class BundleCheck {
     }
     const auto answer = answer_leaves(bundle_);
     facts_.answer.assign(answer.begin(), answer.end());
-    return "events " + std::to_string(begin) + " to " + std::to_string(bundle_.leaves.back().seq) + " of " +
-           std::to_string(count) + " give the history root of the value";
+    return fmt::format("events {} to {} of {} give the history root of the value", begin,
+                       bundle_.leaves.back().seq, count);
   }
 
   Result<std::string> range() {
@@ -126,12 +127,13 @@ class BundleCheck {
     const auto* up_to = std::get_if<AskHistoryTo>(&bundle_.question);
     if (height != nullptr || up_to != nullptr) {
       const std::uint64_t asked = height != nullptr ? height->height : up_to->height;
-      if (asked > bundle_.block.entry.height) return proof_error("a height after the block of the state");
+      if (asked > bundle_.block.entry.height)
+        return proof_error("the requested height is after the block of the proven state");
     } else if (const auto* before = std::get_if<AskBefore>(&bundle_.question)) {
       facts_.settled = block_ms >= before->before_ms;
     } else {
       const auto& period = std::get<AskPeriod>(bundle_.question);
-      if (period.from_ms >= period.to_ms) return proof_error("an empty period");
+      if (period.from_ms >= period.to_ms) return proof_error("the period is empty");
       facts_.settled = block_ms >= period.to_ms;
       if (bundle_.leaves.front().seq < first_answer_seq()) facts_.before = bundle_.leaves.front();
     }
@@ -142,8 +144,8 @@ class BundleCheck {
       facts_.answer_first_ms = time_of(facts_.answer.front());
       facts_.answer_last_ms = time_of(facts_.answer.back());
     }
-    return std::to_string(facts_.answer.size()) + " of them answer, decided by the times of " +
-           std::to_string(bundle_.blocks.size()) + " block entries";
+    return fmt::format("{} of them answer, decided by the times of {} block entries", facts_.answer.size(),
+                       bundle_.blocks.size());
   }
 
   [[nodiscard]] std::optional<std::uint64_t> time_of(const HistoryRow& leaf) const {
@@ -163,7 +165,7 @@ class BundleCheck {
 
   Result<std::string> words() {
     if (file_.shows != bundle_.shows() || file_.does_not_show != bundle_.does_not_show()) {
-      return proof_error("the sentences of the bundle do not say what it shows");
+      return proof_error("the bundle's description does not match its contents");
     }
     return bundle_.shows();
   }
@@ -180,9 +182,8 @@ class BundleCheck {
 BundleVerdict verify_bundle(std::string_view text, const crypto::Policy& policy) {
   BundleVerdict verdict;
   auto file = read_bundle(text);
-  if (!verdict.add("form",
-                   file ? Result<std::string>(std::to_string(text.size()) + " bytes, in their one form")
-                        : Result<std::string>(file.error()))) {
+  if (!verdict.add("form", file ? Result<std::string>(fmt::format("{} bytes, in their one form", text.size()))
+                                : Result<std::string>(file.error()))) {
     return verdict;
   }
   verdict.bundle = file->bundle;
@@ -196,9 +197,10 @@ BundleVerdict verify_answer(std::string_view text, const crypto::Policy& policy,
   if (!verdict.good()) return verdict;
   Result<std::string> answered = "as it was asked";
   if (verdict.bundle->subject != subject) {
-    answered = proof_error("it is about " + verdict.bundle->subject + ", asked was " + std::string(subject));
+    answered = proof_error(
+        fmt::format("the bundle is for {}, but {} was requested", verdict.bundle->subject, subject));
   } else if (verdict.bundle->value && verdict.bundle->question != question) {
-    answered = proof_error("it answers another question than the one that was asked");
+    answered = proof_error("the bundle does not match the query");
   }
   if (!verdict.add("question", answered)) verdict.facts.reset();
   return verdict;

@@ -1,6 +1,7 @@
 #include "ledger/proof/chain_file.h"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 
 #include "crypto/encoding.h"
 #include "crypto/note.h"
@@ -36,7 +37,7 @@ Result<std::unique_ptr<ChainFileWriter>> ChainFileWriter::create(const std::stri
                                                                  std::string_view final_note) {
   DiskCalls& disk = system_disk();
   const int opened = disk.open(part_of(path), O_WRONLY | O_CREAT | O_TRUNC);
-  if (opened < 0) return disk_error("cannot create", part_of(path));
+  if (opened < 0) return disk_error("cannot create {}", part_of(path));
   std::unique_ptr<ChainFileWriter> writer(new ChainFileWriter(path, Descriptor(disk, opened)));
   writer->put(crypto::as_bytes(kChainFileHead));
   if (auto done = writer->frame(kGenesisTag, genesis.genesis); !done) return done.error();
@@ -58,7 +59,7 @@ void ChainFileWriter::put(ByteView bytes) {
 
 Result<void> ChainFileWriter::frame(char tag, ByteView content) {
   if (content.empty() || content.size() > kStoredBlockBytesMax) {
-    return error(Code::E_SIZE, "a frame of an exported chain has 1 byte to 4 MiB");
+    return error(Code::E_SIZE, "a frame of an exported chain must be 1 byte to 4 MiB long");
   }
   Bytes head{static_cast<std::uint8_t>(tag)};
   crypto::put_u32be(head, static_cast<std::uint32_t>(content.size()));
@@ -69,7 +70,7 @@ Result<void> ChainFileWriter::frame(char tag, ByteView content) {
 
 Result<void> ChainFileWriter::write_out() {
   if (write_all(system_disk(), file_.number(), buffer_.data(), buffer_.size()) != 0) {
-    return disk_error("cannot write", part_of(path_));
+    return disk_error("cannot write {}", part_of(path_));
   }
   buffer_.clear();
   return {};
@@ -85,21 +86,22 @@ Result<void> ChainFileWriter::finish() {
   crypto::put_bytes(buffer_, ByteView(end));
   if (auto done = write_out(); !done) return done;
   DiskCalls& disk = system_disk();
-  if (disk.fsync(file_.number()) != 0 || file_.close() != 0) return disk_error("cannot sync", part_of(path_));
-  if (disk.rename(part_of(path_), path_) != 0) return disk_error("cannot rename to", path_);
+  if (disk.fsync(file_.number()) != 0 || file_.close() != 0)
+    return disk_error("cannot sync {}", part_of(path_));
+  if (disk.rename(part_of(path_), path_) != 0) return disk_error("cannot rename a file to {}", path_);
   finished_ = true;
   return sync_directory(disk, parent_directory(path_));
 }
 
 Error ChainFileReader::malformed(std::string detail) const {
-  return error(Code::E_FORMAT, path_ + ": " + std::move(detail) + " at byte " + std::to_string(offset_));
+  return error(Code::E_FORMAT, fmt::format("{}: {} at byte {}", path_, std::move(detail), offset_));
 }
 
 Result<Bytes> ChainFileReader::take(std::size_t size) {
   Bytes bytes(size);
   const ssize_t got = pread_all(system_disk(), file_.number(), bytes.data(), size, offset_);
-  if (got < 0) return disk_error("cannot read", path_);
-  if (static_cast<std::size_t>(got) != size) return malformed("the file ends too early: get it again");
+  if (got < 0) return disk_error("cannot read {}", path_);
+  if (static_cast<std::size_t>(got) != size) return malformed("unexpected end of file (obtain a new copy)");
   digest_.update(bytes);
   offset_ += size;
   return bytes;
@@ -112,7 +114,7 @@ Result<ChainFileReader::Frame> ChainFileReader::frame() {
   Frame frame;
   frame.tag = static_cast<char>(in.u8());
   const std::uint32_t size = in.u32be();
-  if (size == 0 || size > kStoredBlockBytesMax) return malformed("a frame of no allowed length");
+  if (size == 0 || size > kStoredBlockBytesMax) return malformed("invalid frame length");
   auto content = take(size);
   if (!content) return content.error();
   frame.content = std::move(*content);
@@ -121,7 +123,7 @@ Result<ChainFileReader::Frame> ChainFileReader::frame() {
 
 Result<std::unique_ptr<ChainFileReader>> ChainFileReader::open(const std::string& path) {
   const int opened = system_disk().open(path, O_RDONLY);
-  if (opened < 0) return error(Code::E_FILE, disk_error("cannot open", path).detail);
+  if (opened < 0) return error(Code::E_FILE, disk_error("cannot open {}", path).detail);
   std::unique_ptr<ChainFileReader> reader(new ChainFileReader(path, Descriptor(system_disk(), opened)));
   if (auto read = reader->read_head(); !read) return read.error();
   return reader;
@@ -133,18 +135,19 @@ Result<void> ChainFileReader::read_head() {
   if (crypto::as_text(*magic) != kChainFileHead) return malformed("not an exported chain");
   auto genesis = frame();
   if (!genesis) return genesis.error();
-  if (genesis->tag != kGenesisTag) return malformed("genesis expected");
+  if (genesis->tag != kGenesisTag) return malformed("expected the genesis");
   genesis_.genesis = std::move(genesis->content);
   for (;;) {
     const crypto::Sha256 before = digest_;
     auto read = frame();
     if (!read) return read.error();
     if (read->tag == kSignatureTag && final_note_.empty()) {
-      if (read->content.size() != PublicKey::kSize + Signature::kSize) return malformed("not a signature");
+      if (read->content.size() != PublicKey::kSize + Signature::kSize)
+        return malformed("malformed signature");
       crypto::Reader in(read->content);
       const auto key = in.fixed<PublicKey>();
       if (!genesis_.signatures.empty() && !(genesis_.signatures.rbegin()->first < key)) {
-        return malformed("signatures are ascending by key");
+        return malformed("signatures are not sorted by key");
       }
       genesis_.signatures[key] = in.fixed<Signature>();
     } else if (read->tag == kFinalTag && final_note_.empty()) {
@@ -160,11 +163,11 @@ Result<void> ChainFileReader::read_head() {
 
 Result<void> ChainFileReader::check_end(const Digest& before, ByteView content) {
   if (content.size() != Digest::kSize || Digest::from(content) != before) {
-    return malformed("the digest is not that of the file");
+    return malformed("the digest does not match the file");
   }
   std::uint8_t more = 0;
   if (pread_all(system_disk(), file_.number(), &more, 1, offset_) != 0)
-    return malformed("bytes after the end");
+    return malformed("unexpected trailing data");
   ended_ = true;
   return {};
 }
@@ -176,7 +179,7 @@ Result<std::optional<Bytes>> ChainFileReader::next() {
   next_.reset();
   if (!read) return read.error();
   if (read->tag == kBlockTag) return std::optional<Bytes>(std::move(read->content));
-  if (read->tag != kEndTag) return malformed("a block or the end expected");
+  if (read->tag != kEndTag) return malformed("expected a block or the end marker");
   if (auto good = check_end(crypto::Sha256(before).finish(), read->content); !good) return good.error();
   return std::optional<Bytes>();
 }

@@ -1,5 +1,7 @@
 #include "ledger/proof/chain_source.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::ledger {
@@ -40,7 +42,7 @@ Result<std::optional<Bytes>> StoredChain::next() {
   if (!*row) return std::optional<Bytes>();
   if ((*row)->key != chain_key(height_ + 1)) {
     return error(Code::E_STORAGE_CORRUPT,
-                 "block " + std::to_string(height_ + 1) + " is missing in chain/, and rows follow it");
+                 fmt::format("block {} is missing from chain/, but later rows exist", height_ + 1));
   }
   ++height_;
   return std::optional(std::move((*row)->value));

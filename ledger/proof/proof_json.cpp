@@ -1,5 +1,7 @@
 #include "ledger/proof/proof_json.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -84,7 +86,7 @@ std::string proof_text(const json::value& value) {
 }
 
 Result<json::value> parse_proof_text(std::string_view text) {
-  if (text.size() > kProofFileBytesMax) return error(Code::E_PROOF, "the file has more than 64 MiB");
+  if (text.size() > kProofFileBytesMax) return error(Code::E_PROOF, "the file exceeds 64 MiB");
   json::parse_options options;
   options.max_depth = kProofJsonDepthMax;
   json::parser parser({}, options);
@@ -92,10 +94,9 @@ Result<json::value> parse_proof_text(std::string_view text) {
   const std::size_t read = parser.write_some(text, failed);
   if (!failed && read < text.size()) failed = json::error::extra_data;
   if (failed == json::error::incomplete)
-    return error(Code::E_PROOF,
-                 "the file is cut off: it ends in the middle, after " + std::to_string(read) + " bytes");
+    return error(Code::E_PROOF, fmt::format("the file is truncated after {} bytes", read));
   if (failed) {
-    return error(Code::E_PROOF, "not JSON at byte " + std::to_string(read) + ": " + failed.message());
+    return error(Code::E_PROOF, fmt::format("invalid JSON at byte {}: {}", read, failed.message()));
   }
   return parser.release();
 }
@@ -115,7 +116,7 @@ Result<void> check_proof_text(std::string_view text, std::string_view rewritten)
   if (text == rewritten) return {};
   const auto [left, right] = std::mismatch(text.begin(), text.end(), rewritten.begin(), rewritten.end());
   return error(Code::E_PROOF,
-               "byte " + std::to_string(left - text.begin()) + " is not as the one form of this file has it");
+               fmt::format("byte {} differs from the file's canonical form", left - text.begin()));
 }
 
 json::string json_base64(crypto::ByteView bytes) { return json::string(crypto::to_base64(bytes)); }
@@ -130,7 +131,7 @@ json::array json_path(std::span<const crypto::Digest> path) {
 
 ProofFields::ProofFields(const json::value& value, std::string place, std::optional<Error>& fault)
     : object_(value.if_object()), place_(std::move(place)), fault_(fault) {
-  if (object_ == nullptr) fail("", "an object expected");
+  if (object_ == nullptr) fail("", "expected an object");
 }
 
 void ProofFields::fail(std::string_view name, const std::string& detail) {
@@ -149,7 +150,7 @@ const json::value& ProofFields::member(std::string_view name) {
   if (object_ == nullptr) return kNothing;
   const json::value* found = object_->if_contains(name);
   if (found == nullptr) {
-    fail(name, "it is missing");
+    fail(name, "the field is missing");
     return kNothing;
   }
   return *found;
@@ -158,7 +159,7 @@ const json::value& ProofFields::member(std::string_view name) {
 std::string ProofFields::text(std::string_view name) {
   const json::string* found = member(name).if_string();
   if (found == nullptr) {
-    fail(name, "a text expected");
+    fail(name, "expected a string");
     return {};
   }
   return std::string(*found);
@@ -166,7 +167,7 @@ std::string ProofFields::text(std::string_view name) {
 
 std::uint64_t ProofFields::number(std::string_view name) {
   const auto number = crypto::u64_from_decimal(text(name));
-  if (!number) fail(name, "a decimal number expected");
+  if (!number) fail(name, "expected a decimal number");
   return number ? *number : 0;
 }
 
@@ -179,7 +180,7 @@ Bytes ProofFields::base64(std::string_view name) {
 Bytes ProofFields::hex_bytes(std::string_view name, std::size_t size) {
   auto bytes = crypto::from_hex(text(name));
   if (bytes && bytes->size() == size) return std::move(*bytes);
-  fail(name, std::to_string(size) + " bytes in lower-case hex expected");
+  fail(name, fmt::format("expected {} bytes in lower-case hex", size));
   return {};
 }
 
@@ -187,7 +188,7 @@ crypto::HashPath ProofFields::path(std::string_view name) {
   crypto::HashPath path;
   const json::array* found = member(name).if_array();
   if (found == nullptr) {
-    fail(name, "a list expected");
+    fail(name, "expected a list");
     return path;
   }
   for (const json::value& element : *found) {
@@ -211,7 +212,7 @@ std::vector<ProofFields> ProofFields::objects(std::string_view name) {
   std::vector<ProofFields> out;
   const json::array* found = member(name).if_array();
   if (found == nullptr) {
-    fail(name, "a list expected");
+    fail(name, "expected a list");
     return out;
   }
   for (const json::value& element : *found) {

@@ -1,5 +1,7 @@
 #include "ledger/proof/receipt.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -12,8 +14,8 @@
 namespace circula::ledger {
 namespace {
 
-std::string counted(std::size_t count, std::string_view what) {
-  return std::to_string(count) + " " + std::string(what) + (count == 1 ? "" : "s");
+std::string effects_text(std::size_t count) {
+  return count == 1 ? "1 effect" : fmt::format("{} effects", count);
 }
 
 // The first line of the checkpoint: the log's origin.
@@ -56,35 +58,38 @@ class ReceiptCheck {
   Result<std::string> record() {
     auto entry = decode_entry(receipt_.entry);
     const auto* found = entry ? std::get_if<RecordEntry>(&*entry) : nullptr;
-    if (found == nullptr) return proof_error("the entry is not a record's entry");
+    if (found == nullptr) return proof_error("the entry is not a record entry");
     // The salt of each effect is a hash of the whole record: both are bounded before any is made.
-    if (receipt_.record.size() > kRecordBytesMax) return proof_error("a record has at most 32 KiB");
+    if (receipt_.record.size() > kRecordBytesMax) return proof_error("the record exceeds 32 KiB");
     constexpr std::size_t kEffectsMax = kSubjectsPerEntryMax + 1;  // and `spent`
     if (found->effects > kEffectsMax) return proof_error("more effects than a record can have");
     // A leader may list the envelope again: then its records are out of time or decided already.
-    if (found->effects == 0) return error(Code::E_STATE, "this entry decided nothing; another one may have");
+    if (found->effects == 0)
+      return error(Code::E_STATE, "this entry did not decide the record's outcome; another entry may have");
     auto record = parse_canonical<proto::Record>(receipt_.record, Code::E_PROOF);
-    if (!record) return proof_error("the record: " + record.error().detail);
+    if (!record) return proof_error(fmt::format("invalid record: {}", record.error().detail));
     const Digest id = crypto::leaf_hash(receipt_.record);
     if (id != found->record_id) {
-      return proof_error("the record's id is " + crypto::to_hex(id.view()) + ", the entry names " +
-                         crypto::to_hex(found->record_id.view()));
+      return proof_error(fmt::format("the record's id is {}, but the entry refers to {}",
+                                     crypto::to_hex(id.view()), crypto::to_hex(found->record_id.view())));
     }
     if (record->type() != found->type || record->version() != found->type_version) {
-      return proof_error("the record has another type than the entry says");
+      return proof_error("the record's type does not match the entry");
     }
     const auto code = code_from_number(found->outcome);
     if (receipt_.outcome == found->outcome && !code)
-      return error(Code::E_VERSION, "outcome " + std::to_string(found->outcome) +
-                                        " is newer than this program: verify the file with a later one");
+      return error(Code::E_VERSION,
+                   fmt::format("outcome {} is unknown to this version; verify the file with a newer release",
+                               found->outcome));
     if (receipt_.outcome != found->outcome || name(*code) != receipt_.outcome_name) {
-      return proof_error("the entry says outcome " + std::to_string(found->outcome) +
-                         (code ? " " + std::string(name(*code)) : "") + ", the receipt says " +
-                         std::to_string(receipt_.outcome) + " " + receipt_.outcome_name);
+      return proof_error(
+          fmt::format("the entry has outcome {}, but the receipt has {} {}",
+                      std::to_string(found->outcome) + (code ? " " + std::string(name(*code)) : ""),
+                      receipt_.outcome, receipt_.outcome_name));
     }
     verdict_.entry = *found;
     verdict_.record = std::move(*record);
-    return crypto::to_hex(id.view()) + ", outcome " + receipt_.outcome_name;
+    return fmt::format("{}, outcome {}", crypto::to_hex(id.view()), receipt_.outcome_name);
   }
 
   // The signatures stand for the envelope; the path shows that the record is part of it.
@@ -92,37 +97,40 @@ class ReceiptCheck {
     const Bytes message =
         envelope_signing_bytes(receipt_.chain_id, receipt_.envelope_records, receipt_.envelope_root);
     if (crypto::sha256(message) != verdict_.entry->envelope_id) {
-      return proof_error("chain, count and root of the envelope do not give the envelope id of the entry");
+      return proof_error(
+          "the envelope's chain, record count and root hash do not match the entry's envelope id");
     }
     if (auto included = crypto::verify_inclusion(verdict_.entry->record_id, verdict_.entry->position,
                                                  receipt_.envelope_records, receipt_.envelope_path,
                                                  receipt_.envelope_root);
         !included) {
-      return proof_error("the record's path in its envelope: " + included.error().detail);
+      return proof_error(fmt::format("the record's path in its envelope: {}", included.error().detail));
     }
     const std::set<std::string> keys = signer_keys(*verdict_.record);
     if (!std::equal(
             keys.begin(), keys.end(), receipt_.signatures.begin(), receipt_.signatures.end(),
             [](const std::string& key, const Receipt::Signed& one) { return key == one.key.text(); })) {
-      return proof_error("not exactly the signatures of the record's author and signers");
+      return proof_error("the signatures do not match the record's author and signers");
     }
     std::vector<crypto::VerifyJob> jobs;
     for (const Receipt::Signed& one : receipt_.signatures) jobs.push_back({one.key, message, one.signature});
     const std::vector<bool> good = crypto::verify_batch(jobs);
     for (std::size_t number = 0; number < jobs.size(); ++number) {
       if (!good[number]) {
-        return proof_error("the signature of " + crypto::to_hex(jobs[number].key.view()) +
-                           " does not verify");
+        return proof_error(
+            fmt::format("the signature of {} does not verify", crypto::to_hex(jobs[number].key.view())));
       }
     }
-    return counted(jobs.size(), "signature") + " by author and signers over the envelope of " +
-           counted(receipt_.envelope_records, "record");
+    return fmt::format(
+        "{} by author and signers over the envelope of {}",
+        jobs.size() == 1 ? "1 signature" : fmt::format("{} signatures", jobs.size()),
+        receipt_.envelope_records == 1 ? "1 record" : fmt::format("{} records", receipt_.envelope_records));
   }
 
   Result<std::string> effects() {
     if (receipt_.effects.size() != verdict_.entry->effects) {
-      return proof_error("the entry has " + counted(verdict_.entry->effects, "effect") + ", the receipt " +
-                         std::to_string(receipt_.effects.size()));
+      return proof_error(fmt::format("the entry has {}, but the receipt has {}",
+                                     effects_text(verdict_.entry->effects), receipt_.effects.size()));
     }
     std::vector<Digest> leaves;
     for (const Receipt::Effect& effect : receipt_.effects) {
@@ -132,9 +140,9 @@ class ReceiptCheck {
                                          effect.subject, effect.effect));
     }
     if (crypto::tree_head(leaves) != verdict_.entry->effects_root) {
-      return proof_error("the effects do not give the effects root of the entry");
+      return proof_error("the effects do not match the entry's effects root");
     }
-    return counted(leaves.size(), "effect") + " as the entry commits";
+    return fmt::format("{} as the entry commits", effects_text(leaves.size()));
   }
 
   Result<std::string> inclusion() {
@@ -145,13 +153,13 @@ class ReceiptCheck {
         !included) {
       return proof_error(included.error().detail);
     }
-    return "entry " + std::to_string(receipt_.proof.index) + " of " + std::to_string(tree->size) + ", " +
-           std::to_string(receipt_.proof.path.size()) + " hashes";
+    return fmt::format("entry {} of {}, {} hashes", receipt_.proof.index, tree->size,
+                       receipt_.proof.path.size());
   }
 
   Result<std::string> words() {
     if (file_.shows != receipt_.shows() || file_.does_not_show != receipt_.does_not_show()) {
-      return proof_error("the sentences of the receipt do not say what it shows");
+      return proof_error("the receipt's description does not match its contents");
     }
     return receipt_.shows();
   }
@@ -170,11 +178,14 @@ std::string Receipt::shows() const {
   if (found == nullptr) return {};
   const auto withheld =
       std::ranges::count_if(effects, [](const Effect& one) { return one.withheld.has_value(); });
-  return "Record " + crypto::to_hex(found->record_id.view()) + " of type " + std::to_string(found->type) +
-         " is entry " + std::to_string(proof.index) + " of the log " + origin_of(proof) +
-         ", signed by the keys in this file, with outcome " + outcome_name + " and exactly these " +
-         counted(effects.size(), "effect") +
-         (withheld == 0 ? "." : ", of which " + std::to_string(withheld) + " are not for its reader.");
+  const std::string listed = withheld == 0 ? effects_text(effects.size())
+                                           : fmt::format("{}, of which {} are not for its reader",
+                                                         effects_text(effects.size()), withheld);
+  return fmt::format(
+      "Record {} of type {} is entry {} of the log {}, signed by the keys in this file, with outcome {} and "
+      "exactly these {}.",
+      crypto::to_hex(found->record_id.view()), found->type, proof.index, origin_of(proof), outcome_name,
+      listed);
 }
 
 std::string Receipt::does_not_show() const {
@@ -187,15 +198,15 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
                                  const crypto::Policy& policy, const MayShowEffect& may_show) {
   auto row = index.entry(log_index);
   if (!row) return row.error();
-  if (!*row) return error(Code::E_NOT_FOUND, "no entry " + std::to_string(log_index));
+  if (!*row) return error(Code::E_NOT_FOUND, fmt::format("entry {} does not exist", log_index));
   const ByteView entry = crypto::as_bytes((*row)->entry());
   auto decoded = decode_entry(entry);
   const auto* found = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
   if (found == nullptr) {
-    return error(Code::E_NOT_FOUND, "entry " + std::to_string(log_index) + " is no record");
+    return error(Code::E_NOT_FOUND, fmt::format("entry {} is not a record", log_index));
   }
   if (found->body_hash != body.body_hash() || found->position >= body.records().size()) {
-    return error(Code::E_NOT_FOUND, "another envelope than that of entry " + std::to_string(log_index));
+    return error(Code::E_NOT_FOUND, fmt::format("the envelope does not match entry {}", log_index));
   }
 
   auto note = strip_note(policy, final_note);
@@ -206,7 +217,7 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
   auto tree = checkpoint_of(receipt.proof);
   if (!tree) return tree.error();
   if (tree->size <= log_index) {
-    return error(Code::E_FINALITY_STALLED, "entry " + std::to_string(log_index) + " is not final yet");
+    return error(Code::E_FINALITY_STALLED, fmt::format("entry {} is not final yet", log_index));
   }
   auto path = crypto::prove_inclusion(*index.log_hashes(), log_index, tree->size);
   if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
@@ -245,7 +256,7 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
 ReceiptVerdict verify_receipt(std::string_view text, const crypto::Policy& policy) {
   ReceiptVerdict verdict;
   auto file = read_receipt(text);
-  if (!verdict.add("form", file ? Result<std::string>(counted(text.size(), "byte") + ", in their one form")
+  if (!verdict.add("form", file ? Result<std::string>(fmt::format("{} bytes, in their one form", text.size()))
                                 : Result<std::string>(file.error()))) {
     return verdict;
   }

@@ -1,5 +1,7 @@
 #include "ledger/proof/receipt_file.h"
 
+#include <fmt/core.h>
+
 #include "ledger/proof/proof_json.h"
 
 namespace circula::ledger {
@@ -52,8 +54,7 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
   std::optional<Error> fault;
   ProofFields fields(*parsed, "", fault);
   if (const std::string format = fields.text("format"); !fault && format != kReceiptFormat) {
-    return error(Code::E_PROOF,
-                 "not a receipt of this version: " + std::string(kReceiptFormat) + " expected");
+    return error(Code::E_PROOF, fmt::format("unsupported receipt format: expected {}", kReceiptFormat));
   }
   ReceiptFile file;
   Receipt& receipt = file.receipt;
@@ -78,14 +79,16 @@ Result<ReceiptFile> read_receipt(std::string_view text) {
   for (ProofFields& one : envelope.objects("signatures")) {
     const auto key = one.hex<PublicKey>("key");
     const Bytes signature = one.base64("signature");
-    if (signature.size() != Signature::kSize) return error(Code::E_PROOF, "a signature has 64 bytes");
+    if (signature.size() != Signature::kSize)
+      return error(Code::E_PROOF, "a signature must be 64 bytes long");
     receipt.signatures.push_back({key, Signature::from(signature)});
   }
   auto proof = crypto::TlogProof::parse(fields.text("tlog_proof"));
   if (fault) return *fault;
   if (!proof) return error(Code::E_PROOF, proof.error().detail);
   receipt.proof = std::move(*proof);
-  if (!receipt.proof.extra.empty()) return error(Code::E_PROOF, "a receipt's proof has no extra data");
+  if (!receipt.proof.extra.empty())
+    return error(Code::E_PROOF, "a receipt's proof must not contain extra data");
   // Numbers that do not fit are cut above; the comparison finds them, and whatever else was not read.
   if (auto same = check_proof_text(text, write(file)); !same) return same.error();
   return file;

@@ -1,5 +1,7 @@
 #include "ledger/proof/recompute.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <limits>
 #include <set>
@@ -58,7 +60,7 @@ Result<void> check_values(const RecordedEvent& event) {
       good &= line.royalty_product().empty() || has_id(line.royalty_product());
   }
   if (good) return {};
-  return differs("event", "an id or a number that no event has");
+  return differs("event", "the event contains an invalid id or number");
 }
 
 // Whether this version shared income at the time. A version that began, or an end that was set, in the same
@@ -102,16 +104,17 @@ class StatedVersions final : public AgreementSource {
     const auto state = gathered.states.find(agreement);
     const auto terms = gathered.versions.find({agreement, node.version()});
     if (state == gathered.states.end() || terms == gathered.versions.end())
-      return error(Code::E_NOT_FOUND, name + " is needed", path);
-    if (state->second.product() != node.product()) return differs(path, name + " is about another product");
+      return error(Code::E_NOT_FOUND, fmt::format("{} is needed", name), path);
+    if (state->second.product() != node.product())
+      return differs(path, fmt::format("{} is for a different product", name));
     // On the exchange the whole cascade was pinned when the contract was signed, off it at most its top.
     const std::int64_t pinned_at_s = event.settled.pinned_at_s();
     const bool pinned = path == "0" && event.settled.pinned_version() != 0;
     if (pinned && node.version() != event.settled.pinned_version())
-      return differs(path, name + " is not the version that the contract pins");
+      return differs(path, fmt::format("{} is not the version that the contract pins", name));
     const std::int64_t decides_s = pinned_at_s != 0 ? pinned_at_s : event.settled.time_s();
     if ((pinned_at_s != 0 || !pinned) && !was_in_force(state->second, node.version(), decides_s))
-      return differs(path, name + " was not in force at the time that decides");
+      return differs(path, fmt::format("{} was not in force at the applicable time", name));
     auto read = read_terms(terms->second);
     if (!read) return differs(path, read.error().detail);
     read->id = agreement_name(agreement);
@@ -120,7 +123,7 @@ class StatedVersions final : public AgreementSource {
     if (auto good = check_terms(*read); !good) return differs(path, good.error().detail);
     const auto [place, fresh] = by_product_.try_emplace(read->product, *read);
     if (!fresh && place->second.version != read->version)
-      return differs(path, "two versions of one agreement in one event");
+      return differs(path, "the event uses two versions of the same agreement");
     return {};
   }
 
@@ -144,13 +147,13 @@ Result<void> compare(const IncomeNode& computed, const proto::EventNodeState& re
   for (int line = 0; line < std::max(expected.lines_size(), recorded.lines_size()); ++line) {
     const std::string place = line_place(computed.path, static_cast<std::size_t>(line));
     if (line >= recorded.lines_size()) return differs(place, "the line is missing");
-    if (line >= expected.lines_size()) return differs(place, "there is no such line");
+    if (line >= expected.lines_size()) return differs(place, "unexpected line");
     if (serialise_canonical(expected.lines(line)) == serialise_canonical(recorded.lines(line))) continue;
-    return differs(place, "recorded " + std::to_string(recorded.lines(line).amount_minor()) + ", computed " +
-                              std::to_string(expected.lines(line).amount_minor()));
+    return differs(place, fmt::format("recorded {}, computed {}", recorded.lines(line).amount_minor(),
+                                      expected.lines(line).amount_minor()));
   }
   if (serialise_canonical(expected) == serialise_canonical(recorded)) return {};
-  return differs(computed.path, "the node's product, agreement or gross differs");
+  return differs(computed.path, "the node's product, agreement or gross amount differs");
 }
 
 // Where all lines of an effect went: on the exchange suspense is as good as an account.
@@ -180,11 +183,11 @@ Result<void> compare(const std::vector<ExpectedLine>& expected, const proto::Inc
     each.line.set_went(place_of(booked));
     const proto::IncomeLine& line = booked.lines(next++);
     if (serialise_canonical(line) != serialise_canonical(each.line))
-      return differs(each.place, "computed " + std::to_string(each.line.amount_minor()) + ", booked " +
-                                     std::to_string(line.amount_minor()));
+      return differs(each.place,
+                     fmt::format("computed {}, booked {}", each.line.amount_minor(), line.amount_minor()));
   }
   if (next == booked.lines_size()) return {};
-  return differs("lines", "more lines are booked than the event gives");
+  return differs("lines", "more lines are booked than the event produces");
 }
 
 }  // namespace
@@ -200,7 +203,7 @@ Result<RecordedEvent> read_event(std::span<const SubjectEffect> effects) {
       auto settled = read_fields<proto::EventSettled>(*effect, each.subject);
       if (!settled) return settled.error();
       const auto id = crypto::fixed_from_hex<ShortId>(std::string_view(each.subject).substr(6));
-      if (!id) return differs(each.subject, "not an event's key");
+      if (!id) return differs(each.subject, "invalid event key");
       event.event = *id;
       event.settled = std::move(*settled);
       found = true;
@@ -212,12 +215,12 @@ Result<RecordedEvent> read_event(std::span<const SubjectEffect> effects) {
       event.carries.insert(event.carries.end(), node->carries().begin(), node->carries().end());
     }
   }
-  if (!found) return differs("event", "the entry settles nothing");
+  if (!found) return differs("event", "the entry contains no settlement");
   for (const auto& [path, node] : event.nodes) {
     const SubjectKey key = event_key(event.event, path);
     const bool listed =
         std::ranges::any_of(effects, [&](const SubjectEffect& each) { return each.subject == key; });
-    if (!listed) return differs(path, "a node of another event");
+    if (!listed) return differs(path, "the node belongs to a different event");
   }
   if (auto good = check_values(event); !good) return good.error();
   return event;
@@ -237,8 +240,8 @@ Result<Distribution> recompute(const RecordedEvent& event, const GatheredAgreeme
                              book_of(event), kRecordDistributionLimits);
   if (!computed) return differs(computed.error().field, computed.error().detail);
   if (computed->nodes.size() != event.nodes.size() || event.settled.nodes() != event.nodes.size())
-    return differs("event", "computed " + std::to_string(computed->nodes.size()) + " nodes, recorded " +
-                                std::to_string(event.nodes.size()));
+    return differs("event",
+                   fmt::format("computed {} nodes, recorded {}", computed->nodes.size(), event.nodes.size()));
   for (const IncomeNode& node : computed->nodes) {
     const auto recorded = event.nodes.find(node.path);
     if (recorded == event.nodes.end()) return differs(node.path, "the node is missing");
@@ -289,21 +292,24 @@ Result<void> check_top_ups(const GatheredAgreements& agreements, std::string_vie
   for (int number = 0; number < booked.lines_size(); ++number) {
     const proto::IncomeLine& line = booked.lines(number);
     const std::string place = "lines[" + std::to_string(number) + "]";
-    if (!has_id(line.agreement())) return differs(place, "not an agreement's id");
+    if (!has_id(line.agreement())) return differs(place, "invalid agreement id");
     const auto terms = agreements.versions.find({id_of(line.agreement()), line.version()});
-    if (terms == agreements.versions.end()) return error(Code::E_NOT_FOUND, "an agreement is needed", place);
+    if (terms == agreements.versions.end())
+      return error(Code::E_NOT_FOUND, "the revenue agreement is missing", place);
     const auto state = agreements.states.find(terms->first.first);
-    if (state == agreements.states.end()) return error(Code::E_NOT_FOUND, "an agreement is needed", place);
+    if (state == agreements.states.end())
+      return error(Code::E_NOT_FOUND, "the revenue agreement is missing", place);
     if (last_version_before(state->second, booked.event_time_s() + 1) != line.version())
-      return differs(place, "closed by another version than the last one");
-    if (!seen.emplace(line.agreement(), line.line()).second) return differs(place, "the line is there twice");
+      return differs(place, "the period was not closed under the latest agreement version");
+    if (!seen.emplace(line.agreement(), line.line()).second) return differs(place, "duplicate line");
     auto rules = read_terms(terms->second);
     if (!rules) return differs(place, rules.error().detail);
-    if (!has_id(state->second.product())) return differs(place, "not a product's id");
+    if (!has_id(state->second.product())) return differs(place, "invalid product id");
     rules->product = product_name(id_of(state->second.product()));
     if (auto good = check_terms(*rules); !good) return differs(place, good.error().detail);
     for (const std::int64_t minor : {line.earned_minor(), line.amount_minor()}) {
-      if (minor > kReached / 2 || minor < -kReached / 2) return differs(place, "a number that no line has");
+      if (minor > kReached / 2 || minor < -kReached / 2)
+        return differs(place, "the line's amount is out of range");
     }
     const bool received = line.amount_minor() > 0;
     const std::string_view party = received ? oid : std::string_view(line.for_party());
@@ -314,7 +320,7 @@ Result<void> check_top_ups(const GatheredAgreements& agreements, std::string_vie
       return top_up.party == party && top_up.guarantor == guarantor &&
              top_up.amount_minor == (received ? line.amount_minor() : -line.amount_minor());
     });
-    if (!good) return differs(place, "no guarantee gives " + std::to_string(line.amount_minor()));
+    if (!good) return differs(place, fmt::format("no guarantee yields the amount {}", line.amount_minor()));
   }
   return {};
 }

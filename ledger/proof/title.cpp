@@ -1,5 +1,7 @@
 #include "ledger/proof/title.h"
 
+#include <fmt/core.h>
+
 #include "ledger/assets/holder_table.h"
 #include "ledger/assets/rights.h"
 #include "ledger/format/canonical.h"
@@ -8,7 +10,7 @@ namespace circula::ledger {
 namespace {
 
 Error contradiction(std::uint64_t seq, const std::string& detail) {
-  return error(Code::E_PROOF, "history row " + std::to_string(seq) + ": " + detail);
+  return error(Code::E_PROOF, fmt::format("history row {}: {}", seq, detail));
 }
 
 HolderShares shares_of(const google::protobuf::RepeatedPtrField<proto::Holder>& holders) {
@@ -34,7 +36,8 @@ Result<void> describe_move(const Effect& effect, TitleStep step, TitleLine& line
   line.from = fields->from();
   line.to = shares_of(fields->to());
   line.ppm = fields->ppm();
-  if (line.to.contains(line.from)) return contradiction(line.seq, line.from + " is giver and receiver");
+  if (line.to.contains(line.from))
+    return contradiction(line.seq, fmt::format("{} is both transferor and transferee", line.from));
   return {};
 }
 
@@ -71,11 +74,11 @@ Result<std::vector<TitleLine>> chain_of_title(std::span<const HistoryRow> rows) 
     if (!effect) return error(Code::E_PROOF, effect.error().detail);
     if (row.seq != chain.size() || effect->seq != row.seq ||
         (!chain.empty() && row.log_index <= chain.back().log_index)) {
-      return contradiction(row.seq, "not the one after the row before it");
+      return contradiction(row.seq, "the row is out of sequence");
     }
     if (auto applied = table.apply(row.effect); !applied)
       return contradiction(row.seq, applied.error().detail);
-    if (table.sum_ppm() != kWholePpm) return contradiction(row.seq, "the table does not sum to 1,000,000");
+    if (table.sum_ppm() != kWholePpm) return contradiction(row.seq, "the shares do not sum to 1,000,000 ppm");
     TitleLine line;
     line.seq = row.seq;
     line.log_index = row.log_index;

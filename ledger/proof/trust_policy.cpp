@@ -1,5 +1,7 @@
 #include "ledger/proof/trust_policy.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -30,16 +32,18 @@ Result<void> check_note_lines(const crypto::Policy& policy, std::string_view sig
   if (!note) return error(Code::E_PROOF, note.error().detail);
   const std::string_view origin = first_line(note->text);
   if (std::ranges::none_of(policy.logs, [&](const auto& log) { return log.key.name == origin; })) {
-    return error(Code::E_TRUST, "it is of the log " + std::string(origin) + ", the policy of " +
-                                    (policy.logs.empty() ? "none" : policy.logs.front().key.name) +
-                                    ": another chain");
+    return error(
+        Code::E_TRUST,
+        fmt::format("the checkpoint is from another chain: its log is {}, but the trust policy is for {}",
+                    origin, (policy.logs.empty() ? "none" : policy.logs.front().key.name)));
   }
   const std::set<LineKey> known = known_keys(policy, origin);
   std::set<LineKey> seen;
   for (const crypto::NoteSignature& line : note->signatures) {
     const LineKey key{line.name, line.key_id};
     if (!known.contains(key)) continue;
-    if (!seen.insert(key).second) return error(Code::E_PROOF, "two signature lines of " + line.name);
+    if (!seen.insert(key).second)
+      return error(Code::E_PROOF, fmt::format("duplicate signature line for {}", line.name));
   }
   return {};
 }
@@ -130,16 +134,18 @@ std::optional<crypto::AcceptedCheckpoint> verify_final_note(const crypto::Policy
     return std::nullopt;
   }
   const std::size_t ignored = unlisted_signatures(policy, signed_note);
-  verdict.add("checkpoint",
-              "signed by a log key of " + std::string(first_line(signed_note)) +
-                  (ignored == 0 ? "" : "; signatures of unlisted keys ignored: " + std::to_string(ignored)));
+  verdict.add(
+      "checkpoint",
+      fmt::format("signed by a log key of {}", first_line(signed_note)) +
+          (ignored == 0 ? "" : "; " + fmt::format("signatures of unlisted keys ignored: {}", ignored)));
   if (!accepted) {
     verdict.add("quorum", error(Code::E_TRUST, accepted.error().detail));
     return std::nullopt;
   }
   std::string names;
   for (const auto& cosigner : accepted->cosigners) names += (names.empty() ? "" : ", ") + cosigner.name;
-  verdict.add("quorum", "cosigned by " + (names.empty() ? "nobody, as the policy allows" : names));
+  verdict.add("quorum", names.empty() ? "cosigned by nobody, as the policy allows"
+                                      : fmt::format("cosigned by {}", names));
   return std::move(*accepted);
 }
 

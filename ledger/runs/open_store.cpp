@@ -1,5 +1,7 @@
 #include "ledger/runs/open_store.h"
 
+#include <fmt/core.h>
+
 #include <cerrno>
 #include <utility>
 
@@ -23,7 +25,7 @@ struct Files {
 Result<Files> files_of(const StoreOptions& options) {
   std::vector<std::string> names;
   if (options.disk->list(options.directory, names) != 0 && errno != ENOENT)
-    return disk_error("list", options.directory);
+    return disk_error("cannot list directory {}", options.directory);
   Files files;
   for (const std::string& name : names) {
     if (runs::writes_of(name)) files.has_runs = true;
@@ -41,7 +43,7 @@ Result<bool> is_to_be_moved(const StoreOptions& options) {
   if (!bytes) return bytes.error();
   std::uint64_t free = 0;
   if (options.disk->free_space(options.directory, free) != 0)
-    return disk_error("ask for the free space of", options.directory);
+    return disk_error("cannot determine the free space of {}", options.directory);
   return free >= 2 * *bytes;
 }
 
@@ -79,7 +81,8 @@ Result<bool> move_to_a_run(const Reader& rows, const StoreOptions& options, cons
     if (!outcome || !progress || written == told) return outcome.has_value();
     told = written;
     if (!progress(told))
-      outcome = error(Code::E_UNAVAILABLE, "told to stop while it moved the rows of " + options.directory);
+      outcome = error(Code::E_UNAVAILABLE,
+                      fmt::format("interrupted while migrating the rows of {}", options.directory));
     return outcome.has_value();
   });
   if (!scanned) return scanned.error();

@@ -1,6 +1,7 @@
 #include "ledger/runs/run.h"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 #include <leveldb/cache.h>
 
 namespace circula::ledger::runs {
@@ -29,19 +30,19 @@ Result<RunPtr> Run::open(DiskCalls& disk, const std::string& directory, Writes w
                          leveldb::Cache& cache) {
   std::string path = directory + "/" + file_name(writes);
   Descriptor file(disk, disk.open(path, O_RDONLY));
-  if (!file.is_open()) return disk_error("open", path);
+  if (!file.is_open()) return disk_error("cannot open {}", path);
   const std::shared_ptr<Run> run(new Run(disk, std::move(path), writes, std::move(file), cache));
   if (auto read = run->read_top(); !read) return read.error();
   return RunPtr(run);
 }
 
 Result<void> Run::read_top() {
-  if (disk_.file_size(path_, bytes_) != 0) return disk_error("ask for the size of", path_);
-  if (bytes_ < kFooterBytes) return corrupt("is too short");
+  if (disk_.file_size(path_, bytes_) != 0) return disk_error("cannot determine the size of {}", path_);
+  if (bytes_ < kFooterBytes) return corrupt("the sorted run is too short");
   const auto footer = read_bytes(bytes_ - kFooterBytes, kFooterBytes);
   if (!footer) return footer.error();
   crypto::Reader in(*footer);
-  if (Writes{in.u64be(), in.u64be()} != writes_) return corrupt("does not end as a run of this name does");
+  if (Writes{in.u64be(), in.u64be()} != writes_) return corrupt("the footer does not match the file name");
   auto top = read(Place::read(in));
   if (!top) return top.error();
   top_ = std::move(*top);
@@ -49,11 +50,11 @@ Result<void> Run::read_top() {
 }
 
 Result<Bytes> Run::read_bytes(std::uint64_t offset, std::size_t count) const {
-  if (offset > bytes_ || count > bytes_ - offset) return corrupt("names a page behind its end");
+  if (offset > bytes_ || count > bytes_ - offset) return corrupt("a page lies beyond the end of the file");
   Bytes bytes(count);
   const ssize_t got = pread_all(disk_, file_.number(), bytes.data(), count, offset);
-  if (got < 0) return disk_error("read", path_);
-  if (static_cast<std::size_t>(got) != count) return corrupt("has been cut");
+  if (got < 0) return disk_error("cannot read {}", path_);
+  if (static_cast<std::size_t>(got) != count) return corrupt("the file is truncated");
   return bytes;
 }
 
@@ -61,7 +62,7 @@ Result<Run::PagePtr> Run::read(const Place& place) const {
   auto bytes = read_bytes(place.offset, place.bytes);
   if (!bytes) return bytes.error();
   auto page = checksum_of(*bytes) == place.checksum ? Page::parse(std::move(*bytes)) : std::nullopt;
-  if (!page) return corrupt("has a damaged page at byte " + std::to_string(place.offset));
+  if (!page) return corrupt(fmt::format("damaged page at byte {}", place.offset));
   return std::make_shared<const Page>(std::move(*page));
 }
 
@@ -81,7 +82,7 @@ Result<Run::PagePtr> Run::cached(const Place& place) const {
 }
 
 Error Run::corrupt(const std::string& what) const {
-  return error(Code::E_STORAGE_CORRUPT, path_ + " " + what);
+  return error(Code::E_STORAGE_CORRUPT, path_ + ": " + what);
 }
 
 Result<bool> Run::find(ByteView key, std::optional<Bytes>& value) const {
@@ -89,7 +90,7 @@ Result<bool> Run::find(ByteView key, std::optional<Bytes>& value) const {
   if (section == top_->size()) return false;
   const auto filter = cached(place_in((*top_)[section], 1));
   if (!filter) return filter.error();
-  if ((*filter)->size() != 1) return corrupt("has a section without a filter");
+  if ((*filter)->size() != 1) return corrupt("a section has no filter");
   if (!may_hold((**filter)[0].value.value_or(ByteView()), key)) return false;
   Cursor cursor(*this, Direction::kForward);
   if (auto found = cursor.start({Bytes(key.begin(), key.end()), {}}); !found) return found.error();
@@ -135,7 +136,7 @@ Result<void> Run::Cursor::descend(std::size_t from, std::optional<ByteView> key)
     if (!page) return page.error();
     const std::size_t size = (*page)->size();
     const std::size_t at = key ? (*page)->lower_bound(*key) : is_forward_ ? 0 : size - 1;
-    if (at >= size) return run_->corrupt("lacks rows at byte " + std::to_string(place.offset));
+    if (at >= size) return run_->corrupt(fmt::format("missing rows at byte {}", place.offset));
     levels_[level] = {std::move(*page), at};
   }
   row_ = (*levels_.back().page)[levels_.back().at];

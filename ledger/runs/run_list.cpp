@@ -3,6 +3,8 @@
 #include <fcntl.h>
 #include <leveldb/cache.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -19,7 +21,7 @@ Result<void> RunList::load() {
   // A process that was killed may have left a name that is not durable yet.
   if (auto synced = sync_directory(disk_, directory_); !synced) return synced;
   std::vector<std::string> names, leftovers;
-  if (disk_.list(directory_, names) != 0) return disk_error("list", directory_);
+  if (disk_.list(directory_, names) != 0) return disk_error("cannot list directory {}", directory_);
   std::vector<Writes> found;
   for (const std::string& name : names) {
     if (const auto writes = writes_of(name)) found.push_back(*writes);
@@ -37,7 +39,7 @@ Result<void> RunList::load() {
     }
     if (writes.first != last + 1)
       return error(Code::E_STORAGE_CORRUPT,
-                   directory_ + " has no run that begins with write " + std::to_string(last + 1));
+                   fmt::format("{} has no sorted run that begins with write {}", directory_, last + 1));
     auto run = Run::open(disk_, directory_, writes, *cache_);
     if (!run) return run.error();
     runs.push_back(std::move(*run));
@@ -108,7 +110,8 @@ void RunList::close_replaced() {
 
 Result<std::uint64_t> RunList::free_bytes() const {
   std::uint64_t free = 0;
-  if (disk_.free_space(directory_, free) != 0) return disk_error("ask for the free space of", directory_);
+  if (disk_.free_space(directory_, free) != 0)
+    return disk_error("cannot determine the free space of {}", directory_);
   return free;
 }
 

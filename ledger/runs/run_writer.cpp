@@ -19,7 +19,7 @@ Result<std::unique_ptr<RunWriter>> RunWriter::create(DiskCalls& disk, const std:
   std::string path = directory + "/" + file_name(writes);
   const std::string unfinished = path + std::string(kUnfinished);
   Descriptor file(disk, disk.open(unfinished, O_WRONLY | O_CREAT | O_TRUNC));
-  if (!file.is_open()) return disk_error("create", unfinished);
+  if (!file.is_open()) return disk_error("cannot create {}", unfinished);
   return std::unique_ptr<RunWriter>(new RunWriter(disk, std::move(path), writes, std::move(file), written));
 }
 
@@ -47,8 +47,8 @@ Result<void> RunWriter::finish() {
   close_page(top_, footer);
   crypto::put_bytes(pages_, footer);
   if (auto written = write_out(true); !written) return written;
-  if (file_.close() != 0) return disk_error("close", unfinished_path());
-  if (disk_.rename(unfinished_path(), path_) != 0) return disk_error("rename", unfinished_path());
+  if (file_.close() != 0) return disk_error("cannot close {}", unfinished_path());
+  if (disk_.rename(unfinished_path(), path_) != 0) return disk_error("cannot rename {}", unfinished_path());
   has_name_ = true;
   return sync_directory(disk_, parent_directory(path_));
 }
@@ -78,12 +78,12 @@ void RunWriter::close_section() {
 
 Result<void> RunWriter::write_out(bool syncs) {
   if (write_all(disk_, file_.number(), pages_.data(), pages_.size()) != 0)
-    return disk_error("write", unfinished_path());
+    return disk_error("cannot write {}", unfinished_path());
   written_ += pages_.size();
   offset_ += pages_.size();
   pages_.clear();
   if (!syncs) return {};
-  if (disk_.fdatasync(file_.number()) != 0) return disk_error("sync", unfinished_path());
+  if (disk_.fdatasync(file_.number()) != 0) return disk_error("cannot sync {}", unfinished_path());
   synced_ = offset_;
   return {};
 }

@@ -2,6 +2,8 @@
 
 #include <fcntl.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cerrno>
 #include <charconv>
@@ -48,7 +50,8 @@ Result<Versions> read_version(DiskCalls& disk, const std::string& directory) {
   const auto content = read_file(disk, version_path(directory), kVersionFileBytesMax);
   if (!content) return content.error();
   const auto found = parse(crypto::as_text(*content));
-  if (!found) return error(Code::E_STORAGE_CORRUPT, version_path(directory) + " is not a version file");
+  if (!found)
+    return error(Code::E_STORAGE_CORRUPT, fmt::format("{} is not a version file", version_path(directory)));
   return *found;
 }
 
@@ -57,14 +60,15 @@ Result<void> write_version(DiskCalls& disk, const std::string& directory, Versio
 }
 
 std::string in_words(Versions versions) {
-  return "format " + std::to_string(versions.format) + ", rules " + std::to_string(versions.rules);
+  return fmt::format("format {}, rules {}", versions.format, versions.rules);
 }
 
 Error other_version(const std::string& directory, const std::string& found, Versions ours) {
-  return error(Code::E_FORMAT_VERSION,
-               directory + " was written with " + found + "; this program reads " + in_words(ours) +
-                   " and older rules. Start the version of the program that wrote it, and move nothing away: "
-                   "docs/operations/monitoring.md, \"Disk space\"");
+  return error(
+      Code::E_FORMAT_VERSION,
+      fmt::format("{} has {}; this version reads {} and older rules. Run the version that wrote the "
+                  "directory, and do not move any files: see docs/operations/monitoring.md, \"Disk space\"",
+                  directory, found, in_words(ours)));
 }
 
 }  // namespace
@@ -73,13 +77,13 @@ Result<DirectoryLock> DirectoryLock::take(DiskCalls& disk, const std::string& di
   if (auto created = create_directory(disk, directory); !created) return created.error();
   const std::string path = directory + "/LOCK";
   Descriptor file(disk, disk.open(path, O_RDWR | O_CREAT));
-  if (!file.is_open()) return disk_error("open", path);
+  if (!file.is_open()) return disk_error("cannot open {}", path);
   if (disk.lock(file.number()) != 0) {
     if (errno == EAGAIN || errno == EACCES) {
       return error(Code::E_STORAGE_LOCKED,
-                   directory + " is in use by another program, such as the running node");
+                   fmt::format("{} is in use by another process, such as the running node", directory));
     }
-    return disk_error("lock", path);
+    return disk_error("cannot lock {}", path);
   }
   return DirectoryLock(std::move(file));
 }
@@ -89,9 +93,10 @@ Result<void> claim_directory(DiskCalls& disk, const std::string& directory, Vers
   const std::string path = version_path(directory);
   if (!file_exists(disk, path)) {
     std::vector<std::string> names;
-    if (disk.list(directory, names) != 0) return disk_error("list", directory);
+    if (disk.list(directory, names) != 0) return disk_error("cannot list directory {}", directory);
     std::erase_if(names, [](const std::string& name) { return name == "LOCK" || name == "VERSION.new"; });
-    if (!names.empty()) return other_version(directory, "no VERSION file but " + names.front(), ours);
+    if (!names.empty())
+      return other_version(directory, fmt::format("{} but no VERSION file", names.front()), ours);
     return write_version(disk, directory, {ours.format, kFirstRules});
   }
   const auto found = read_version(disk, directory);

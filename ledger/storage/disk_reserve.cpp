@@ -1,5 +1,7 @@
 #include "ledger/storage/disk_reserve.h"
 
+#include <fmt/core.h>
+
 #include <utility>
 
 #include "ledger/storage/durable_file.h"
@@ -15,7 +17,8 @@ DiskReserve::DiskReserve(DiskCalls& disk, std::string path, std::uint64_t read_o
 
 Result<bool> DiskReserve::look() {
   std::uint64_t free_now = 0;
-  if (disk_.free_space(path_, free_now) != 0) return disk_error("ask for the free space of", path_);
+  if (disk_.free_space(path_, free_now) != 0)
+    return disk_error("cannot determine the free space of {}", path_);
   free_bytes_.store(free_now, std::memory_order_relaxed);
   // The first look has no state to keep: it is writable above the lower bound, as before the restart.
   const std::uint64_t needed = writable() || !looked_ ? read_only_below_bytes_ : writable_from_bytes_;
@@ -26,10 +29,10 @@ Result<bool> DiskReserve::look() {
 
 Error DiskReserve::refusal() const {
   constexpr std::uint64_t kMiB = std::uint64_t{1} << 20;
-  return error(Code::E_DISK_FULL,
-               path_ + " has " + std::to_string(free_bytes() / kMiB) + " MiB free; writing stops below " +
-                   std::to_string(read_only_below_bytes_ / kMiB) + " MiB and resumes by itself at " +
-                   std::to_string(writable_from_bytes_ / kMiB) + " MiB");
+  return error(
+      Code::E_DISK_FULL,
+      fmt::format("{} has {} MiB free; writing stops below {} MiB and resumes automatically at {} MiB", path_,
+                  free_bytes() / kMiB, read_only_below_bytes_ / kMiB, writable_from_bytes_ / kMiB));
 }
 
 }  // namespace circula::ledger

@@ -1,5 +1,7 @@
 #include "ledger/storage/disk_storage.h"
 
+#include <fmt/core.h>
+
 #include <cerrno>
 
 #include "crypto/encoding.h"
@@ -13,7 +15,8 @@ constexpr const char* kCorruptFile = "/CORRUPT";
 
 Result<std::uint64_t> directory_bytes(DiskCalls& disk, const std::string& directory) {
   std::vector<std::string> names;
-  if (disk.list(directory, names) != 0 && errno != ENOENT) return disk_error("list", directory);
+  if (disk.list(directory, names) != 0 && errno != ENOENT)
+    return disk_error("cannot list directory {}", directory);
   std::uint64_t bytes = 0;
   for (const std::string& name : names) {
     std::uint64_t size = 0;
@@ -29,12 +32,14 @@ Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
   if (auto claimed = claim_directory(disk, options.directory, options.versions); !claimed) {
     const bool can_be_rebuilt = options.notes_corruption && claimed.error().code == Code::E_FORMAT_VERSION &&
                                 !file_exists(disk, options.directory + "/VERSION");
-    return can_be_rebuilt ? error(Code::E_STORAGE_CORRUPT, options.directory + " has no VERSION file")
-                          : claimed.error();
+    return can_be_rebuilt
+               ? error(Code::E_STORAGE_CORRUPT, fmt::format("{} has no VERSION file", options.directory))
+               : claimed.error();
   }
   if (file_exists(disk, options.directory + kCorruptFile)) {
     return error(Code::E_STORAGE_CORRUPT,
-                 options.directory + " was found corrupt while it was open; see the file CORRUPT in it");
+                 fmt::format("corruption was detected in {}; see the file CORRUPT in that directory",
+                             options.directory));
   }
   return lock;
 }

@@ -2,6 +2,8 @@
 
 #include <fcntl.h>
 
+#include <fmt/core.h>
+
 #include <cerrno>
 #include <system_error>
 
@@ -9,13 +11,14 @@ namespace circula::ledger {
 
 Error disk_error(const std::string& action, const std::string& path) {
   const int number = errno;
-  if (number == EMFILE || number == ENFILE)
-    return error(Code::E_UNAVAILABLE, action + " " + path + ": " + std::generic_category().message(number) +
-                                          "; raise " +
-                                          (number == EMFILE ? "`ulimit -n` or LimitNOFILE" : "fs.file-max"));
+  const std::string detail =
+      fmt::format(fmt::runtime(action), path) + ": " + std::generic_category().message(number);
+  if (number == EMFILE || number == ENFILE) {
+    const char* remedy = number == EMFILE ? "raise `ulimit -n` or LimitNOFILE" : "raise fs.file-max";
+    return error(Code::E_UNAVAILABLE, detail + "; " + remedy);
+  }
   const bool full = number == ENOSPC || number == EDQUOT;
-  return error(full ? Code::E_DISK_FULL : Code::E_STORAGE_FAILED,
-               action + " " + path + ": " + std::generic_category().message(number));
+  return error(full ? Code::E_DISK_FULL : Code::E_STORAGE_FAILED, detail);
 }
 
 std::string parent_directory(const std::string& path) {
@@ -26,17 +29,18 @@ std::string parent_directory(const std::string& path) {
 
 Result<void> sync_directory(DiskCalls& disk, const std::string& directory) {
   Descriptor opened(disk, disk.open(directory, O_RDONLY | O_DIRECTORY));
-  if (!opened.is_open()) return disk_error("open", directory);
-  if (disk.fsync(opened.number()) != 0) return disk_error("sync directory", directory);
+  if (!opened.is_open()) return disk_error("cannot open {}", directory);
+  if (disk.fsync(opened.number()) != 0) return disk_error("cannot sync directory {}", directory);
   return {};
 }
 
 Result<void> create_directory(DiskCalls& disk, const std::string& directory) {
   if (file_exists(disk, directory)) return {};
   const std::string parent = parent_directory(directory);
-  if (parent == directory) return disk_error("look at", directory);  // a disk that answers nothing
+  if (parent == directory) return disk_error("cannot access {}", directory);  // a disk that answers nothing
   if (auto created = create_directory(disk, parent); !created) return created;
-  if (disk.mkdir(directory) != 0 && errno != EEXIST) return disk_error("create directory", directory);
+  if (disk.mkdir(directory) != 0 && errno != EEXIST)
+    return disk_error("cannot create directory {}", directory);
   return sync_directory(disk, parent);
 }
 
@@ -47,15 +51,15 @@ bool file_exists(DiskCalls& disk, const std::string& path) {
 
 Result<crypto::Bytes> read_file(DiskCalls& disk, const std::string& path, std::size_t bytes_max) {
   const Descriptor file(disk, disk.open(path, O_RDONLY));
-  if (!file.is_open()) return disk_error("open", path);
+  if (!file.is_open()) return disk_error("cannot open {}", path);
   std::uint64_t size_bytes = 0;
-  if (disk.file_size(path, size_bytes) != 0) return disk_error("look at", path);
+  if (disk.file_size(path, size_bytes) != 0) return disk_error("cannot access {}", path);
   if (size_bytes > bytes_max) {
-    return error(Code::E_STORAGE_CORRUPT, path + ": more than " + std::to_string(bytes_max) + " bytes");
+    return error(Code::E_STORAGE_CORRUPT, fmt::format("{}: more than {} bytes", path, bytes_max));
   }
   crypto::Bytes content(size_bytes);
   const ssize_t got = pread_all(disk, file.number(), content.data(), content.size(), 0);
-  if (got < 0) return disk_error("read", path);
+  if (got < 0) return disk_error("cannot read {}", path);
   content.resize(static_cast<std::size_t>(got));
   return content;
 }
@@ -63,11 +67,12 @@ Result<crypto::Bytes> read_file(DiskCalls& disk, const std::string& path, std::s
 Result<void> write_file_durably(DiskCalls& disk, const std::string& path, crypto::ByteView content) {
   const std::string fresh = path + ".new";
   Descriptor file(disk, disk.open(fresh, O_WRONLY | O_CREAT | O_TRUNC));
-  if (!file.is_open()) return disk_error("create", fresh);
-  if (write_all(disk, file.number(), content.data(), content.size()) != 0) return disk_error("write", fresh);
-  if (disk.fsync(file.number()) != 0) return disk_error("sync", fresh);
-  if (file.close() != 0) return disk_error("close", fresh);
-  if (disk.rename(fresh, path) != 0) return disk_error("rename", fresh);
+  if (!file.is_open()) return disk_error("cannot create {}", fresh);
+  if (write_all(disk, file.number(), content.data(), content.size()) != 0)
+    return disk_error("cannot write {}", fresh);
+  if (disk.fsync(file.number()) != 0) return disk_error("cannot sync {}", fresh);
+  if (file.close() != 0) return disk_error("cannot close {}", fresh);
+  if (disk.rename(fresh, path) != 0) return disk_error("cannot rename {}", fresh);
   return sync_directory(disk, parent_directory(path));
 }
 

@@ -143,7 +143,7 @@ class WritableFile final : public leveldb::WritableFile {
   Status Close() override {
     Status status = Flush();
     if (status.ok() && room_end_ > bytes_) status = drop_room();
-    if (file_.file_.close() != 0 && status.ok()) status = failed(latch_, "close", file_.path_);
+    if (file_.file_.close() != 0 && status.ok()) status = failed(latch_, "cannot close {}", file_.path_);
     return status;
   }
 
@@ -152,7 +152,7 @@ class WritableFile final : public leveldb::WritableFile {
   Status write(const char* data, std::size_t size) {
     if (latch_.tripped()) return refused(latch_);
     if (write_all(file_.disk_, file_.file_.number(), data, size) != 0) {
-      return failed(latch_, "write", file_.path_);
+      return failed(latch_, "cannot write {}", file_.path_);
     }
     written_ += size;
     bytes_ += size;
@@ -162,7 +162,8 @@ class WritableFile final : public leveldb::WritableFile {
 
   Status sync() {
     if (latch_.tripped()) return refused(latch_);
-    if (file_.disk_.fdatasync(file_.file_.number()) != 0) return failed(latch_, "sync", file_.path_);
+    if (file_.disk_.fdatasync(file_.file_.number()) != 0)
+      return failed(latch_, "cannot sync {}", file_.path_);
     unsynced_bytes_ = 0;
     return Status::OK();
   }
@@ -172,7 +173,7 @@ class WritableFile final : public leveldb::WritableFile {
     if (latch_.tripped()) return refused(latch_);
     const crypto::Bytes room(kLogRoomBytes, kLogRoomByte);
     const ssize_t made = file_.disk_.pwrite(file_.file_.number(), room.data(), room.size(), bytes_);
-    if (made < 0) return failed(latch_, "write", file_.path_);
+    if (made < 0) return failed(latch_, "cannot write {}", file_.path_);
     written_ += static_cast<std::uint64_t>(made);
     room_end_ = bytes_ + static_cast<std::uint64_t>(made);
     return Status::OK();
@@ -181,7 +182,8 @@ class WritableFile final : public leveldb::WritableFile {
   // Synced before the next log has a byte: version 0.1.0 would take room in an older log for corruption.
   Status drop_room() {
     if (latch_.tripped()) return refused(latch_);
-    if (file_.disk_.ftruncate(file_.file_.number(), bytes_) != 0) return failed(latch_, "cut", file_.path_);
+    if (file_.disk_.ftruncate(file_.file_.number(), bytes_) != 0)
+      return failed(latch_, "cannot truncate {}", file_.path_);
     return sync();
   }
 
@@ -228,7 +230,7 @@ Status LevelDbEnv::NewWritableFile(const std::string& path, leveldb::WritableFil
   *file = nullptr;
   if (latch_.tripped()) return refused(latch_);
   const int descriptor = disk_.open(path, O_WRONLY | O_CREAT | O_TRUNC);
-  if (descriptor < 0) return failed(latch_, "create", path);
+  if (descriptor < 0) return failed(latch_, "cannot create {}", path);
   auto opened = std::make_unique<WritableFile>(disk_, written_, latch_, path, descriptor);
   if (Status status = sync_names(disk_, latch_, parent_directory(path)); !status.ok()) return status;
   *file = opened.release();
@@ -272,7 +274,7 @@ Status LevelDbEnv::GetFileSize(const std::string& path, std::uint64_t* size) {
 
 Status LevelDbEnv::RenameFile(const std::string& from, const std::string& to) {
   if (latch_.tripped()) return refused(latch_);
-  if (disk_.rename(from, to) != 0) return failed(latch_, "rename", from);
+  if (disk_.rename(from, to) != 0) return failed(latch_, "cannot rename {}", from);
   return sync_names(disk_, latch_, parent_directory(to));
 }
 

@@ -7,6 +7,8 @@
 #include <leveldb/options.h>
 #include <leveldb/write_batch.h>
 
+#include <fmt/core.h>
+
 #include <cerrno>
 #include <system_error>
 #include <utility>
@@ -73,7 +75,7 @@ struct LevelDbStorage::Core {
     for (const int number : {EMFILE, ENFILE}) {
       if (!detail.ends_with(std::generic_category().message(number))) continue;
       errno = number;
-      return disk_error("open a file in", options.directory);
+      return disk_error("cannot open a file in {}", options.directory);
     }
     return error(status.IsCorruption() ? Code::E_STORAGE_CORRUPT : Code::E_STORAGE_FAILED, detail);
   }
@@ -88,8 +90,8 @@ struct LevelDbStorage::Core {
   [[nodiscard]] Result<Bytes> unsealed(ByteView key, ByteView stored) const {
     auto value = open_value(key, stored);
     if (value) return std::move(*value);
-    return error(Code::E_STORAGE_CORRUPT,
-                 options.directory + ": the value of key " + crypto::to_hex(key) + " does not have its hash");
+    return error(Code::E_STORAGE_CORRUPT, fmt::format("{}: the value of key {} does not match its hash",
+                                                      options.directory, crypto::to_hex(key)));
   }
 
   [[nodiscard]] leveldb::Status open_database();

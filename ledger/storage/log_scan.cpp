@@ -1,5 +1,7 @@
 #include "ledger/storage/log_scan.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <optional>
 
@@ -39,12 +41,12 @@ bool is_room(ByteView bytes) {
 }
 
 std::string describe_bad(ByteView rest) {
-  if (rest.size() < kLogHeaderBytes) return "the file ends within a fragment's header";
+  if (rest.size() < kLogHeaderBytes) return "truncated fragment header";
   const auto is_zero = [](std::uint8_t byte) { return byte == 0; };
-  if (std::ranges::all_of(rest.first(kLogHeaderBytes), is_zero)) return "zeros where a fragment should be";
+  if (std::ranges::all_of(rest.first(kLogHeaderBytes), is_zero)) return "zeros instead of a fragment";
   const std::size_t length = rest[4] | static_cast<std::size_t>(rest[5]) << 8;
-  if (length > rest.size() - kLogHeaderBytes) return "a fragment longer than what is there";
-  return "a fragment with a wrong checksum";
+  if (length > rest.size() - kLogHeaderBytes) return "truncated fragment";
+  return "wrong fragment checksum";
 }
 
 class LogScan {
@@ -101,13 +103,13 @@ class LogScan {
     }
     if (fragment.begins_record()) {
       if (record_begin_) {
-        mark_bad(offset, "a record without its end");
+        mark_bad(offset, "unterminated record");
         return found_beginning_behind(offset);
       }
       record_.clear();
       record_begin_ = offset;
     } else if (!record_begin_) {
-      return mark_bad(offset, "the rest of a record without its beginning");
+      return mark_bad(offset, "record without a first fragment");
     }
     if (visit_) record_.insert(record_.end(), fragment.payload.begin(), fragment.payload.end());
     if (fragment.type == kFull || fragment.type == kLast) {
@@ -120,12 +122,12 @@ class LogScan {
     if (verdict_.state != LogState::kWhole) return;
     verdict_.state = LogState::kTornTail;
     verdict_.intact_bytes = record_begin_.value_or(offset);
-    verdict_.reason = std::string(what) + " at byte " + std::to_string(offset);
+    verdict_.reason = fmt::format("{} at byte {}", what, offset);
   }
 
   void found_beginning_behind(std::uint64_t offset) {
     verdict_.state = LogState::kCorrupt;
-    verdict_.reason += ", and a later record begins at byte " + std::to_string(offset);
+    verdict_.reason = fmt::format("{}, and a later record begins at byte {}", verdict_.reason, offset);
   }
 
   const ByteView file_;

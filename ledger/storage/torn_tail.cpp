@@ -2,6 +2,8 @@
 
 #include <fcntl.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -62,7 +64,7 @@ struct Listing {
 
 Result<Listing> list_database(DiskCalls& disk, const std::string& directory) {
   std::vector<std::string> names;
-  if (disk.list(directory, names) != 0) return disk_error("list", directory);
+  if (disk.list(directory, names) != 0) return disk_error("cannot list directory {}", directory);
   Listing found;
   for (const std::string& name : names) {
     if (name == "CURRENT") found.has_current = true;
@@ -107,7 +109,7 @@ class Inspection {
     const bool other_manifest = std::ranges::any_of(
         listed.manifests, [](const NumberedFile& file) { return file.number != kFirstManifest; });
     if (listed.has_tables || !listed.logs.empty() || other_manifest) {
-      return corrupt("CURRENT is missing beside files of a database");
+      return corrupt("database files exist, but CURRENT is missing");
     }
     return Cuts{};
   }
@@ -121,16 +123,17 @@ class Inspection {
     if (!numbered(name, kManifestPrefix, "")) return corrupt("CURRENT does not name a MANIFEST");
     const std::string manifest(name);
     if (!file_exists(disk_, directory_ + "/" + manifest)) {
-      return corrupt("CURRENT names " + manifest + ", which is missing");
+      return corrupt(fmt::format("CURRENT names {}, which is missing", manifest));
     }
     bool edits_good = true;
     auto scanned = scan_file(manifest, true, [&](crypto::ByteView edit) {
       edits_good = edits_good && apply_version_edit(edit, numbers_);
     });
     if (!scanned) return scanned.error();
-    if (!edits_good) return corrupt(manifest + " holds a record that is not a version edit");
+    if (!edits_good) return corrupt(fmt::format("{} contains a record that is not a version edit", manifest));
     if (!numbers_.complete()) {
-      return corrupt(manifest + " lacks its first edits, which were synced before CURRENT named it");
+      return corrupt(
+          fmt::format("{} lacks its first edits, which were synced before CURRENT named it", manifest));
     }
     return {};
   }
@@ -141,7 +144,7 @@ class Inspection {
     std::erase_if(living, [&](const NumberedFile& file) { return file.number < oldest; });
     // Zero: the database was made, and the process ended before it had its first log.
     if (oldest != 0 && (living.empty() || living.front().number != oldest)) {
-      return corrupt("log " + std::to_string(oldest) + ", which the MANIFEST names, is missing");
+      return corrupt(fmt::format("log {}, which the MANIFEST names, is missing", oldest));
     }
     // After a log whose last write did not become durable, an open that failed may have left an empty one.
     bool newest = true;
@@ -164,7 +167,7 @@ class Inspection {
       return content.size();
     }
     if (verdict.state == LogState::kCorrupt) return corrupt(name + ": " + verdict.reason);
-    if (!may_be_torn) return corrupt(name + ": " + verdict.reason + ", and a newer log exists");
+    if (!may_be_torn) return corrupt(fmt::format("{}: {}, and a newer log exists", name, verdict.reason));
     cuts_.tails.push_back({name, verdict.intact_bytes, content.size(), std::move(verdict.reason), {}});
     return content.size();
   }
@@ -186,7 +189,7 @@ class Quarantine {
   Result<std::string> keep(const std::string& name, crypto::ByteView content) {
     if (auto created = create_directory(disk_, path_); !created) return created.error();
     std::vector<std::string> names;
-    if (disk_.list(path_, names) != 0) return disk_error("list", path_);
+    if (disk_.list(path_, names) != 0) return disk_error("cannot list directory {}", path_);
     std::vector<NumberedFile> copies;
     for (const std::string& copy : names) {
       const auto dot = copy.find_last_of('.');
@@ -198,7 +201,7 @@ class Quarantine {
     std::ranges::sort(copies, {}, &NumberedFile::number);
     for (std::size_t i = 0; i + kQuarantineCopiesMax <= copies.size(); ++i) {
       const std::string oldest = path_ + "/" + copies[i].name;
-      if (disk_.unlink(oldest) != 0) return disk_error("remove", oldest);
+      if (disk_.unlink(oldest) != 0) return disk_error("cannot remove {}", oldest);
     }
     const std::uint64_t number = copies.empty() ? 1 : copies.back().number + 1;
     const std::string copy = path_ + "/" + prefix_ + name + "." + std::to_string(number);
@@ -214,10 +217,10 @@ class Quarantine {
 
 Result<void> cut(DiskCalls& disk, const std::string& path, std::uint64_t intact_bytes) {
   Descriptor file(disk, disk.open(path, O_WRONLY));
-  if (!file.is_open()) return disk_error("open", path);
-  if (disk.ftruncate(file.number(), intact_bytes) != 0) return disk_error("cut", path);
-  if (disk.fsync(file.number()) != 0) return disk_error("sync", path);
-  if (file.close() != 0) return disk_error("close", path);
+  if (!file.is_open()) return disk_error("cannot open {}", path);
+  if (disk.ftruncate(file.number(), intact_bytes) != 0) return disk_error("cannot truncate {}", path);
+  if (disk.fsync(file.number()) != 0) return disk_error("cannot sync {}", path);
+  if (file.close() != 0) return disk_error("cannot close {}", path);
   return {};
 }
 

@@ -1,5 +1,7 @@
 #include "node/api/api.h"
 
+#include <fmt/core.h>
+
 #include <iterator>
 
 #include "crypto/encoding.h"
@@ -23,10 +25,12 @@ ledger::Result<void> check_min_seq(const Request& request, std::uint64_t log_siz
   const std::string_view wanted = request.header("ledger-min-seq");
   if (wanted.empty()) return {};
   const auto seq = crypto::u64_from_decimal(wanted);
-  if (!seq) return ledger::error(Code::E_REQUEST, "Ledger-Min-Seq is a number or latest", "Ledger-Min-Seq");
+  if (!seq)
+    return ledger::error(Code::E_REQUEST, "Ledger-Min-Seq must be a number or latest", "Ledger-Min-Seq");
   if (*seq <= log_size) return {};
-  return ledger::error(Code::E_UNAVAILABLE, "this node has executed " + std::to_string(log_size) +
-                                                " entries and is behind " + std::string(wanted));
+  return ledger::error(
+      Code::E_UNAVAILABLE,
+      fmt::format("this node has executed only {} of the {} entries requested", log_size, wanted));
 }
 
 bool has_header(const Response& response, std::string_view name) {
@@ -60,7 +64,8 @@ void catch_up(const Context& context, Reads reads,
     backend.wait_for_entries(size - 1, kCatchUp, [done, size](std::uint64_t final_size) {
       final_size >= size
           ? done({})
-          : done(ledger::error(ledger::Code::E_FINALITY_STALLED, "what is newest is not final here in time"));
+          : done(ledger::error(ledger::Code::E_FINALITY_STALLED,
+                               "timed out waiting for the latest entries to become final on this node"));
     });
   });
 }
@@ -206,8 +211,8 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
     route.handler = [context, handler = std::move(route.handler)](Request request, Respond respond) {
       const std::uint64_t height = context->backend.lacks_before();
       if (height == 0) return handler(std::move(request), std::move(respond));
-      const auto why = ledger::error(Code::E_UNAVAILABLE, "this node is new: what happened before block " +
-                                                              std::to_string(height) + " is being filled in");
+      const auto why = ledger::error(
+          Code::E_UNAVAILABLE, fmt::format("this node is backfilling the history before block {}", height));
       respond(Response::problem(why, request.trace));
     };
   }

@@ -1,5 +1,7 @@
 #include "node/api/bank_movements.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "ledger/money/account.pb.h"
 #include "ledger/money/funds.pb.h"
@@ -13,7 +15,7 @@ namespace {
 
 ledger::Error damaged_posting(std::uint64_t index) {
   return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                       "the record behind entry " + std::to_string(index) + " cannot be read");
+                       fmt::format("cannot read the record of entry {}", index));
 }
 
 class MovementReader {

@@ -81,7 +81,7 @@ ledger::Result<Cursor> read_cursor(const Backend& backend, const Request& reques
   } else if (!after.empty()) {
     const auto index = crypto::u64_from_decimal(after);
     if (!index || *index == UINT64_MAX) {
-      return error(Code::E_REQUEST, "after is the index of the last entry seen, or latest", "after");
+      return error(Code::E_REQUEST, "after must be the index of the last entry seen, or latest", "after");
     }
     cursor.next = *index + 1;
   }

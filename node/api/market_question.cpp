@@ -1,5 +1,7 @@
 #include "node/api/market_question.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
@@ -24,7 +26,7 @@ ledger::Result<std::string> month_parameter(const Request& request, const std::s
   const std::string text = request.query_value(name).value_or(otherwise);
   constexpr std::size_t kCharacters = 7;
   if (text.size() == kCharacters && ledger::parse_period(text)) return text;
-  return error(Code::E_REQUEST, name + " is a month, such as 2023-05", name);
+  return error(Code::E_REQUEST, fmt::format("{} must be a month, such as 2023-05", name), name);
 }
 
 std::string years_before(const std::string& month, int years) {
@@ -36,9 +38,9 @@ ledger::Result<std::string> exchange_named(const std::string& text) {
   if (text == "reported") return std::string();
   if (text == views::kAnyExchange || ledger::check_oid(text)) return text;
   return error(Code::E_REQUEST,
-               "exchange is codes of exchanges with commas between them, \"any\" for all exchanges, or "
-               "\"reported\" for what was paid elsewhere; \"" +
-                   text + "\" is none of these",
+               fmt::format("invalid exchange \"{}\"; use comma-separated exchange codes, \"any\" for all "
+                           "exchanges, or \"reported\" for reported deals",
+                           text),
                "exchange");
 }
 
@@ -48,10 +50,10 @@ ledger::Result<ledger::proto::OrgKind> role_named(const std::string& text) {
     if (ledger::enum_text(*kinds.value(at)) == text)
       return static_cast<ledger::proto::OrgKind>(kinds.value(at)->number());
   }
-  return error(Code::E_REQUEST,
-               "role is kinds of organisations with commas between them, such as provider,bank; \"" + text +
-                   "\" is none",
-               "role");
+  return error(
+      Code::E_REQUEST,
+      fmt::format("invalid role \"{}\"; use comma-separated organisation kinds, such as provider,bank", text),
+      "role");
 }
 
 // What is named in a list with commas; nothing without the parameter.
@@ -62,7 +64,7 @@ ledger::Result<std::vector<Named>> list_parameter(const Request& request, const 
   const auto text = request.query_value(name);
   if (!text) return all;
   if (request.query_value("figure") != "sales")
-    return error(Code::E_REQUEST, name + " chooses among sales: ask for figure=sales, or leave it out", name);
+    return error(Code::E_REQUEST, fmt::format("{} applies only to figure=sales", name), name);
   for (std::size_t begin = 0, end = 0; end != std::string::npos; begin = end + 1) {
     end = text->find(',', begin);
     auto one = named(text->substr(begin, end - begin));
@@ -79,9 +81,9 @@ ledger::Result<MarketMonthsAsked> read_market_question(const Request& request, c
   if (!to) return to.error();
   const auto from = month_parameter(request, "from", years_before(*to, 1) + "-01");
   if (!from) return from.error();
-  if (*from > *to) return error(Code::E_REQUEST, "from is not later than to", "from");
+  if (*from > *to) return error(Code::E_REQUEST, "\"from\" must not be later than \"to\"", "from");
   if (*from < years_before(*to, kYearsMax) + to->substr(4))
-    return error(Code::E_REQUEST, "ask for " + std::to_string(kYearsMax) + " years at the most", "from");
+    return error(Code::E_REQUEST, fmt::format("the period must not exceed {} years", kYearsMax), "from");
   return MarketMonthsAsked{*from, *to, now};
 }
 
@@ -89,8 +91,8 @@ ledger::Result<views::MarketLinesAsked> read_lines_question(const Request& reque
   views::MarketLinesAsked asked;
   asked.figure = request.query_value("figure").value_or("");
   if (!views::is_market_figure(asked.figure))
-    return error(Code::E_REQUEST, "figure is institutions, products, listed, certified, dormant or sales",
-                 "figure");
+    return error(Code::E_REQUEST,
+                 "figure must be institutions, products, listed, certified, dormant or sales", "figure");
   const auto to = month_parameter(request, "to", now);
   if (!to) return to.error();
   asked.to = std::min(*to, now);
@@ -108,7 +110,7 @@ ledger::Result<views::MarketLinesAsked> read_lines_question(const Request& reque
   if (!roles) return roles.error();
   asked.roles = std::move(*roles);
   const auto after = crypto::from_base64url(request.query_value("cursor").value_or(""));
-  if (!after) return error(Code::E_CURSOR, "the cursor is not one of this question", "cursor");
+  if (!after) return error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   asked.after = crypto::as_text(*after);
   return asked;
 }

@@ -1,5 +1,7 @@
 #include "node/api/parameters.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <limits>
 
@@ -52,8 +54,9 @@ std::string hex_of_base32_prefix(std::string_view text) {
 
 Error ambiguous(std::string_view text, std::size_t count) {
   return error(Code::E_REQUEST,
-               std::to_string(count) + (count >= kPrefixCandidatesMax ? " or more" : "") +
-                   " ids begin with \"" + std::string(text) + "\"; write more of it",
+               count >= kPrefixCandidatesMax
+                   ? fmt::format("{} or more ids begin with \"{}\"; use a longer prefix", count, text)
+                   : fmt::format("{} ids begin with \"{}\"; use a longer prefix", count, text),
                "id");
 }
 
@@ -63,11 +66,11 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
   const std::string expected = std::string(ledger::prefix(object)) + "-";
-  const Error malformed =
-      error(Code::E_REQUEST,
-            "\"" + std::string(text) + "\" is no " + std::string(owner_of(kind)) + " id: " + expected +
-                " and 26 characters, at least the first 6 of them, or 32 hexadecimal digits",
-            "id");
+  const Error malformed = error(Code::E_REQUEST,
+                                fmt::format("\"{}\" is not a valid {} id; expected {} followed by 26 "
+                                            "characters (or at least the first 6), or 32 hexadecimal digits",
+                                            text, owner_of(kind), expected),
+                                "id");
   if (!text.starts_with(expected)) return malformed;
   if (auto whole = ledger::parse_object_id(object, text)) return crypto::to_hex(whole->view());
   const std::string_view start = text.substr(expected.size());
@@ -84,7 +87,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   });
   if (keys->size() > 1) return ambiguous(text, keys->size());
   if (keys->empty())
-    return error(Code::E_NOT_FOUND, "no " + owner + " has an id that begins with " + std::string(text), "id");
+    return error(Code::E_NOT_FOUND, fmt::format("no {} has an id that begins with {}", owner, text), "id");
   return keys->front().substr(owner.size() + 1);
 }
 
@@ -139,15 +142,15 @@ Result<std::uint64_t> number_parameter(const Request& request, const std::string
   if (!text) return otherwise;
   const auto number = crypto::u64_from_decimal(*text);
   if (!number || *number < min || *number > max) {
-    return error(Code::E_REQUEST,
-                 name + " is a number from " + std::to_string(min) + " to " + std::to_string(max), name);
+    return error(Code::E_REQUEST, fmt::format("{} must be a number from {} to {}", name, min, max), name);
   }
   return *number;
 }
 
 Result<std::uint64_t> number_in_path(const Request& request, const std::string& name) {
   const auto number = crypto::u64_from_decimal(request.params.at(name));
-  if (!number) return error(Code::E_REQUEST, "the path needs a number for " + name, name);
+  if (!number)
+    return error(Code::E_REQUEST, fmt::format("the path parameter {} must be a number", name), name);
   return *number;
 }
 
@@ -174,8 +177,8 @@ Result<std::optional<Digest>> id_in_path(const Backend& backend, const Request& 
   const std::string& text = request.params.at("id");
   constexpr std::size_t kCharacters = 2 * Digest::kSize;
   if (!is_lower_hex(text) || text.size() < kIdPrefixCharactersMin || text.size() > kCharacters) {
-    return error(Code::E_REQUEST, "an id is 64 lower-case hexadecimal characters, or at least the first 6",
-                 "id");
+    return error(Code::E_REQUEST,
+                 "an id must be 64 lower-case hexadecimal characters, or at least the first 6", "id");
   }
   if (text.size() == kCharacters) return std::optional(*crypto::fixed_from_hex<Digest>(text));
   const auto prefix = crypto::from_hex(std::string_view(text).substr(0, text.size() / 2 * 2));
@@ -201,7 +204,7 @@ Result<SubjectKey> subject_key_in_path(const Backend& backend, std::string_view 
   SubjectKey key = std::string(kind) + "/" + name + std::string(rest.substr(first.size()));
   const bool printable = std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7F; });
   if (!printable || key.size() > ledger::kSubjectKeyBytesMax || key.ends_with('/')) {
-    return error(Code::E_REQUEST, "this is no subject key", "id");
+    return error(Code::E_REQUEST, "invalid subject key", "id");
   }
   return key;
 }
@@ -248,7 +251,7 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
   // What stood at a point that is not final here cannot be told: this node may be behind.
   const auto known = [&](std::uint64_t size) -> Result<std::uint64_t> {
     if (sense == PointSense::kBound || size <= otherwise) return size;
-    return error(Code::E_UNAVAILABLE, *text + " is not final on this node yet", name);
+    return error(Code::E_UNAVAILABLE, fmt::format("{} is not final on this node yet", *text), name);
   };
   if (const auto size = crypto::u64_from_decimal(*text)) return known(*size);
   if (text->starts_with(kHeight)) {
@@ -261,18 +264,18 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
   } else if (auto time = parse_moment(*text)) {
     return size_at_time(backend, *time, sense);
   }
-  return error(
-      Code::E_REQUEST,
-      name +
-          " is a log size (589), height:74, a month, a date or a time (2023-05-01T08:00:00+08:00), not \"" +
-          *text + "\"",
-      name);
+  return error(Code::E_REQUEST,
+               fmt::format("{} must be a log size (589), a height (height:74), a month, a date or a time "
+                           "(2023-05-01T08:00:00+08:00), not \"{}\"",
+                           name, *text),
+               name);
 }
 
 Result<std::uint64_t> time_parameter(const Request& request, const std::string& name) {
   auto time_ms = parse_moment(request.query.at(name));
   if (!time_ms) {
-    return error(Code::E_REQUEST, name + " is a month, a date or a time (2023-05-01T08:00:00+08:00)", name);
+    return error(Code::E_REQUEST,
+                 fmt::format("{} must be a month, a date or a time (2023-05-01T08:00:00+08:00)", name), name);
   }
   return time_ms;
 }

@@ -1,5 +1,6 @@
 #include "node/api/posted_message.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
@@ -27,7 +28,7 @@ ledger::Result<void> check_chain(const Backend& backend, std::string_view name, 
   const std::string ours = crypto::to_hex(backend.genesis().chain_id().view());
   if (chain == ours) return {};
   return error(Code::E_CHAIN,
-               "the " + std::string(name) + " is for chain " + chain + ", this node serves " + ours, "chain");
+               fmt::format("the {} is for chain {}, but this node serves {}", name, chain, ours), "chain");
 }
 
 ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& request,
@@ -36,22 +37,24 @@ ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& req
   if (!parsed) return error(Code::E_REQUEST, parsed.error().detail, parsed.error().field);
   const json::object* object = parsed->if_object();
   const auto message = object == nullptr ? std::nullopt : text_member(*object, name);
-  if (!message) return error(Code::E_REQUEST, "expected " + form_of(name), name);
+  if (!message)
+    return error(Code::E_REQUEST, fmt::format("the request body must be {}", form_of(name)), name);
   for (const auto& member : *object) {
     if (member.key() != name && member.key() != "chain") {
       return error(Code::E_REQUEST,
-                   "unknown member \"" + std::string(member.key()) + "\"; expected " + form_of(name),
+                   fmt::format("unknown member \"{}\"; expected {}", member.key(), form_of(name)),
                    std::string(member.key()));
     }
   }
   if (object->contains("chain")) {
     const auto chain = text_member(*object, "chain");
-    if (!chain) return error(Code::E_REQUEST, "chain is a text", "chain");
+    if (!chain) return error(Code::E_REQUEST, "chain must be a string", "chain");
     if (auto good = check_chain(backend, name, *chain); !good) return good.error();
   }
   auto bytes = crypto::from_base64url(*message);
   if (!bytes)
-    return error(Code::E_REQUEST, name + " is base64url without padding: " + bytes.error().detail, name);
+    return error(Code::E_REQUEST,
+                 fmt::format("{} must be base64url without padding: {}", name, bytes.error().detail), name);
   return std::move(*bytes);
 }
 
@@ -64,7 +67,7 @@ ledger::Result<Bytes> posted_message(const Backend& backend, const Request& requ
   const std::string type = request.media_type();
   if (type == "application/json") return message_of_json(backend, request, std::string(name));
   if (type == "application/octet-stream") return request.body;
-  return error(Code::E_REQUEST, "the Content-Type must say what is sent: " + form_of(name));
+  return error(Code::E_REQUEST, fmt::format("missing or unsupported Content-Type; send {}", form_of(name)));
 }
 
 RequestBody posted_message_body(std::string_view schema, std::string_view name) {

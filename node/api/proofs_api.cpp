@@ -1,5 +1,8 @@
 // Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
 #include "crypto/encoding.h"
+
+#include <fmt/core.h>
+
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
@@ -20,7 +23,8 @@ using ledger::error;
 // Between a change of the voters and the first checkpoint that the new ones sign.
 ledger::Error until_new_voters_sign(const ledger::Error& why) {
   if (why.code != Code::E_TRUST) return why;
-  return error(Code::E_FINALITY_STALLED, "the voters have changed, and the new ones have signed nothing yet");
+  return error(Code::E_FINALITY_STALLED,
+               "the voters have changed, and the new voters have not signed a checkpoint yet");
 }
 
 Answer receipt_of(const Context& context, const Caller& caller, std::uint64_t index,
@@ -68,13 +72,13 @@ void receipt(const ContextPtr& context, const Request& request, const Respond& r
   auto found = readable_records(backend, request, caller);
   if (!found) return refuse(found.error());
   if (found->records.size() != 1) {
-    return refuse(
-        error(Code::E_REQUEST, "the envelope has several records, each with a receipt of its own", "id"));
+    return refuse(error(Code::E_REQUEST,
+                        "the envelope contains several records; request each receipt by record id", "id"));
   }
   const FoundRecord& record = found->records.front();
   const auto answer = [context, caller, index = record.index,
                        body = record.body](std::uint64_t size) -> Answer {
-    if (size <= index) return error(Code::E_FINALITY_STALLED, "the record is ordered and not final yet");
+    if (size <= index) return error(Code::E_FINALITY_STALLED, "the record is ordered but not final yet");
     return receipt_of(*context, caller, index, body);
   };
   wait_for_receipt(
@@ -88,9 +92,8 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
   const int asked = (has("history") ? 1 : 0) + (has("from") || has("to") ? 1 : 0) + (has("before") ? 1 : 0) +
                     (has("height") ? 1 : 0) + (has("history_to") ? 1 : 0);
   if (asked > 1 || has("from") != has("to")) {
-    return error(
-        Code::E_REQUEST,
-        "ask one of: history=1, history_to=, from= with to=, before=, height=, or nothing for the value");
+    return error(Code::E_REQUEST,
+                 "specify at most one of history=1, history_to=, from= with to=, before= and height=");
   }
   if (has("history_to")) {
     auto height = number_parameter(request, "history_to", 0, UINT64_MAX);
@@ -123,8 +126,7 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
 Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question) {
   const auto* past = std::get_if<ledger::AskHeight>(&question);
   if (past != nullptr && past->height > state.answer.height)
-    return error(Code::E_UNAVAILABLE,
-                 "block " + std::to_string(past->height) + " is not final on this node yet");
+    return error(Code::E_UNAVAILABLE, fmt::format("block {} is not final on this node yet", past->height));
   auto text = ledger::make_bundle(
       {state.answer, context.backend.index(), state.checkpoint.note, context.policy()}, question);
   if (!text) return until_new_voters_sign(text.error());

@@ -5,6 +5,8 @@
 #include <prometheus/registry.h>
 #include <prometheus/text_serializer.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "node/http/http_server.h"
@@ -51,8 +53,8 @@ void ReadQueues::post(ReadQueue queue, const Request& request, const std::functi
   };
   task.reject = [number, respond, trace = request.trace] {
     const ReadQueueRow& row = kReadQueueRows[number];
-    const std::string detail = std::string("the ") + row.name + " queue of this node is full (" +
-                               std::to_string(row.capacity) + " reads); retry, or use another node";
+    const std::string detail = fmt::format(
+        "the {} queue of this node is full ({} reads); retry, or use another node", row.name, row.capacity);
     respond(Response::problem(ledger::error(ledger::Code::E_QUOTA, detail), trace));
   };
   queues_[number].post(request.caller ? std::string(request.caller->text()) : request.remote,

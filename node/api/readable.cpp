@@ -1,5 +1,7 @@
 #include "node/api/readable.h"
 
+#include <fmt/core.h>
+
 #include "node/api/parameters.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
@@ -23,7 +25,7 @@ ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t in
     body = std::move(*stored);
   }
   if (entry->position >= body->records().size()) {
-    return error(Code::E_STORAGE_CORRUPT, "the body of entry " + std::to_string(index) + " is another");
+    return error(Code::E_STORAGE_CORRUPT, fmt::format("the stored envelope does not match entry {}", index));
   }
   return FoundRecord{index, std::move(**row), *entry, std::move(body)};
 }
@@ -76,7 +78,8 @@ ledger::Result<FoundRecords> readable_records(const Backend& backend, const Requ
       return Caller::not_party();
     }
     if ((bytes += record->row.ByteSizeLong()) > kBytesMax)
-      return error(Code::E_LIMIT, "its records have changed too much for one answer: ask for one by one");
+      return error(Code::E_LIMIT,
+                   "the envelope's effects are too large for one response; request its records individually");
     found.records.push_back(std::move(*record));
   }
   return found;

@@ -64,7 +64,7 @@ ledger::Result<std::vector<SubjectKind>> wanted_kinds(std::string_view text) {
     const auto kind = std::ranges::find(views::RelatedView::kinds(), name,
                                         [](SubjectKind one) { return ledger::row_of(one).prefix; });
     if (kind == views::RelatedView::kinds().end())
-      return error(Code::E_REQUEST, "kind is one of order, contract, listing, ...", "kind");
+      return error(Code::E_REQUEST, "kind must be a subject kind such as order, contract or listing", "kind");
     if (std::ranges::count(kinds, *kind) == 0) kinds.push_back(*kind);
   }
   return kinds.empty() ? views::RelatedView::kinds() : kinds;
@@ -93,7 +93,7 @@ ledger::Result<std::optional<views::RelatedPlace>> place_in_cursor(const Request
   crypto::Reader in(bytes ? ByteView(*bytes) : ByteView());
   const bool fits = std::ranges::equal(in.bytes(mark.size()), mark);
   views::RelatedPlace place{in.u64be(), SubjectKey(crypto::as_text(in.bytes(in.remaining())))};
-  if (!fits || !in.ok()) return error(Code::E_CURSOR, "the cursor is not one of this question", "cursor");
+  if (!fits || !in.ok()) return error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   return std::optional(std::move(place));
 }
 
@@ -114,7 +114,7 @@ ledger::Result<TypedQuestion> read_related_question(const Backend& backend, cons
   const std::size_t slash = typed.find('/');
   if (slash == std::string::npos || !ledger::find_kind(typed.substr(0, slash + 1)))
     return error(Code::E_REQUEST,
-                 "to is the key of a subject, such as org/91350211M000100Y43 or product/pd-…", "to");
+                 "\"to\" must be a subject key, such as org/91350211M000100Y43 or product/pd-…", "to");
   auto to = subject_key_in_path(backend, typed.substr(0, slash), typed.substr(slash + 1),
                                 [&](const SubjectKey& key) { return caller.may_read_subject(key); });
   if (!to) return to.error();

@@ -1,4 +1,5 @@
 // GET /v1/restrictions: why assets, products or listings cannot be sold now (docs/reference/api.md, "Subjects").
+#include <fmt/core.h>
 #include <boost/json/array.hpp>
 
 #include "ledger/restrictions.h"
@@ -22,16 +23,14 @@ ledger::Result<std::vector<ledger::SubjectKey>> subjects_to_check(const Backend&
   do {
     if (keys.size() == kRestrictionSubjectsMax)
       return error(Code::E_REQUEST,
-                   "more than " + std::to_string(kRestrictionSubjectsMax) + " subjects; split the request",
-                   "of");
+                   fmt::format("more than {} subjects; split the request", kRestrictionSubjectsMax), "of");
     const std::string_view typed = list.substr(0, list.find(','));
     list.remove_prefix(std::min(typed.size() + 1, list.size()));
     // Checked first, because resolving a short id of a private kind would reveal whether it exists.
     if (!typed.starts_with("asset/") && !typed.starts_with("product/") && !typed.starts_with("listing/"))
-      return error(
-          Code::E_REQUEST,
-          "subject " + std::to_string(keys.size() + 1) + " must start with asset/, product/ or listing/",
-          "of");
+      return error(Code::E_REQUEST,
+                   fmt::format("subject {} must start with asset/, product/ or listing/", keys.size() + 1),
+                   "of");
     const std::size_t slash = typed.find('/');
     auto key = subject_key_in_path(backend, typed.substr(0, slash), typed.substr(slash + 1),
                                    [](const ledger::SubjectKey&) { return true; });

@@ -1,5 +1,8 @@
 // GET and POST /v1/rules: by which rules blocks execute, and to which the chain goes over (docs/reference/api.md, "Node").
 #include "ledger/format/canonical.h"
+
+#include <fmt/core.h>
+
 #include "node/api/context.h"
 #include "node/api/posted_message.h"
 #include "node/api/views.h"
@@ -43,7 +46,7 @@ void agree(const ContextPtr& context, const Request& request, const Respond& res
   if (!bytes) return refuse(bytes.error());
   if (bytes->size() > kPlanBytesMax)
     return refuse(
-        error(Code::E_SIZE, "the plan has " + std::to_string(bytes->size()) + " bytes, 16 KiB are allowed"));
+        error(Code::E_SIZE, fmt::format("the plan has {} bytes; the limit is 16 KiB", bytes->size())));
   auto plan = ledger::parse_canonical<ledger::proto::RulesInForce>(*bytes, Code::E_CANONICAL);
   if (!plan) return refuse(plan.error());
   context->backend.agree_on_rules(std::move(*plan),

@@ -2,6 +2,8 @@
 //
 // A number, an id or a digest that fits is the whole answer. Anything else are words of names (name_index.h),
 // which the node keeps with its views.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
@@ -213,7 +215,7 @@ std::string write_cursor(const std::string& text, const NamePlace& place, bool i
 ledger::Result<std::optional<PageEnd>> read_cursor(const Request& request, const std::string& text) {
   const auto written = request.query_value("cursor");
   if (!written) return std::optional<PageEnd>();
-  const ledger::Error stale = error(Code::E_CURSOR, "the cursor is not one of these words", "cursor");
+  const ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   const auto bytes = crypto::from_base64url(*written);
   const std::string mark = question_mark(text);
   constexpr std::size_t kPlaceBytes = 7;
@@ -239,10 +241,10 @@ ledger::Result<Question> read_question(const Request& request) {
   Question question;
   question.text = request.query_value("q").value_or("");
   const std::size_t begin = question.text.find_first_not_of(' ');
-  if (begin == std::string::npos) return error(Code::E_REQUEST, "q says what to look for", "q");
+  if (begin == std::string::npos) return error(Code::E_REQUEST, "the search text q is required", "q");
   question.text = question.text.substr(begin, question.text.find_last_not_of(' ') + 1 - begin);
   if (question.text.size() > kQuestionBytesMax)
-    return error(Code::E_REQUEST, "q has at most " + std::to_string(kQuestionBytesMax) + " bytes", "q");
+    return error(Code::E_REQUEST, fmt::format("the search text q exceeds {} bytes", kQuestionBytesMax), "q");
   auto limit = limit_parameter(request);
   if (!limit) return limit.error();
   question.limit = *limit;

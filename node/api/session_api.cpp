@@ -32,11 +32,11 @@ class ClaimReader {
       return;
     }
     parsed_ = std::move(*parsed);
-    if (!parsed_.is_object()) fail("", "the body is a JSON object");
+    if (!parsed_.is_object()) fail("", "the body must be a JSON object");
   }
   [[nodiscard]] std::string text(std::string_view name) {
     const json::value* member = fault_ ? nullptr : parsed_.get_object().if_contains(name);
-    if (member == nullptr || !member->is_string()) return fail(name, "a text is missing");
+    if (member == nullptr || !member->is_string()) return fail(name, "expected a string");
     return std::string(member->get_string());
   }
   template <class Fixed>
@@ -47,7 +47,7 @@ class ClaimReader {
   }
   [[nodiscard]] std::uint64_t number(std::string_view name) {
     const auto value = crypto::u64_from_decimal(text(name));
-    if (!value) fail(name, "a decimal number as a text");
+    if (!value) fail(name, "expected a decimal number in a string");
     return value ? *value : 0;
   }
   [[nodiscard]] const std::optional<ledger::Error>& fault() const { return fault_; }

@@ -197,7 +197,7 @@ Answer ready(const Context& context, const Request& request) {
 }
 
 Answer alive(const Context& context) {
-  if (!context.backend.alive()) return error(Code::E_UNAVAILABLE, "a thread of the node does not answer");
+  if (!context.backend.alive()) return error(Code::E_UNAVAILABLE, "a thread of the node is not responding");
   return Response::text(200, "ok\n");
 }
 

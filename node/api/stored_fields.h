@@ -1,6 +1,8 @@
 // Reads a subject's fields without mistaking storage damage for absence.
 #pragma once
 
+#include <fmt/core.h>
+
 #include <optional>
 
 #include "node/api/backend.h"
@@ -15,7 +17,8 @@ template <class Fields>
   if (!subject) return subject.error();
   std::optional<Fields> fields;
   if (*subject && !fields.emplace().ParseFromString((*subject)->fields))
-    return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "the stored value of " + key + " does not parse");
+    return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
+                         fmt::format("cannot parse the stored value of {}", key));
   return fields;
 }
 

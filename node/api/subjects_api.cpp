@@ -1,5 +1,7 @@
 // GET /v1/subjects/..., /v1/history/... and /v1/lines/...: what there is, and what happened to it (docs/reference/api.md,
 // "Subjects").
+#include <fmt/core.h>
+
 #include <array>
 #include <span>
 
@@ -34,7 +36,7 @@ ledger::Result<FoundSubject> readable(const Backend& backend, std::string_view k
   if (!key) return key.error();
   auto subject = backend.subject(*key);
   if (!subject) return subject.error();
-  if (!*subject) return error(Code::E_NOT_FOUND, "there is no " + *key);
+  if (!*subject) return error(Code::E_NOT_FOUND, fmt::format("there is no {}", *key));
   return FoundSubject{std::move(*key), std::move(**subject)};
 }
 
@@ -80,10 +82,10 @@ std::string write_cursor(const SubjectKey& key, const Span& span) {
 ledger::Result<Span> read_cursor(const Request& request, const SubjectKey& key, std::uint64_t count) {
   for (const std::string name : {"from", "to", "at", "order"}) {
     if (request.query.contains(name)) {
-      return error(Code::E_REQUEST, "a cursor has its own " + name + "; leave it out", name);
+      return error(Code::E_REQUEST, fmt::format("\"{}\" cannot be combined with a cursor", name), name);
     }
   }
-  const ledger::Error stale = error(Code::E_CURSOR, "the cursor is not one of this path", "cursor");
+  const ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   const auto bytes = crypto::from_base64url(request.query.at("cursor"));
   if (!bytes) return stale;
   crypto::Reader in(*bytes);
@@ -96,8 +98,7 @@ ledger::Result<Span> read_cursor(const Request& request, const SubjectKey& key, 
   const bool fits = span.begin <= span.end && span.end <= span.version && span.at <= span.end - span.begin;
   if (!in.finish("cursor") || mark != key_mark(key) || !fits) return stale;
   if (span.version > count)
-    return error(Code::E_UNAVAILABLE, "this node has executed less than the one that gave the cursor",
-                 "cursor");
+    return error(Code::E_UNAVAILABLE, "this node is behind the node that issued the cursor", "cursor");
   return span;
 }
 
@@ -106,7 +107,7 @@ ledger::Result<Span> read_span(const Backend& backend, const Request& request, c
   if (request.query.contains("cursor")) return read_cursor(request, found.key, count);
   Span span;
   const std::string order = request.query_value("order").value_or("asc");
-  if (order != "asc" && order != "desc") return error(Code::E_REQUEST, "order is asc or desc", "order");
+  if (order != "asc" && order != "desc") return error(Code::E_REQUEST, "order must be asc or desc", "order");
   span.descending = order == "desc";
   const std::uint64_t final_size = backend.final_checkpoint().size;
   auto at = point_parameter(backend, request, "at", PointSense::kAt, final_size);
@@ -204,7 +205,7 @@ Answer history(const Context& context, const HistoryForm& form, std::string_view
   auto found = readable(backend, kind, request);
   if (!found) return found.error();
   if (!found->key.starts_with(form.key_prefix))
-    return error(Code::E_REQUEST, "this route requires a subject below " + std::string(form.key_prefix),
+    return error(Code::E_REQUEST, fmt::format("this route requires a subject below {}", form.key_prefix),
                  "id");
   auto span = read_span(backend, request, *found);
   if (!span) return span.error();
@@ -268,8 +269,8 @@ Answer list(const Context& context, const Request& request, const std::string& p
                                           *kind != ledger::SubjectKind::kTradeCertificate));
   if (!open || wanted.find('/') == std::string::npos) {
     return error(Code::E_REQUEST,
-                 any_kind ? "prefix begins with a kind, such as event/ or account/"
-                          : "prefix begins with a kind that is public, such as asset/ or org/",
+                 any_kind ? "prefix must begin with a subject kind, such as event/ or account/"
+                          : "prefix must begin with a public subject kind, such as asset/ or org/",
                  "prefix");
   }
   const KeyPrefix prefix = key_prefix(wanted);
@@ -279,7 +280,7 @@ Answer list(const Context& context, const Request& request, const std::string& p
     const std::size_t slash = std::min(after.find('/'), after.size() - 1);
     const auto key = subject_key_in_path(backend, after.substr(0, slash), after.substr(slash + 1), {});
     if (!key || !key->starts_with(prefix.stored))
-      return error(Code::E_CURSOR, "after is a subject key with the prefix", "after");
+      return error(Code::E_CURSOR, "after must be a subject key that begins with the prefix", "after");
     after = *key;
   }
   auto page = read_page(backend, prefix.stored, after, *limit + 1, *with_fields);

@@ -1,5 +1,8 @@
 // POST /v1/records and /v1/dryrun: what clients send (docs/reference/api.md, "Records").
 #include "crypto/encoding.h"
+
+#include <fmt/core.h>
+
 #include "ledger/format/envelope.h"
 #include "ledger/values/text.h"
 #include "node/api/context.h"
@@ -25,8 +28,7 @@ constexpr std::string_view kEnvelope = "envelope";
 ledger::Result<Bytes> envelope_of(const Backend& backend, const Request& request) {
   auto bytes = posted_message(backend, request, kEnvelope);
   if (bytes && bytes->size() > ledger::kEnvelopeBytesMax) {
-    return error(Code::E_SIZE,
-                 "the envelope has " + std::to_string(bytes->size()) + " bytes, 1 MiB is allowed");
+    return error(Code::E_SIZE, fmt::format("the envelope has {} bytes; the limit is 1 MiB", bytes->size()));
   }
   return bytes;
 }
@@ -36,7 +38,7 @@ ledger::Result<WaitFor> wait_parameter(const Request& request) {
   if (word == "final") return WaitFor::kFinal;
   if (word == "ordered") return WaitFor::kOrdered;
   if (word == "pending") return WaitFor::kPending;
-  return error(Code::E_REQUEST, "wait is final, ordered or pending", "wait");
+  return error(Code::E_REQUEST, "wait must be final, ordered or pending", "wait");
 }
 
 // `final_before` is the final log's size when the request came: an envelope below it was final then.
@@ -47,7 +49,7 @@ Response submission_answer(const Backend& backend, const EnvelopeStatus& status,
     return Response::problem(error(Code::E_EXPIRED, "the envelope expired before it was ordered"), trace);
   }
   if (status.status == Status::kUnknown || status.status == Status::kRefused) {
-    return Response::problem(error(Code::E_UNAVAILABLE, "this node did not take the envelope"), trace);
+    return Response::problem(error(Code::E_UNAVAILABLE, "this node did not accept the envelope"), trace);
   }
   const bool is_final = status.status == Status::kFinal;
   const bool again = is_final && status.first_entry < final_before;
@@ -113,7 +115,7 @@ ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger:
     const bool open = (own && std::ranges::any_of(runs[n].requirements, is_callers)) ||
                       std::ranges::all_of(runs[n].of_parties, is_readable);
     if (!open && caller.oid().empty())
-      return error(Code::E_SESSION, "what this touches is for its parties: open a session first");
+      return error(Code::E_SESSION, "the record affects private subjects; open a session first");
     if (!open) return Caller::not_party();
     own = own && std::ranges::all_of(runs[n].requirements, is_callers);
   }
@@ -126,10 +128,17 @@ ledger::Result<void> check_expectations_readable(const Caller& caller, const led
     for (const ledger::proto::Expectation& expected : record.fields.expects()) {
       const ledger::SubjectKey& key = expected.subject();
       if (!ledger::find_kind(key) || caller.may_read_subject(key)) continue;  // an unknown kind is E_REF
-      const std::string fault = "the record expects a version of " + ledger::shown_text(key);
+
       return caller.oid().empty()
-                 ? error(Code::E_SESSION, fault + ", which is private; open a session first", "expects")
-                 : error(Code::E_NOT_PARTY, fault + ", which you may not read; remove the expectation",
+                 ? error(Code::E_SESSION,
+                         fmt::format(
+                             "the record expects a version of {}, which is private; open a session first",
+                             ledger::shown_text(key)),
+                         "expects")
+                 : error(Code::E_NOT_PARTY,
+                         fmt::format("the record expects a version of {}, which you may not read; remove the "
+                                     "expectation",
+                                     ledger::shown_text(key)),
                          "expects");
     }
   }
@@ -146,12 +155,13 @@ void dry_run(const ContextPtr& context, const Request& request, const Respond& r
   const auto envelope = ledger::Envelope::decode(*bytes, backend.genesis().chain_id());
   if (!envelope) return refuse(envelope.error());
   if ((*envelope)->records().size() > kDryRunRecordsMax) {
-    return refuse(error(Code::E_LIMIT, "a dry run takes at most 64 records, the envelope has " +
-                                           std::to_string((*envelope)->records().size())));
+    return refuse(
+        error(Code::E_LIMIT, fmt::format("a dry run accepts at most 64 records, but the envelope has {}",
+                                         (*envelope)->records().size())));
   }
   if (context->dry_runs.fetch_add(1) >= kDryRunsAtOnceMax) {
     context->dry_runs.fetch_sub(1);
-    return refuse(error(Code::E_QUOTA, "8 dry runs are under way on this node"));
+    return refuse(error(Code::E_QUOTA, "this node is already processing 8 dry runs; retry later"));
   }
   // Counts down when the answer was given, or when the node drops the question.
   const auto counted = std::shared_ptr<void>(nullptr, [context](void*) { context->dry_runs.fetch_sub(1); });

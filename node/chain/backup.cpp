@@ -2,6 +2,8 @@
 
 #include <sys/stat.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cerrno>
 
@@ -27,7 +29,7 @@ constexpr const char* kBackupVotersFile = "voters.json";
 constexpr std::size_t kRestoreBatchBytes = 1024 * 1024;  // of blocks in one synced write
 
 ledger::Error invalid_backup(const std::string& fault) {
-  return error(Code::E_PROOF, "invalid backup: " + fault);
+  return error(Code::E_PROOF, fmt::format("invalid backup: {}", fault));
 }
 
 // The contents of voters.json, verified on the assumption that its recoveries are legitimate.
@@ -41,7 +43,7 @@ struct BackupProof {
 Result<BackupProof> verify_backup_proof(const ledger::Genesis& genesis, std::string_view voters_file) {
   proto::ProvenVoters proven;
   if (!read_message_file(voters_file, "voters", proven))
-    return invalid_backup(std::string(kBackupVotersFile) + " is malformed");
+    return invalid_backup(fmt::format("{} is malformed", kBackupVotersFile));
   ledger::AcceptedRecoveries recoveries;
   for (const proto::ConfiguredBlock& block : proven.configured()) {
     const auto frame = ledger::decode_frame(block.frame(), genesis.chain_id());
@@ -68,7 +70,7 @@ class BackupValidator {
   Result<BlockPtr> next(ByteView stored) {
     const std::uint64_t height = tip_.height + 1;
     const auto fault = [height](const std::string& what) {
-      return invalid_backup("block " + std::to_string(height) + ": " + what);
+      return invalid_backup(fmt::format("block {}: {}", height, what));
     };
     auto block = ledger::decode_block(stored, genesis_.chain_id());
     if (!block) return fault(block.error().detail);
@@ -105,8 +107,9 @@ class BackupValidator {
 
 Result<void> create_private_directory(const fs::path& path, const std::string& remedy) {
   if (::mkdir(path.c_str(), S_IRWXU) == 0) return ledger::sync_directory(ledger::system_disk(), path / "..");
-  if (errno == EEXIST) return error(Code::E_FILE, path.string() + " already exists: " + remedy);
-  return error(Code::E_FILE, ledger::disk_error("cannot create", path).detail);
+  if (errno == EEXIST)
+    return error(Code::E_FILE, fmt::format("{} already exists: {}", path.string(), remedy));
+  return error(Code::E_FILE, ledger::disk_error("cannot create {}", path).detail);
 }
 
 Result<BackupContents> write_backup_files(const ledger::Genesis& genesis, const BackupSource& source,
@@ -150,10 +153,11 @@ class BackupRestore {
     }
     BackupContents contents = blocks_.contents();
     if (ledger::find_member(contents.members, config_.node_id) == nullptr)
-      return error(Code::E_CONFIG,
-                   "node " + std::to_string(config_.node_id) +
-                       " is not a member in this backup: use another backup, or `circula node join`",
-                   "node_id");
+      return error(
+          Code::E_CONFIG,
+          fmt::format("node {} is not a member in this backup: use another backup, or `circula node join`",
+                      config_.node_id),
+          "node_id");
     if (auto done = execute(); !done) return done.error();
     if (auto done = install(); !done) return done.error();
     return contents;
@@ -166,14 +170,18 @@ class BackupRestore {
       if (!applied) return applied.error();
       const auto found = proof_.recoveries.find(plan.height());
       if (found == proof_.recoveries.end() || found->second.block_hash != applied->block_hash)
-        return error(Code::E_USAGE, "the backup does not contain this recovery of block " +
-                                        std::to_string(plan.height()) + ": omit its file from --recovery");
+        return error(
+            Code::E_USAGE,
+            fmt::format(
+                "the backup does not contain this recovery of block {}: omit its file from --recovery",
+                plan.height()));
     }
     for (const auto& [height, recovery] : proof_.recoveries) {
       const auto plan = std::ranges::find(accepted, height, &proto::RecoveryPlan::height);
       if (plan == accepted.end())
-        return error(Code::E_USAGE, "the backup contains a recovery at block " + std::to_string(height) +
-                                        ": pass its file with --recovery");
+        return error(
+            Code::E_USAGE,
+            fmt::format("the backup contains a recovery at block {}: pass its file with --recovery", height));
       if (auto saved = save_recovery(store, *plan, recovery.block_hash); !saved) return saved;
     }
     return {};
@@ -215,8 +223,8 @@ class BackupRestore {
     if (!started) return started.error();
     const auto& log = started->restored.executed.log;
     if (log.size() != proof_.checkpoint.size || log.root() != proof_.checkpoint.root)
-      return invalid_backup("its " + std::to_string(blocks_.tip().height) +
-                            " blocks do not produce the root hash that the voters signed");
+      return invalid_backup(fmt::format("its {} blocks do not produce the root hash that the voters signed",
+                                        blocks_.tip().height));
     return started->storage.ledger->flush();
   }
 
@@ -225,7 +233,7 @@ class BackupRestore {
     ledger::DiskCalls& disk = ledger::system_disk();
     for (const char* store : {"meta", "index", "state", "chain"}) {
       const std::string target = config_.data_dir / store;
-      if (disk.rename(staging_ / store, target) != 0) return ledger::disk_error("cannot create", target);
+      if (disk.rename(staging_ / store, target) != 0) return ledger::disk_error("cannot create {}", target);
       if (auto synced = ledger::sync_directory(disk, config_.data_dir); !synced) return synced;
     }
     return {};
@@ -245,8 +253,9 @@ Result<void> check_has_no_stores(const fs::path& data_dir) {
       found += std::string(found.empty() ? "" : ", ") + store + "/";
   }
   if (found.empty()) return {};
-  return error(Code::E_FILE, data_dir.string() + " already contains " + found +
-                                 ": stop the node and move these away before restoring");
+  return error(Code::E_FILE,
+               fmt::format("{} already contains {}: stop the node and move these away before restoring",
+                           data_dir.string(), found));
 }
 
 }  // namespace
@@ -258,7 +267,7 @@ std::uint64_t backup_log_size(std::string_view voters_file) {
 
 Result<BackupContents> write_backup(const ledger::Genesis& genesis, const BackupSource& source,
                                     const fs::path& directory) {
-  if (auto made = create_private_directory(directory, "name a new directory"); !made) return made.error();
+  if (auto made = create_private_directory(directory, "specify a new directory"); !made) return made.error();
   auto contents = write_backup_files(genesis, source, directory);
   if (std::error_code ignored; !contents) fs::remove_all(directory, ignored);
   return contents;
@@ -271,13 +280,14 @@ Result<BackupContents> restore_backup(const ledger::Genesis& genesis, const Node
   if (auto empty = check_has_no_stores(config.data_dir); !empty) return empty.error();
   const auto voters = ledger::read_file(disk, directory / kBackupVotersFile, ledger::kProofFileBytesMax);
   if (!voters)
-    return error(Code::E_FILE, directory.string() + " is not a complete backup: " + voters.error().detail);
+    return error(Code::E_FILE,
+                 fmt::format("{} is not a complete backup: {}", directory.string(), voters.error().detail));
   auto chain = ledger::ChainFileReader::open(directory / kBackupChainFile);
   if (!chain) return chain.error();
   if ((*chain)->genesis().genesis != genesis.bytes())
-    return error(Code::E_CHAIN, directory.string() +
-                                    " is damaged or a backup of another chain: its genesis is not " +
-                                    config.genesis.string());
+    return error(Code::E_CHAIN,
+                 fmt::format("{} is damaged or a backup of another chain: its genesis is not {}",
+                             directory.string(), config.genesis.string()));
   const auto proof = verify_backup_proof(genesis, crypto::as_text(*voters));
   if (!proof) return proof.error();
   if (proof->note != (*chain)->final_note())

@@ -1,5 +1,7 @@
 #include "node/chain/chain_scrub.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "node/chain/chain_rows.h"
@@ -45,7 +47,7 @@ bool ChainScrub::read_blocks() {
 
 ledger::Error missing_block(std::uint64_t height) {
   return ledger::error(ledger::Code::E_STORAGE_CORRUPT,
-                       "block " + std::to_string(height) + " is missing from chain/");
+                       fmt::format("block {} is missing from chain/", height));
 }
 
 }  // namespace circula::node

@@ -1,5 +1,8 @@
 // What stands in meta/ beside the blocks.
 #include "crypto/checkpoint.h"
+
+#include <fmt/core.h>
+
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "crypto/note.h"
@@ -18,7 +21,9 @@ Result<FinalCheckpoint> read_final(std::string text, std::uint64_t height) {
   const auto note = crypto::Note::parse(text);
   const auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
-  if (!checkpoint) return error(Code::E_STORAGE_CORRUPT, "meta/ final: " + checkpoint.error().detail);
+  if (!checkpoint)
+    return error(Code::E_STORAGE_CORRUPT,
+                 fmt::format("invalid final checkpoint in meta/: {}", checkpoint.error().detail));
   return FinalCheckpoint{height, checkpoint->size, checkpoint->root, std::move(text)};
 }
 
@@ -35,7 +40,8 @@ Result<void> ChainStore::claim() {
   if (!stored) return stored.error();
   if (!*stored) return put(meta_, "chain", genesis_.chain_id().view());
   if (crypto::as_text(**stored) == genesis_.chain_id().text()) return {};
-  return error(Code::E_CHAIN, "the data directory belongs to chain " + crypto::to_hex(**stored));
+  return error(Code::E_CHAIN,
+               fmt::format("the data directory belongs to chain {}", crypto::to_hex(**stored)));
 }
 
 Result<void> ChainStore::claim_for(const crypto::PublicKey& node) {
@@ -43,10 +49,10 @@ Result<void> ChainStore::claim_for(const crypto::PublicKey& node) {
   if (!stored) return stored.error();
   if (!*stored) return put(meta_, "node", node.view());
   if (crypto::as_text(**stored) == node.text()) return {};
-  return error(Code::E_CONFIG,
-               "the data directory is that of another node of this chain: what it voted and promised is not "
-               "this one's",
-               "data_dir");
+  return error(
+      Code::E_CONFIG,
+      "the data directory belongs to another node of this chain, whose votes this node must not reuse",
+      "data_dir");
 }
 
 Result<void> ChainStore::accept_recovery(std::uint64_t height, const ledger::AcceptedRecovery& recovery,

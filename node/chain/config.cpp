@@ -1,5 +1,6 @@
 #include "node/chain/config.h"
 
+#include <fmt/core.h>
 #include <toml++/toml.h>
 #include <algorithm>
 
@@ -15,32 +16,50 @@ using ledger::error;
 using ledger::Result;
 
 constexpr ConfigKey kKeys[] = {
-    {"node_id", "integer", "", "This node's id in the configuration of the chain, 1 to 65,535."},
+    {"node_id", "integer", "", "This node's id in the chain's configuration, from 1 to 65,535."},
     {"genesis", "string", "genesis.json", "The chain's genesis file."},
-    {"data_dir", "string", "data", "Where chain, state and evidence are kept."},
-    {"keys_dir", "string", "keys", "Where transport.pem, node.pem, cosign.pem and log.pem are, mode 0600."},
-    {"invite", "string", "", "The invite by which a node follows a chain until its members have added it."},
+    {"data_dir", "string", "data", "Directory for the chain, state and evidence."},
+    {"keys_dir", "string", "keys",
+     "Directory containing transport.pem, node.pem, cosign.pem and log.pem, each with mode 0600. Store "
+     "officer and finance keys elsewhere: a home has those in keys/ and the node's keys in node/keys/. Homes "
+     "created by 0.1 store them together; `circula config check` lists the files to move."},
+    {"invite", "string", "",
+     "Invite file that lets the node follow the chain until the members add it. Keep the file: a node that "
+     "loses its state can use it to start again."},
     {"signatures", "string", "single",
-     "single: verify with libsodium; batches: with Circula's own arithmetic, faster but unreviewed."},
-    {"listen.peers", "string", "127.0.0.1:0", "Address for other nodes. Port 0: any free one."},
+     "Signature verification method: `single` uses libsodium; `batches` uses Circula's own arithmetic, which "
+     "is faster but has had no external review. Nodes of one chain may use different methods."},
+    {"listen.peers", "string", "127.0.0.1:0",
+     "Local IP address and port for connections from other nodes. `0.0.0.0` listens on all IPv4 addresses, "
+     "and `[::]` on IPv6 as well. Port 0 selects a free port."},
     {"listen.http", "string", "127.0.0.1:0",
-     "Address of the HTTP API. Off loopback it needs http.certificate."},
-    {"listen.operator", "string", "127.0.0.1:0", "Address for metrics and peers; loopback only."},
+     "Address of the HTTP API. A non-loopback address requires http.certificate. Alternatively, listen on "
+     "loopback and terminate TLS in a reverse proxy on the same machine."},
+    {"listen.operator", "string", "127.0.0.1:0",
+     "Address of the operator API (metrics and peer status); loopback only. A tunnel to it must use the same "
+     "local port, or requests fail with HTTP 421."},
     {"http.certificate", "string", "", "PEM file with the certificate chain of the HTTP API."},
-    {"http.private_key", "string", "", "PEM file with its private key."},
-    {"http.hosts", "list", "", "Names by which clients may call the HTTP API."},
+    {"http.private_key", "string", "", "PEM file with the private key for http.certificate."},
+    {"http.hosts", "list", "",
+     "Host names and IP addresses, without ports, that clients may use for the HTTP API in addition to its "
+     "listen address. Requests for other hosts fail with HTTP 421. When listening on `0.0.0.0`, list every "
+     "name and address."},
     {"http.origin", "string", "",
-     "What clients open when a proxy stands in front, such as https://ledger.example.org."},
-    {"peers", "list", "", "Tables {id, address}: where the other nodes listen."},
-    {"storage.reserve_bytes", "integer", "268435456", "Free bytes below which the node turns read-only."},
+     "Public URL of the node behind a reverse proxy, such as `https://ledger.example.org`."},
+    {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
+    {"storage.reserve_bytes", "integer", "268435456",
+     "Free disk space, in bytes, below which the node becomes read-only. Must not exceed "
+     "storage.resume_bytes."},
     {"storage.snapshot_blocks", "integer", "1000",
-     "An invited node begins with a snapshot when the chain has so many blocks; any node skips ahead to one "
-     "when it lacks a hundred times as many entries."},
-    {"storage.resume_bytes", "integer", "402653184", "Free bytes from which it writes again."},
+     "An invited node starts from a snapshot if the chain has at least this many blocks. Any node installs a "
+     "snapshot if it is behind by 100 times this many entries."},
+    {"storage.resume_bytes", "integer", "402653184",
+     "Free disk space, in bytes, at which a read-only node resumes writing."},
     {"storage.scrub_rate", "integer", "1048576",
      "Bytes per second at which old blocks are checked for damage; 0 disables the check."},
-    {"log.level", "string", "info", "debug, info, warn or error."},
-    {"log.format", "string", "json", "json: a JSON object a line; text: for a terminal."},
+    {"log.level", "string", "info", "Minimum severity to log: `debug`, `info`, `warn` or `error`."},
+    {"log.format", "string", "json",
+     "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},
 };
 
 // Reads one file: what is wrong is noted, and the rest is read all the same.
@@ -52,7 +71,7 @@ class ConfigReader {
   void read() {
     check_keys(table_, "");
     const auto id = value_of<std::int64_t>("node_id", 0);
-    if (id < 1 || id > UINT16_MAX) fault("a node id is 1 to 65,535", "node_id");
+    if (id < 1 || id > UINT16_MAX) fault("a node id must be 1 to 65,535", "node_id");
     config_.node_id = static_cast<std::uint16_t>(id);
     config_.genesis = directory_ / value_of<std::string>("genesis", "genesis.json");
     config_.data_dir = directory_ / value_of<std::string>("data_dir", "data");
@@ -71,7 +90,7 @@ class ConfigReader {
     config_.reserve_bytes = count_of("storage.reserve_bytes", config_.reserve_bytes);
     config_.resume_bytes = count_of("storage.resume_bytes", config_.resume_bytes);
     if (config_.resume_bytes < config_.reserve_bytes)
-      fault("it must be at least storage.reserve_bytes, " + std::to_string(config_.reserve_bytes),
+      fault(fmt::format("the value must be at least storage.reserve_bytes, {}", config_.reserve_bytes),
             "storage.resume_bytes");
     config_.snapshot_blocks_min = count_of("storage.snapshot_blocks", config_.snapshot_blocks_min);
     config_.scrub_bytes_per_second = count_of("storage.scrub_rate", config_.scrub_bytes_per_second);
@@ -97,8 +116,9 @@ class ConfigReader {
       const bool is_known = std::ranges::find(names, name) != names.end();
       // TOML takes "listen.http" in quotes for one word, and not for http in the section listen.
       if (key.str().find('.') != std::string_view::npos) {
-        fault("unknown key \"" + name + "\"" +
-                  (is_known ? ": without the quotes it is " + name : ledger::nearest_name_hint(name, names)),
+        fault(fmt::format("unknown setting \"{}\"", name) +
+                  (is_known ? "; " + fmt::format("write {} without quotes", name)
+                            : ledger::nearest_name_hint(name, names)),
               name);
         continue;
       }
@@ -114,7 +134,7 @@ class ConfigReader {
         if (const auto dot = row.find('.'); dot != std::string::npos)
           known.push_back("[" + row.substr(0, dot) + "]");
       }
-      fault("unknown key " + name +
+      fault(fmt::format("unknown setting {}", name) +
                 ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known),
             name);
     }
@@ -125,16 +145,15 @@ class ConfigReader {
     const auto node = table_.at_path(key);
     if (!node) return fallback;
     if (const auto value = node.template value_exact<T>()) return *value;
-    constexpr std::string_view kind =
-        std::is_same_v<T, std::string> ? "a text in quotes" : "a number without quotes";
-    fault(std::string(kind) + " is expected", key);
+    fault(std::is_same_v<T, std::string> ? "expected a string in quotes" : "expected a number without quotes",
+          key);
     return fallback;
   }
 
   std::uint64_t count_of(std::string_view key, std::uint64_t fallback) {
     const auto value = value_of<std::int64_t>(key, static_cast<std::int64_t>(fallback));
     if (value >= 0) return static_cast<std::uint64_t>(value);
-    fault("this number is not negative", key);
+    fault("the value must not be negative", key);
     return fallback;
   }
 
@@ -158,14 +177,14 @@ class ConfigReader {
     if (std::ranges::find(names, text) != names.end()) return text;
     std::string all;
     for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
-    fault("\"" + text + "\" is none of its values, " + all, key);
+    fault(fmt::format("invalid value \"{}\"; expected one of {}", text, all), key);
     return names.front();
   }
 
   void read_peers() {
     const toml::array* list = table_["peers"].as_array();
     if (list == nullptr) {
-      if (table_.contains("peers")) fault("peers is a list of tables", "peers");
+      if (table_.contains("peers")) fault("peers must be a list of tables", "peers");
       return;
     }
     for (std::size_t at = 0; at < list->size(); ++at) {
@@ -174,7 +193,8 @@ class ConfigReader {
       const auto id = entry == nullptr ? std::nullopt : (*entry)["id"].value_exact<std::int64_t>();
       const auto address = entry == nullptr ? std::nullopt : (*entry)["address"].value_exact<std::string>();
       if (!id || *id < 1 || *id > UINT16_MAX || !address || entry->size() != 2) {
-        fault("a peer has an id, an address such as \"node2.example.org:7400\", and nothing else", field);
+        fault("a peer must have exactly two keys: an id, and an address such as \"node2.example.org:7400\"",
+              field);
         continue;
       }
       auto parsed = parse_host_port(*address, field + ".address");
@@ -184,7 +204,7 @@ class ConfigReader {
       }
       const auto number = static_cast<std::uint16_t>(*id);
       if (std::ranges::find(config_.peers, number, &PeerConfig::id) != config_.peers.end())
-        fault("node " + std::to_string(number) + " is listed twice", field + ".id");
+        fault(fmt::format("node {} is listed twice", number), field + ".id");
       config_.peers.push_back({number, *parsed});
     }
   }
@@ -193,11 +213,11 @@ class ConfigReader {
     const auto node = table_.at_path("http.hosts");
     const toml::array* hosts = node.as_array();
     if (hosts == nullptr) {
-      if (node) fault("hosts is a list of names", "http.hosts");
+      if (node) fault("hosts must be a list of names", "http.hosts");
       return;
     }
     for (const toml::node& host : *hosts) {
-      if (!host.is_string()) return fault("hosts are strings", "http.hosts");
+      if (!host.is_string()) return fault("each host must be a string", "http.hosts");
       const std::string text = host.value<std::string>().value_or("");
       // As the Host of a request has it.
       const auto ipv6 = parse_host_port(text.starts_with('[') ? text + ":0" : "[" + text + "]:0", "");
@@ -224,9 +244,9 @@ ConfigReading parse_text(std::string_view text, const std::filesystem::path& dir
     const toml::table table = toml::parse(text);
     ConfigReader(table, directory, reading).read();
   } catch (const toml::parse_error& failed) {
-    reading.faults.push_back(error(Code::E_CONFIG, "the configuration is no TOML: line " +
-                                                       std::to_string(failed.source().begin.line) + ": " +
-                                                       std::string(failed.description())));
+    reading.faults.push_back(
+        error(Code::E_CONFIG, fmt::format("the configuration is not valid TOML: line {}: {}",
+                                          failed.source().begin.line, failed.description())));
   }
   return reading;
 }

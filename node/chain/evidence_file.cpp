@@ -1,5 +1,7 @@
 #include "node/chain/evidence_file.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -47,12 +49,12 @@ Result<void> prove_contradiction(const Signed& signed_one, const ledger::LogInde
                                  const FinalCheckpoint& covering, proto::ProvenEvidence& proven) {
   if (signed_one.size > covering.size)
     return error(Code::E_UNAVAILABLE,
-                 "the log is not final yet at " + std::to_string(signed_one.size) + " entries");
+                 fmt::format("the first {} entries of the log are not all final yet", signed_one.size));
   const auto hashes = index.log_hashes();
   const auto root = crypto::head_at(*hashes, signed_one.size);
   if (!root) return error(Code::E_UNAVAILABLE, root.error().detail);
   if (*root == signed_one.root)
-    return not_shown("the log has this root at this size: nothing is wrong with it");
+    return not_shown("the signed root hash matches the log, so it proves no misconduct");
   if (signed_one.size == covering.size) return {};
   const auto path = crypto::prove_consistency(*hashes, signed_one.size, covering.size);
   if (!path) return error(Code::E_UNAVAILABLE, path.error().detail);
@@ -76,13 +78,14 @@ class EvidenceCheck {
     if (kind == "block") return of_signer(check_invalid_block(proven_.evidence(), genesis_, members_));
     if (kind == "censorship")
       return of_signer(check_censorship(proven_.evidence(), genesis_.chain_id(), members_));
-    return not_shown("no evidence of this kind is known");
+    return not_shown("unknown kind of evidence");
   }
 
  private:
   std::string name_of(std::uint32_t node) const {
     const MemberLog::Member* member = members_.member(static_cast<NodeNumber>(node));
-    return "node " + std::to_string(node) + (member == nullptr ? "" : " of " + member->oid());
+    return member == nullptr ? fmt::format("node {}", node)
+                             : fmt::format("node {} of {}", node, member->oid());
   }
 
   std::optional<ledger::BlockFrame> header_of(const std::string& statement) const {
@@ -99,11 +102,11 @@ class EvidenceCheck {
     const bool same_place = one && two && one->header.height == two->header.height &&
                             one->header.term == two->header.term &&
                             one->header.proposer == two->header.proposer;
-    if (!same_place || one->hash == two->hash) return not_shown("the headers do not exclude each other");
+    if (!same_place || one->hash == two->hash) return not_shown("the headers do not conflict");
     if (!is_signed_by_proposer(*one, members_) || !is_signed_by_proposer(*two, members_))
       return not_shown("a header is not signed");
-    return name_of(one->header.proposer) + " signed two different blocks for height " +
-           std::to_string(one->header.height) + " and term " + std::to_string(one->header.term);
+    return fmt::format("{} signed two different blocks for height {} and term {}",
+                       name_of(one->header.proposer), one->header.height, one->header.term);
   }
 
   // What was signed before a recovery, above its place, may have been good, and was given up with those who
@@ -125,7 +128,7 @@ class EvidenceCheck {
   // The final log has another root where the member signed one.
   Result<std::string> against_log(const std::string& who) const {
     const auto signed_one = signed_checkpoint(proven_.evidence(), genesis_.message().origin());
-    if (!signed_one) return not_shown("no checkpoint is signed");
+    if (!signed_one) return not_shown("the evidence contains no signed checkpoint");
     Digest root = final_.root;
     if (signed_one->size != final_.size) {
       const auto path = read_path(proven_.consistency());
@@ -134,12 +137,15 @@ class EvidenceCheck {
       root = Digest::from(crypto::as_bytes(proven_.root()));
       if (auto fits = crypto::verify_consistency(signed_one->size, root, final_.size, final_.root, *path);
           !fits)
-        return not_shown("the log's own root is not proven: " + fits.error().detail);
+        return not_shown(fmt::format("the log's own root is not proven: {}", fits.error().detail));
     }
-    if (root == signed_one->root) return not_shown("the log has this root at this size");
-    if (may_have_been_given_up(signed_one->size)) return not_shown("a recovery gave up what was signed then");
-    return who + " signed the root " + crypto::to_hex(signed_one->root.view()) + " for " +
-           std::to_string(signed_one->size) + " entries; the final log has " + crypto::to_hex(root.view());
+    if (root == signed_one->root)
+      return not_shown("the signed root hash matches the log, so it proves no misconduct");
+    if (may_have_been_given_up(signed_one->size))
+      return not_shown("the signed entries may have been discarded by a recovery");
+    return fmt::format("{} signed the root {} for {} entries; the final log has {}", who,
+                       crypto::to_hex(signed_one->root.view()), signed_one->size,
+                       crypto::to_hex(root.view()));
   }
 
   Result<std::string> cosignature() const {
@@ -150,20 +156,21 @@ class EvidenceCheck {
         !cosigned.ParseFromString(proven_.evidence().statements(0)) ||
         cosigned.cosignature().size() != crypto::Signature::kSize ||
         cosigned.time_s() > crypto::kMaxCosignatureTime)
-      return not_shown("no member's cosignature");
+      return not_shown("the evidence contains no cosignature by a member");
     const std::string text =
         crypto::Checkpoint{genesis_.message().origin(), signed_one->size, signed_one->root, {}}.format();
     const std::string message = crypto::cosignature_message(text, cosigned.time_s());
     const crypto::VerifyJob job{crypto::PublicKey::from(crypto::as_bytes(signer->cosign_key())),
                                 crypto::as_bytes(message),
                                 crypto::Signature::from(crypto::as_bytes(cosigned.cosignature()))};
-    if (!crypto::verify_batch({&job, 1}).front()) return not_shown("the member has not signed it");
+    if (!crypto::verify_batch({&job, 1}).front()) return not_shown("the member's cosignature is invalid");
     return against_log(name_of(signer->node_id()));
   }
 
   Result<std::string> checkpoint() const {
     const auto note = proven_.evidence().statements().empty()
-                          ? crypto::Result<crypto::Note>(crypto::Error{crypto::Fault::kMalformed, "no note"})
+                          ? crypto::Result<crypto::Note>(
+                                crypto::Error{crypto::Fault::kMalformed, "the signed note is missing"})
                           : crypto::Note::parse(proven_.evidence().statements(0));
     if (!note) return not_shown(note.error().detail);
     const CosignerRules rules{genesis_.message().origin(), genesis_.message().parameters().finality_extra(),
@@ -172,12 +179,16 @@ class EvidenceCheck {
     for (const NodeNumber node : rules.signers(*note, members_.newest_height() + 1)) {
       who += (who.empty() ? "" : ", ") + name_of(node);
     }
-    if (who.empty()) return not_shown("no member has signed it");
+    if (who.empty()) return not_shown("no member has signed the checkpoint");
     return against_log(who);
   }
 
   Result<std::string> of_signer(Result<std::string> shown) const {
-    return shown ? Result<std::string>(name_of(proven_.evidence().signer()) + " " + *shown) : shown;
+    if (!shown) return shown;
+    const std::uint32_t node = proven_.evidence().signer();
+    const MemberLog::Member* member = members_.member(static_cast<NodeNumber>(node));
+    return member == nullptr ? name_of(node) + " " + *shown
+                             : fmt::format("node {} of {} {}", node, member->oid(), *shown);
   }
 
   const ledger::Genesis& genesis_;
@@ -208,7 +219,7 @@ std::optional<std::uint64_t> unknown_recovery(const ledger::Genesis& genesis,
 Result<proto::ProvenEvidence> prove_evidence(const ledger::Genesis& genesis, const proto::Evidence& evidence,
                                              const ledger::LogIndex& index, const ChainStore& store,
                                              const FinalCheckpoint& newest) {
-  if (newest.note.empty()) return error(Code::E_UNAVAILABLE, "nothing is final yet");
+  if (newest.note.empty()) return error(Code::E_UNAVAILABLE, "no checkpoint is final yet");
   proto::ProvenEvidence proven;
   *proven.mutable_evidence() = evidence;
   auto covering = prove_members(index, store, newest.height, newest, *proven.mutable_configured());
@@ -216,7 +227,7 @@ Result<proto::ProvenEvidence> prove_evidence(const ledger::Genesis& genesis, con
   proven.set_note(covering->note);
   if (evidence.kind() == "cosignature" || evidence.kind() == "checkpoint") {
     const auto signed_one = signed_checkpoint(evidence, genesis.message().origin());
-    if (!signed_one) return not_shown("no checkpoint is signed");
+    if (!signed_one) return not_shown("the evidence contains no signed checkpoint");
     if (auto shown = prove_contradiction(*signed_one, index, *covering, proven); !shown) return shown.error();
   }
   // Nothing is given away that would convince nobody.
@@ -242,10 +253,11 @@ EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view
   auto proven = read_evidence(text);
   // Words that nothing bears out could name somebody else.
   if (proven && write_evidence(*proven) != text) proven.reset();
-  if (!verdict.add("file",
-                   proven
-                       ? Result<std::string>("evidence of the kind " + proven->evidence().kind())
-                       : not_shown("it does not parse, is of another version, or says more than it proves")))
+  if (!verdict.add(
+          "file",
+          proven
+              ? Result<std::string>(fmt::format("evidence of the kind {}", proven->evidence().kind()))
+              : not_shown("the file is malformed, has an unsupported version, or contains unproven claims")))
     return verdict;
   verdict.unknown_recovery = unknown_recovery(genesis, *proven, recoveries);
   MemberProof members(genesis, recoveries);
@@ -254,9 +266,9 @@ EvidenceVerdict verify_evidence(const ledger::Genesis& genesis, std::string_view
       added ? members.check_final(proven->note()) : Result<crypto::Checkpoint>(added.error());
   std::string known;
   if (final_checkpoint)
-    known = "known from genesis to a final log of " + std::to_string(final_checkpoint->size) + " entries";
+    known = fmt::format("known from genesis to a final log of {} entries", final_checkpoint->size);
   for (const std::uint64_t height : members.in_need())
-    known += "; at block " + std::to_string(height) + " a majority handed over, for want of a quorum";
+    known += "; " + fmt::format("at block {} a majority handed over, for want of a quorum", height);
   if (!verdict.add("members", final_checkpoint ? Result<std::string>(known) : final_checkpoint.error()))
     return verdict;
   const auto shown = EvidenceCheck(genesis, *proven, members.members(), *final_checkpoint).run();

@@ -1,5 +1,7 @@
 #include "node/chain/invite.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -38,19 +40,19 @@ Result<void> check_invite(const InviteFile& file) {
   const proto::Invite& invite = file.invite;
   if (auto good = ledger::check_member(invite.guest(), "invite.guest"); !good) return good;
   if (invite.host_key().size() != crypto::PublicKey::kSize)
-    return error(Code::E_FORMAT, "a key has 32 bytes", "invite.host_key");
+    return error(Code::E_FORMAT, "a public key must be 32 bytes long", "invite.host_key");
   for (const proto::Neighbour& neighbour : invite.neighbours()) {
     if (neighbour.transport_key().size() != crypto::PublicKey::kSize)
-      return error(Code::E_FORMAT, "a key has 32 bytes", "invite.neighbours");
+      return error(Code::E_FORMAT, "a public key must be 32 bytes long", "invite.neighbours");
   }
   const ledger::proto::Member* host = ledger::find_member(genesis->configuration(), invite.host());
   if (host != nullptr && host->node_key() != invite.host_key())
-    return error(Code::E_KEY_FILE, "genesis names another key for node " + std::to_string(invite.host()));
+    return error(Code::E_KEY_FILE, fmt::format("the genesis has a different key for node {}", invite.host()));
   const crypto::Bytes signed_bytes = invite_statement(genesis->chain_id(), invite);
   const crypto::VerifyJob job{crypto::PublicKey::from(crypto::as_bytes(invite.host_key())), signed_bytes,
                               file.signature};
   if (!crypto::verify_batch({&job, 1}).front())
-    return error(Code::E_SIG, "node " + std::to_string(invite.host()) + " has not signed this invite");
+    return error(Code::E_SIG, fmt::format("node {} has not signed this invite", invite.host()));
   return {};
 }
 
@@ -75,13 +77,14 @@ Result<InviteFile> read_invite(std::string_view text) {
   const auto parsed = ledger::parse_json(text);
   const boost::json::object* object = parsed ? parsed->if_object() : nullptr;
   if (object == nullptr || text_of(*object, "format") != kInviteFormat || !object->contains("genesis"))
-    return error(Code::E_FORMAT, "not an invite: `circula node invite` writes one");
+    return error(Code::E_FORMAT, "not an invite; create one with `circula node invite`");
   auto genesis = ledger::read_genesis_file(boost::json::serialize(object->at("genesis")));
   if (!genesis) return genesis.error();
   const auto bytes = crypto::from_base64(text_of(*object, "invite"));
   const auto signature =
       crypto::to_fixed<crypto::Signature>(crypto::from_base64(text_of(*object, "signature")), "signature");
-  if (!bytes || !signature) return error(Code::E_FORMAT, "an invite has base64 in it", "invite");
+  if (!bytes || !signature)
+    return error(Code::E_FORMAT, "the invite or its signature is not valid base64", "invite");
   auto invite = ledger::parse_canonical<proto::Invite>(*bytes);
   if (!invite) return invite.error();
   InviteFile file{std::move(*genesis), std::move(*invite), *signature};

@@ -3,6 +3,8 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -46,8 +48,8 @@ class Checker {
   explicit Checker(const ConfigReading& reading) : config_(reading.config) {
     check_.faults = reading.faults;
     if (reading.named_keys_dir != config_.keys_dir)
-      check_.warnings.push_back(reading.named_keys_dir.string() + " has no keys of a node: those in " +
-                                config_.keys_dir.string() + " are used");
+      check_.warnings.push_back(fmt::format("{} contains no node keys; using those in {}",
+                                            reading.named_keys_dir.string(), config_.keys_dir.string()));
   }
 
   NodeCheck check() && {
@@ -94,8 +96,8 @@ class Checker {
       for (const auto& member : genesis->configuration().members()) {
         if (member.transport_key() == keys->transport.public_key().text())
           return fault(Code::E_CONFIG,
-                       "the keys in " + config_.keys_dir.string() + " are those of node " +
-                           std::to_string(member.node_id()) + ", not of " + std::to_string(config_.node_id),
+                       fmt::format("the keys in {} belong to node {}, not node {}", config_.keys_dir.string(),
+                                   member.node_id(), config_.node_id),
                        "node_id");
       }
     }
@@ -103,8 +105,9 @@ class Checker {
     // One that joined later stands in its blocks.
     if (!self && !std::filesystem::exists(config_.data_dir / "chain", failed))
       fault(Code::E_CONFIG,
-            "genesis does not name node " + std::to_string(config_.node_id) +
-                ": a new node starts by an invite, with `circula node join`",
+            fmt::format(
+                "node {} is not in the genesis; start a new node from an invite, with `circula node join`",
+                config_.node_id),
             "node_id");
   }
 
@@ -116,8 +119,9 @@ class Checker {
       if (!std::filesystem::exists(other.path() / "chain", failed) || other.path() == config_.data_dir)
         continue;
       fault(Code::E_CONFIG,
-            config_.data_dir.string() + " is empty, and " + other.path().string() +
-                " has the data of a node: name that one. If it is of another node, move it away",
+            fmt::format("{} is empty, but {} contains node data; use that directory, or move it away if it "
+                        "belongs to another node",
+                        config_.data_dir.string(), other.path().string()),
             "data_dir");
       return;
     }
@@ -133,11 +137,10 @@ class Checker {
     if (others.empty()) return;
     const std::string here = config_.keys_dir.string();
     const std::string there = (config_.keys_dir.parent_path() / "node" / "keys").string();
-    check_.warnings.push_back(
-        "whoever runs this node can also sign for people, with " + others + " in " + here +
-        ". Move the node's own keys away from them, and enter the new place as keys_dir: mkdir -p " + there +
-        " && mv " + here + "/node.* " + here + "/cosign.* " + here + "/log.* " + here + "/transport.* " +
-        there);
+    check_.warnings.push_back(fmt::format(
+        "the node operator can also sign records with {} in {}. Move the node's keys to a separate directory "
+        "and set keys_dir to it: mkdir -p {} && mv {}/node.* {}/cosign.* {}/log.* {}/transport.* {}",
+        others, here, there, here, here, here, here, there));
   }
 
   void look_at_listeners() {
@@ -149,9 +152,8 @@ class Checker {
       const auto address = asio::ip::make_address(listener.place.host, failed);
       if (failed) {
         fault(Code::E_CONFIG,
-              "\"" + listener.place.host +
-                  "\" is not an IP address to listen on: take one of this machine, or "
-                  "0.0.0.0 for all",
+              fmt::format("\"{}\" is not an IP address; use an address of this machine, or 0.0.0.0 for all",
+                          listener.place.host),
               listener.key);
         continue;
       }
@@ -159,24 +161,26 @@ class Checker {
       try_to_listen(listener);
     }
     if (!in_use_.empty())
-      check_.warnings.push_back("in use, by this node or by another program: port " + in_use_);
+      check_.warnings.push_back(
+          fmt::format("already in use by this node or another process: port {}", in_use_));
     const Listener &http = listeners[1], &inner = listeners[2];
     if (http.address && !http.address->is_loopback() && config_.http_certificate.empty())
       fault(Code::E_CONFIG,
-            "HTTP listens on " + http.place.host +
-                ", which is not loopback, and has no TLS certificate: give "
-                "http.certificate and http.private_key, or listen on 127.0.0.1",
+            fmt::format("HTTP on the non-loopback address {} requires a TLS certificate; set "
+                        "http.certificate and http.private_key, or listen on 127.0.0.1",
+                        http.place.host),
             "http.certificate");
     if (inner.address && !inner.address->is_loopback())
-      fault(Code::E_CONFIG, "the operator's listener must be on loopback, not on " + inner.place.host,
+      fault(Code::E_CONFIG,
+            fmt::format("the operator's listener must be on loopback, not on {}", inner.place.host),
             inner.key);
     for (std::size_t at = 1; at < std::size(listeners); ++at) {
       const auto first = std::find_if(listeners, listeners + at,
                                       [&](const Listener& other) { return collide(other, listeners[at]); });
       if (first != listeners + at)
         fault(Code::E_CONFIG,
-              "port " + std::to_string(first->place.port) + " is used twice, by " + std::string(first->key) +
-                  " and " + std::string(listeners[at].key) + ": give each its own",
+              fmt::format("port {} is used by both {} and {}; choose different ports", first->place.port,
+                          first->key, listeners[at].key),
               listeners[at].key);
     }
   }
@@ -196,21 +200,23 @@ class Checker {
                  std::string(listener.key) + ")";
       return;
     }
-    fault(Code::E_CONNECT, "this machine cannot listen on " + listener.place.text() + ": " + failed.message(),
+    fault(Code::E_CONNECT,
+          fmt::format("this machine cannot listen on {}: {}", listener.place.text(), failed.message()),
           listener.key);
   }
 
   void look_at_peers() {
     for (auto one = config_.peers.begin(); one != config_.peers.end(); ++one) {
-      const std::string name = "peers: node " + std::to_string(one->id);
       boost::system::error_code no_literal;
       const auto address = asio::ip::make_address(one->address.host, no_literal);
       if (one->address.port == 0 || (!no_literal && address.is_unspecified()))
-        check_.warnings.push_back(name + " cannot be reached at " + one->address.text());
+        check_.warnings.push_back(
+            fmt::format("peers: node {} cannot be reached at {}", one->id, one->address.text()));
       const auto same = std::find_if(config_.peers.begin(), one,
                                      [&](const PeerConfig& other) { return other.address == one->address; });
       if (same != one)
-        check_.warnings.push_back(name + " has the address of node " + std::to_string(same->id));
+        check_.warnings.push_back(
+            fmt::format("peers: node {} has the same address as node {}", one->id, same->id));
     }
   }
 
@@ -223,13 +229,15 @@ class Checker {
     const bool has_chain =
         SSL_CTX_use_certificate_chain_file(tls.get(), config_.http_certificate.c_str()) == 1;
     if (!has_chain)
-      fault(Code::E_CONFIG, config_.http_certificate + " cannot be read as certificates in PEM",
+      fault(Code::E_CONFIG,
+            fmt::format("{} cannot be read as certificates in PEM format", config_.http_certificate),
             "http.certificate");
     const std::string& key = config_.http_private_key;
     if (has_chain && SSL_CTX_use_PrivateKey_file(tls.get(), key.c_str(), SSL_FILETYPE_PEM) != 1)
       fault(Code::E_CONFIG,
-            key.empty() ? "the certificate needs its private key"
-                        : key + " cannot be read as a private key in PEM, or is not that of the certificate",
+            key.empty()
+                ? "the certificate needs its private key"
+                : fmt::format("{} is not a readable PEM private key, or does not match the certificate", key),
             "http.private_key");
     if (has_chain) look_at_dates(*SSL_CTX_get0_certificate(tls.get()));
     ERR_clear_error();
@@ -238,14 +246,17 @@ class Checker {
   // A node does without clients longer than a chain does without the node: it starts all the same.
   void look_at_dates(const X509& certificate) {
     int days = 0, seconds = 0;
-    const std::string name = "the certificate in " + config_.http_certificate;
+    const std::string& name = config_.http_certificate;
     if (X509_cmp_current_time(X509_get0_notBefore(&certificate)) > 0)
-      check_.warnings.push_back(name + " is not valid yet: clients refuse it");
+      check_.warnings.push_back(
+          fmt::format("the certificate in {} is not valid yet; clients will reject it", name));
     if (ASN1_TIME_diff(&days, &seconds, nullptr, X509_get0_notAfter(&certificate)) != 1) return;
     if (days < 0 || seconds < 0)
-      check_.warnings.push_back(name + " has ended: clients refuse it");
+      check_.warnings.push_back(
+          fmt::format("the certificate in {} has expired; clients will reject it", name));
     else if (days < kCertificateDaysLeftMin)
-      check_.warnings.push_back(name + " ends in " + std::to_string(days) + " days");
+      check_.warnings.push_back(
+          fmt::format("the certificate in {} expires soon (days left: {})", name, days));
   }
 
   const NodeConfig& config_;

@@ -1,5 +1,7 @@
 #include "node/chain/node_files.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <optional>
 
@@ -29,7 +31,8 @@ bool has_keys(const ledger::proto::Member& member, const NodeKeys& keys) {
 Result<ledger::Genesis> load_genesis(const std::filesystem::path& file) {
   const auto text = read_whole(file);
   if (!text)
-    return error(Code::E_FILE, unreadable_file(file) + ": it is the file that `circula genesis finish` wrote",
+    return error(Code::E_FILE,
+                 fmt::format("{}; use the file written by `circula genesis finish`", unreadable_file(file)),
                  "genesis");
   const auto named = [&](const ledger::Error& problem) {
     return error(problem.code, file.string() + ": " + problem.detail, problem.field);
@@ -59,8 +62,8 @@ Result<NodeKeys> load_node_keys(const std::filesystem::path& directory) {
       unreadable += (unreadable.empty() ? "" : "; ") + file.string() + ": " + key.error().detail;
   }
   if (!missing.empty())
-    missing = directory.string() + " lacks " + missing +
-              ": `circula org init` and `circula node init` make a node's keys";
+    missing = fmt::format("{} lacks {}; create node keys with `circula org init` or `circula node init`",
+                          directory.string(), missing);
   if (!missing.empty() || !unreadable.empty())
     return error(Code::E_KEY_FILE, missing + (missing.empty() || unreadable.empty() ? "" : "; ") + unreadable,
                  "keys_dir");
@@ -82,13 +85,14 @@ Result<void> check_own_keys(const ledger::proto::Member& self, const NodeKeys& k
     if (!has_keys(member, keys)) continue;
     const std::string other = std::to_string(member.node_id());
     return error(Code::E_KEY_FILE,
-                 directory.string() + " has the keys of node " + other + ", not of node " + id +
-                     ": with them node_id is " + other,
+                 fmt::format("{} contains the keys of node {}, not node {}; to use them, set node_id to {}",
+                             directory.string(), other, id, other),
                  "keys_dir");
   }
   return error(Code::E_KEY_FILE,
-               "a key in " + directory.string() + " is not the one that the chain has for node " + id +
-                   ": either they are another node's, or the genesis is another chain's",
+               fmt::format("a key in {} does not match the chain's key for node {}: either the keys belong "
+                           "to another node, or the genesis to another chain",
+                           directory.string(), id),
                "keys_dir");
 }
 

@@ -1,5 +1,7 @@
 #include "node/chain/node_storage.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cerrno>
 
@@ -64,8 +66,7 @@ Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& op
   auto base = storage.store->base();
   if (!base) return base.error();
   if ((*ledger)->position().height + 1 < *base)
-    return error(Code::E_STORAGE_CORRUPT,
-                 "state/ was lost, and blocks that would make it again are not here");
+    return error(Code::E_STORAGE_CORRUPT, "state/ was lost, and the blocks needed to rebuild it are missing");
   storage.state = std::move(*state);
   storage.index = std::move(*index);
   storage.ledger = std::move(*ledger);
@@ -86,11 +87,12 @@ Result<void> change_states(const StorageOptions& options, const ChainStore& stor
   auto base = store.base();
   if (!base) return base.error();
   std::vector<std::string> names;
-  if (options.disk.list(options.directory, names) != 0) return ledger::disk_error("list", options.directory);
+  if (options.disk.list(options.directory, names) != 0)
+    return ledger::disk_error("cannot list directory {}", options.directory);
   if (*base == 0 || std::ranges::count(names, "ahead") == 0) return {};
   const auto rename = [&](const std::string& from, const std::string& to) -> Result<void> {
     if (options.disk.rename(options.directory + from, options.directory + to) != 0)
-      return ledger::disk_error("rename", options.directory + from);
+      return ledger::disk_error("cannot rename {}", options.directory + from);
     return ledger::sync_directory(options.disk, options.directory);
   };
   // A crash may have come between the two.
@@ -128,7 +130,7 @@ Result<bool> has_room_beside(ledger::DiskCalls& disk, const std::string& quarant
   }
   std::uint64_t free = 0;
   if (disk.free_space(quarantine, free) != 0)
-    return ledger::disk_error("ask for the free space of", quarantine);
+    return ledger::disk_error("cannot determine the free space of {}", quarantine);
   return free >= 2 * bytes + ledger::kWritableFromBytes;
 }
 
@@ -139,7 +141,7 @@ Result<void> move_state_away(const StorageOptions& options) {
   if (auto created = ledger::create_directory(options.disk, quarantine); !created) return created;
   for (const char* name : {"/state", "/index"}) {
     if (options.disk.rename(options.directory + name, quarantine + name) != 0 && errno != ENOENT)
-      return ledger::disk_error("move away", options.directory + name);
+      return ledger::disk_error("cannot move {}", options.directory + name);
   }
   if (auto synced = ledger::sync_directory(options.disk, quarantine); !synced) return synced;
   if (auto synced = ledger::sync_directory(options.disk, options.directory); !synced) return synced;
@@ -177,13 +179,13 @@ Result<ChainStore::Recovered> recover(const ledger::Genesis& genesis, const Stor
 Result<void> check_chain_is_whole(const ChainStore::Recovered& recovered, std::uint64_t executed_height) {
   const std::uint64_t promised = recovered.finality.promise ? recovered.finality.promise->height : 0;
   const std::pair<std::uint64_t, const char*> known[] = {
-      {recovered.finality.final_checkpoint.height, "meta/ has a final checkpoint"},
-      {promised, "meta/ has a promise"},
-      {executed_height, "state/ is the state"}};
+      {recovered.finality.final_checkpoint.height, "the final checkpoint in meta/"},
+      {promised, "the signing promise in meta/"},
+      {executed_height, "the state in state/"}};
   for (const auto& [height, what] : known) {
     if (height <= recovered.tip.height) continue;
-    return error(Code::E_STORAGE_CORRUPT, "chain/ ends at block " + std::to_string(recovered.tip.height) +
-                                              ", and " + what + " of block " + std::to_string(height));
+    return error(Code::E_STORAGE_CORRUPT, fmt::format("chain/ ends at block {}, but {} is at block {}",
+                                                      recovered.tip.height, what, height));
   }
   return {};
 }
@@ -211,7 +213,7 @@ Result<void> execute_final(const StorageOptions& options, const NodeStorage& sto
     if (auto flushed = ledger.flush(); !flushed) return flushed;
     log_event(LogLevel::kInfo, "executes_what_is_final",
               {{"height", ledger.position().height}, {"of", final_height}});
-    if (stops) return error(Code::E_UNAVAILABLE, "told to stop while it executed what is final");
+    if (stops) return error(Code::E_UNAVAILABLE, "interrupted while executing final blocks");
   }
   return {};
 }
@@ -247,8 +249,9 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
   if (!kept) return kept.error();
   if (*kept == 0) return {};
   return error(Code::E_STORAGE_CORRUPT,
-               "state/ is corrupt, and blocks " + std::to_string(*kept + 1) +
-                   " and following that would make it again are not here yet: replace this node");
+               fmt::format("state/ is corrupt and cannot be rebuilt, because the blocks from {} onwards have "
+                           "not been backfilled; replace this node",
+                           *kept + 1));
 }
 
 }  // namespace
@@ -281,12 +284,13 @@ Result<void> remove_store(ledger::DiskCalls& disk, const std::string& directory)
   std::vector<std::string> names;
   if (disk.list(directory, names) != 0) {
     if (errno == ENOENT) return {};
-    return ledger::disk_error("list", directory);
+    return ledger::disk_error("cannot list directory {}", directory);
   }
   for (const std::string& name : names) {
-    if (disk.unlink(directory + "/" + name) != 0) return ledger::disk_error("remove", directory + "/" + name);
+    if (disk.unlink(directory + "/" + name) != 0)
+      return ledger::disk_error("cannot remove {}", directory + "/" + name);
   }
-  if (disk.rmdir(directory) != 0) return ledger::disk_error("remove", directory);
+  if (disk.rmdir(directory) != 0) return ledger::disk_error("cannot remove {}", directory);
   return {};
 }
 

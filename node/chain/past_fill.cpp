@@ -1,5 +1,7 @@
 #include "node/chain/past_fill.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 
 namespace circula::node {
@@ -41,7 +43,7 @@ Result<void> PastFill::check_joint() const {
   if (!own) return own.error();
   if ((*own)->frame.hash == parent_) return {};
   return error(Code::E_STORAGE_CORRUPT,
-               "block " + std::to_string(kept_) + " is final here, and not what the chain stands on");
+               fmt::format("block {} is final on this node but is not part of the chain", kept_));
 }
 
 proto::SnapshotMessage PastFill::question() const {
@@ -96,7 +98,7 @@ Result<bool> PastFill::execute_some() {
     if (!*known || (*known)->state_root() != ledger_->state_root().text() ||
         (*known)->root_after() != ledger_->position().log.root().text()) {
       return error(Code::E_STORAGE_CORRUPT,
-                   "block " + std::to_string(base_) + " executes to another state than its snapshot");
+                   fmt::format("the state after executing block {} differs from its snapshot", base_));
     }
   }
   if (auto flushed = ledger_->flush(); !flushed) return flushed.error();

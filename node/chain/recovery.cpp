@@ -1,5 +1,7 @@
 #include "node/chain/recovery.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -24,7 +26,7 @@ Digest to_digest(const std::string& bytes) { return Digest::from(crypto::as_byte
 
 Result<void> check_chain(const ledger::Genesis& genesis, const proto::RecoveryPlan& plan) {
   if (plan.chain_id() == genesis.chain_id().text()) return {};
-  return error(Code::E_CHAIN, "a recovery of another chain");
+  return error(Code::E_CHAIN, "the recovery is for another chain");
 }
 
 // The state of a node without blocks may be half a snapshot, and is not to be opened.
@@ -40,7 +42,8 @@ Result<StartedStorage> open_whole(const ledger::Genesis& genesis, const NodeConf
   auto started = start_storage(genesis, offline_storage(config.data_dir));
   if (!started) return started;
   if (!started->restored.whole)
-    return error(Code::E_STATE, "this node still lacks blocks of before its snapshot: let it run first");
+    return error(Code::E_STATE,
+                 "this node has not finished its backfill; run it until the backfill completes");
   return started;
 }
 
@@ -87,21 +90,23 @@ bool is_recovery(std::string_view text) {
 }
 
 Result<proto::RecoveryPlan> read_recovery(std::string_view text) {
-  if (!is_recovery(text)) return error(Code::E_FORMAT, "not a recovery: `circula recover plan` writes one");
+  if (!is_recovery(text))
+    return error(Code::E_FORMAT, "not a recovery file; create one with `circula recover plan`");
   const boost::json::object object = ledger::parse_json(text)->get_object();
   const boost::json::value* written = object.if_contains("plan");
   const auto bytes =
       crypto::from_base64(written != nullptr && written->is_string() ? std::string_view(written->get_string())
                                                                      : std::string_view());
-  if (!bytes) return error(Code::E_FORMAT, "a recovery has base64 in it", "plan");
+  if (!bytes) return error(Code::E_FORMAT, "the recovery plan is not valid base64", "plan");
   auto plan = ledger::parse_canonical<proto::RecoveryPlan>(*bytes, Code::E_FORMAT);
   if (!plan) return plan;
   if (plan->chain_id().size() != Digest::kSize || plan->parent().size() != Digest::kSize)
-    return error(Code::E_FORMAT, "a digest has 32 bytes", "plan");
+    return error(Code::E_FORMAT, "a digest must be 32 bytes long", "plan");
   // Officers sign the configuration, and read who survives.
   for (const ledger::proto::Member& member : plan->configuration().members()) {
     if (ledger::votes(member) != (member.node_id() == plan->survivor()))
-      return error(Code::E_FORMAT, "another node goes on than the plan says", "plan.survivor");
+      return error(Code::E_FORMAT, "the plan's surviving node does not match its configuration",
+                   "plan.survivor");
   }
   return plan;
 }
@@ -111,9 +116,9 @@ Result<void> sign_recovery(const crypto::SigningKey& officer, proto::RecoveryPla
   const std::string key(officer.public_key().text());
   auto& approvals = *recovery.mutable_approvals();
   if (std::ranges::any_of(approvals, [&](const auto& approval) { return approval.officer() == key; }))
-    return error(Code::E_DRAFT, "this officer has signed already");
+    return error(Code::E_DRAFT, "this officer has already signed");
   if (plan.has_block() || approvals.size() >= ledger::kRecoveryOfficers)
-    return error(Code::E_DRAFT, "two officers have signed already");
+    return error(Code::E_DRAFT, "two officers have already signed");
   const crypto::Bytes text = ledger::recovery_statement(to_digest(plan.chain_id()), plan.height(),
                                                         to_digest(plan.parent()), plan.configuration());
   ledger::proto::RecoveryApproval& approval = *recovery.add_approvals();
@@ -127,14 +132,15 @@ Result<ledger::AcceptedRecovery> applied_recovery(const ledger::Genesis& genesis
                                                   const proto::RecoveryPlan& plan) {
   if (auto good = check_chain(genesis, plan); !good) return good.error();
   if (!plan.has_block())
-    return error(Code::E_STATE, "node " + std::to_string(plan.survivor()) + " has not applied it yet");
+    return error(Code::E_STATE, fmt::format("node {} has not applied the recovery yet", plan.survivor()));
   auto frame = ledger::decode_frame(plan.block(), genesis.chain_id());
   if (!frame) return frame.error();
   if (!carries(*frame, plan))
-    return error(Code::E_FORMAT, "its block is not the one that it describes", "block");
+    return error(Code::E_FORMAT, "the recovery block does not match the plan", "block");
   const MemberLog members({{0, plan.configuration()}});
   if (!members.votes(frame->header.proposer) || !is_signed_by_proposer(*frame, members))
-    return error(Code::E_SIG, "its block is not signed by the node that goes on: ask for the file again",
+    return error(Code::E_SIG,
+                 "the recovery block is not signed by the surviving node; obtain a new copy of the file",
                  "block");
   return ledger::AcceptedRecovery{frame->hash, plan.configuration()};
 }
@@ -172,7 +178,8 @@ Result<proto::RecoveryPlan> Recovery::plan(const std::set<std::uint32_t>& lost) 
 Result<void> Recovery::check(const proto::RecoveryPlan& plan) const {
   if (auto good = check_chain(genesis_, plan); !good) return good;
   if (plan.has_block())
-    return error(Code::E_STATE, "it is applied already: `circula recover accept` compares, too");
+    return error(Code::E_STATE,
+                 "the recovery is already applied; use `circula recover accept`, which runs the same check");
   auto begun = has_blocks(genesis_, config_);
   if (!begun) return begun.error();
   if (!*begun) return {};
@@ -181,19 +188,22 @@ Result<void> Recovery::check(const proto::RecoveryPlan& plan) const {
   auto committed = newest_committed(*started, plan);
   if (!committed) return committed.error();
   if (!committed->survivor_may_lack_it) return {};
-  const std::string survivor = "node " + std::to_string(plan.survivor());
-  return error(Code::E_STATE, "this node has executed block " + std::to_string(committed->height) +
-                                  ", which " + survivor + " may lack: do not apply the plan. Let " +
-                                  survivor + " run beside this node for a minute, and plan again");
+  const auto survivor = plan.survivor();
+  return error(Code::E_STATE,
+               fmt::format("this node has executed block {}, which node {} may lack: do not apply the plan. "
+                           "Run node {} together with this node for a minute, then create a new plan",
+                           committed->height, survivor, survivor));
 }
 
 Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey& node_key,
                              std::uint64_t wall_ms) const {
   if (auto good = check_chain(genesis_, plan); !good) return good;
   if (plan.survivor() != config_.node_id)
-    return error(Code::E_STATE,
-                 "node " + std::to_string(plan.survivor()) +
-                     " goes on alone by this plan; here it is accepted: `circula recover accept`");
+    return error(
+        Code::E_STATE,
+        fmt::format(
+            "only the surviving node {} can apply this plan; on this node, use `circula recover accept`",
+            plan.survivor()));
   auto started = open_whole(genesis_, config_);
   if (!started) return started.error();
   const Replica::Restored& node = started->restored;
@@ -204,13 +214,12 @@ Result<void> Recovery::apply(proto::RecoveryPlan& plan, const crypto::SigningKey
     return {};
   }
   if (plan.has_block())
-    return error(
-        Code::E_STATE,
-        "this recovery was already applied to another copy of the node's data, and applying it again "
-        "would fork the chain: restore a newer backup, or make a new plan");
+    return error(Code::E_STATE,
+                 "this recovery was already applied to another copy of the node's data, and applying it "
+                 "again would fork the chain: restore a newer backup, or make a new plan");
   if (plan.parent() != node.tip.hash.text())
-    return error(Code::E_STATE, "the node's chain ends at block " + std::to_string(node.tip.height) +
-                                    " now: make the plan again");
+    return error(Code::E_STATE,
+                 fmt::format("the node's chain now ends at block {}; create a new plan", node.tip.height));
   auto officers =
       ledger::recovery_officers(*started->storage.ledger, plan.height(), node.tip.hash, plan.configuration());
   if (!officers) return officers.error();
@@ -262,12 +271,12 @@ Result<void> Recovery::accept(const proto::RecoveryPlan& plan) const {
   auto committed = newest_committed(*started, plan);
   if (!committed) return committed.error();
   if (committed->survivor_may_lack_it) {
-    const std::string survivor = "node " + std::to_string(plan.survivor());
-    return error(Code::E_STATE, "this node has executed block " + std::to_string(committed->height) +
-                                    ", and " + survivor + " may have gone on without it: stop " + survivor +
-                                    " now. Then either plan again at a voter that has the block, with " +
-                                    survivor + " among the lost, or start " + survivor +
-                                    " again and let a new node replace this one");
+    const auto survivor = plan.survivor();
+    return error(Code::E_STATE,
+                 fmt::format("this node has executed block {}, and node {} may have continued without it: "
+                             "stop node {} now. Then either create a new plan on a voter that has the block, "
+                             "listing node {} as lost, or restart node {} and replace this node",
+                             committed->height, survivor, survivor, survivor, survivor));
   }
   if (auto dropped = store.drop_above(committed->height); !dropped) return dropped;
   return save_recovery(store, plan, block_hash);

@@ -108,12 +108,12 @@ Result<void> SnapshotJoin::check_members() const {
   if (joint == under_way.joint() &&
       ledger::serialise_canonical(newest->second) == ledger::serialise_canonical(members->now))
     return {};
-  return error(Code::E_PROOF, "the members are others than the donor says");
+  return error(Code::E_PROOF, "the snapshot's membership differs from the one its sender reported");
 }
 
 // The block itself, which the next one stands on.
 Result<void> SnapshotJoin::on_block(const proto::PastBlocks& blocks) {
-  const auto lie = error(Code::E_PROOF, "not the block of the snapshot");
+  const auto lie = error(Code::E_PROOF, "the block does not match the snapshot");
   if (blocks.blocks().empty()) return lie;
   const std::string bytes = blocks.blocks(0).SerializeAsString();
   auto block = ledger::decode_block(crypto::as_bytes(bytes), place_.genesis.chain_id());
@@ -121,7 +121,7 @@ Result<void> SnapshotJoin::on_block(const proto::PastBlocks& blocks) {
       !is_signed_by_proposer(block->frame, MemberLog(proven_->members)))
     return lie;
   if (may_leave_due_work(*block, proven_->block))
-    return error(Code::E_PROOF, "work that is due goes before a snapshot");
+    return error(Code::E_PROOF, "the snapshot may have unprocessed deadlines");
   if (auto whole = import_->finish(place_.index, place_.genesis.chain_id()); !whole) return whole;
   if (auto good = check_members(); !good) return good;
   if (auto begun = place_.store.begin_at(*block, proven_->members, proven_->handovers); !begun) return begun;

@@ -1,5 +1,7 @@
 #include "node/chain/snapshot_proof.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "node/finality/member_proof.h"
 
@@ -11,7 +13,7 @@ using ledger::error;
 using ledger::Result;
 
 ledger::Error false_snapshot(std::string detail) {
-  return error(Code::E_PROOF, "snapshot: " + std::move(detail));
+  return error(Code::E_PROOF, fmt::format("snapshot: {}", std::move(detail)));
 }
 
 }  // namespace
@@ -21,7 +23,7 @@ Result<proto::SnapshotOffer> prove_snapshot(const ledger::proto::SnapshotHead& h
                                             const FinalCheckpoint& newest) {
   const auto entry = ledger::decode_entry(crypto::as_bytes(head.entry()));
   const auto log = crypto::CompactRange::parse(crypto::as_bytes(head.log()));
-  if (!entry || !log) return error(Code::E_STORAGE_CORRUPT, "the snapshot's own head does not parse");
+  if (!entry || !log) return error(Code::E_STORAGE_CORRUPT, "cannot parse the local snapshot's header");
   if (newest.size < log->size()) return error(Code::E_UNAVAILABLE, "the snapshot is not final yet");
   proto::SnapshotOffer offer;
   *offer.mutable_head() = head;
@@ -46,7 +48,7 @@ Result<ProvenSnapshot> check_offer(const ledger::Genesis& genesis, const proto::
   const auto entry = ledger::decode_entry(crypto::as_bytes(offer.head().entry()));
   const auto* block = entry ? std::get_if<ledger::BlockEntry>(&*entry) : nullptr;
   const auto log = crypto::CompactRange::parse(crypto::as_bytes(offer.head().log()));
-  if (block == nullptr || !log || log->size() == 0) return false_snapshot("its head does not parse");
+  if (block == nullptr || !log || log->size() == 0) return false_snapshot("cannot parse its header");
   MemberProof proof(genesis, recoveries);
   if (auto added = proof.add(offer.configured()); !added) return added.error();
   const auto checkpoint = proof.check_final(offer.note());
@@ -60,7 +62,7 @@ Result<ProvenSnapshot> check_offer(const ledger::Genesis& genesis, const proto::
           : consistency && crypto::verify_consistency(log->size(), log->root(), checkpoint->size,
                                                       checkpoint->root, *consistency)
                                .has_value();
-  if (!consistent) return false_snapshot("its log is not the beginning of the final one");
+  if (!consistent) return false_snapshot("its log is not a prefix of the final log");
   return ProvenSnapshot{*block, proof.by_height(), proof.handovers()};
 }
 

@@ -1,5 +1,7 @@
 #include "node/chain/snapshot_service.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "node/chain/snapshot_proof.h"
 
@@ -42,7 +44,7 @@ std::optional<proto::SnapshotMessage> SnapshotService::answer(NodeNumber peer,
 Result<proto::SnapshotMessage> SnapshotService::offer(std::uint64_t mono_ms) {
   auto missing = source_.store.base();
   if (!missing) return missing.error();
-  if (*missing != 0) return error(Code::E_UNAVAILABLE, "this node lacks old blocks itself");
+  if (*missing != 0) return error(Code::E_UNAVAILABLE, "this node has not finished its own backfill");
   const bool old = !snapshot_ || mono_ms >= taken_ms_ + kOldMs;
   if (old && !std::exchange(taking_, true)) source_.take();
   if (old) return error(Code::E_UNAVAILABLE, "a snapshot is being taken");
@@ -57,7 +59,7 @@ Result<proto::SnapshotMessage> SnapshotService::offer(std::uint64_t mono_ms) {
 
 Result<proto::SnapshotMessage> SnapshotService::rows(const proto::RowsRequest& request) const {
   if (!snapshot_ || request.height() != height_)
-    return error(Code::E_UNAVAILABLE, "there is no snapshot of block " + std::to_string(request.height()));
+    return error(Code::E_UNAVAILABLE, fmt::format("there is no snapshot of block {}", request.height()));
   const auto bytes = [](const std::string& text) {
     const ByteView view = crypto::as_bytes(text);
     return Bytes(view.begin(), view.end());
@@ -79,7 +81,7 @@ Result<proto::SnapshotMessage> SnapshotService::past(const proto::PastRequest& r
     if (!stored) return stored.error();
     if (!*stored) break;
     if (!past.add_blocks()->ParseFromArray((*stored)->data(), static_cast<int>((*stored)->size())))
-      return error(Code::E_STORAGE_CORRUPT, "block " + std::to_string(height) + " does not parse");
+      return error(Code::E_STORAGE_CORRUPT, fmt::format("cannot parse block {}", height));
     bytes += (*stored)->size();
   }
   if (past.blocks().empty()) return error(Code::E_UNAVAILABLE, "this node has no such blocks");

@@ -1,5 +1,7 @@
 #include "node/finality/finality.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/checkpoint.h"
@@ -123,7 +125,7 @@ void Finality::promise(const BlockCheckpoint& block, Outcome& outcome) {
     if (*promise_ == block) {
       outcome.promises.push_back(block);
     } else {
-      outcome.diverged = "this node promised another root for size " + std::to_string(promise_->size);
+      outcome.diverged = fmt::format("this node promised a different root hash for size {}", promise_->size);
     }
   }
 }
@@ -161,8 +163,8 @@ Finality::Outcome Finality::executed(const BlockCheckpoint& block, bool may_pass
   Outcome outcome;
   if (block.height <= final_.height && !final_.note.empty()) {
     if (block.height == final_.height && (block.size != final_.size || block.root != final_.root)) {
-      outcome.diverged =
-          "block " + std::to_string(block.height) + " executes to another root than its final checkpoint";
+      outcome.diverged = fmt::format(
+          "the root hash after executing block {} differs from its final checkpoint", block.height);
     }
     settle(block);
     return outcome;
@@ -291,7 +293,7 @@ void Finality::judge(NodeNumber signer, const proto::Cosigned& message, const Bl
     evidence.set_kind("cosignature");
     evidence.set_signer(signer);
     evidence.add_statements(known_fields(message).SerializeAsString());
-    evidence.set_reason("cosigned another root or size for block " + std::to_string(block.height));
+    evidence.set_reason(fmt::format("cosigned another root or size for block {}", block.height));
     outcome.evidence.push_back(std::move(evidence));
   }
   // Those who take over count for the handover, and not against what those before them say.

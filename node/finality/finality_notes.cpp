@@ -1,4 +1,6 @@
 // Final checkpoints that others have assembled: whether enough have signed them, and which block they are of.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/checkpoint.h"
@@ -91,8 +93,8 @@ void Finality::settle_pending_note(Outcome& outcome) {
 
 void Finality::diverge_from_note(const FinalCheckpoint& note, const BlockCheckpoint& block,
                                  Outcome& outcome) {
-  outcome.diverged = "a final checkpoint of size " + std::to_string(note.size) +
-                     " contradicts this node's execution of block " + std::to_string(block.height);
+  outcome.diverged = fmt::format(
+      "a final checkpoint of size {} contradicts this node's execution of block {}", note.size, block.height);
   proto::Evidence evidence;
   evidence.set_kind("checkpoint");
   evidence.add_statements(note.note);

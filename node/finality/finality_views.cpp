@@ -1,4 +1,6 @@
 // What finality tells others and its operator.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "node/finality/finality.h"
@@ -48,8 +50,9 @@ std::string Finality::waiting_for() const {
     for (const auto& [node, statement] : statements->second)
       nodes += (nodes.empty() ? "" : ", ") + std::to_string(node);
   }
-  return std::to_string(count) + " of " + std::to_string(rules().quorum(members_->cosigners(height))) +
-         " cosignatures for block " + std::to_string(height) + (nodes.empty() ? "" : ": nodes " + nodes);
+  return fmt::format("{} of {} cosignatures for block {}", count, rules().quorum(members_->cosigners(height)),
+                     height) +
+         (nodes.empty() ? "" : ": " + fmt::format("received from nodes {}", nodes));
 }
 
 }  // namespace circula::node

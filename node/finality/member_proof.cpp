@@ -1,5 +1,7 @@
 #include "node/finality/member_proof.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -18,7 +20,9 @@ using ledger::Result;
 
 constexpr int kConfiguredMax = 1'000;  // a change of the voters takes two, and one for the learners before it
 
-ledger::Error lie(std::string detail) { return error(Code::E_PROOF, "members: " + std::move(detail)); }
+ledger::Error lie(std::string detail) {
+  return error(Code::E_PROOF, fmt::format("members: {}", std::move(detail)));
+}
 
 Result<proto::ConfiguredBlock> configured_block(std::uint64_t height, const ledger::LogIndex& index,
                                                 const ConfiguredChain& chain) {
@@ -131,13 +135,13 @@ Result<void> MemberProof::add(const proto::ConfiguredBlock& configured) {
   const auto* block = entry ? std::get_if<ledger::BlockEntry>(&*entry) : nullptr;
   if (!frame || block == nullptr || block->block_hash != frame->hash ||
       block->height != frame->header.height || block->height <= members_.newest_height())
-    return lie("a block with members does not fit");
+    return lie("a configuration block is malformed, out of order or does not match its entry");
   // No handover is asked for before a recovery: without its block anybody could name the voters of after it.
   const auto due = recoveries_.upper_bound(members_.newest_height());
   if (due != recoveries_.end() &&
       (block->height > due->first ||
        (block->height == due->first && block->block_hash != due->second.block_hash)))
-    return lie("the recovery of block " + std::to_string(due->first) + " was left out");
+    return lie(fmt::format("the recovery at block {} is missing", due->first));
   // A change of voters that was left out shows in the next step.
   if (auto good = check_step(*frame); !good) return good;
   auto configuration = ledger::parse_canonical<MemberLog::Configuration>(frame->configuration, Code::E_PROOF);
@@ -147,7 +151,7 @@ Result<void> MemberProof::add(const proto::ConfiguredBlock& configured) {
   open_.push_back(&configured);
   // Whoever signs from here on must have been let in by those who signed before.
   const bool hands_over = members_.handover_after(block->height - 1) == block->height;
-  if (hands_over && configured.note().empty()) return lie("the voters before have not handed over");
+  if (hands_over && configured.note().empty()) return lie("the previous voters have not signed the handover");
   if (configured.note().empty()) return {};
   auto checkpoint = check_note(configured.note(), block->height);
   if (!checkpoint) return checkpoint.error();
@@ -161,14 +165,14 @@ Result<void> MemberProof::check_step(const ledger::BlockFrame& frame) const {
   const std::uint64_t height = frame.header.height;
   if (frame.header.kind != ledger::BlockKind::kRecovery) {
     if (ledger::check_configuration_step(members_.newest(), frame.configuration)) return {};
-    return lie("they cannot have changed like this");
+    return lie("invalid membership change");
   }
   const auto accepted = recoveries_.find(height);
   if (accepted == recoveries_.end() || accepted->second.block_hash != frame.hash)
-    return lie("block " + std::to_string(height) + " (" + crypto::to_hex(frame.hash.view()) +
-               ") is a recovery that this node's operator has not accepted");
+    return lie(fmt::format("block {} ({}) is a recovery that this node's operator has not accepted", height,
+                           crypto::to_hex(frame.hash.view())));
   if (ledger::check_recovery_step(members_.newest(), frame.configuration, frame.header)) return {};
-  return lie("no recovery can change them like this");
+  return lie("invalid membership change in a recovery");
 }
 
 Result<crypto::Checkpoint> MemberProof::check_note(const std::string& text, std::uint64_t height) {
@@ -176,16 +180,16 @@ Result<crypto::Checkpoint> MemberProof::check_note(const std::string& text, std:
   const auto checkpoint =
       note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
   const std::string& origin = genesis_.message().origin();
-  if (!checkpoint || checkpoint->origin != origin) return lie("a checkpoint of another log");
+  if (!checkpoint || checkpoint->origin != origin)
+    return lie("the checkpoint is malformed or belongs to another log");
   const CosignerRules rules{origin, genesis_.message().parameters().finality_extra(), members_};
   const std::set<NodeNumber> signers = rules.signers(*note, height);
   if (!rules.is_enough(signers, height))
-    return lie("too few voters have signed the checkpoint of " + std::to_string(checkpoint->size) +
-               " entries");
+    return lie(fmt::format("too few voters have signed the checkpoint of {} entries", checkpoint->size));
   if (!rules.is_quorum(signers, height)) in_need_.push_back(height);
   for (const proto::ConfiguredBlock* configured : open_) {
     if (!is_in_log(*checkpoint, configured->entry(), configured->index(), configured->inclusion()))
-      return lie("a block with members is not in the log");
+      return lie("a configuration block is not in the log");
   }
   open_.clear();
   return *checkpoint;

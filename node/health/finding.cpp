@@ -1,5 +1,7 @@
 #include "node/health/finding.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstdlib>
 
@@ -16,7 +18,7 @@ bool votes(const Peer& peer) { return peer.role == "voter"; }
 
 std::string days_text(std::uint64_t ms) {
   const std::uint64_t days = ms / kDayMs;
-  return days == 0 ? "less than a day" : days == 1 ? "a day" : std::to_string(days) + " days";
+  return days == 0 ? "less than a day" : days == 1 ? "a day" : fmt::format("{} days", days);
 }
 
 // As far as it is known; a member that says nothing has at least executed what it cosigned.
@@ -72,8 +74,8 @@ class Judge {
     for (const Peer& peer : status_.peers) {
       look_at_standing(peer);
       if (!peer.up) {
-        add(peer, FindingKind::kUnreachable, " is not reached" + where(peer),
-            votes(peer) ? "start it; if its disk is lost, " + replace() : "start it",
+        add(peer, FindingKind::kUnreachable, unreachable(peer),
+            votes(peer) ? fmt::format("start it; if its disk is lost, {}", replace()) : "start it",
             votes(peer) ? replacement(peer) : "");
         continue;
       }
@@ -87,11 +89,11 @@ class Judge {
   }
 
  private:
-  void add(const Peer& peer, FindingKind kind, const std::string& what, std::string remedy,
-           std::string command = {}, std::uint64_t until_ms = 0) {
+  void add(const Peer& peer, FindingKind kind, std::string text, std::string remedy, std::string command = {},
+           std::uint64_t until_ms = 0) {
     found_.push_back({.kind = kind,
                       .node = peer.node_id,
-                      .text = "node " + std::to_string(peer.node_id) + what,
+                      .text = std::move(text),
                       .remedy = std::move(remedy),
                       .command = std::move(command),
                       .until_ms = until_ms});
@@ -99,15 +101,16 @@ class Judge {
 
   // A replacement is a record: it has to become final.
   [[nodiscard]] std::string replace() const {
-    return can_replace_ ? "replace it by a new node (docs/operations/runbook.md)"
+    return can_replace_ ? "replace it with a new node (docs/operations/runbook.md)"
                         : "follow docs/operations/runbook.md: too few voters are left to replace it";
   }
   [[nodiscard]] std::string replacement(const Peer& peer) const {
     if (!can_replace_) return {};
     return "circula voter replace " + std::to_string(peer.node_id) + " NEW.invite.json";
   }
-  static std::string where(const Peer& peer) {
-    return (peer.address.empty() ? "" : " at " + peer.address) +
+  static std::string unreachable(const Peer& peer) {
+    return (peer.address.empty() ? fmt::format("node {} is unreachable", peer.node_id)
+                                 : fmt::format("node {} is unreachable at {}", peer.node_id, peer.address)) +
            (peer.why_unreachable.empty() ? "" : ": " + peer.why_unreachable);
   }
 
@@ -116,42 +119,50 @@ class Judge {
     if (!peer.has_forgotten) {
       if (peer.up && peer.condition && peer.condition->in_doubt)
         add(peer, FindingKind::kDoesNotCount,
-            " does not count as a voter yet: too few others have confirmed what it remembers",
+            fmt::format("node {} cannot vote yet: too few voters have confirmed its state-loss check",
+                        peer.node_id),
             "start the other voters");
       return;
     }
-    add(peer, FindingKind::kDoesNotCount, " does not count as a voter: its disk has forgotten what it signed",
-        replace(), replacement(peer));
+    add(peer, FindingKind::kDoesNotCount,
+        fmt::format("node {} lost durable state and can no longer vote", peer.node_id), replace(),
+        replacement(peer));
   }
 
   void look_at_progress(const Peer& peer) {
     if (is_behind(peer, expected_))
       add(peer, FindingKind::kBehind,
-          " is behind: it has executed block " + std::to_string(*height_of(peer)) + " of " +
-              std::to_string(expected_.height),
-          "it catches up by itself; if it does not, look at its log and its disk");
+          fmt::format("node {} is behind: it has executed block {} of {}", peer.node_id, *height_of(peer),
+                      expected_.height),
+          "wait for it to catch up; if it does not, check its log and disk");
     if (const std::int64_t ahead_ms = clock_ahead_ms(peer, status_.peers);
         std::abs(ahead_ms) > kClockToleranceMs)
       add(peer, FindingKind::kClockOff,
-          "'s clock is " + std::to_string(std::abs(ahead_ms) / 1000) + " s " +
-              (ahead_ms > 0 ? "ahead of" : "behind") + " those of the other voters",
-          "let NTP keep it right", "timedatectl set-ntp true");
+          ahead_ms > 0 ? fmt::format("node {}'s clock is {} s ahead of the other voters", peer.node_id,
+                                     ahead_ms / 1000)
+                       : fmt::format("node {}'s clock is {} s behind the other voters", peer.node_id,
+                                     -ahead_ms / 1000),
+          "synchronise its clock with NTP", "timedatectl set-ntp true");
     if (const std::uint32_t rules = lacks_rules(peer, status_); rules != 0)
-      add(peer, FindingKind::kProgramTooOld, "'s program is too old: it lacks rules " + std::to_string(rules),
-          "install the version that the other nodes have, and start it again");
+      add(peer, FindingKind::kProgramTooOld,
+          fmt::format("node {}'s version is too old: it lacks rules {}", peer.node_id, rules),
+          "install the version that the other nodes run, and restart it");
   }
 
   void look_at_certificate(const Peer& peer) {
     const std::uint64_t ends_ms = peer.condition ? peer.condition->certificate_ends_ms : 0;
     if (ends_ms == 0 || ends_ms > expected_.wall_ms + kWarnDays * kDayMs) return;
     const std::string remedy =
-        "renew the files of http.certificate and http.private_key; it takes them without a restart";
+        "renew the files of http.certificate and http.private_key; the node reloads them without a restart";
     if (ends_ms <= expected_.wall_ms) {
       add(peer, FindingKind::kCertificateEnded,
-          "'s HTTPS certificate has ended: clients refuse to talk to it", remedy);
+          fmt::format("node {}'s HTTPS certificate has expired: clients cannot connect", peer.node_id),
+          remedy);
     } else {
       add(peer, FindingKind::kCertificateEnds,
-          "'s HTTPS certificate ends in " + days_text(ends_ms - expected_.wall_ms), remedy, {}, ends_ms);
+          fmt::format("node {}'s HTTPS certificate expires in {}", peer.node_id,
+                      days_text(ends_ms - expected_.wall_ms)),
+          remedy, {}, ends_ms);
     }
   }
 
@@ -159,25 +170,33 @@ class Judge {
     if (!peer.condition) return;
     const std::uint64_t full_ms = peer.condition->disk_full_ms;
     if (peer.condition->read_only) {
-      add(peer, FindingKind::kDiskFull, "'s disk is at its reserve: it takes no new blocks",
-          "make room under its data_dir; it goes on by itself");
+      add(peer, FindingKind::kDiskFull,
+          fmt::format("node {}'s free disk space is below the reserve: it is not accepting new blocks",
+                      peer.node_id),
+          "free up space under its data_dir; the node resumes automatically");
     } else if (peer.condition->disk_low) {
-      add(peer, FindingKind::kDiskLow, "'s disk is nearly at its reserve, where it takes no new blocks",
-          "make room under its data_dir");
+      add(peer, FindingKind::kDiskLow,
+          fmt::format(
+              "node {}'s free disk space is close to the reserve, below which it stops accepting blocks",
+              peer.node_id),
+          "free up space under its data_dir");
     } else if (full_ms != 0 && full_ms < expected_.wall_ms + kWarnDays * kDayMs) {
       add(peer, FindingKind::kDiskFullSoon,
-          "'s disk is full in about " + days_text(std::max(full_ms, expected_.wall_ms) - expected_.wall_ms),
-          "make room under its data_dir, or move it to a larger disk", {}, full_ms);
+          fmt::format("node {}'s disk is expected to be full in {}", peer.node_id,
+                      days_text(std::max(full_ms, expected_.wall_ms) - expected_.wall_ms)),
+          "free up space under its data_dir, or move it to a larger disk", {}, full_ms);
     }
   }
 
   void look_at_stores(const Peer& peer) {
     if (!peer.condition) return;
     if (peer.condition->chain_damaged)
-      add(peer, FindingKind::kChainDamaged, "'s copy of the chain is damaged",
-          "check its disk and " + replace(), votes(peer) ? replacement(peer) : "");
+      add(peer, FindingKind::kChainDamaged,
+          fmt::format("node {}'s copy of the chain is damaged", peer.node_id),
+          fmt::format("check its disk and {}", replace()), votes(peer) ? replacement(peer) : "");
     if (peer.condition->store_rebuilt)
-      add(peer, FindingKind::kStoreRebuilt, " had to rebuild a damaged store in the last 24 hours",
+      add(peer, FindingKind::kStoreRebuilt,
+          fmt::format("node {} had to rebuild a damaged store in the last 24 hours", peer.node_id),
           "check its disk; the log event storage_damaged has the details");
   }
 
@@ -188,7 +207,7 @@ class Judge {
 };
 
 std::string voters_text(int number) {
-  return number == 1 ? "one more voter" : std::to_string(number) + " more voters";
+  return number == 1 ? "one more voter" : fmt::format("{} more voters", number);
 }
 
 Margin margin_of(const NodeStatus& status, const Expectation& expected) {
@@ -201,22 +220,24 @@ Margin margin_of(const NodeStatus& status, const Expectation& expected) {
     if (counts(peer, expected)) {
       ++counting;
     } else {
-      missing += (missing.empty() ? "node " : ", ") + std::to_string(peer.node_id);
+      missing += (missing.empty() ? "" : ", ") + std::to_string(peer.node_id);
     }
   }
   Margin margin{counting - (voters / 2 + 1), counting - static_cast<int>(expected.finality_quorum), {}};
   const int least = std::min(margin.ordering, margin.finality);
   if (margin.ordering < 0) {
-    margin.text = "nothing is ordered: " + voters_text(-margin.ordering) + " must count";
+    margin.text = fmt::format("ordering has stopped and requires {}", voters_text(-margin.ordering));
   } else if (margin.finality < 0) {
-    margin.text = "nothing becomes final: " + voters_text(-margin.finality) + " must count";
+    margin.text = fmt::format("finality has stopped and requires {}", voters_text(-margin.finality));
   } else if (least == 0) {
-    margin.text = margin.ordering == 0 ? "the next failure of a voter stops the chain"
-                                       : "after the next failure of a voter nothing becomes final";
+    margin.text = margin.ordering == 0 ? "one more voter failure would stop the chain"
+                                       : "one more voter failure would stop finality";
   } else {
-    margin.text = voters_text(least) + " may fail";
+    margin.text = fmt::format("tolerates the failure of {}", voters_text(least));
   }
-  if (!missing.empty()) margin.text += (least > 0 ? "; does not count now: " : "; mend first: ") + missing;
+  if (!missing.empty())
+    margin.text += "; " + (least > 0 ? fmt::format("unavailable: node {}", missing)
+                                     : fmt::format("fix first: node {}", missing));
   return margin;
 }
 

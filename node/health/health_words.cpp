@@ -19,7 +19,7 @@ struct Row {
 constexpr Text kFewerVoters{"The chain survives one failure fewer", "链可承受的故障减少一个"};
 constexpr Text kOnlyReaders{"Only those who read at this node notice", "只影响从该节点读取的用户"};
 
-constexpr Text kMakeRoom{"Make room under its data_dir; it goes on by itself",
+constexpr Text kMakeRoom{"Free up space under its data_dir; the node resumes automatically",
                          "清理其 data_dir 所在磁盘，节点会自行恢复"};
 constexpr Text kRenew{
     "Renew the files of http.certificate and http.private_key; it takes them without a restart",
@@ -34,7 +34,7 @@ constexpr Text kRecoverMajority{
 
 // That a voter does not count has another reason while its disk still knows what it signed.
 constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,
-                            {"does not count as a voter yet", "的投票暂不计入"},
+                            {"cannot vote yet", "的投票暂不计入"},
                             {},
                             {"Since its start too few other voters have confirmed what it signed before",
                              "启动后，确认其以往签名的其他投票节点还不够"},
@@ -49,27 +49,27 @@ constexpr Row kRows[] = {
      {"Unless the institution requested the key, it or its regulator must revoke the key",
       "如非该机构申请，须由该机构或其监管机构撤销此密钥"}},
     {FindingKind::kDoesNotCount,
-     {"does not count as a voter", "的投票不计入"},
+     {"can no longer vote", "的投票不计入"},
      {},
      {"Its disk has forgotten what it signed", "其磁盘丢失了它签署过的内容"},
-     {"Replace it by a new node", "用新节点替换它"}},
+     {"Replace it with a new node", "用新节点替换它"}},
     {FindingKind::kDiskFull,
-     {"takes no new blocks", "不再接收新区块"},
+     {"is not accepting new blocks", "不再接收新区块"},
      {},
      {"Its disk is at its reserve", "其磁盘只剩预留空间"},
      kMakeRoom},
     {FindingKind::kUnreachable,
-     {"is not reached", "无法连接"},
+     {"is unreachable", "无法连接"},
      {},
      {"It is switched off, the network is interrupted, or its address is another one",
       "节点已关闭、网络中断或地址有误"},
-     {"Start it, or correct its address; if its disk is lost, replace it by a new node",
+     {"Start it or correct its address; if its disk is lost, replace it with a new node",
       "启动它或更正地址；若磁盘已损坏，用新节点替换它"}},
     {FindingKind::kBehind,
      {"is behind", "落后于其他节点"},
      {},
      {"It was away, or its disk is slow", "它曾离线，或磁盘较慢"},
-     {"Wait, since it catches up by itself; if it does not, look at its log and its disk",
+     {"Wait for it to catch up; if it does not, check its log and disk",
       "请等待，它会自行赶上；若未赶上，请检查其日志和磁盘"}},
     {FindingKind::kCertificateEnded,
      {"is refused by its clients", "被客户端拒绝连接"},
@@ -125,15 +125,15 @@ const Row& row_of(const Finding& finding, const NodeStatus::Peer& node) {
 }
 bool keeps_from_counting(const Finding& finding) { return row_of(finding.kind).impact.english.empty(); }
 
-// "; one more failure is survived"
+// "tolerates one node failure"
 Words survived(int failures) {
-  return {failures == 1 ? "one more failure is survived"
-                        : std::to_string(failures) + " more failures are survived",
+  return {failures == 1 ? "tolerates one node failure"
+                        : "tolerates " + std::to_string(failures) + " node failures",
           "还能承受 " + std::to_string(failures) + " 个节点故障"};
 }
 
 Words missing(int voters) {
-  return {voters == 1 ? "one more voter must count" : std::to_string(voters) + " more voters must count",
+  return {voters == 1 ? "one more voter is required" : std::to_string(voters) + " more voters are required",
           "还需 " + std::to_string(voters) + " 个投票节点"};
 }
 
@@ -195,37 +195,36 @@ std::string_view word_of(HealthState state) {
 
 Summary summarize(const NodeStatus& status, const Health& health) {
   if (status.role == "left")
-    return with_words(HealthState::kUnknown, "This node has left the chain: ask another one",
+    return with_words(HealthState::kUnknown, "This node has left the chain; query another node",
                       "本节点已退出该链，请查询其他节点");
   if (status.role == "guest")
-    return with_words(HealthState::kUnknown, "This node is not a member yet: ask the one that invited it",
+    return with_words(HealthState::kUnknown, "This node is not a member yet; query the node that invited it",
                       "本节点尚未加入，请查询邀请它的节点");
   const Margin& margin = health.margin;
   if (margin.text.empty())
-    return with_words(HealthState::kUnknown, "This node has just started: ask again in a second",
+    return with_words(HealthState::kUnknown, "This node has just started; try again in a second",
                       "本节点刚刚启动，请稍后再查询");
   Summary summary;
   if (margin.ordering < 0) {
     const Words more = missing(-margin.ordering);
-    summary = with_words(HealthState::kStopped, "Nothing is ordered: " + more.english,
+    summary = with_words(HealthState::kStopped, "Ordering has stopped: " + more.english,
                          "记录已停止排序：" + more.chinese);
   } else if (status.leader == 0) {
-    return with_words(HealthState::kStopped, "Nothing is ordered until the voters have elected a leader",
+    return with_words(HealthState::kStopped, "Ordering is paused until the voters elect a leader",
                       "正在选举领导节点，在此之前记录不会排序");
   } else if (margin.finality < 0) {
     const Words more = missing(-margin.finality);
     summary =
-        with_words(HealthState::kNotFinal, "Records are ordered, and do not become final: " + more.english,
+        with_words(HealthState::kNotFinal, "Records are ordered but cannot become final: " + more.english,
                    "记录已排序但无法最终确认：" + more.chinese);
   } else if (const int least = std::min(margin.ordering, margin.finality); least > 0) {
     const Words more = survived(least);
     return with_words(HealthState::kRunning, "Running; " + more.english, "运行正常；" + more.chinese);
   } else if (margin.ordering > 0) {
-    summary =
-        with_words(HealthState::kAtRisk, "Running; after the next failure of a voter nothing becomes final",
-                   "运行正常；再有一个投票节点故障，记录就无法最终确认");
+    summary = with_words(HealthState::kAtRisk, "Running; one more voter failure would stop finality",
+                         "运行正常；再有一个投票节点故障，记录就无法最终确认");
   } else {
-    summary = with_words(HealthState::kAtRisk, "Running; the next failure of a voter stops it",
+    summary = with_words(HealthState::kAtRisk, "Running; one more voter failure would stop the chain",
                          "运行正常；再有一个投票节点故障就会停止");
   }
   add_what_to_do(summary.words, health, status);

@@ -3,6 +3,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
+#include <fmt/core.h>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
@@ -37,7 +38,7 @@ struct Address {
 
 ledger::Result<Address> parse_url(std::string_view url) {
   const auto bad = [&] {
-    return ledger::error(Code::E_USAGE, "\"" + std::string(url) + "\" is not of the form http://HOST:PORT",
+    return ledger::error(Code::E_USAGE, fmt::format("\"{}\" is not of the form http://HOST:PORT", url),
                          "url");
   };
   Address address;
@@ -196,7 +197,7 @@ asio::awaitable<void> HttpClient::State::connect(Exchange& exchange) {
     const StreamResult shaken = co_await stream->handshake(asio::ssl::stream_base::client);
     if (shaken.failed) {
       exchange.why =
-          options.server_key ? "the server does not have the key that was expected" : shaken.failed.message();
+          options.server_key ? "the server's key does not match the expected key" : shaken.failed.message();
       stream.reset();
       co_return;
     }
@@ -268,15 +269,15 @@ std::unique_ptr<ResponseParser> HttpClient::State::make_parser(const Exchange& e
 
 ledger::Error HttpClient::State::failed(const Exchange& exchange) const {
   if (exchange.failure == Failure::kTooLarge) {
-    return ledger::error(Code::E_SIZE, "the answer of " + origin + " is larger than " +
-                                           std::to_string(options.body_bytes_max) + " bytes");
+    return ledger::error(
+        Code::E_SIZE, fmt::format("the response from {} exceeds {} bytes", origin, options.body_bytes_max));
   }
   return ledger::error(Code::E_CONNECT, origin + ": " + exchange.why);
 }
 
 ledger::Error HttpClient::State::timed_out(std::chrono::milliseconds timeout) const {
   return ledger::error(Code::E_TIMEOUT,
-                       origin + " did not answer within " + std::to_string(timeout.count()) + " ms");
+                       fmt::format("{} did not respond within {} ms", origin, timeout.count()));
 }
 
 // Sends and receives; connects first when there is no connection, and again when a kept one was closed.
@@ -288,8 +289,8 @@ ledger::Result<void> HttpClient::State::begin(Exchange& exchange, std::chrono::m
     exchange.failure = Failure::kNone;
     if (!kept) {
       if (!run(connect(exchange), options.connect_timeout)) {
-        return ledger::error(Code::E_CONNECT, origin + ": no connection within " +
-                                                  std::to_string(options.connect_timeout.count()) + " ms");
+        return ledger::error(Code::E_CONNECT, fmt::format("{}: no connection within {} ms", origin,
+                                                          options.connect_timeout.count()));
       }
       if (exchange.failure != Failure::kNone) return failed(exchange);
     }

@@ -42,8 +42,8 @@ constexpr std::string_view kBrowserRules =
     "\r\n";
 
 constexpr const char* kStreamsFull =
-    "this node or your address has as many event streams and long polls as it may have; other requests are "
-    "answered: end a stream, or ask without waiting";
+    "the limit on event streams and long polls for this node or your address has been reached; close a "
+    "stream, or send the request without waiting";
 
 bool is_header_safe(std::string_view text) {
   return std::none_of(text.begin(), text.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; });
@@ -103,8 +103,10 @@ Response refusal(Arrival arrival) {
     case Arrival::kSlow:
       return Response::problem(ledger::error(Code::E_TOO_SLOW, ""), "");
     case Arrival::kTooLarge:
-      return Response::problem(ledger::error(Code::E_SIZE, "the header may have 8 KiB and the body 1.5 MiB"),
-                               "");
+      return Response::problem(
+          ledger::error(Code::E_SIZE,
+                        "the request exceeds the limit of 8 KiB for headers or 1.5 MiB for the body"),
+          "");
     case Arrival::kNoRoom:
       return Response::problem(ledger::error(Code::E_CONNECTIONS, "too many large requests are under way"),
                                "");
@@ -237,8 +239,8 @@ asio::awaitable<bool> HttpServer::State::serve_one(HttpShard& shard, HttpConnect
   BodyShare answer_share(answers_bytes);
   if (response.body.size() > kOneWriteBytes &&
       answer_share.grow_to(response.body.size()) > options.limits.answers_bytes)
-    response =
-        Response::problem(ledger::error(Code::E_CONNECTIONS, "too many large answers are under way"), trace);
+    response = Response::problem(ledger::error(Code::E_CONNECTIONS, "too many large responses are under way"),
+                                 trace);
   response.headers.emplace_back("Trace-Id", trace);
   // Who may not listen would otherwise wait among those who ask, and take their room.
   const bool keep_alive = arrived.keep_alive && !lacks_room && !(response.stream && arrived.http_1_0);
@@ -327,7 +329,8 @@ asio::awaitable<Response> HttpServer::State::answer_of(HttpShard& shard, HttpCon
                   Respond([mailbox](Response response) { mailbox->put(std::move(response)); }));
   } catch (const std::exception& thrown) {
     log_event(LogLevel::kError, "handler_threw", {{"route", route.pattern}, {"what", thrown.what()}});
-    mailbox->put(Response::problem(ledger::error(Code::E_UNAVAILABLE, "the node could not answer"), trace));
+    mailbox->put(Response::problem(
+        ledger::error(Code::E_UNAVAILABLE, "the node could not process the request"), trace));
   }
   const SteadyTime end = steady_now() + options.limits.handler_deadline;
   std::optional<Response> answer = mailbox->take();
@@ -337,7 +340,7 @@ asio::awaitable<Response> HttpServer::State::answer_of(HttpShard& shard, HttpCon
     answer = mailbox->take();
   }
   if (answer) co_return std::move(*answer);
-  co_return Response::problem(ledger::error(Code::E_TIMEOUT, "the node did not answer in time"), trace);
+  co_return Response::problem(ledger::error(Code::E_TIMEOUT, "the node did not respond in time"), trace);
 }
 
 asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpConnectionPtr connection,

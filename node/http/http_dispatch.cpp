@@ -1,4 +1,6 @@
 // From a request that arrived to the route that may answer it, to a page, or to a refusal.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cctype>
 
@@ -40,7 +42,7 @@ std::optional<ledger::Error> unknown_query(const Route& route, const Request& re
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     return ledger::error(
         Code::E_REQUEST,
-        "the path takes no query parameter \"" + name + "\"" + ledger::nearest_name_hint(name, known), name);
+        fmt::format("unknown query parameter \"{}\"", name) + ledger::nearest_name_hint(name, known), name);
   }
   return std::nullopt;
 }
@@ -106,16 +108,17 @@ ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connect
   request.origin = origin_called(host, connection.on_operator_listener);
   const char* const way_out =
       connection.on_operator_listener
-          ? ": its operator's port answers on 127.0.0.1 only"
-          : ": its operator names what clients open in http.hosts or, behind a proxy, in http.origin";
+          ? "the operator port accepts requests for 127.0.0.1 only"
+          : "the node operator must list the public name in http.hosts or, behind a proxy, in http.origin";
   if (request.origin.empty()) {
-    return ledger::error(Code::E_EXPECTED_HOST, "the request is for " + std::string(host) +
-                                                    ", which this node does not answer to" + way_out);
+    return ledger::error(Code::E_EXPECTED_HOST,
+                         fmt::format("this node does not serve the host {}; {}", host, way_out));
   }
   const std::string_view page = request.header("origin");
   if (!page.empty() && lower_case(page) != request.origin) {
-    return ledger::error(Code::E_EXPECTED_HOST, "the request comes from a page of " + std::string(page) +
-                                                    ", and this node is " + request.origin + way_out);
+    return ledger::error(
+        Code::E_EXPECTED_HOST,
+        fmt::format("the request's origin is {}, but this node's is {}; {}", page, request.origin, way_out));
   }
   return {};
 }
@@ -131,17 +134,20 @@ ledger::Result<const Route*> HttpServer::State::find_route(const HttpConnection&
     return ledger::error(Code::E_REQUEST, malformed->what);
   }
   if (const auto* none = std::get_if<RouteTable::NoRoute>(&found)) {
-    const std::string hint = none->nearest.empty() ? "" : "; the nearest is " + none->nearest;
-    return ledger::error(Code::E_NO_ROUTE, "there is no such path" + hint);
+    return ledger::error(Code::E_NO_ROUTE,
+                         none->nearest.empty()
+                             ? "unknown path"
+                             : fmt::format("unknown path; did you mean {}?", none->nearest));
   }
   if (const auto* other = std::get_if<RouteTable::NoMethod>(&found)) {
     allow = other->allow;
-    return ledger::error(Code::E_HTTP_METHOD, "the path takes " + allow);
+    return ledger::error(Code::E_HTTP_METHOD, fmt::format("this path allows only {}", allow));
   }
   auto& match = std::get<RouteTable::Match>(found);
   const Visibility visibility = match.route->visibility.value;
   if (with_operator && visibility != Visibility::public_ && visibility != Visibility::operator_) {
-    return ledger::error(Code::E_NO_ROUTE, "this path is on the public address, not on the operator's");
+    return ledger::error(Code::E_NO_ROUTE,
+                         "this path is served on the public address, not the operator address");
   }
   request.method = *known;
   request.params = std::move(match.params);
@@ -158,8 +164,9 @@ ledger::Result<void> HttpServer::State::check_session(const Route& route, Reques
   const Visibility visibility = route.visibility.value;
   const bool needed = visibility == Visibility::party || visibility == Visibility::regulator;
   if (!needed || request.caller) return {};
-  return ledger::error(Code::E_SESSION, request.header("authorization").empty() ? "the path needs a session"
-                                                                                : "the session has ended");
+  return ledger::error(Code::E_SESSION, request.header("authorization").empty()
+                                            ? "this path requires a session"
+                                            : "the session has ended");
 }
 
 ledger::Result<const Route*> HttpServer::State::resolve(const HttpConnection& connection,

@@ -2,6 +2,8 @@
 
 #include <openssl/ssl.h>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -38,13 +40,14 @@ ledger::Result<asio::ssl::context> tls_context(const HttpTls& tls) {
   SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
   boost::system::error_code failed;
   context.use_certificate_chain(asio::buffer(tls.certificate_chain), failed);
-  if (failed) return bad_config("the TLS certificate cannot be read: " + failed.message());
+  if (failed) return bad_config(fmt::format("the TLS certificate cannot be read: {}", failed.message()));
   context.use_private_key(asio::buffer(tls.private_key), asio::ssl::context::pem, failed);
   if (failed)
-    return bad_config("the TLS key cannot be read, or does not fit the certificate: " + failed.message());
+    return bad_config(
+        fmt::format("the TLS key cannot be read, or does not match the certificate: {}", failed.message()));
   // A key of another type than the certificate's is taken until here.
   if (SSL_CTX_check_private_key(context.native_handle()) != 1)
-    return bad_config("the TLS key does not fit the certificate");
+    return bad_config("the TLS key does not match the certificate");
   return context;
 }
 
@@ -77,17 +80,18 @@ HttpServer::State::~State() { stop(); }
 ledger::Result<void> HttpServer::State::prepare() {
   boost::system::error_code failed;
   const auto address = asio::ip::make_address(options.public_listener.address, failed);
-  if (failed) return bad_config("\"" + options.public_listener.address + "\" is not an IP address");
+  if (failed) return bad_config(fmt::format("\"{}\" is not an IP address", options.public_listener.address));
   if (!address.is_loopback() && !options.tls) {
-    return bad_config("HTTP listens on " + options.public_listener.address +
-                      ", which is not loopback, and has no TLS certificate: set http.certificate and "
-                      "http.private_key, or listen on 127.0.0.1 and let a proxy on this machine speak TLS");
+    return bad_config(
+        fmt::format("HTTP on the non-loopback address {} requires a TLS certificate; set http.certificate "
+                    "and http.private_key, or listen on 127.0.0.1 behind a local TLS proxy",
+                    options.public_listener.address));
   }
   if (options.operator_listener) {
     const auto inner = asio::ip::make_address(options.operator_listener->address, failed);
     if (failed || !inner.is_loopback()) {
-      return bad_config("the operator's listener must be on loopback, not on \"" +
-                        options.operator_listener->address + "\"");
+      return bad_config(fmt::format("the operator's listener must be on loopback, not on \"{}\"",
+                                    options.operator_listener->address));
     }
   }
   if (options.tls) {
@@ -113,8 +117,8 @@ ledger::Result<void> HttpServer::State::listen(tcp::acceptor& acceptor, const Ht
   if (!failed) acceptor.bind(endpoint, failed);
   if (!failed) acceptor.listen(asio::socket_base::max_listen_connections, failed);
   if (!failed) return {};
-  return ledger::error(ledger::Code::E_CONNECT, "cannot listen for HTTP on " + where.address + ":" +
-                                                    std::to_string(where.port) + ": " + failed.message());
+  return ledger::error(ledger::Code::E_CONNECT, fmt::format("cannot listen for HTTP on {}:{}: {}",
+                                                            where.address, where.port, failed.message()));
 }
 
 ledger::Result<void> HttpServer::State::renew_certificate(const HttpTls& next) {
@@ -258,7 +262,7 @@ HttpServer::HttpServer(std::unique_ptr<State> state) : state_(std::move(state)) 
 HttpServer::~HttpServer() = default;
 
 ledger::Result<void> HttpServer::renew_certificate(const HttpTls& tls) {
-  if (!state_->options.tls) return bad_config("HTTPS begins with a restart");
+  if (!state_->options.tls) return bad_config("enabling HTTPS requires a restart");
   return state_->renew_certificate(tls);
 }
 

@@ -1,5 +1,6 @@
 #include "node/http/public_origin.h"
 
+#include <fmt/core.h>
 #include <boost/url/parse.hpp>
 #include <boost/url/url_view.hpp>
 
@@ -28,9 +29,8 @@ ledger::Result<PublicOrigin> PublicOrigin::parse(std::string_view text) {
   const auto port =
       crypto::u64_from_decimal(is_origin && url->has_port() ? std::string_view(url->port()) : kUsualPort);
   if (!is_origin || !port || *port == 0 || *port > UINT16_MAX)
-    return ledger::error(
-        ledger::Code::E_CONFIG,
-        "\"" + std::string(text) + "\" is not of the form https://HOST or https://HOST:PORT");
+    return ledger::error(ledger::Code::E_CONFIG,
+                         fmt::format("\"{}\" is not of the form https://HOST or https://HOST:PORT", text));
   PublicOrigin origin;
   origin.host_ = std::string(url->encoded_host());
   origin.port_ = std::to_string(*port);

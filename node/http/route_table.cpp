@@ -131,7 +131,7 @@ RouteTable::Found RouteTable::find_among(const Method* method, std::string_view 
   if (!path.starts_with('/')) return Malformed{"the path does not begin with a slash"};
   std::vector<std::string> segments = split(path);
   const std::size_t written = segments.size();
-  const Malformed malformed{"the path is not well encoded"};
+  const Malformed malformed{"the path has invalid encoding"};
   if (!decode_segments(segments)) return malformed;
   const std::vector<std::size_t> found = candidates(segments, written, with_operator);
   if (found.empty() && segments.size() > written) return malformed;
@@ -189,13 +189,13 @@ ledger::Result<std::map<std::string, std::string>> parse_query(std::string_view 
     auto name = decode(pair.substr(0, equals), true);
     auto value = decode(pair.substr(std::min(equals + 1, pair.size())), true);
     if (!name || !value || name->empty()) {
-      return ledger::error(ledger::Code::E_REQUEST, "the query is not well encoded");
+      return ledger::error(ledger::Code::E_REQUEST, "the query has invalid encoding");
     }
     if (values.size() == kQueryParametersMax) {
       return ledger::error(ledger::Code::E_REQUEST, "the query has too many parameters");
     }
     if (!values.try_emplace(*name, std::move(*value)).second) {
-      return ledger::error(ledger::Code::E_REQUEST, "the query names a parameter twice", *name);
+      return ledger::error(ledger::Code::E_REQUEST, "duplicate query parameter", *name);
     }
   }
   return values;

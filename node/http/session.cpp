@@ -1,5 +1,7 @@
 #include "node/http/session.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/ed25519.h"
@@ -56,12 +58,14 @@ ledger::Result<SessionTable::Session> SessionTable::open(const Claim& claim, std
   const std::uint64_t now_ms = seams_.now_ms();
   if (claim.expires_ms <= now_ms || claim.expires_ms > now_ms + limits_.challenge_lifetime_ms ||
       with_mac(claim.nonce, claim.expires_ms) != claim.nonce) {
-    return ledger::error(Code::E_SESSION, "the challenge has expired or is not of this node", "nonce");
+    return ledger::error(Code::E_SESSION, "the challenge has expired or was not issued by this node",
+                         "nonce");
   }
   if (claim.origin != our_origin || claim.origin.size() > kOriginBytesMax) {
     return ledger::error(Code::E_SESSION,
-                         "the origin signed is not the one that was called, " + std::string(our_origin) +
-                             "; behind a proxy, the node's http.origin names the one that clients open",
+                         fmt::format("the signed origin does not match the requested origin, {}; behind a "
+                                     "proxy, set the node's http.origin to its public URL",
+                                     our_origin),
                          "origin");
   }
   if (!seams_.is_active(claim.key)) {
@@ -70,7 +74,7 @@ ledger::Result<SessionTable::Session> SessionTable::open(const Claim& claim, std
   const crypto::Bytes statement = session_statement(chain_id_, claim.origin, claim.nonce, claim.expires_ms);
   const crypto::VerifyJob job{claim.key, statement, claim.signature};
   if (!crypto::verify_batch({&job, 1}).front()) {
-    return ledger::error(Code::E_SIG, "the signature is not over this challenge, origin and chain",
+    return ledger::error(Code::E_SIG, "the signature is invalid for this challenge, origin and chain",
                          "signature");
   }
   std::array<std::uint8_t, kTokenBytes> secret{};
@@ -87,7 +91,7 @@ ledger::Result<SessionTable::Session> SessionTable::open(const Claim& claim, std
 
 ledger::Result<void> SessionTable::spend(const Claim& claim, std::uint64_t now_ms) {
   if (spent_.contains(claim.nonce)) {
-    return ledger::error(Code::E_SESSION, "the challenge was used before", "nonce");
+    return ledger::error(Code::E_SESSION, "the challenge has already been used", "nonce");
   }
   // One key must not use up what others need; it is counted only when there are many.
   if (spent_.size() >= std::min(limits_.spent_by_key, limits_.spent_challenges)) {

@@ -1,5 +1,7 @@
 #include "node/peers/frame.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -20,9 +22,9 @@ std::uint32_t read_length(const std::array<std::uint8_t, kFrameHeaderBytes>& hea
 
 crypto::Result<EncodedFrame> encode_frame(std::uint8_t kind, crypto::ByteView payload) {
   if (payload.size() > kFramePayloadMax) {
-    return crypto::Error{crypto::Fault::kOutOfRange, "a frame payload of " + std::to_string(payload.size()) +
-                                                         " bytes; at most " +
-                                                         std::to_string(kFramePayloadMax)};
+    return crypto::Error{
+        crypto::Fault::kOutOfRange,
+        fmt::format("the frame payload has {} bytes; the limit is {}", payload.size(), kFramePayloadMax)};
   }
   const auto length = static_cast<std::uint32_t>(payload.size() + 1);
   crypto::Bytes bytes;
@@ -44,9 +46,9 @@ crypto::Result<std::vector<Frame>> FrameDecoder::feed(crypto::ByteView chunk) {
         const std::uint32_t length = read_length(header_);
         if (length == 0 || length > kFrameLengthMax) {
           failed_ = true;
-          return crypto::Error{crypto::Fault::kOutOfRange, "a frame length of " + std::to_string(length) +
-                                                               "; 1 to " + std::to_string(kFrameLengthMax) +
-                                                               " are allowed"};
+          return crypto::Error{
+              crypto::Fault::kOutOfRange,
+              fmt::format("invalid frame length {}; expected 1 to {}", length, kFrameLengthMax)};
         }
         payload_bytes_ = length - 1;
       }

@@ -1,5 +1,7 @@
 #include "node/peers/host_port.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <boost/asio/ip/address.hpp>
 #include <charconv>
@@ -13,31 +15,32 @@ std::string HostPort::text() const {
 
 ledger::Result<HostPort> parse_host_port(std::string_view text, std::string_view key) {
   const auto bad = [&](const std::string& what) {
-    return ledger::error(ledger::Code::E_CONFIG,
-                         "\"" + std::string(text) + "\" " + what +
-                             ": an address is HOST:PORT, such as 192.0.2.7:7400 or [2001:db8::7]:7400",
-                         std::string(key));
+    return ledger::error(
+        ledger::Code::E_CONFIG,
+        fmt::format("invalid address \"{}\": {}; use HOST:PORT, such as 192.0.2.7:7400 or [2001:db8::7]:7400",
+                    text, what),
+        std::string(key));
   };
-  if (text.find("//") != std::string_view::npos) return bad("is a URL");
+  if (text.find("//") != std::string_view::npos) return bad("a URL is not allowed");
   const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || text.ends_with(']')) return bad("has no port");
+  if (colon == std::string_view::npos || text.ends_with(']')) return bad("the port is missing");
   const std::string_view digits = text.substr(colon + 1);
   std::uint16_t port = 0;
   const auto [end, failed_at] = std::from_chars(digits.begin(), digits.end(), port);
   if (digits.empty() || end != digits.end() || failed_at != std::errc())
-    return bad("has no port from 0 to 65,535");
+    return bad("the port must be 0 to 65,535");
   std::string_view host = text.substr(0, colon);
   const bool in_brackets = host.starts_with('[') && host.ends_with(']');
   if (in_brackets) host = host.substr(1, host.size() - 2);
-  if (host.empty()) return bad("has no host");
+  if (host.empty()) return bad("the host is missing");
   if (in_brackets || host.find(':') != std::string_view::npos) {
     boost::system::error_code failed;
     const auto address = boost::asio::ip::make_address_v6(std::string(host), failed);
-    if (failed) return bad("has no IPv6 address before its port");
+    if (failed) return bad("the IPv6 address is malformed");
     return HostPort{address.to_string(), port};
   }
   if (std::ranges::any_of(host, [](char c) { return c == ' ' || c == '[' || c == ']' || c == '/'; }))
-    return bad("has no name of a host");
+    return bad("the host name is malformed");
   return HostPort{std::string(host), port};
 }
 

@@ -21,20 +21,20 @@ constexpr int kSweepsPerHandshake = 5;
 
 // In words, for whoever has to find the mistake.
 std::string why_unreachable(const PeerConnection& connection, bool has_endpoint) {
-  if (!has_endpoint) return "nobody knows this name";
-  if (connection.failure == asio::error::operation_aborted) return "it does not answer";
+  if (!has_endpoint) return "cannot resolve the host name";
+  if (connection.failure == asio::error::operation_aborted) return "the connection timed out";
   if (connection.failure) return connection.failure.message();
   switch (connection.verdict.refusal) {
     case TlsRefusal::kWrongChain:
-      return "a node of another chain answers";
+      return "the address belongs to a node of another chain";
     case TlsRefusal::kWrongPeer:
     case TlsRefusal::kUnknownKey:
-      return "another node answers";
+      return "the address belongs to another node";
     case TlsRefusal::kNone:
     case TlsRefusal::kCertificate:
       break;
   }
-  return "it refuses this node, or something else answers";
+  return "the peer rejected this node or is not a Circula node";
 }
 
 }  // namespace

@@ -127,11 +127,11 @@ crypto::Result<PeerTls> PeerTls::make(std::span<const std::uint8_t, kSeedBytes> 
   std::size_t size = state->public_key.size();
   EVP_PKEY_get_raw_public_key(key.get(), state->public_key.data(), &size);
   Owned<X509> certificate = make_container(key.get());
-  if (!certificate) return environment("the transport certificate cannot be made");
+  if (!certificate) return environment("cannot create the transport certificate");
 
   state->context.reset(SSL_CTX_new(TLS_method()));
   SSL_CTX* context = state->context.get();
-  if (context == nullptr) return environment("no TLS context");
+  if (context == nullptr) return environment("cannot create the TLS context");
   const auto* wire = reinterpret_cast<const unsigned char*>(state->protocol_wire.data());
   const bool set =
       SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) == 1 &&

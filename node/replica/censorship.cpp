@@ -1,5 +1,7 @@
 #include "node/replica/censorship.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -86,11 +88,10 @@ void CensorshipWatch::judge(std::uint64_t now_ms) {
       evidence.add_statements(frame.message().SerializeAsString());
     finding_ = Finding{std::move(evidence), {}};
   } else if (!watched_->acknowledged_ms && !alarmed_) {
-    finding_ = Finding{std::nullopt, "node " + std::to_string(leader_.node) + " leads, has ordered " +
-                                         std::to_string(watched_->blocks) +
-                                         " blocks without the envelope with body " +
-                                         crypto::to_hex(watched_->hash.view()) +
-                                         ", which waits here, and does not acknowledge it"};
+    finding_ = Finding{std::nullopt,
+                       fmt::format("the leader, node {}, has ordered {} blocks without the pending envelope "
+                                   "with body {}, and does not acknowledge it",
+                                   leader_.node, watched_->blocks, crypto::to_hex(watched_->hash.view()))};
     alarmed_ = true;
   }
   // Others may wait that the leader does say something about.
@@ -176,7 +177,7 @@ ledger::Result<std::string> check_censorship(const proto::Evidence& evidence, co
   if (leader == nullptr || leader->node_id() != evidence.signer() || evidence.statements().empty() ||
       !acknowledged.ParseFromString(evidence.statements(0)) ||
       !is_signed_by(*leader, acknowledged, chain_id)) {
-    return nothing("no acknowledgement that a member signed");
+    return nothing("the evidence contains no acknowledgement signed by a member");
   }
   const Digest hash = Digest::from(crypto::as_bytes(acknowledged.body()));
   std::optional<Digest> parent;
@@ -184,26 +185,27 @@ ledger::Result<std::string> check_censorship(const proto::Evidence& evidence, co
   std::size_t blocks = 0;
   for (int at = 1; at < evidence.statements_size(); ++at) {
     ledger::proto::BlockFrame message;
-    if (!message.ParseFromString(evidence.statements(at))) return nothing("a block that does not parse");
+    if (!message.ParseFromString(evidence.statements(at))) return nothing("cannot parse a block");
     const auto frame = ledger::decode_frame(message, chain_id);
     if (!frame) return frame.error();
     const ledger::BlockHeader& header = frame->header;
     if (header.height != ++height || header.term != acknowledged.term() ||
         header.proposer != leader->node_id() || (parent && header.parent != *parent)) {
-      return nothing("not the blocks of that leader and term, one after the other");
+      return nothing("the blocks are not consecutive blocks of that leader and term");
     }
     if (!is_signed_with(*leader, frame->header_bytes, frame->signature.view()))
-      return nothing("a block that the leader has not signed");
+      return nothing("a block is not signed by the leader");
     if (header.time_ms < acknowledged.created_at_ms() || header.time_ms >= acknowledged.expires_at_ms())
-      return nothing("the body could not be ordered at the time of a block");
+      return nothing("a block's time is outside the envelope's lifetime");
     if (std::ranges::find(frame->body_hashes, hash) != frame->body_hashes.end())
       return nothing("the body was ordered");
     if (header.kind == ledger::BlockKind::kRecords) ++blocks;
     parent = frame->hash;
   }
-  if (blocks < CensorshipWatch::kBlocks) return nothing("fewer blocks than may pass without it");
-  return "acknowledged the body " + crypto::to_hex(hash.view()) + " and left it out of the next " +
-         std::to_string(blocks) + " blocks of term " + std::to_string(acknowledged.term());
+  if (blocks < CensorshipWatch::kBlocks)
+    return nothing("too few blocks omit the envelope to prove censorship");
+  return fmt::format("acknowledged the body {} and left it out of the next {} blocks of term {}",
+                     crypto::to_hex(hash.view()), blocks, acknowledged.term());
 }
 
 }  // namespace circula::node

@@ -1,5 +1,7 @@
 #include "node/replica/evidence_book.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "node/replica/censorship.h"
@@ -59,9 +61,8 @@ std::optional<EvidenceBook::Crime> EvidenceBook::two_headers_in(const proto::Evi
                      is_signed_by_proposer(frames[0], *members_) &&
                      is_signed_by_proposer(frames[1], *members_);
   if (!shown) return std::nullopt;
-  return Crime{
-      {one.height, one.term},
-      "signed two blocks for height " + std::to_string(one.height) + " and term " + std::to_string(one.term)};
+  return Crime{{one.height, one.term},
+               fmt::format("signed two blocks for height {} and term {}", one.height, one.term)};
 }
 
 std::optional<EvidenceBook::Crime> EvidenceBook::censorship_in(const proto::Evidence& found) const {

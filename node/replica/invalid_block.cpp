@@ -1,5 +1,7 @@
 #include "node/replica/invalid_block.h"
 
+#include <fmt/core.h>
+
 #include "crypto/encoding.h"
 #include "node/finality/peer_message.h"
 
@@ -13,25 +15,25 @@ ledger::Error not_shown(std::string detail) { return error(ledger::Code::E_PROOF
 // Header, signature and configuration; what the block lists may be missing.
 Result<ledger::BlockFrame> read_header(const ledger::proto::BlockFrame& message, const Digest& chain_id) {
   auto frame = ledger::decode_signed_header(message, chain_id);
-  if (!frame) return not_shown("the block does not parse: " + frame.error().detail);
+  if (!frame) return not_shown(fmt::format("cannot parse the block: {}", frame.error().detail));
   const crypto::ByteView configuration = crypto::as_bytes(message.configuration());
   frame->configuration.assign(configuration.begin(), configuration.end());
   if (frame->header.config_hash != (configuration.empty() ? Digest{} : crypto::sha256(configuration)))
-    return not_shown("the configuration is missing, or another");
+    return not_shown("the configuration is missing or does not match the header");
   return frame;
 }
 
 Result<ledger::Block> read_whole_block(const proto::Evidence& evidence,
                                        const ledger::proto::BlockFrame& message, const Digest& chain_id) {
   auto frame = ledger::decode_frame(message, chain_id);
-  if (!frame) return not_shown("header and parent fit, and its bodies are not there");
+  if (!frame) return not_shown("the header is valid, and the evidence omits the block's bodies");
   ledger::Block block{std::move(*frame), {}};
   for (int at = 1; at < evidence.statements_size(); ++at) {
     auto envelope = read_envelope(evidence.statements(at), chain_id);
-    if (!envelope) return not_shown("a body does not parse: " + envelope.error().detail);
+    if (!envelope) return not_shown(fmt::format("cannot parse a body: {}", envelope.error().detail));
     block.bodies.push_back(std::move(*envelope));
   }
-  if (!has_its_bodies(block)) return not_shown("its bodies are missing, or others");
+  if (!has_its_bodies(block)) return not_shown("the bodies are missing or do not match the block");
   return block;
 }
 
@@ -39,7 +41,7 @@ Result<ledger::ParentLink> read_parent(const proto::Evidence& evidence, const le
                                        const ledger::Genesis& genesis) {
   if (header.height == 1) return ledger::ParentLink{0, 0, genesis.chain_id(), genesis.message().time_ms()};
   const auto before = ledger::decode_signed_header(evidence.parent(), genesis.chain_id());
-  if (!before || before->hash != header.parent) return not_shown("the block before it is missing");
+  if (!before || before->hash != header.parent) return not_shown("the parent block is missing");
   return ledger::ParentLink{before->header.height, before->header.term, before->hash, before->header.time_ms};
 }
 
@@ -68,12 +70,12 @@ Result<std::string> check_invalid_block(const proto::Evidence& evidence, const l
                                         const MemberLog& members) {
   ledger::proto::BlockFrame message;
   if (evidence.statements().empty() || !message.ParseFromString(evidence.statements(0)))
-    return not_shown("there is no block");
+    return not_shown("the evidence contains no block");
   const auto frame = read_header(message, genesis.chain_id());
   if (!frame) return frame.error();
   const ledger::BlockHeader& header = frame->header;
   if (header.proposer != evidence.signer() || !is_signed_by_proposer(*frame, members))
-    return not_shown("no block that its proposer signed");
+    return not_shown("the block is not signed by the accused proposer");
   const auto parent = read_parent(evidence, header, genesis);
   if (!parent) return parent.error();
 
@@ -89,8 +91,8 @@ Result<std::string> check_invalid_block(const proto::Evidence& evidence, const l
   const std::string& field = valid.error().field;
   const bool recovers = header.kind == ledger::BlockKind::kRecovery;
   if (field == "header.proposer" || field == "members" || (recovers && field == "configuration"))
-    return not_shown("who the members were at this block is not proven");
-  return "signed an invalid block " + std::to_string(header.height) + ": " + valid.error().detail;
+    return not_shown("the membership at this block is not proven");
+  return fmt::format("signed an invalid block {}: {}", header.height, valid.error().detail);
 }
 
 }  // namespace circula::node

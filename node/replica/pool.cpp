@@ -19,7 +19,7 @@ ledger::Result<void> RecordPool::add(EnvelopePtr envelope, bool by_stranger) {
                     (share.bytes + size) * limits_.key_share_divisor > limits_.bytes_max;
   if (over) {
     if (share.envelopes == 0) shares_.erase(share_of);
-    return ledger::error(ledger::Code::E_QUOTA, "this key has a tenth of the pool already");
+    return ledger::error(ledger::Code::E_QUOTA, "this key has reached its limit of 10% of the pool");
   }
   share.bytes += size;
   ++share.envelopes;

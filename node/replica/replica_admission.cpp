@@ -1,4 +1,6 @@
 // How an envelope gets into the pool: from a client or a peer, through the verifiers.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "ledger/ledger.h"
@@ -77,8 +79,9 @@ void Replica::submit(std::uint64_t token, const EnvelopePtr& envelope, Hurry hur
 
 // Faults that no block could cure. Rules are never judged here.
 std::optional<ledger::Error> Replica::judge_submission(const ledger::Envelope& envelope) const {
-  if (read_only_) return ledger::error(Code::E_DISK_FULL, "this node's disk is at its reserve");
-  if (!verifying_.has_room()) return ledger::error(Code::E_QUOTA, "too many envelopes wait for verification");
+  if (read_only_) return ledger::error(Code::E_DISK_FULL, "this node's free disk space is below the reserve");
+  if (!verifying_.has_room())
+    return ledger::error(Code::E_QUOTA, "too many envelopes are waiting for verification");
   return judge_dates(envelope);
 }
 
@@ -97,21 +100,23 @@ std::optional<ledger::Error> Replica::judge_dates(const ledger::Envelope& envelo
     const std::uint64_t created = record.fields.created_at_ms();
     const std::uint64_t expires = record.fields.expires_at_ms();
     if (expires <= created || expires - created > lifetime_max_ms) {
-      return ledger::error(
-          Code::E_TIME, "a record lives more than 0 and at most " + std::to_string(lifetime_max_ms) + " ms",
-          "expires_at_ms");
+      return ledger::error(Code::E_TIME,
+                           fmt::format("a record's lifetime must be 1 to {} ms", lifetime_max_ms),
+                           "expires_at_ms");
     }
     if (created > now_ms + ahead_ms) {
-      return ledger::error(Code::E_EARLY,
-                           "created at " + std::to_string(created) + " ms, it is " + std::to_string(now_ms),
-                           "created_at_ms");
+      return ledger::error(
+          Code::E_EARLY,
+          fmt::format("the record's creation time, {} ms, is ahead of the current time, {} ms", created,
+                      now_ms),
+          "created_at_ms");
     }
     all_expired = all_expired && expires <= block_ms;
   }
   if (all_expired) {
     return ledger::error(Code::E_EXPIRED,
-                         "expired at " + std::to_string(envelope.earliest_expiry_ms()) + " ms, it is " +
-                             std::to_string(block_ms),
+                         fmt::format("the record expired at {} ms; the current time is {} ms",
+                                     envelope.earliest_expiry_ms(), block_ms),
                          "expires_at_ms");
   }
   return std::nullopt;
@@ -165,8 +170,7 @@ std::optional<ledger::Error> Replica::add_to_pool(const EnvelopePtr& envelope, b
 void Replica::count_failure(NodeNumber peer) {
   if (!peers_[peer].score.failed(now_ms_)) return;
   effects_.alarms.push_back(
-      "node " + std::to_string(peer) +
-      " passes on envelopes that no honest node would: it is not listened to for a while");
+      fmt::format("node {} forwards invalid envelopes and is temporarily ignored", peer));
 }
 
 void Replica::take_envelope(const EnvelopePtr& envelope, NodeNumber from) {

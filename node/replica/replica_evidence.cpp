@@ -1,5 +1,8 @@
 // What shows that a member broke the rules: found here, or brought by a peer.
 #include "crypto/encoding.h"
+
+#include <fmt/core.h>
+
 #include "node/replica/invalid_block.h"
 #include "node/replica/replica.h"
 
@@ -64,14 +67,13 @@ void Replica::count_other_block(NodeNumber cosigner, const ledger::BlockFrame& o
   const MemberLog::Configuration& voters = members_->cosigners(theirs.height);
   if (!ledger::is_voter(voters, cosigner)) return;
   if (dissent_.is_news_of(cosigner))
-    effects_.alarms.push_back("node " + std::to_string(cosigner) + " has executed another block " +
-                              std::to_string(theirs.height) + ", of node " + std::to_string(theirs.proposer));
+    effects_.alarms.push_back(fmt::format("node {} has executed a different block {}, proposed by node {}",
+                                          cosigner, theirs.height, theirs.proposer));
   if (theirs.height <= finality_.newest().height) return;
   const std::size_t witnesses = dissent_.executed_by(cosigner, other);
   if (witnesses <= finality_.rules().may_be_wrong(voters)) return;
-  effects_.stop = std::to_string(witnesses) + " voters have executed another block " +
-                  std::to_string(theirs.height) + " than this node, of node " +
-                  std::to_string(theirs.proposer);
+  effects_.stop = fmt::format("{} voters have executed a different block {}, proposed by node {}", witnesses,
+                              theirs.height, theirs.proposer);
 }
 
 void Replica::tell_evidence(const proto::Evidence& evidence) {

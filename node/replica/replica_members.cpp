@@ -1,6 +1,9 @@
 // Who votes, and how that changes: an executed decision authorises a set of members, the leader carries it
 // out with configuration blocks, and a learner that is to vote gets a core.
 #include "consensus/quorum.h"
+
+#include <fmt/core.h>
+
 #include "ledger/format/canonical.h"
 #include "node/replica/replica.h"
 
@@ -16,7 +19,7 @@ void Replica::join_consensus(consensus::HardState hard_state, consensus::Log log
                 consensus::Restored{hard_state, std::move(log), {log_.committed_height()}, false});
   raft_->release_leavers({finality_.newest().height});
   raft_->set_may_lead(!read_only_);
-  if (raft_->in_doubt()) standing_.distrust("what is on its disk does not fit together");
+  if (raft_->in_doubt()) standing_.distrust("its stored state is inconsistent");
   keep_standing();
 }
 
@@ -168,9 +171,10 @@ bool Replica::waits_for_operator(const ledger::BlockFrame& frame) {
   if (recovery_told_ == frame.hash) return true;
   if (!is_signed_by_proposer(frame, *members_)) return false;  // invalid, as judge() will say
   recovery_told_ = frame.hash;
-  effects_.alarms.push_back("block " + std::to_string(frame.header.height) + " is a recovery by node " +
-                            std::to_string(frame.header.proposer) +
-                            ": this node goes on when its operator accepts it, `circula recover accept`");
+  effects_.alarms.push_back(
+      fmt::format("block {} is a recovery by node {}; this node is paused until its operator runs `circula "
+                  "recover accept`",
+                  frame.header.height, frame.header.proposer));
   return true;
 }
 

@@ -2,6 +2,8 @@
 // one that differs.
 #include "node/replica/replica.h"
 
+#include <fmt/core.h>
+
 namespace circula::node {
 namespace {
 
@@ -9,8 +11,9 @@ using consensus::Index;
 using consensus::Term;
 
 std::string refuses_final_block(std::uint64_t height) {
-  return "block " + std::to_string(height) +
-         " is final, and this node holds it to be invalid: its rule differs from the quorum's";
+  return fmt::format(
+      "block {} is final, but this node considers it invalid: its validation differs from the quorum's",
+      height);
 }
 
 }  // namespace
@@ -89,8 +92,8 @@ bool Replica::holds_other_than(const std::vector<BlockPtr>& proven) {
     const BlockPtr ours = log_.block(header.height);
     if (ours == nullptr || ours->frame.hash == block->frame.hash) continue;
     note_two_headers(ours->frame, block->frame);
-    effects_.stop = "node " + std::to_string(header.proposer) + " gave this node another block " +
-                    std::to_string(header.height) + " than the one that is final";
+    effects_.stop = fmt::format("node {} sent this node a block {} that differs from the final one",
+                                header.proposer, header.height);
     return true;
   }
   return false;

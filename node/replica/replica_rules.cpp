@@ -1,6 +1,8 @@
 // How the chain goes over to new rules. Officers agree, or a decision does; each node keeps their word and tells
 // it to the others; and the leader proposes the block when its time has come and the voters have programs that
 // can execute it.
+#include <fmt/core.h>
+
 #include <map>
 #include <utility>
 
@@ -17,7 +19,7 @@ using ledger::Result;
 constexpr std::uint64_t kDayMs = 86'400'000;
 
 std::string name_of(const ledger::proto::RulesInForce& rules) {
-  return "rules " + std::to_string(rules.number());
+  return fmt::format("rules {}", rules.number());
 }
 
 void add_approvals(const ledger::proto::RulesInForce& from, ledger::proto::RulesInForce& to) {
@@ -50,9 +52,10 @@ Result<void> Replica::take_plan(ledger::proto::RulesInForce rules) {
       add_approvals(*agreed_rules_, rules);
       if (ledger::serialise_canonical(*agreed_rules_) == ledger::serialise_canonical(rules)) return {};
     } else if (agreed_rules_->from_ms() >= rules.from_ms()) {
-      return ledger::error(Code::E_STATE, name_of(*agreed_rules_) + " are agreed already, from " +
-                                              ledger::format_time_ms(agreed_rules_->from_ms()) +
-                                              " on: only a plan with a later time replaces that one");
+      return ledger::error(
+          Code::E_STATE,
+          fmt::format("{} are already scheduled for {}; only a plan with a later time can replace that plan",
+                      name_of(*agreed_rules_), ledger::format_time_ms(agreed_rules_->from_ms())));
     }
   }
   // Nothing could take back one that was meant for another century.
@@ -60,9 +63,10 @@ Result<void> Replica::take_plan(ledger::proto::RulesInForce rules) {
   const std::uint64_t now_ms =
       ledger::block_time_ms(genesis_.message().clock(), log_.executed_time_ms(), wall_.now_ms(), {});
   if (rules.from_ms() > now_ms + lifetime_ms)
-    return ledger::error(Code::E_TIME, name_of(rules) + " begin " + ledger::format_time_ms(rules.from_ms()) +
-                                           ": plan them for the next " +
-                                           std::to_string(lifetime_ms / kDayMs) + " days");
+    return ledger::error(
+        Code::E_TIME,
+        fmt::format("{} would take effect at {}; choose a time within the next {} days", name_of(rules),
+                    ledger::format_time_ms(rules.from_ms()), lifetime_ms / kDayMs));
   if (auto judged = options_.judge_rules(rules, std::max(log_.executed_time_ms(), rules.from_ms())); !judged)
     return judged;
   agreed_rules_ = std::move(rules);
@@ -84,7 +88,7 @@ std::uint64_t Replica::time_of_step_ms() const {
 // Why the step waits, in words; empty: nothing keeps the leader from taking it.
 std::string Replica::rules_wait_for(const ledger::proto::RulesInForce& rules) const {
   if (!ledger::are_rules_approved(genesis_.message(), rules.number()))
-    return "a release that approves " + name_of(rules) + " for production";
+    return fmt::format("a release that approves {} for production", name_of(rules));
   const MemberLog::Configuration& now = members_->newest();
   std::uint32_t ready = 0;
   std::string others;
@@ -95,16 +99,17 @@ std::string Replica::rules_wait_for(const ledger::proto::RulesInForce& rules) co
     if (up && knows && ledger::votes(member)) ++ready;
     if (!up || knows) continue;
     // One that says nothing of its program would take the block for a crime, and stop.
-    if (!says_its_program(node)) return "node " + std::to_string(node) + ", whose program is older than 0.2";
-    others += (others.empty() ? "node " : ", node ") + std::to_string(node);
+    if (!says_its_program(node)) return fmt::format("node {}, whose version is older than 0.2", node);
+    others += (others.empty() ? "" : ", ") + std::to_string(node);
   }
   const std::uint32_t needed =
       ledger::finality_quorum(ledger::voter_count(now), genesis_.message().parameters().finality_extra());
   if (ready < needed)
-    return std::to_string(needed - ready) +
-           (needed - ready == 1 ? " more voter with " : " more voters with ") + rules.program() +
-           " or newer" + (others.empty() ? "" : "; too old are " + others);
-  if (time_of_step_ms() < rules.from_ms()) return "its time";
+    return (needed - ready == 1
+                ? fmt::format("1 more voter with {} or newer", rules.program())
+                : fmt::format("{} more voters with {} or newer", needed - ready, rules.program())) +
+           (others.empty() ? "" : "; " + fmt::format("outdated nodes: {}", others));
+  if (time_of_step_ms() < rules.from_ms()) return "the scheduled time";
   return {};
 }
 
@@ -112,11 +117,10 @@ std::string Replica::rules_wait_for(const ledger::proto::RulesInForce& rules) co
 std::string Replica::plan_waits_for() const {
   const std::uint64_t ends_ms =
       agreed_rules_->from_ms() + genesis_.message().parameters().record_lifetime_max_ms();
-  if (log_.executed_time_ms() >= ends_ms) return "a new plan: the time for this one is over";
-  if (members_->next() || ledger::is_joint(members_->newest()))
-    return "a change of members that is under way";
+  if (log_.executed_time_ms() >= ends_ms) return "a new plan, because this one has expired";
+  if (members_->next() || ledger::is_joint(members_->newest())) return "a membership change in progress";
   const std::string reason = rules_wait_for(*agreed_rules_);
-  return reason.empty() ? "the block that brings them" : reason;
+  return reason.empty() ? "the block that activates the rules" : reason;
 }
 
 // By the plan of officers. Members change first: a step to new rules leaves them as they are.
@@ -169,10 +173,11 @@ void Replica::end_before(const ledger::BlockFrame& frame) {
   const auto configuration = ledger::parse_canonical<MemberLog::Configuration>(frame.configuration);
   const ledger::proto::RulesInForce& rules = configuration->rules();
   effects_.outdated =
-      "from block " + std::to_string(frame.header.height) + " on the chain has " + name_of(rules) +
-      (rules.number() > options_.rules ? ", which this program does not have"
-                                       : ", which this release does not approve for production") +
-      ": install circula " + rules.program() + " or newer, and start the node again";
+      fmt::format("from block {} the chain uses {}{}: install circula {} or newer and restart the node",
+                  frame.header.height, name_of(rules),
+                  (rules.number() > options_.rules ? ", which this release does not support"
+                                                   : ", which this release does not approve for production"),
+                  rules.program());
 }
 
 // Its leader's word is not enough: any voter can sign a block that nobody else will ever see.

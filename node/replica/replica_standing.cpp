@@ -1,4 +1,6 @@
 // Whether this voter's word counts: asked of the other voters at each start (node/replica/standing.h).
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "node/replica/replica.h"
@@ -57,7 +59,9 @@ void Replica::on_standing_answer(NodeNumber from, const proto::StandingAnswer& a
   standing_.on_answer(from, answer, said());
   if (!silenced && !standing_.kept().contradiction.empty()) {
     keep_standing();
-    effects_.alarms.push_back("this node's word does not count any more: " + standing_.kept().contradiction);
+    effects_.alarms.push_back(
+        fmt::format("this node lost durable state and can no longer vote ({}); replace it",
+                    standing_.kept().contradiction));
   }
   judge_standing();
 }

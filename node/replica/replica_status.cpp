@@ -1,4 +1,6 @@
 // What the replica shows of itself.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "node/finality/peer_message.h"
@@ -20,11 +22,11 @@ bool Replica::is_pending(const Digest& envelope_id) const {
 
 std::string Replica::waits_for(const Digest& envelope_id) const {
   if (!is_pending(envelope_id)) return finality_.waiting_for();
-  if (raft_ && leader() == 0) return "a leader: " + raft_->why_not_leader().text;
+  if (raft_ && leader() == 0) return fmt::format("a leader: {}", raft_->why_not_leader().text);
   const std::uint64_t height = log_.height_of(envelope_id);
   if (height == 0) return "the leader to put it into a block";
-  const std::string block = "block " + std::to_string(height);
-  if (!raft_ || height <= log_.committed_height()) return "this node to execute " + block;
+  const std::string block = fmt::format("block {}", height);
+  if (!raft_ || height <= log_.committed_height()) return fmt::format("this node to execute {}", block);
   return block + ": " + raft_->why_not_committed({height}).text;
 }
 

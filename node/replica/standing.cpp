@@ -1,5 +1,7 @@
 #include "node/replica/standing.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "consensus/quorum.h"
@@ -19,12 +21,12 @@ bool has_lost_starts(const Incarnation& met, const Incarnation& incarnation) {
 // What the answer knows and this node does not; empty: nothing.
 std::string forgotten(const proto::StandingAnswer& answer, Incarnation incarnation, const Said& said) {
   const Incarnation met{answer.met_incarnation(), answer.met_life()};
-  if (has_lost_starts(met, incarnation)) return "it was started before";
-  if (answer.term() > said.term.value) return "it has spoken in term " + std::to_string(answer.term());
+  if (has_lost_starts(met, incarnation)) return "an earlier start";
+  if (answer.term() > said.term.value) return fmt::format("a message in term {}", answer.term());
   if (!consensus::up_to_date(said.acknowledged, acknowledged_in(answer)))
-    return "it has acknowledged block " + std::to_string(answer.acknowledged().index());
+    return fmt::format("the acknowledgement of block {}", answer.acknowledged().index());
   if (answer.cosigned_height() > said.cosigned_height)
-    return "it has cosigned block " + std::to_string(answer.cosigned_height());
+    return fmt::format("the cosignature of block {}", answer.cosigned_height());
   return {};
 }
 
@@ -69,8 +71,8 @@ std::string Standing::waiting_for(const std::set<NodeNumber>& voters) const {
   if (counts(voters)) return {};
   const auto confirmed = std::ranges::count(answered_, true, &std::pair<const NodeNumber, bool>::second);
   const std::size_t wanted = consensus::majority(voters.size()) - 1;
-  return "this node needs " + std::to_string(wanted) + (wanted == 1 ? " other voter" : " other voters") +
-         " to confirm what it remembers; " + std::to_string(confirmed) + (confirmed == 1 ? " has" : " have");
+  return fmt::format("this node's state-loss check has {} of {} required confirmations from other voters",
+                     confirmed, wanted);
 }
 
 proto::StandingQuestion Standing::question() const {
@@ -110,7 +112,7 @@ void Standing::on_answer(NodeNumber from, const proto::StandingAnswer& answer, c
     answered_[from] = !answer.silenced();
   } else if (kept_.contradiction.empty()) {
     kept_.contradiction =
-        "node " + std::to_string(from) + " remembers more of this node than its disk: " + lost;
+        fmt::format("node {} has seen state that is missing from this node's disk: {}", from, lost);
   }
 }
 

@@ -1,5 +1,7 @@
 #include "node/runtime/whole_file.h"
 
+#include <fmt/core.h>
+
 #include <fstream>
 
 namespace circula::node {
@@ -18,8 +20,8 @@ std::optional<std::string> read_whole(const std::filesystem::path& path) {
 
 std::string unreadable_file(const std::filesystem::path& path) {
   const bool opens = std::ifstream(path).is_open();
-  return "cannot read " + path.string() +
-         (opens ? " (larger than " + std::to_string(kWholeFileBytesMax >> 20) + " MiB)" : "");
+  return opens ? fmt::format("cannot read {} (larger than {} MiB)", path.string(), kWholeFileBytesMax >> 20)
+               : fmt::format("cannot read {}", path.string());
 }
 
 }  // namespace circula::node

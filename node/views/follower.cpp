@@ -1,5 +1,7 @@
 #include "node/views/follower.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
 
@@ -53,7 +55,8 @@ void Follower::stop() {
 
 void Follower::ask(Answer answer) {
   if (worker_.depth() >= kAskedMax)
-    return answer(error(Code::E_QUOTA, std::to_string(kAskedMax) + " questions wait on this node"));
+    return answer(error(Code::E_QUOTA,
+                        fmt::format("{} queries are already waiting on this node; retry later", kAskedMax)));
   worker_.post([this, answer = std::move(answer)] { answer(follow()); });
 }
 
@@ -76,7 +79,7 @@ void Follower::on_store_failure(const ledger::Error& failure) {
 Result<const ledger::WriteBehind*> Follower::follow() {
   if (has_failed_.exchange(false)) store_.reset();
   const auto end = ledger_.final_size();
-  if (!end) return error(Code::E_UNAVAILABLE, "this node lacks earlier entries, which are being filled in");
+  if (!end) return error(Code::E_UNAVAILABLE, "this node is still backfilling earlier entries");
   if (!is_behind_) {
     if (auto read = read_on(*end); !read) {
       log_event(LogLevel::kWarn, "views_fail", {{"reason", read.error().detail}});
@@ -84,7 +87,7 @@ Result<const ledger::WriteBehind*> Follower::follow() {
       return error(Code::E_UNAVAILABLE, "this node cannot update its views; its log has the details");
     }
   }
-  if (is_behind_) return error(Code::E_UNAVAILABLE, "this node still reads its ledger for such answers");
+  if (is_behind_) return error(Code::E_UNAVAILABLE, "this node is still building its views; retry later");
   return &store_->rows();
 }
 
@@ -121,7 +124,7 @@ Result<void> Follower::open(std::uint64_t end) {
   if (!fits) return fits.error();
   if (*fits) return {};
   store_.reset();
-  auto made = ViewStore::make_again(directory_, "the views or the chain are others", on_failure);
+  auto made = ViewStore::make_again(directory_, "the view version or the chain has changed", on_failure);
   if (!made) return made.error();
   store_ = std::move(*made);
   return begin(end);

@@ -57,7 +57,7 @@ void add_counted(const CountedFigure& figure, const MarketLinesAsked& asked, std
 Result<MarketLines> counted_lines(const ledger::WriteBehind& rows, const MarketLinesAsked& asked) {
   const CountedFigure& figure = *std::ranges::find(kCountedFigures, asked.figure, &CountedFigure::name);
   if (!asked.after.empty() && !asked.after.starts_with(figure.subjects))
-    return ledger::error(ledger::Code::E_CURSOR, "the cursor is not one of this question", "cursor");
+    return ledger::error(ledger::Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   MarketLines page;
   std::size_t looked_at = 0;
   std::string last;

@@ -1,5 +1,7 @@
 #include "node/views/view_store.h"
 
+#include <fmt/core.h>
+
 #include <filesystem>
 
 #include "ledger/runs/open_store.h"
@@ -35,7 +37,8 @@ Result<std::unique_ptr<ViewStore>> ViewStore::make_again(const std::string& dire
   log_event(LogLevel::kInfo, "views_rebuilt", {{"reason", reason}});
   std::error_code failed;
   std::filesystem::remove_all(directory, failed);
-  if (failed) return ledger::error(Code::E_FILE, "cannot remove " + directory + ": " + failed.message());
+  if (failed)
+    return ledger::error(Code::E_FILE, fmt::format("cannot remove {}: {}", directory, failed.message()));
   return open(directory, on_failure);
 }
 

@@ -97,7 +97,7 @@ TEST_F(Policies, the_error_names_who_is_missing) {
   const Policy three = policy("group voters 3 x1 x2 x3 y1\nquorum voters\n");
   const auto refused = three.accept(signed_by(0, {0, 3}));
   EXPECT_EQ(refused.error().fault, Fault::kQuorum);
-  EXPECT_NE(refused.error().detail.find("voters needs 3 of 4, found 2; not there: x2, x3"), std::string::npos)
+  EXPECT_NE(refused.error().detail.find("voters needs 3 of 4, found 2; missing: x2, x3"), std::string::npos)
       << refused.error().detail;
 }
 
@@ -148,14 +148,14 @@ TEST_F(Policies, broken_policies_are_refused_with_the_line) {
       {"group g all x1 x1\nquorum g\n", "already"},
       {"group g all x1\ngroup h all x1 g\nquorum h\n", "already"},
       {"group g all g\nquorum g\n", "not defined"},
-      {"group x1 all x2\nquorum x1\n", "defined already"},
-      {"group none all x2\nquorum none\n", "taken"},
+      {"group x1 all x2\nquorum x1\n", "already defined"},
+      {"group none all x2\nquorum none\n", "reserved"},
       {"group g all none\nquorum g\n", "not defined"},
-      {"witness z " + vkey(0) + "\nquorum z\n", "listed already"},
+      {"witness z " + vkey(0) + "\nquorum z\n", "duplicate witness key"},
       {"witness z\nquorum z\n", "line 8"},
       {"observer x1\nquorum x1\n", "line 8"},
       {"quorum\vx1\n", "control"},
-      {log_lines() + "quorum x1\n", "listed already"},
+      {log_lines() + "quorum x1\n", "duplicate log key"},
       {"log " + vkey(0) + "\nquorum x1\n", "0x01"},
   };
   for (const auto& [rules, expected] : broken) {

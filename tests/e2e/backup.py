@@ -101,7 +101,7 @@ def refuses_bad_backups(cluster, good, older, foreign):
     forged = voters[:signature] + b"QUFBQUFB" + voters[signature + 8 :]
     before = sorted(cluster.data(1).iterdir())
     for name, content, code, message in [
-        ("chain.export", chain[:-100], 4, "ends too early"),
+        ("chain.export", chain[:-100], 4, "unexpected end of file"),
         ("chain.export", chain.replace(b"Second name", b"Forged name"), 7, "invalid backup: block"),
         ("chain.export", without_last_block(chain), 7, "do not produce the root hash"),
         ("chain.export", (older / "chain.export").read_bytes(), 7, "different checkpoints"),

@@ -52,7 +52,7 @@ TEST_F(LostBlocks, a_node_with_the_disk_of_another_one_does_not_start) {
     fs::remove_all(net() + "/1/" + part);
     fs::copy(net() + "/2/" + part, net() + "/1/" + part);
   }
-  expect_no_start(kExitConfig, "the data directory is that of another node");
+  expect_no_start(kExitConfig, "the data directory belongs to another node");
 }
 
 // An empty disk looks like that of a new node; the other voters remember.
@@ -68,7 +68,8 @@ TEST_F(LostBlocks, a_node_that_lost_everything_follows_and_its_word_does_not_cou
   }));
   const Ended status = run({"status", "--json", "--url", url}, variables());
   EXPECT_EQ(value_at(status.out, "/in_doubt"), "true") << status.out;
-  EXPECT_NE(value_at(status.out, "/why_in_doubt").find("remembers more"), std::string::npos) << status.out;
+  EXPECT_NE(value_at(status.out, "/why_in_doubt").find("has seen state that is missing"), std::string::npos)
+      << status.out;
   EXPECT_EQ(value_at(status.out, "/role"), "follower");
 
   // Every node names it, and says what to do.
@@ -78,7 +79,7 @@ TEST_F(LostBlocks, a_node_that_lost_everything_follows_and_its_word_does_not_cou
   const std::string command = "circula voter replace 1 NEW.invite.json";
   for (const cli::ClusterNode& node : cluster->nodes) {
     EXPECT_TRUE(eventually([&] { return says(node.url(), command); })) << "node " << node.id;
-    EXPECT_TRUE(says(node.url(), "Running; the next failure of a voter stops it"));
+    EXPECT_TRUE(says(node.url(), "Running; one more voter failure would stop the chain"));
     const auto probed = node::HttpClient::make({.url = node.url()})->get("/readyz?verbose");
     ASSERT_TRUE(probed) << probed.error().detail;
     EXPECT_EQ(probed->status, 200);
@@ -109,7 +110,7 @@ TEST_F(LostBlocks, a_node_that_lost_everything_follows_and_its_word_does_not_cou
   for (std::size_t other = 1; other < cluster->nodes.size(); ++other) {
     const std::string of = cluster->nodes[other].url();
     EXPECT_TRUE(eventually([&] {
-      return says(of, "Running; one more failure is survived") && !says(of, command);
+      return says(of, "Running; tolerates one node failure") && !says(of, command);
     })) << of;
   }
 }

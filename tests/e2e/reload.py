@@ -51,7 +51,7 @@ def main():
 
                 shutil.copy(second, served)  # and not yet its key
                 assert reload() == "failed"
-                assert "does not fit" in node.said("not_reloaded")[-1]["reason"], node.said("not_reloaded")
+                assert "does not match" in node.said("not_reloaded")[-1]["reason"], node.said("not_reloaded")
                 assert is_ready(node.port, first), "the old certificate is in force"
 
                 shutil.copy(second_key, served_key)

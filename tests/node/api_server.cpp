@@ -67,7 +67,7 @@ ApiServer::Reply ApiServer::get(const std::string& target, const std::string& as
   // Views read a long ledger in turns, and a client asks again meanwhile.
   (void)eventually([&] {
     reply = answer(client_->get(target, with_token(as, headers)));
-    return reply.status != 503 || reply.body.find("still reads its ledger") == std::string::npos;
+    return reply.status != 503 || reply.body.find("still building its views") == std::string::npos;
   });
   return reply;
 }

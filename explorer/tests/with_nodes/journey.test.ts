@@ -26,7 +26,7 @@ const languages = [
     matches: "Matches its proof",
     save: "Save the proof",
     proven: /earned .* in May\s2023/,
-    away: /Node 3 is not reached/,
+    away: /Node 3 is unreachable/,
     whatToDo: "What to do",
   },
   {

@@ -15,9 +15,9 @@ describe("JSON text", () => {
   });
 
   it.each([
-    ['{"a": 1,\n "a": 2}', 'line 2, column 5: no JSON: the key "a" stands twice in one object'],
-    ['{"a": 1, "\\u0061": 2}', "stands twice"],
-    ["", "it is empty"],
+    ['{"a": 1,\n "a": 2}', 'line 2, column 5: invalid JSON: duplicate key "a" in an object'],
+    ['{"a": 1, "\\u0061": 2}', "duplicate key"],
+    ["", "the input is empty"],
     ["{} {}", "something follows the end"],
     ['{"a": 1,}', "a key in quotes expected"],
     ["[1,]", "a value expected"],

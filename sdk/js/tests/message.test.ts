@@ -33,9 +33,9 @@ describe("messages", () => {
     ["a field twice", "08010801", "fields are not in order"],
     ["a default", "0800", "suite: holds its default"],
     ["a number that is too long", "088100", "suite: a number is not in its shortest form"],
-    ["a cut message", "08011a", "the bytes end within a number"],
+    ["a cut message", "08011a", "truncated number"],
     ["a wrong type", "0a00", "suite: is not of its type"],
-    ["a length beyond the end", "1a0501", "length 5, but 1 bytes are left"],
+    ["a length beyond the end", "1a0501", "length 5 exceeds the remaining 1 bytes"],
   ])("refuses %s", (_, hex, text) => {
     expect(() => decode(digest, hexToBytes(hex))).toThrow(text);
   });

@@ -69,22 +69,22 @@ describe("JSON written by hand", () => {
   });
 
   it.each<[string, string, MessageType<object>]>([
-    ["[]", "an object {…} expected", Record],
+    ["[]", "expected an object", Record],
     ['{"nonse": ""}', "nonse: there is no such field in Record, which has author", Record],
     ['{"type": 4294967296}', "type: 4294967296 does not fit into 32 bits", Record],
     ['{"created_at_ms": "01"}', "created_at_ms: a whole number expected", Record],
     ['{"created_at_ms": null}', "created_at_ms: a whole number expected", Record],
     ['{"created_at": "1 May"}', "created_at: a time such as", Record],
     ['{"product": "pd-1"}', "product: an object id such as as-…", RoyaltyItem],
-    ['{"signers": "00"}', "signers: a list […] expected", Record],
-    ['{"signers": ["00", "0G"]}', "signers[1]: lower-case hexadecimal expected", Record],
-    ['{"on_behalf": 1}', 'on_behalf: a text "…" expected', Record],
+    ['{"signers": "00"}', "signers: expected a list", Record],
+    ['{"signers": ["00", "0G"]}', "signers[1]: expected lower-case hexadecimal", Record],
+    ['{"on_behalf": 1}', "on_behalf: expected a string", Record],
     [
       '{"created_at_ms": "1682899199007", "created_at": "2023-05-01"}',
-      "not the time of created_at_ms",
+      "the time conflicts with created_at_ms",
       Record,
     ],
-    ['{"bank_reference": {"salted": 1}}', "bank_reference.salted: true or false expected", FundsIn],
+    ['{"bank_reference": {"salted": 1}}', "bank_reference.salted: expected true or false", FundsIn],
     ['{"list": {}, "suspend": {}}', "two members of one choice", messages.Listing],
     ["{}", "nothing is chosen of", messages.Listing],
   ])("is refused as %s: %s", (text, why, type) => {

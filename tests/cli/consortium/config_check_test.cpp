@@ -74,7 +74,7 @@ TEST_F(ConfigCheck, names_everything_that_is_missing) {
   const CommandRun checked = run({"config", "check", at("node.toml"), "--json"});
   EXPECT_EQ(checked.exit, 9);
   for (const char* fault : {"none.json", "lacks node.pem, cosign.pem, log.pem, transport.pem",
-                            "port 29840 is used twice, by listen.peers and listen.http"}) {
+                            "port 29840 is used by both listen.peers and listen.http"}) {
     EXPECT_NE(checked.out.find(fault), std::string::npos) << fault << " in\n" << checked.out;
   }
   EXPECT_EQ(checked.out.find("is valid"), std::string::npos);
@@ -86,30 +86,31 @@ TEST_F(ConfigCheck, knows_whose_the_keys_are) {
   EXPECT_EQ(faults(0), "");
   std::filesystem::copy_file(at("b/genesis.json"), at("a/node/genesis.json"),
                              std::filesystem::copy_options::overwrite_existing);
-  EXPECT_NE(faults(9).find("the genesis is another chain's"), std::string::npos);
+  EXPECT_NE(faults(9).find("the genesis to another chain"), std::string::npos);
   std::filesystem::permissions(at("a/node/keys/log.pem"), std::filesystem::perms::all);
   EXPECT_NE(faults(9).find("log.pem"), std::string::npos) << "others can read it";
   replace("node_id = 1", "node_id = 7");
-  EXPECT_NE(faults(9).find("genesis does not name node 7"), std::string::npos);
+  EXPECT_NE(faults(9).find("node 7 is not in the genesis"), std::string::npos);
 }
 
 // A typo, and a voter began with an empty disk: it never counted again under its id.
 TEST_F(ConfigCheck, knows_whose_node_and_whose_data_are_meant) {
   ASSERT_NO_FATAL_FAILURE(found("a", 1));
   replace("node_id = 1", "node_id = 2");
-  EXPECT_NE(faults(9).find("are those of node 1, not of 2"), std::string::npos);
+  EXPECT_NE(faults(9).find("belong to node 1, not node 2"), std::string::npos);
   replace("node_id = 2", "node_id = 1");
   std::filesystem::create_directories(at("a/node/data/chain"));
   EXPECT_EQ(faults(0), "");
   replace("data_dir = \"data\"", "data_dir = \"date\"");
-  EXPECT_NE(faults(9).find("has the data of a node: name that one"), std::string::npos);
+  EXPECT_NE(faults(9).find("contains node data; use that directory"), std::string::npos);
 }
 
 TEST_F(ConfigCheck, says_what_may_stand_there) {
   ASSERT_NO_FATAL_FAILURE(found("a", 1));
   write_text(config(), read_text(config()) + "[log]\nlevel = \"verbose\"\n[strage]\nreserve_bytes = 1\n");
   const std::string found = faults(9);
-  EXPECT_NE(found.find("\"verbose\" is none of its values, info, debug, warn, error"), std::string::npos)
+  EXPECT_NE(found.find("invalid value \"verbose\"; expected one of info, debug, warn, error"),
+            std::string::npos)
       << found;
   EXPECT_NE(found.find("did you mean \"[storage]\"?"), std::string::npos) << found;
 }
@@ -117,7 +118,7 @@ TEST_F(ConfigCheck, says_what_may_stand_there) {
 TEST_F(ConfigCheck, looks_at_addresses_and_certificates) {
   ASSERT_NO_FATAL_FAILURE(found("a", 1));
   replace("http = \"127.0.0.1", "http = \"0.0.0.0");
-  EXPECT_NE(faults(9).find("has no TLS certificate"), std::string::npos);
+  EXPECT_NE(faults(9).find("requires a TLS certificate"), std::string::npos);
   write_text(config(), read_text(config()) + "[http]\ncertificate = \"c.pem\"\nprivate_key = \"k.pem\"\n");
   EXPECT_NE(faults(9).find("c.pem cannot be read as certificates"), std::string::npos);
   replace("peers = \"127.0.0.1", "peers = \"192.0.2.1");
@@ -127,13 +128,13 @@ TEST_F(ConfigCheck, looks_at_addresses_and_certificates) {
 // As 0.1 made them: what runs the node can sign for people.
 TEST_F(ConfigCheck, says_which_keys_to_keep_apart) {
   ASSERT_NO_FATAL_FAILURE(found("a", 1));
-  EXPECT_EQ(run({"config", "check", config()}).out.find("can also sign for people"), std::string::npos);
+  EXPECT_EQ(run({"config", "check", config()}).out.find("can also sign records"), std::string::npos);
   for (const char* key : {"node", "cosign", "log", "transport"})
     std::filesystem::rename(at("a/node/keys/") + key + ".pem", at("a/keys/") + key + ".pem");
   replace("keys_dir = \"keys\"", "keys_dir = \"../keys\"");
   const CommandRun checked = run({"config", "check", config()});
   EXPECT_EQ(checked.exit, 0) << checked.out;
-  EXPECT_NE(checked.out.find("can also sign for people"), std::string::npos) << checked.out;
+  EXPECT_NE(checked.out.find("can also sign records"), std::string::npos) << checked.out;
 }
 
 }  // namespace

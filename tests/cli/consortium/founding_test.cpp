@@ -385,9 +385,9 @@ TEST_F(Founding, takes_only_addresses_that_others_can_call) {
                 "--address", address});
   };
   for (const auto& [address, reason] :
-       {std::pair("0.0.0.0:7400", "no address that others can call"),
-        std::pair("[::]:7400", "no address that others can call"),
-        std::pair("127.0.0.1:0", "port 0 stands for"), std::pair("127.0.0.1", "the port is missing"),
+       {std::pair("0.0.0.0:7400", "other nodes cannot connect to"),
+        std::pair("[::]:7400", "other nodes cannot connect to"),
+        std::pair("127.0.0.1:0", "cannot connect to port 0"), std::pair("127.0.0.1", "the port is missing"),
         std::pair("http://127.0.0.1:80", "a URL is not allowed")}) {
     const CommandRun refused = with_address(address);
     EXPECT_EQ(refused.exit, 2) << address;

@@ -219,7 +219,7 @@ TEST_F(VerifiedFiles, accuse_only_by_what_reads_well) {
     if (!verdict.contradicts) continue;
     ++accusations;
     EXPECT_TRUE(ledger::read_receipt(changed)) << at;
-    EXPECT_EQ(verdict.steps.back().text.find("that the policy lists"), std::string::npos) << at;
+    EXPECT_EQ(verdict.steps.back().text.find("that the trust policy lists"), std::string::npos) << at;
   }
   EXPECT_GT(accusations, 500U) << "records, effects, signatures and paths";
 }
@@ -265,7 +265,7 @@ TEST_F(VerifiedFiles, need_a_policy_that_reads_well) {
   write_text(policy_, windows);
   const CommandRun told = verify(file);
   EXPECT_EQ(told.exit, 7);
-  EXPECT_PRED2(has, told.err, "Windows line ends");
+  EXPECT_PRED2(has, told.err, "Windows line endings");
   EXPECT_PRED2(lacks, told.err, "policy renew");
 }
 

@@ -71,7 +71,7 @@ TEST_F(PlantedRoyalties, are_found_when_they_are_too_low) {
   proto::AgreementTerms of_sales_alone = proto_terms(paying(50'000));
   *of_sales_alone.mutable_royalty_steps() = proto_terms(all_to(chain_.oid("vendor-b"))).steps();
   plant(product, of_sales_alone);
-  const std::string one = "I17 * gives less royalty than a licence asks for";
+  const std::string one = "I17 * pays a lower royalty than a licence requires";
   EXPECT_EQ(chain_.findings(), one + "; " + one);
 }
 
@@ -85,7 +85,7 @@ TEST_F(PlantedRoyalties, are_found_when_there_is_no_licence) {
     *made.mutable_description() = by_licence();
     execution.change(product_key(id, 1U), kMadeEffect, made, proto::ProductVersionState());
   });
-  EXPECT_EQ(chain_.findings(), "I17 * is made by a licence that its maker does not have");
+  EXPECT_EQ(chain_.findings(), "I17 * relies on a licence that its maker does not hold");
 }
 
 }  // namespace

@@ -70,7 +70,7 @@ TEST_F(PlantedCertificates, are_good_when_it_was_waived_with_a_reason) {
 TEST_F(PlantedCertificates, are_found_before_the_notice_is_over) {
   open_notice();
   plant();
-  EXPECT_EQ(chain_.findings(), "I28 * is issued before the notice is over");
+  EXPECT_EQ(chain_.findings(), "I28 * the certificate was issued before the public notice ended");
 }
 
 TEST_F(PlantedCertificates, are_found_when_the_notice_was_too_short) {
@@ -80,7 +80,7 @@ TEST_F(PlantedCertificates, are_found_when_the_notice_was_too_short) {
     execution.change(asset_key(asset_), 801, effect,
                      execution.read<proto::AssetState>(asset_key(asset_)).value());
   });
-  EXPECT_EQ(chain_.findings(), "I28 * is published for less time than the parameters ask for");
+  EXPECT_EQ(chain_.findings(), "I28 * the public notice is shorter than the parameters require");
 }
 
 TEST_F(PlantedCertificates, are_found_while_somebody_objects) {
@@ -88,7 +88,7 @@ TEST_F(PlantedCertificates, are_found_while_somebody_objects) {
   (void)object();
   pass_notice();
   plant();
-  EXPECT_EQ(chain_.findings(), "I28 * is issued while an objection is open");
+  EXPECT_EQ(chain_.findings(), "I28 * the certificate was issued while an objection was open");
 }
 
 TEST_F(PlantedCertificates, are_found_the_second_time) {
@@ -96,7 +96,7 @@ TEST_F(PlantedCertificates, are_found_the_second_time) {
   pass_notice();
   plant();
   plant();
-  EXPECT_NE(chain_.findings().find("I28 * is a number that was given before"), std::string::npos);
+  EXPECT_NE(chain_.findings().find("I28 * the certificate number was already issued"), std::string::npos);
 }
 
 TEST_F(PlantedCertificates, are_found_when_the_title_ends_too_late) {
@@ -112,7 +112,7 @@ TEST_F(PlantedCertificates, are_found_when_the_title_ends_too_late) {
   end_after(1827);  // renewed
   ASSERT_EQ(chain_.findings(), "");
   end_after(1828);
-  EXPECT_EQ(chain_.findings(), "I28 * ends later than the terms allow");
+  EXPECT_EQ(chain_.findings(), "I28 * the title expires later than the terms allow");
 }
 
 }  // namespace

@@ -124,22 +124,23 @@ TEST_F(PlantedDecisions, are_good_when_they_follow_the_rules) {
 
 TEST_F(PlantedDecisions, are_found_without_two_thirds_of_the_voters) {
   decide([this](auto& state) { agree(state, {"exchange", "regulator"}); });
-  EXPECT_EQ(findings(), "counts with 1 of 3 voters");
+  EXPECT_EQ(findings(), "the decision was enacted with only 1 of 3 voters");
 }
 
 TEST_F(PlantedDecisions, are_found_with_votes_that_nobody_signed) {
   decide([](auto&) {}, {"regulator"});
-  EXPECT_EQ(findings(), "counts " + chain_.oid("exchange-2") + ", none of whose officers has signed");
+  EXPECT_EQ(findings(), "the approval of " + chain_.oid("exchange-2") + " has no officer's signature");
 }
 
 TEST_F(PlantedDecisions, are_found_with_votes_that_no_officer_signed) {
   decide([](auto&) {}, {"exchange-2.cdo", "regulator"});
-  EXPECT_EQ(findings(), "counts " + chain_.oid("exchange-2") + ", none of whose officers has signed");
+  EXPECT_EQ(findings(), "the approval of " + chain_.oid("exchange-2") + " has no officer's signature");
 }
 
 TEST_F(PlantedDecisions, are_found_before_regulators_have_had_their_time) {
   decide([this](auto& state) { agree(state, {"exchange", "exchange-2"}); });
-  EXPECT_EQ(findings(), "counts while regulator " + chain_.oid("regulator") + " may object");
+  EXPECT_EQ(findings(),
+            "the decision was enacted while regulator " + chain_.oid("regulator") + " could still veto it");
 }
 
 TEST_F(PlantedDecisions, are_found_when_that_time_is_cut_short) {
@@ -147,7 +148,7 @@ TEST_F(PlantedDecisions, are_found_when_that_time_is_cut_short) {
     agree(state, {"exchange", "exchange-2"});
     state.set_window_ends_ms(state.proposed_at_ms());
   });
-  EXPECT_EQ(findings(), "gives regulators less time to object than the parameters do");
+  EXPECT_EQ(findings(), "the veto window is shorter than the parameters require");
 }
 
 TEST_F(PlantedDecisions, are_found_after_a_veto) {
@@ -157,7 +158,7 @@ TEST_F(PlantedDecisions, are_found_after_a_veto) {
   });
   ASSERT_EQ(findings(), "");
   go_on(enact);
-  EXPECT_EQ(findings(), "changes after a veto");
+  EXPECT_EQ(findings(), "the decision changed after a veto");
 }
 
 TEST_F(PlantedDecisions, are_found_when_a_veto_is_not_heard) {
@@ -165,7 +166,7 @@ TEST_F(PlantedDecisions, are_found_when_a_veto_is_not_heard) {
   proto::Resolution veto;
   veto.mutable_veto()->set_decision(std::string(first_.text()));
   plant([](Execution&) {}, {"regulator"}, veto);
-  EXPECT_EQ(findings(), "goes on after a veto");
+  EXPECT_EQ(findings(), "was not closed by its veto");
 }
 
 TEST_F(PlantedDecisions, are_found_when_somebody_without_a_veto_ends_them) {
@@ -173,13 +174,13 @@ TEST_F(PlantedDecisions, are_found_when_somebody_without_a_veto_ends_them) {
     state.set_status(proto::DECISION_STATUS_VETOED);
     state.set_vetoed_by(chain_.oid("exchange"));
   });
-  EXPECT_EQ(findings(), "ends with a veto of somebody who has none");
+  EXPECT_EQ(findings(), "the veto was not authorised");
 }
 
 TEST_F(PlantedDecisions, are_found_when_they_count_twice) {
   decide();
   go_on([](auto&) {});
-  EXPECT_EQ(findings(), "changes after it has counted");
+  EXPECT_EQ(findings(), "the decision changed after it was enacted");
 }
 
 TEST_F(PlantedDecisions, are_found_when_they_are_altered_on_the_way) {
@@ -188,12 +189,12 @@ TEST_F(PlantedDecisions, are_found_when_they_are_altered_on_the_way) {
     state.mutable_proposal()->mutable_parameter()->set_after(0);
     enact(state);
   });
-  EXPECT_EQ(findings(), "is no longer what was proposed");
+  EXPECT_EQ(findings(), "the decision differs from the proposal");
 }
 
 TEST_F(PlantedDecisions, are_found_when_nothing_comes_of_them) {
   plant([this](Execution& execution) { write_alone(execution, ten_days(execution)); });
-  EXPECT_EQ(findings(), "decision counts, and nothing comes of it");
+  EXPECT_EQ(findings(), "decision was enacted but changed nothing");
 }
 
 // Each change without a decision, and with one that says something else.
@@ -278,15 +279,14 @@ TEST_F(PlantedDecisions, are_found_missing_behind_what_only_the_members_decide) 
   chain_.keep();
   for (const auto& [what, change] : changes) {
     plant(change);
-    EXPECT_TRUE(findings().starts_with("changes without a decision of the members")) << what << findings();
+    EXPECT_TRUE(findings().starts_with("changed without a decision of the members")) << what << findings();
     chain_.rewind();
     first_ = {};
     plant([this, &change](Execution& execution) {
       write_alone(execution, ten_days(execution));
       change(execution);
     });
-    EXPECT_TRUE(findings().starts_with("becomes something else than what the members decided"))
-        << what << findings();
+    EXPECT_TRUE(findings().starts_with("differs from the members' decision")) << what << findings();
     chain_.rewind();
     first_ = {};
   }
@@ -301,7 +301,7 @@ TEST_F(PlantedDecisions, are_found_missing_behind_what_the_state_says_of_an_orga
     state.add_kinds(proto::ORG_KIND_BANK);
     execution.change(key, kEffectOrgUpdated, effect, state);
   });
-  EXPECT_EQ(findings(), "state has another standing of " + org_key(chain_.oid("buyer")));
+  EXPECT_EQ(findings(), "state of " + org_key(chain_.oid("buyer")) + " differs from its history");
 }
 
 TEST_F(PlantedDecisions, are_found_when_a_regulator_gets_no_veto) {
@@ -312,7 +312,7 @@ TEST_F(PlantedDecisions, are_found_when_a_regulator_gets_no_veto) {
     write_alone(execution, state);
     found_organisation(execution, newcomer.admit());
   });
-  EXPECT_EQ(findings(), "has other regulators than those with a veto");
+  EXPECT_EQ(findings(), "regulators in config/chain differ from those with a veto");
 }
 
 TEST_F(PlantedDecisions, about_nodes_are_found_without_who_has_to_agree) {
@@ -338,11 +338,10 @@ TEST_F(PlantedDecisions, about_nodes_are_found_without_who_has_to_agree) {
   };
   chain_.keep();
   EXPECT_EQ(removal({"exchange", "exchange-2", "regulator"}, 3, 3), "");
-  EXPECT_EQ(removal({"exchange", "regulator"}, 3, 3), "counts with 1 of 3 voters");
+  EXPECT_EQ(removal({"exchange", "regulator"}, 3, 3), "the decision was enacted with only 1 of 3 voters");
   EXPECT_EQ(removal({"exchange", "exchange-2"}, 3, 3),
-            "counts while regulator " + chain_.oid("regulator") + " may object");
-  EXPECT_EQ(removal({"exchange", "exchange-2", "regulator"}, 3, 2),
-            "becomes something else than what the members decided");
+            "the decision was enacted while regulator " + chain_.oid("regulator") + " could still veto it");
+  EXPECT_EQ(removal({"exchange", "exchange-2", "regulator"}, 3, 2), "differs from the members' decision");
 }
 
 TEST_F(PlantedDecisions, to_stop_records_take_half_of_the_voters_and_a_regulator) {
@@ -358,8 +357,8 @@ TEST_F(PlantedDecisions, to_stop_records_take_half_of_the_voters_and_a_regulator
   };
   chain_.keep();
   EXPECT_EQ(stop({"exchange", "exchange-2", "regulator"}), "");
-  EXPECT_EQ(stop({"exchange", "regulator"}), "counts with 1 of 3 voters");
-  EXPECT_EQ(stop({"exchange", "exchange-2"}), "counts without a regulator");
+  EXPECT_EQ(stop({"exchange", "regulator"}), "the decision was enacted with only 1 of 3 voters");
+  EXPECT_EQ(stop({"exchange", "exchange-2"}), "the decision was enacted without a regulator");
 }
 
 // Every kind of decision, as the program carries it out.

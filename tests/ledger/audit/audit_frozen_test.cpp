@@ -63,7 +63,7 @@ class PlantedUnderFreeze : public ::testing::Test {
   PlantedChain chain_;
   OnSale sale_ = chain_.put_on_sale("provider", "roads", kPriceMinor, all_to(chain_.oid("provider")));
   std::string asset_ = chain_.read<proto::ProductVersionState>(product_key(sale_.product, 1))->ancestors(0);
-  static constexpr const char* kStopped = "I29 * moves, though stopped by *";
+  static constexpr const char* kStopped = "I29 * changed while frozen by *";
 };
 
 TEST_F(PlantedUnderFreeze, is_good_when_the_order_says_nothing_of_products_or_is_lifted) {
@@ -179,7 +179,7 @@ TEST_F(PlantedUnderFreeze, is_found_when_money_leaves_an_account) {
   ASSERT_EQ(chain_.findings(), "");
   freeze_at("exchange");
   plant_payment();
-  EXPECT_EQ(chain_.findings(), "I29 * loses money, though frozen by *");
+  EXPECT_EQ(chain_.findings(), "I29 * was debited while frozen by *");
 }
 
 }  // namespace

@@ -92,7 +92,7 @@ TEST_F(PlantedLicences, are_found_when_they_go_beyond_the_one_above) {
     widen(inner);
     plant(inner);
     expected +=
-        (expected.empty() ? "" : "; ") + ("I21 * goes beyond the licence above in its " + std::string(part));
+        (expected.empty() ? "" : "; ") + ("I21 * exceeds its parent licence in its " + std::string(part));
   }
   EXPECT_EQ(chain_.findings(), expected);
 }
@@ -104,8 +104,8 @@ TEST_F(PlantedLicences, are_found_when_they_outlive_the_one_above) {
   plant_end(above);
   plant(inner);
   EXPECT_EQ(chain_.findings(),
-            "I21 * goes on, though the licence above has ended; I21 * is passed on from a licence that does "
-            "not run");
+            "I21 * remains in force after its parent licence ended; I21 * is a sublicence of a licence that "
+            "is not in force");
 }
 
 TEST_F(PlantedLicences, are_found_beside_an_exclusive_one) {
@@ -123,8 +123,7 @@ TEST_F(PlantedLicences, are_found_beside_an_exclusive_one) {
   plant(later);
   ASSERT_EQ(chain_.findings(), "");
   plant(other);
-  EXPECT_EQ(chain_.findings(),
-            "I23 * is for the same acts, place and time as * and one of them is exclusive");
+  EXPECT_EQ(chain_.findings(), "I23 * overlaps * in acts, territory and time, and one of them is exclusive");
 }
 
 TEST_F(PlantedLicences, are_found_when_somebody_else_buys_what_is_exclusive) {
@@ -145,8 +144,7 @@ TEST_F(PlantedLicences, are_found_when_somebody_else_buys_what_is_exclusive) {
   sell_to("vendor-b");
   ASSERT_EQ(chain_.findings(), "");
   sell_to("buyer");
-  EXPECT_EQ(chain_.findings(),
-            "I23 * is for the same acts, place and time as * and one of them is exclusive");
+  EXPECT_EQ(chain_.findings(), "I23 * overlaps * in acts, territory and time, and one of them is exclusive");
 }
 
 }  // namespace

@@ -45,22 +45,21 @@ TEST_F(PlantedListings, are_found_without_any_certificate) {
   const ShortId made =
       chain_.made_by(chain_.product_spec("provider", chain_.product("provider", "rails"), "rails"));
   plant(made, sale_.agreement);
-  EXPECT_EQ(
-      chain_.findings(),
-      "I26 * is listed without a certificate in force; I26 * is listed, and the product has no right O; "
-      "I26 * is listed without an agreement in force");
+  EXPECT_EQ(chain_.findings(),
+            "I26 * the product was listed without a certificate in force; I26 * the product was listed "
+            "without the right to operate (O); I26 * the product was listed without an agreement in force");
 }
 
 TEST_F(PlantedListings, are_found_after_a_revocation) {
   chain_.must(spec("registrar", kCertify, revoke_body(sale_.product)));
   plant(sale_.product, sale_.agreement);
-  EXPECT_EQ(chain_.findings(), "I26 * is listed without a certificate in force");
+  EXPECT_EQ(chain_.findings(), "I26 * the product was listed without a certificate in force");
 }
 
 TEST_F(PlantedListings, are_found_when_the_certificate_has_ended) {
   chain_.advance_ms(static_cast<std::uint64_t>(kYearSeconds) * 1000);
   plant_again(sale_.listing);
-  EXPECT_EQ(chain_.findings(), "I26 * is listed without a certificate in force");
+  EXPECT_EQ(chain_.findings(), "I26 * the product was listed without a certificate in force");
 }
 
 TEST_F(PlantedListings, are_found_when_the_agreement_has_ended) {
@@ -72,7 +71,7 @@ TEST_F(PlantedListings, are_found_when_the_agreement_has_ended) {
   chain_.advance_ms(1'000);
   chain_.must(chain_.by_cdos(kAgreement, end, {"provider"}));
   plant(sale_.product, sale_.agreement);
-  EXPECT_EQ(chain_.findings(), "I26 * is listed without an agreement in force");
+  EXPECT_EQ(chain_.findings(), "I26 * the product was listed without an agreement in force");
 }
 
 }  // namespace

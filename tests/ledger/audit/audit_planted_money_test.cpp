@@ -110,12 +110,12 @@ class PlantedMoney : public ::testing::Test {
 
 TEST_F(PlantedMoney, is_found_when_a_correction_gives_and_does_not_take) {
   correct(deposit(500), "");
-  EXPECT_EQ(findings(), "I39 moves other money than it says");
+  EXPECT_EQ(findings(), "I39 does not match the money that was moved");
 }
 
 TEST_F(PlantedMoney, is_found_when_a_correction_is_not_what_the_bank_signed) {
   correct(deposit(500), "less");
-  EXPECT_EQ(findings(), "I39 becomes something else than its record says");
+  EXPECT_EQ(findings(), "I39 differs from its record");
 }
 
 TEST_F(PlantedMoney, is_found_when_one_key_orders_more_than_the_limit_in_a_day) {

@@ -50,23 +50,23 @@ TEST_F(PlantedMoves, are_good_with_all_who_sign) {
 TEST_F(PlantedMoves, are_found_before_the_registrar_has_answered) {
   chain_.plant([this](Execution& execution) { plant_move(execution, 100); },
                {"provider.cdo", "vendor-b.cdo"});
-  EXPECT_EQ(chain_.findings(), "I19 * moves without the signature of its registrar");
+  EXPECT_EQ(chain_.findings(), "I19 * was transferred without the signature of its registrar");
 }
 
 TEST_F(PlantedMoves, are_found_without_their_holder) {
   chain_.plant([this](Execution& execution) { plant_move(execution, 100); }, {"registrar.cdo"});
-  EXPECT_EQ(chain_.findings(), "I19 * moves without the signature of its holder");
+  EXPECT_EQ(chain_.findings(), "I19 * was transferred without the signature of its holder");
 }
 
 TEST_F(PlantedMoves, are_found_when_they_are_not_what_was_agreed) {
   plant_answer(101);
-  EXPECT_EQ(chain_.findings(), "I19 * moves other shares than it is to");
+  EXPECT_EQ(chain_.findings(), "I19 the shares transferred do not match *");
 }
 
 TEST_F(PlantedMoves, are_found_the_second_time) {
   answer();
   plant_answer(100);
-  EXPECT_EQ(chain_.findings(), "I19 * is answered, and does not wait");
+  EXPECT_EQ(chain_.findings(), "I19 * was decided although it was not pending");
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ TEST_F(PlantedTables, are_found_when_nobody_applied_for_the_right) {
   });
   ASSERT_EQ(chain_.findings(), "");
   chain_.plant([&](Execution& execution) { open(execution, asset, proto::RIGHT_KIND_USE); });
-  EXPECT_EQ(chain_.findings(), "I18 * gets tables without a certificate");
+  EXPECT_EQ(chain_.findings(), "I18 * received holder tables without a certificate");
 }
 
 TEST_F(PlantedTables, are_found_missing) {
@@ -46,7 +46,7 @@ TEST_F(PlantedTables, are_found_missing) {
     write_planted_certificate(execution, asset, chain_.oid("registrar"));
     open(execution, asset, proto::RIGHT_KIND_OPERATION);
   });
-  EXPECT_EQ(chain_.findings(), "I18 * gets tables of \"O\" and has the rights \"H\"");
+  EXPECT_EQ(chain_.findings(), "I18 * received holder tables for \"O\" but has the rights \"H\"");
 }
 
 TEST_F(PlantedTables, are_found_when_rights_are_added_to_a_title) {
@@ -56,7 +56,7 @@ TEST_F(PlantedTables, are_found_when_rights_are_added_to_a_title) {
     title.add_rights(proto::RIGHT_KIND_OPERATION);
     write_title(execution, asset, kEffectTitleNoted, title);
   });
-  EXPECT_EQ(chain_.findings(), "I18 * has other rights than were applied for");
+  EXPECT_EQ(chain_.findings(), "I18 the rights of * differ from the application");
 }
 
 }  // namespace

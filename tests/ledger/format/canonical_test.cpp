@@ -42,7 +42,7 @@ std::string verdict(const Bytes& bytes, const google::protobuf::Descriptor& type
 
 std::string verdict(std::string_view hex) { return verdict(wire(hex)); }
 
-constexpr std::string_view kDefault = "a field with its default value is left out";
+constexpr std::string_view kDefault = "a field with its default value must be omitted";
 
 TEST(Canonical, accepts_the_message_without_fields) { EXPECT_EQ(verdict(""), "ok"); }
 
@@ -73,17 +73,17 @@ TEST(Canonical, accepts_one_encoding_of_each_kind_of_field) {
 }
 
 TEST(Canonical, refuses_fields_out_of_order) {
-  EXPECT_EQ(verdict("20 01 08 01"), "u32: the field stands after a later one");
-  EXPECT_EQ(verdict("62 01 61 5a 01 01"), "numbers: the field stands after a later one");
+  EXPECT_EQ(verdict("20 01 08 01"), "u32: the field is out of order");
+  EXPECT_EQ(verdict("62 01 61 5a 01 01"), "numbers: the field is out of order");
 }
 
 TEST(Canonical, refuses_a_singular_field_that_stands_twice) {
-  EXPECT_EQ(verdict("08 01 08 02"), "u32: the field stands twice");
-  EXPECT_EQ(verdict("52 02 0801 52 02 0802"), "leaf: the field stands twice");
+  EXPECT_EQ(verdict("08 01 08 02"), "u32: duplicate field");
+  EXPECT_EQ(verdict("52 02 0801 52 02 0802"), "leaf: duplicate field");
 }
 
 TEST(Canonical, refuses_elements_of_a_repeated_field_that_do_not_stand_together) {
-  EXPECT_EQ(verdict("62 01 61 6a 00 62 01 62"), "words: the field stands after a later one");
+  EXPECT_EQ(verdict("62 01 61 6a 00 62 01 62"), "words: the field is out of order");
 }
 
 TEST(Canonical, refuses_numbers_that_are_not_in_their_shortest_form) {
@@ -101,7 +101,7 @@ TEST(Canonical, refuses_numbers_wider_than_their_field) {
   EXPECT_EQ(verdict("8001 ffffffffffffffffff02"), "u64: a number is wider than 64 bits");
   EXPECT_EQ(verdict("8001 ffffffffffffffffffff01"), "u64: a number is wider than 64 bits");
   EXPECT_EQ(verdict("20 02"), "flag: a boolean is neither 0 nor 1");
-  EXPECT_EQ(verdict("28 8580808010"), "colour: 4294967301 is no value of Colour");  // 2^32 + blue
+  EXPECT_EQ(verdict("28 8580808010"), "colour: 4294967301 is not a value of Colour");  // 2^32 + blue
 }
 
 TEST(Canonical, refuses_singular_fields_that_hold_their_default_value) {
@@ -123,29 +123,29 @@ TEST(Canonical, refuses_a_oneof_without_a_member_at_any_depth) {
 }
 
 TEST(Canonical, refuses_two_members_of_one_oneof) {
-  EXPECT_EQ(verdict("7a 04 1200 1801"), "choice.number: another member of kind is set before it");
+  EXPECT_EQ(verdict("7a 04 1200 1801"), "choice.number: another member of kind is already set");
 }
 
 TEST(Canonical, refuses_repeated_numbers_that_are_not_packed_in_one_piece) {
   EXPECT_EQ(verdict("58 07"), "numbers: wire type 0, expected 2");
-  EXPECT_EQ(verdict("5a 01 07 5a 01 08"), "numbers: the field stands twice");
-  EXPECT_EQ(verdict("5a 02 0780"), "numbers[1]: the bytes end within a number");
-  EXPECT_EQ(verdict("c201 05 0000000001"), "words32[1]: the bytes end within a number");
+  EXPECT_EQ(verdict("5a 01 07 5a 01 08"), "numbers: duplicate field");
+  EXPECT_EQ(verdict("5a 02 0780"), "numbers[1]: truncated number");
+  EXPECT_EQ(verdict("c201 05 0000000001"), "words32[1]: truncated number");
 }
 
 TEST(Canonical, refuses_text_that_is_not_utf8) {
-  EXPECT_EQ(verdict("42 02 c0af"), "text: no UTF-8 at byte 0");      // overlong slash
-  EXPECT_EQ(verdict("42 04 61eda080"), "text: no UTF-8 at byte 1");  // a surrogate
-  EXPECT_EQ(verdict("62 01 61 62 01 ff"), "words[1]: no UTF-8 at byte 0");
+  EXPECT_EQ(verdict("42 02 c0af"), "text: invalid UTF-8 at byte 0");      // overlong slash
+  EXPECT_EQ(verdict("42 04 61eda080"), "text: invalid UTF-8 at byte 1");  // a surrogate
+  EXPECT_EQ(verdict("62 01 61 62 01 ff"), "words[1]: invalid UTF-8 at byte 0");
 }
 
 TEST(Canonical, refuses_unknown_numbers) {
   EXPECT_EQ(verdict("e001 01"), ": field number 28 is unknown in Sample");
   EXPECT_EQ(verdict("00 01"), ": field number 0 is unknown in Sample");
   EXPECT_EQ(verdict("6a 02 0801 6a 02 1001"), "leaves[1]: field number 2 is unknown in Leaf");
-  EXPECT_EQ(verdict("28 02"), "colour: 2 is no value of Colour");
-  EXPECT_EQ(verdict("28 ffffffffffffffffff01"), "colour: -1 is no value of Colour");
-  EXPECT_EQ(verdict("72 02 0102"), "colours[1]: 2 is no value of Colour");
+  EXPECT_EQ(verdict("28 02"), "colour: 2 is not a value of Colour");
+  EXPECT_EQ(verdict("28 ffffffffffffffffff01"), "colour: -1 is not a value of Colour");
+  EXPECT_EQ(verdict("72 02 0102"), "colours[1]: 2 is not a value of Colour");
 }
 
 TEST(Canonical, refuses_groups_and_wrong_wire_types) {
@@ -156,11 +156,12 @@ TEST(Canonical, refuses_groups_and_wrong_wire_types) {
 }
 
 TEST(Canonical, refuses_bytes_that_end_too_early_or_lie_about_their_length) {
-  EXPECT_EQ(verdict("08"), "u32: the bytes end within a number");
-  EXPECT_EQ(verdict("35 010000"), "f32: the bytes end within a number");
-  EXPECT_EQ(verdict("4a 8080808001 00"), "data: length 268435456, but 1 bytes are left");
-  EXPECT_EQ(verdict("4a ffffffffffffffffff01 00"), "data: length 18446744073709551615, but 1 bytes are left");
-  EXPECT_EQ(verdict("52 03 0801"), "leaf: length 3, but 2 bytes are left");
+  EXPECT_EQ(verdict("08"), "u32: truncated number");
+  EXPECT_EQ(verdict("35 010000"), "f32: truncated number");
+  EXPECT_EQ(verdict("4a 8080808001 00"), "data: length 268435456 exceeds the remaining 1 bytes");
+  EXPECT_EQ(verdict("4a ffffffffffffffffff01 00"),
+            "data: length 18446744073709551615 exceeds the remaining 1 bytes");
+  EXPECT_EQ(verdict("52 03 0801"), "leaf: length 3 exceeds the remaining 2 bytes");
 }
 
 TEST(Canonical, names_the_element_and_the_field_below_it) {
@@ -177,7 +178,7 @@ TEST(Canonical, refuses_messages_that_nest_too_deep) {
   }
   EXPECT_EQ(verdict(bytes, *Sample::descriptor(), {.depth_max = 4}), "ok");
   EXPECT_EQ(verdict(bytes, *Sample::descriptor(), {.depth_max = 3}),
-            "inner.inner.inner.inner: messages nest deeper than 3");
+            "inner.inner.inner.inner: messages are nested more than 3 levels deep");
 }
 
 // Protobuf takes 28 bytes of heap for each byte of such input.
@@ -204,7 +205,7 @@ TEST(Canonical, refuses_a_hundred_thousand_nested_messages_without_overflowing_t
     reversed.insert(reversed.end(), {0x01, 0xaa});
   }
   const Bytes bytes(reversed.rbegin(), reversed.rend());
-  EXPECT_TRUE(verdict(bytes).ends_with("messages nest deeper than 16"));
+  EXPECT_TRUE(verdict(bytes).ends_with("messages are nested more than 16 levels deep"));
 }
 
 // Why the wire is walked: what protobuf keeps as unknown goes out again as it came in.
@@ -218,7 +219,7 @@ TEST(Canonical, parsing_and_writing_again_would_accept_unknown_fields) {
   const Bytes unknown_colour = wire("28 02");
   ASSERT_TRUE(message.ParseFromArray(unknown_colour.data(), static_cast<int>(unknown_colour.size())));
   EXPECT_EQ(serialise_canonical(message), unknown_colour);
-  EXPECT_EQ(verdict(unknown_colour), "colour: 2 is no value of Colour");
+  EXPECT_EQ(verdict(unknown_colour), "colour: 2 is not a value of Colour");
 }
 
 TEST(Canonical, a_body_has_the_code_of_the_caller) {

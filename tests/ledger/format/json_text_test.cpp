@@ -19,7 +19,7 @@ TEST(JsonText, has_no_key_twice_in_one_object) {
     const auto refused = parse_json(text);
     ASSERT_FALSE(refused) << text;
     EXPECT_EQ(refused.error().code, Code::E_FORMAT);
-    EXPECT_NE(refused.error().detail.find("stands twice"), std::string::npos) << refused.error().detail;
+    EXPECT_NE(refused.error().detail.find("duplicate key"), std::string::npos) << refused.error().detail;
   }
 }
 
@@ -41,14 +41,14 @@ TEST(JsonText, is_the_same_behind_a_byte_order_mark) {
 
 TEST(JsonText, names_what_editors_and_people_do_to_it) {
   const std::pair<std::string_view, std::string_view> causes[] = {
-      {std::string_view("\xFF\xFE{\0}\0", 6), "no JSON: it was saved as UTF-16; save it as UTF-8"},
-      {" \r\n", "no JSON: it is empty"},
-      {"{\u201ca\u201d: 1}", "no JSON: a straight quote (\") is expected in place of \u201c"},
-      {"{\"a\": [1, 2,\n]}", "no JSON: nothing follows the last comma: leave it out"},
-      {"{\"a\": 1,}", "no JSON: nothing follows the last comma: leave it out"},
-      {"// terms\n{}", "no JSON: JSON has no comments"},
-      {"{\"a\": 1 // one\n}", "no JSON: JSON has no comments"},
-      {"{\"a\": one}", "no JSON: syntax error"},
+      {std::string_view("\xFF\xFE{\0}\0", 6), "invalid JSON: the file is UTF-16; save it as UTF-8"},
+      {" \r\n", "invalid JSON: the input is empty"},
+      {"{\u201ca\u201d: 1}", "invalid JSON: use a straight quote (\") instead of \u201c"},
+      {"{\"a\": [1, 2,\n]}", "invalid JSON: remove the trailing comma"},
+      {"{\"a\": 1,}", "invalid JSON: remove the trailing comma"},
+      {"// terms\n{}", "invalid JSON: comments are not allowed"},
+      {"{\"a\": 1 // one\n}", "invalid JSON: comments are not allowed"},
+      {"{\"a\": one}", "invalid JSON: syntax error"},
   };
   for (const auto& [text, cause] : causes) {
     const auto refused = parse_json(text);

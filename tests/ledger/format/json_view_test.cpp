@@ -109,7 +109,7 @@ TEST(JsonInput, takes_the_id_of_an_asset_or_a_product_and_no_other) {
   proto::RoyaltyItem item;
   const auto result = message_from_json(json::parse(R"({"product": "ct-000g40r40m30e209185gr38e1w"})"), item);
   ASSERT_FALSE(result);
-  EXPECT_EQ(result.error().detail, "an id that begins with as- or pd- expected");
+  EXPECT_EQ(result.error().detail, "expected an id that begins with as- or pd-");
 }
 
 TEST(JsonView, shows_times_beside_their_numbers_but_not_durations) {
@@ -177,34 +177,34 @@ TEST(JsonInput, leaves_out_what_says_nothing) {
 }
 
 TEST(JsonInput, names_the_nearest_field_for_an_unknown_one) {
-  EXPECT_EQ(read(R"({"colur": "red"})"), R"(colur: "colur" is unknown in Sample, did you mean "colour"?)");
+  EXPECT_EQ(read(R"({"colur": "red"})"), R"(colur: unknown field "colur" in Sample; did you mean "colour"?)");
   EXPECT_EQ(read(R"({"leaves": [{"ppm": 1}, {"pmp": 1}]})"),
-            R"(leaves[1].pmp: "pmp" is unknown in Leaf, did you mean "ppm"?)");
-  EXPECT_EQ(read(R"({"zebra": 1})"), R"(zebra: "zebra" is unknown in Sample)");
+            R"(leaves[1].pmp: unknown field "pmp" in Leaf; did you mean "ppm"?)");
+  EXPECT_EQ(read(R"({"zebra": 1})"), R"(zebra: unknown field "zebra" in Sample)");
 }
 
 TEST(JsonInput, refuses_values_of_another_type_or_range) {
-  EXPECT_EQ(read("[]"), ": an object {...} expected");
-  EXPECT_EQ(read(R"({"u32": 4294967296})"), "u32: a whole number from 0 to 4294967295 expected");
-  EXPECT_EQ(read(R"({"u32": -1})"), "u32: a whole number from 0 to 4294967295 expected");
+  EXPECT_EQ(read("[]"), ": expected an object");
+  EXPECT_EQ(read(R"({"u32": 4294967296})"), "u32: expected an integer from 0 to 4294967295");
+  EXPECT_EQ(read(R"({"u32": -1})"), "u32: expected an integer from 0 to 4294967295");
   for (const char* number : {"1.0", "1e3", "\"01\"", "\"+1\"", "\"-0\"", "\" 1\"", "\"\"", "true", "null"}) {
     EXPECT_TRUE(read(std::string(R"({"u64": )") + number + "}").starts_with("u64: a whole number")) << number;
   }
-  EXPECT_EQ(read(R"({"flag": 1})"), "flag: true or false expected");
+  EXPECT_EQ(read(R"({"flag": 1})"), "flag: expected true or false");
   EXPECT_EQ(read(R"({"colour": "green"})"), "colour: one of red, blue expected");
   EXPECT_EQ(read(R"({"colour": 1})"), "colour: one of red, blue expected");
-  EXPECT_EQ(read(R"({"text": 1})"), "text: a text \"...\" expected");
-  EXPECT_EQ(read(R"({"data": "0G"})"), "data: lower-case hexadecimal expected");
-  EXPECT_EQ(read(R"({"words": "a"})"), "words: a list [...] expected");
-  EXPECT_EQ(read(R"({"words": ["a", null]})"), "words[1]: a text \"...\" expected");
+  EXPECT_EQ(read(R"({"text": 1})"), "text: expected a string");
+  EXPECT_EQ(read(R"({"data": "0G"})"), "data: expected lower-case hexadecimal");
+  EXPECT_EQ(read(R"({"words": "a"})"), "words: expected a list");
+  EXPECT_EQ(read(R"({"words": ["a", null]})"), "words[1]: expected a string");
   EXPECT_EQ(read(R"({"asset_id": "ct-000g40r40m30e209185gr38e1w"})"),
-            "asset_id: an id that begins with as- expected");
+            "asset_id: expected an id that begins with as-");
   EXPECT_TRUE(read(R"({"created_at": "2023-13-01"})").starts_with("created_at: a time such as"));
 }
 
 TEST(JsonInput, refuses_a_time_that_is_not_that_of_its_number) {
   EXPECT_EQ(read(R"({"created_at_ms": "1682899199007", "created_at": "2023-05-01T07:59:59.008+08:00"})"),
-            "created_at: not the time of created_at_ms; leave one of them out");
+            "created_at: the time conflicts with created_at_ms; omit one of them");
 }
 
 TEST(JsonInput, refuses_what_has_no_canonical_form) {
@@ -212,7 +212,7 @@ TEST(JsonInput, refuses_what_has_no_canonical_form) {
             "choice.leaf: only one member of kind may be given");
   EXPECT_EQ(read(R"({"choice": {"weight": 1}})"), "choice.kind: no member of the choice is set");
   EXPECT_EQ(read(R"({"choice": {"number": 0}})"),
-            "choice.number: a field with its default value is left out");
+            "choice.number: a field with its default value must be omitted");
 }
 
 TEST(NearestName, is_the_one_that_differs_least) {

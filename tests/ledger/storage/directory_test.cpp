@@ -39,7 +39,7 @@ TEST(Directory, stops_at_another_version_and_names_both) {
   EXPECT_EQ(claimed.error().code, Code::E_FORMAT_VERSION);
   EXPECT_NE(claimed.error().detail.find("format 3, rules 7"), std::string::npos);
   EXPECT_NE(claimed.error().detail.find("format 4, rules 9"), std::string::npos);
-  EXPECT_NE(claimed.error().detail.find("move nothing away"), std::string::npos);
+  EXPECT_NE(claimed.error().detail.find("do not move any files"), std::string::npos);
   EXPECT_EQ(test::contents_of(directory), before);
 }
 

@@ -80,7 +80,7 @@ TEST(DiskReserve, says_what_is_free_and_what_is_needed) {
   ASSERT_FALSE(reserve.look().value());
   EXPECT_EQ(reserve.refusal().code, Code::E_DISK_FULL);
   EXPECT_EQ(reserve.refusal().detail,
-            "/data has 200 MiB free; writing stops below 256 MiB and resumes by itself at 384 MiB");
+            "/data has 200 MiB free; writing stops below 256 MiB and resumes automatically at 384 MiB");
 }
 
 TEST(DiskReserve, asks_the_real_file_system) {

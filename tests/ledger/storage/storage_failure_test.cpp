@@ -274,7 +274,7 @@ TEST_F(BitRot, x2_is_refused_by_every_read) {
 TEST_F(BitRot, x2_is_refused_after_a_compaction_gave_it_a_fresh_checksum) {
   ASSERT_NO_FATAL_FAILURE(compact_without_paranoid_checks());
   const auto storage = LevelDbStorage::open(options_for(directory_, system_disk())).value();
-  expect_some_refused(*storage, "does not have its hash");
+  expect_some_refused(*storage, "does not match its hash");
 }
 
 TEST_F(BitRot, x2_does_not_hide_behind_a_scan_that_ends_early) {
@@ -390,7 +390,7 @@ TEST(StorageFailure, a_failure_on_another_thread_stops_a_step_before_its_next_ca
     int calls = 0;
     disk.fault = [&](test::Call call, const std::string&) -> std::optional<int> {
       if (call != test::Call::kClose && ++calls == failing_call)
-        latch.trip(disk_error("write", "another file"));
+        latch.trip(disk_error("cannot write {}", "another file"));
       return std::nullopt;
     };
     LevelDbEnv env(disk, latch, nullptr);

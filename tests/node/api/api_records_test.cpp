@@ -334,7 +334,7 @@ TEST_F(ApiRecords, a_client_that_has_seen_more_is_told_that_the_node_is_behind) 
 
 TEST_F(ApiRecords, a_client_that_wants_the_latest_is_answered_when_the_node_has_it) {
   EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "latest"}}).status, 200);
-  backend.caught_up = ledger::error(ledger::Code::E_UNAVAILABLE, "no leader could confirm what is newest");
+  backend.caught_up = ledger::error(ledger::Code::E_UNAVAILABLE, "no leader could confirm the latest block");
   EXPECT_EQ(get("/v1/status", "", {{"Ledger-Min-Seq", "latest"}}).code(), "E_UNAVAILABLE");
 }
 

@@ -18,7 +18,7 @@ class ApiNodes : public testing::ApiServer {
                             .remedy = "make room",
                             .command = "df",
                             .since_ms = kFoundMs}},
-                          {1, 1, "one more voter may fail"}};
+                          {1, 1, "tolerates the failure of one more voter"}};
   }
   static constexpr std::uint64_t kFoundMs = 1'682'899'200'000;  // 2023-05-01T08:00:00+08:00
 };
@@ -26,7 +26,7 @@ class ApiNodes : public testing::ApiServer {
 TEST_F(ApiNodes, a_stranger_learns_whether_records_are_ordered_and_who_counts) {
   const json::object answer = get("/v1/nodes").json();
   EXPECT_EQ(answer.at("summary"), json::parse(R"({"state": "running",
-      "en": "Running; one more failure is survived", "zh": "运行正常；还能承受 1 个节点故障"})"));
+      "en": "Running; tolerates one node failure", "zh": "运行正常；还能承受 1 个节点故障"})"));
   const json::object expected{{"node_id", 1},       {"role", "voter"}, {"oid", chain.oid("exchange")},
                               {"name", "exchange"}, {"up", true},      {"counts", true}};
   EXPECT_EQ(answer.at("nodes").at(0), expected);

@@ -173,7 +173,7 @@ TEST(InvalidBlock, is_shown_by_its_bodies_when_its_header_is_good) {
     return found ? *found : found.error().detail;
   };
   EXPECT_NE(shown(ShownBy::kBodies).find("signed an invalid block 2: not the time"), std::string::npos);
-  EXPECT_NE(shown(ShownBy::kHeader).find("its bodies are not there"), std::string::npos);
+  EXPECT_NE(shown(ShownBy::kHeader).find("omits the block's bodies"), std::string::npos);
 }
 
 TEST_F(EvidenceFile, shows_a_body_that_a_leader_left_out) {
@@ -260,7 +260,7 @@ TEST(EvidenceOfFewer, blames_no_leader_for_members_that_are_not_proven) {
   const EvidenceVerdict verdict = verify_evidence(chain.genesis(), write_evidence(evidence));
   ASSERT_EQ(verdict.steps.size(), 3U);
   EXPECT_FALSE(verdict.good()) << verdict.shows;
-  EXPECT_EQ(verdict.steps.back().text, "who the members were at this block is not proven");
+  EXPECT_EQ(verdict.steps.back().text, "the membership at this block is not proven");
 }
 
 // Who trusts the survivor is for people to say. No node could give away evidence any more, since its own
@@ -340,7 +340,7 @@ TEST(EvidenceAfterRecovery, shows_nobody_who_votes_when_the_recovery_is_left_out
   const ledger::AcceptedRecovery recovery{Digest{}, ledger::members_after_loss(first, 1, {2, 3}, 1).value()};
   const auto believed = verify_voters_file(chain.genesis(), *forged, {{2, recovery}});
   ASSERT_FALSE(believed);
-  EXPECT_NE(believed.error().detail.find("recovery of block 2 was left out"), std::string::npos)
+  EXPECT_NE(believed.error().detail.find("recovery at block 2 is missing"), std::string::npos)
       << believed.error().detail;
   EXPECT_FALSE(verify_voters_file(chain.genesis(), *forged)) << "nobody has handed over";
 }

@@ -123,7 +123,7 @@ TEST_F(NodeStorageTest, goes_on_with_what_it_has_when_there_is_no_room_to_skip_a
   int asked = 0;
   full.begin = [&](const auto&, const auto&) -> ledger::Result<void> {
     ++asked;
-    return ledger::error(ledger::Code::E_DISK_FULL, "the disk is at its reserve");
+    return ledger::error(ledger::Code::E_DISK_FULL, "this node's free disk space is below the reserve");
   };
   EXPECT_EQ(start(std::move(full)).restored.tip.hash, block->frame.hash);
   EXPECT_EQ(asked, 1);

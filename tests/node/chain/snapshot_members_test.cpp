@@ -122,7 +122,7 @@ TEST_F(BeginningAfterChanges, asks_for_the_signatures_of_the_voters_before) {
   }
   const auto proven = check_offer(chain().genesis(), offer);
   ASSERT_FALSE(proven);
-  EXPECT_EQ(proven.error().detail, "members: the voters before have not handed over");
+  EXPECT_EQ(proven.error().detail, "members: the previous voters have not signed the handover");
 }
 
 // Power failed after meta/ had the changes of the voters and before chain/ had the block (B30). A change at a

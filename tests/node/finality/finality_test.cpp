@@ -292,7 +292,7 @@ TEST_F(FinalityTest, a_relayed_statement_is_looked_at_only_when_it_contradicts) 
   Finality honest = node(3);
   (void)sign(one, block(1));
   EXPECT_TRUE(one.relayed(3, sign(honest, block(1))).evidence.empty());
-  EXPECT_EQ(one.waiting_for(), "1 of 3 cosignatures for block 1: nodes 1");
+  EXPECT_EQ(one.waiting_for(), "1 of 3 cosignatures for block 1: received from nodes 1");
   const auto lie = sign(liar, block(1, "another root"));
   EXPECT_TRUE(one.relayed(3, lie).evidence.empty()) << "not signed by node 3";
   EXPECT_EQ(one.relayed(2, lie).evidence.size(), 1U);

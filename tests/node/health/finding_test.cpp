@@ -40,16 +40,16 @@ TEST_F(Findings, nothing_is_wrong_when_all_are_well) {
   EXPECT_EQ(found(), "");
   EXPECT_EQ(health().margin.ordering, 1);
   EXPECT_EQ(health().margin.finality, 1);
-  EXPECT_EQ(health().margin.text, "one more voter may fail");
+  EXPECT_EQ(health().margin.text, "tolerates the failure of one more voter");
 }
 
 TEST_F(Findings, a_voter_whose_disk_forgot_is_named_with_the_command_that_replaces_it) {
   node(2).has_forgotten = true;
   ASSERT_EQ(found(), "does_not_count 2");
   const Finding finding = health().findings.front();
-  EXPECT_EQ(finding.text, "node 2 does not count as a voter: its disk has forgotten what it signed");
+  EXPECT_EQ(finding.text, "node 2 lost durable state and can no longer vote");
   EXPECT_EQ(finding.command, "circula voter replace 2 NEW.invite.json");
-  EXPECT_EQ(health().margin.text, "the next failure of a voter stops the chain; mend first: node 2");
+  EXPECT_EQ(health().margin.text, "one more voter failure would stop the chain; fix first: node 2");
 }
 
 TEST_F(Findings, a_damaged_chain_requires_replacement_and_a_rebuilt_store_does_not) {
@@ -77,20 +77,21 @@ TEST_F(Findings, who_counts_is_who_could_make_the_next_block) {
   EXPECT_EQ(health().margin.ordering, 0);
   node(2).condition->in_doubt = true;
   EXPECT_EQ(health().margin.ordering, -1);
-  EXPECT_EQ(health().margin.text, "nothing is ordered: one more voter must count; mend first: node 1, 2");
+  EXPECT_EQ(health().margin.text, "ordering has stopped and requires one more voter; fix first: node 1, 2");
   node(3).condition->executed_height = kFinalHeight - 1;
   EXPECT_EQ(health().margin.ordering, -2);
 }
 
 TEST_F(Findings, finality_needs_more_than_ordering_from_five_voters_on) {
   status.peers[4].role = "voter";
-  EXPECT_EQ(judge_health(status, {kFinalHeight, 4, kFoundAtMs}).margin.text, "one more voter may fail");
+  EXPECT_EQ(judge_health(status, {kFinalHeight, 4, kFoundAtMs}).margin.text,
+            "tolerates the failure of one more voter");
   node(5).up = false;
   EXPECT_EQ(judge_health(status, {kFinalHeight, 4, kFoundAtMs}).margin.text,
-            "after the next failure of a voter nothing becomes final; mend first: node 5");
+            "one more voter failure would stop finality; fix first: node 5");
   node(4).up = false;
   EXPECT_EQ(judge_health(status, {kFinalHeight, 4, kFoundAtMs}).margin.text,
-            "nothing becomes final: one more voter must count; mend first: node 4, 5");
+            "finality has stopped and requires one more voter; fix first: node 4, 5");
 }
 
 TEST_F(Findings, who_is_not_reached_is_shown_with_what_was_tried) {
@@ -98,7 +99,7 @@ TEST_F(Findings, who_is_not_reached_is_shown_with_what_was_tried) {
   node(3).address = "[::1]:7400";
   node(3).why_unreachable = "Connection refused";
   ASSERT_EQ(found(), "unreachable 3");
-  EXPECT_EQ(health().findings.front().text, "node 3 is not reached at [::1]:7400: Connection refused");
+  EXPECT_EQ(health().findings.front().text, "node 3 is unreachable at [::1]:7400: Connection refused");
   node(5).up = false;
   EXPECT_EQ(health().findings.back().command, "") << "a learner is started again";
 }
@@ -135,7 +136,7 @@ TEST_F(Findings, certificates_are_to_be_renewed_a_month_ahead) {
   EXPECT_EQ(found(), "");
   node(2).condition->certificate_ends_ms = kFoundAtMs + 5 * kFindingDayMs;
   ASSERT_EQ(found(), "certificate_ends 2");
-  EXPECT_EQ(health().findings.front().text, "node 2's HTTPS certificate ends in 5 days");
+  EXPECT_EQ(health().findings.front().text, "node 2's HTTPS certificate expires in 5 days");
   EXPECT_EQ(health().findings.front().until_ms, kFoundAtMs + 5 * kFindingDayMs);
   node(2).condition->certificate_ends_ms = kFoundAtMs;
   EXPECT_EQ(found(), "certificate_ended 2");
@@ -146,7 +147,7 @@ TEST_F(Findings, a_disk_has_one_finding_at_a_time) {
   EXPECT_EQ(found(), "");
   node(4).condition->disk_full_ms = kFoundAtMs + 12 * kFindingDayMs;
   ASSERT_EQ(found(), "disk_full_soon 4");
-  EXPECT_EQ(health().findings.front().text, "node 4's disk is full in about 12 days");
+  EXPECT_EQ(health().findings.front().text, "node 4's disk is expected to be full in 12 days");
   node(4).condition->disk_low = true;
   EXPECT_EQ(found(), "disk_low 4");
   node(4).condition->read_only = true;
@@ -156,7 +157,7 @@ TEST_F(Findings, a_disk_has_one_finding_at_a_time) {
 TEST_F(Findings, only_the_wrong_clock_is_named) {
   node(2).clock_ahead_ms = -90'000;
   ASSERT_EQ(found(), "clock_off 2");
-  EXPECT_EQ(health().findings.front().text, "node 2's clock is 90 s behind those of the other voters");
+  EXPECT_EQ(health().findings.front().text, "node 2's clock is 90 s behind the other voters");
   // This node's own is the wrong one: all others seem to be ahead.
   for (const std::size_t other : {2, 3, 4, 5}) node(other).clock_ahead_ms = 20'000;
   EXPECT_EQ(found(), "clock_off 1");

@@ -28,7 +28,7 @@ class HealthWords : public ::testing::Test {
 
 TEST_F(HealthWords, a_chain_that_runs_says_how_many_failures_are_survived) {
   EXPECT_EQ(word_of(summary().state), "running");
-  EXPECT_EQ(summary().words.english, "Running; one more failure is survived");
+  EXPECT_EQ(summary().words.english, "Running; tolerates one node failure");
   EXPECT_EQ(summary().words.chinese, "运行正常；还能承受 1 个节点故障");
 }
 
@@ -36,14 +36,14 @@ TEST_F(HealthWords, when_the_next_failure_stops_it_the_sentence_says_what_to_do)
   status.peers[2].up = false;
   EXPECT_EQ(word_of(summary().state), "at_risk");
   EXPECT_EQ(summary().words.english,
-            "Running; the next failure of a voter stops it. Node 3 is not reached. Start it, or correct its "
-            "address; if its disk is lost, replace it by a new node");
+            "Running; one more voter failure would stop the chain. Node 3 is unreachable. Start it or "
+            "correct its address; if its disk is lost, replace it with a new node");
 }
 
 TEST_F(HealthWords, a_chain_that_orders_nothing_does_not_call_itself_running) {
   status.peers[1].up = status.peers[2].up = false;
   EXPECT_EQ(word_of(summary().state), "stopped");
-  EXPECT_TRUE(summary().words.english.starts_with("Nothing is ordered: one more voter must count. Node 2"))
+  EXPECT_TRUE(summary().words.english.starts_with("Ordering has stopped: one more voter is required. Node 2"))
       << summary().words.english;
   status.peers[1].up = status.peers[2].up = true;
   status.leader = 0;
@@ -69,7 +69,7 @@ TEST_F(HealthWords, a_voter_that_has_forgotten_is_replaced_and_one_in_doubt_is_n
   status.peers[1].condition->in_doubt = true;
   EXPECT_TRUE(summary().words.english.ends_with("Start the other voters")) << summary().words.english;
   status.peers[1].has_forgotten = true;
-  EXPECT_TRUE(summary().words.english.ends_with("Replace it by a new node")) << summary().words.english;
+  EXPECT_TRUE(summary().words.english.ends_with("Replace it with a new node")) << summary().words.english;
 }
 
 TEST_F(HealthWords, who_counts_could_take_part_in_the_next_block) {

@@ -118,7 +118,7 @@ TEST_F(HttpServerTest, refuses_unknown_paths_methods_and_parameters) {
   const HttpReply path = http.get("/ech").value();
   EXPECT_EQ(path.status, 404);
   EXPECT_NE(path.body.find("E_NO_ROUTE"), std::string::npos);
-  EXPECT_NE(path.body.find("the nearest is"), std::string::npos);
+  EXPECT_NE(path.body.find("did you mean"), std::string::npos);
   const HttpReply method = http.post("/echo/x", "", "").value();
   EXPECT_EQ(method.status, 405);
   EXPECT_EQ(method.headers.at("allow"), "GET, HEAD");

@@ -23,13 +23,16 @@ TEST(HostPort, reads_every_form_that_people_write) {
 
 TEST(HostPort, says_what_is_missing) {
   for (const auto& [text, reason] :
-       {std::pair("", "has no port"), std::pair("node.example.org", "has no port"),
-        std::pair("[::1]", "has no port"), std::pair("node.example.org:", "no port from 0 to 65,535"),
-        std::pair("node.example.org:74000", "no port from 0 to 65,535"),
-        std::pair("node.example.org:http", "no port from 0 to 65,535"), std::pair(":7400", "has no host"),
-        std::pair("[]:7400", "has no host"), std::pair("[::g]:7400", "no IPv6 address"),
-        std::pair("a:b:7400", "no IPv6 address"), std::pair("https://a:7400", "is a URL"),
-        std::pair("a b:7400", "no name of a host")}) {
+       {std::pair("", "the port is missing"), std::pair("node.example.org", "the port is missing"),
+        std::pair("[::1]", "the port is missing"),
+        std::pair("node.example.org:", "the port must be 0 to 65,535"),
+        std::pair("node.example.org:74000", "the port must be 0 to 65,535"),
+        std::pair("node.example.org:http", "the port must be 0 to 65,535"),
+        std::pair(":7400", "the host is missing"), std::pair("[]:7400", "the host is missing"),
+        std::pair("[::g]:7400", "the IPv6 address is malformed"),
+        std::pair("a:b:7400", "the IPv6 address is malformed"),
+        std::pair("https://a:7400", "a URL is not allowed"),
+        std::pair("a b:7400", "the host name is malformed")}) {
     const auto address = parse_host_port(text, "listen.peers");
     ASSERT_FALSE(address) << text;
     EXPECT_EQ(address.error().field, "listen.peers");

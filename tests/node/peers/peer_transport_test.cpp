@@ -78,7 +78,7 @@ TEST(PeerTransport, says_why_a_peer_is_not_reached) {
   EXPECT_TRUE(eventually([&] { return why() == "Connection refused"; })) << why();
   Node three(3);
   one.transport->set_peers({{2, "127.0.0.1", three.transport->port(), true}});
-  EXPECT_TRUE(eventually([&] { return why() == "another node answers"; })) << why();
+  EXPECT_TRUE(eventually([&] { return why() == "the address belongs to another node"; })) << why();
   Node two(2);
   two.transport->set_peers({one.address(false)});
   one.transport->set_peers({two.address()});

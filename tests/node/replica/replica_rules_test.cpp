@@ -104,14 +104,14 @@ TEST_F(ReplicaRules, are_shown_with_what_they_wait_for) {
     const auto agreed = node.replica->status().agreed_rules;
     return agreed ? agreed->waits_for : "nothing";
   };
-  EXPECT_EQ(waits_for(), "node 2, whose program is older than 0.2");
+  EXPECT_EQ(waits_for(), "node 2, whose version is older than 0.2");
   all_know(2);
   node.receive(3, about(1));
   node.receive(4, about(1));
-  EXPECT_EQ(waits_for(), "1 more voter with 0.2.0 or newer; too old are node 3, node 4");
+  EXPECT_EQ(waits_for(), "1 more voter with 0.2.0 or newer; outdated nodes: 3, 4");
   node.receive(3, about(2));
   ASSERT_EQ(blocks_after_a_tick(), 2U);
-  EXPECT_EQ(waits_for(), "the block that brings them");
+  EXPECT_EQ(waits_for(), "the block that activates the rules");
   EXPECT_EQ(node.replica->status().rules_in_force, 1);
   node.acknowledge(2);
   (void)node.take();
@@ -124,7 +124,7 @@ TEST_F(ReplicaRules, are_shown_by_a_learner_too) {
   node.start({}, false);
   ASSERT_TRUE(node.replica->agree_on_rules(plan));
   for (const NodeNumber peer : {1, 2, 3, 4}) node.receive(peer, about(2));
-  EXPECT_EQ(node.replica->status().agreed_rules->waits_for, "the block that brings them");
+  EXPECT_EQ(node.replica->status().agreed_rules->waits_for, "the block that activates the rules");
 }
 
 class ReplicaRulesOfScriptedChain : public ReplicaRules {

@@ -82,7 +82,7 @@ function entriesOf<Booked>(
     if (closingMinor !== totalMinor) {
       throw new LedgerError(
         "E_PROOF",
-        `event ${event.seq}: its total is ${totalMinor}, the lines give ${closingMinor}`,
+        `event ${event.seq}: the total is ${totalMinor}, but the lines add up to ${closingMinor}`,
       );
     }
     return { entry: event.entry, booked };

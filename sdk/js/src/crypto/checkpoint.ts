@@ -13,15 +13,15 @@ export interface Checkpoint {
 
 export function parseCheckpoint(text: string): Checkpoint {
   const lines = text.split("\n");
-  if (lines.pop() !== "") throw malformed("checkpoint: the last line does not end");
-  if (lines.includes("")) throw malformed("checkpoint: an empty line");
+  if (lines.pop() !== "") throw malformed("checkpoint: missing final newline");
+  if (lines.includes("")) throw malformed("checkpoint: unexpected empty line");
   const [origin, decimal, base64, ...extensions] = lines;
   if (origin === undefined || decimal === undefined || base64 === undefined) {
-    throw malformed("checkpoint: origin, size and root expected in three lines");
+    throw malformed("checkpoint: expected three lines with origin, size and root hash");
   }
   const size = fromDecimal(decimal);
   if (size === undefined) {
-    throw malformed("checkpoint: size: a decimal number of 64 bits without leading zeros expected");
+    throw malformed("checkpoint: size: expected a 64-bit decimal number without leading zeros");
   }
   const root = fromBase64(base64);
   if (root?.length !== 32) throw malformed("checkpoint: root: 32 bytes in base64 expected");

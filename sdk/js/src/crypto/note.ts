@@ -66,7 +66,7 @@ function isKeyName(name: string): boolean {
 /** `<name>+<id>+<base64 of type and key>`. */
 export function parseVerifierKey(text: string): VerifierKey {
   const [name = "", id, ...rest] = text.split("+");
-  if (id === undefined || rest.length === 0) throw malformed("verifier key: name+id+key expected");
+  if (id === undefined || rest.length === 0) throw malformed("verifier key: expected name+id+key");
   if (!isKeyName(name)) {
     throw malformed("verifier key: the name is empty or has spaces or control characters");
   }
@@ -74,13 +74,13 @@ export function parseVerifierKey(text: string): VerifierKey {
   if (!bytes) throw malformed(`verifier key of ${name}: the key is not base64`);
   const type = (["log", "cosignature"] as const).find((one) => typeBytes[one] === bytes[0]);
   if (!type) {
-    throw malformed(`verifier key of ${name}: type 0x01 (Ed25519) or 0x04 (cosignature) expected`);
+    throw malformed(`verifier key of ${name}: expected type 0x01 (Ed25519) or 0x04 (cosignature)`);
   }
   if (bytes.length !== 33) {
     throw malformed(`verifier key of ${name}: 32 bytes expected, ${bytes.length - 1} found`);
   }
   const parsed = verifierKey(name, type, bytes.slice(1));
-  if (parsed.id !== id) throw malformed(`verifier key of ${name}: id ${parsed.id} expected, ${id} found`);
+  if (parsed.id !== id) throw malformed(`verifier key of ${name}: expected id ${parsed.id}, found ${id}`);
   if (!isValidKey(parsed.key)) {
     throw new Fault("invalid key", `verifier key of ${name}: not a point of the prime-order subgroup`);
   }
@@ -88,26 +88,27 @@ export function parseVerifierKey(text: string): VerifierKey {
 }
 
 function parseSignature(line: string): NoteSignature {
-  if (!line.startsWith(dash)) throw malformed("note: a signature line begins with an em dash and a space");
+  if (!line.startsWith(dash))
+    throw malformed("note: a signature line must begin with an em dash and a space");
   const space = line.indexOf(" ", dash.length);
-  if (space < 0) throw malformed("note: a signature line is a key name, a space and base64");
+  if (space < 0) throw malformed("note: a signature line must contain a key name, a space and base64");
   const name = line.slice(dash.length, space);
-  if (!isKeyName(name)) throw malformed("note: a signature line has an unusable key name");
+  if (!isKeyName(name)) throw malformed("note: a signature line has an invalid key name");
   const bytes = fromBase64(line.slice(space + 1));
   if (!bytes) throw malformed(`note: signature of ${name}: not base64`);
-  if (bytes.length <= 4) throw malformed(`note: signature of ${name} is cut short`);
+  if (bytes.length <= 4) throw malformed(`note: the signature of ${name} is truncated`);
   return { name, keyId: toHex(bytes.subarray(0, 4)), signature: bytes.slice(4) };
 }
 
 export function parseNote(text: string): Note {
   if (bytesOf(text).length > noteBytesMax) throw malformed(`note: more than ${noteBytesMax} bytes`);
   if (!text.isWellFormed()) throw malformed("note: not UTF-8");
-  if ([...text].some((c) => c < " " && c !== "\n")) throw malformed("note: a control character");
+  if ([...text].some((c) => c < " " && c !== "\n")) throw malformed("note: unexpected control character");
   const split = text.lastIndexOf("\n\n");
   if (split < 0) throw malformed("note: no empty line before the signatures");
   const lines = text.slice(split + 2).split("\n");
   const last = lines.pop();
-  if (last !== "") throw malformed("note: the last line does not end");
+  if (last !== "") throw malformed("note: missing final newline");
   if (lines.length === 0) throw malformed("note: no signature");
   if (lines.length > signaturesMax) throw malformed(`note: more than ${signaturesMax} signatures`);
   return { text: text.slice(0, split + 1), signatures: lines.map(parseSignature) };
@@ -126,7 +127,7 @@ export function parseCosignature(line: NoteSignature): { timeS: bigint; signatur
   const reader = new ByteReader(line.signature);
   const timeS = reader.u64();
   if (timeS > cosignatureTimeMax) {
-    throw new Fault("bad signature", `cosignature of ${line.name}: the time is beyond 2^63 - 1`);
+    throw new Fault("bad signature", `cosignature of ${line.name}: the time exceeds 2^63 - 1`);
   }
   return { timeS, signature: reader.rest() };
 }

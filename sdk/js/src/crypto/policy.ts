@@ -76,7 +76,7 @@ export function parsePolicy(text: string): Policy {
       throw fault instanceof Fault ? new Fault(fault.kind, `policy line ${i + 1}: ${fault.message}`) : fault;
     }
   });
-  if (rest !== "") throw malformed(`policy line ${lines.length + 1}: the last line does not end`);
+  if (rest !== "") throw malformed(`policy line ${lines.length + 1}: missing final newline`);
   if (draft.quorum === "") throw malformed("policy: no quorum line");
   const { logs, witnesses, groups, quorum } = draft;
   return { logs, witnesses, groups, quorum };
@@ -84,16 +84,17 @@ export function parsePolicy(text: string): Policy {
 
 // What editors leave behind is named: it says nothing of who made the file.
 const byteOrderMark = "the file begins with a byte-order mark: save it as UTF-8 without one";
-const windowsLineEnds = "the file was saved with Windows line ends (CR LF): save it with Unix ones (LF)";
+const windowsLineEnds = "the file has Windows line endings (CR LF); save it with Unix line endings (LF)";
 
 function addLine(draft: Draft, line: string): void {
   if (line.endsWith("\r")) throw malformed(windowsLineEnds);
-  if ([...line].some((c) => (c < " " && c !== "\t") || c === "\x7f")) throw malformed("a control character");
+  if ([...line].some((c) => (c < " " && c !== "\t") || c === "\x7f"))
+    throw malformed("unexpected control character");
   const words = line.split(/[ \t]+/).filter((word) => word !== "");
   const [kind, ...parts] = words;
   if (kind === undefined || kind.startsWith("#")) return;
   const add = lineKinds.get(kind);
-  if (!add) throw malformed(`log, witness, group or quorum expected, ${kind} found`);
+  if (!add) throw malformed(`expected log, witness, group or quorum, found ${kind}`);
   add(draft, parts);
 }
 
@@ -105,22 +106,21 @@ const lineKinds = new Map([
 ]);
 
 function addLog(draft: Draft, [vkey, url = "", ...more]: string[]): void {
-  if (vkey === undefined || more.length > 0) throw malformed("log <vkey> [<url>] expected");
+  if (vkey === undefined || more.length > 0) throw malformed("expected log <vkey> [<url>]");
   if (draft.logs.length === linesMax) throw malformed(`more than ${linesMax} logs`);
-  const key = newKey(draft, vkey, "log", "a log signs with type 0x01");
-  if (draft.logs.some((log) => isSameKey(log.key, key)))
-    throw malformed("the key of this log is listed already");
+  const key = newKey(draft, vkey, "log", "a log key must have type 0x01");
+  if (draft.logs.some((log) => isSameKey(log.key, key))) throw malformed("duplicate log key");
   draft.logs.push({ key, url });
 }
 
 function addWitness(draft: Draft, [name, vkey, url = "", ...more]: string[]): void {
   if (name === undefined || vkey === undefined || more.length > 0) {
-    throw malformed("witness <name> <vkey> [<url>] expected");
+    throw malformed("expected witness <name> <vkey> [<url>]");
   }
   if (draft.witnesses.length === linesMax) throw malformed(`more than ${linesMax} witnesses`);
-  const key = newKey(draft, vkey, "cosignature", "a witness signs with type 0x04");
+  const key = newKey(draft, vkey, "cosignature", "a witness key must have type 0x04");
   if (draft.witnesses.some((witness) => isSameKey(witness.key, key))) {
-    throw malformed("the key of this witness is listed already");
+    throw malformed("duplicate witness key");
   }
   define(draft, name);
   draft.witnesses.push({ name, key, url });
@@ -128,13 +128,13 @@ function addWitness(draft: Draft, [name, vkey, url = "", ...more]: string[]): vo
 
 function addGroup(draft: Draft, [name, count, ...members]: string[]): void {
   if (name === undefined || count === undefined || members.length === 0) {
-    throw malformed("group <name> <k|all|any> <name>... expected");
+    throw malformed("expected group <name> <k|all|any> <name>...");
   }
   if (draft.groups.length === linesMax) throw malformed(`more than ${linesMax} groups`);
   const taken = new Set(draft.groups.flatMap((group) => group.members));
   for (const member of members) {
     if (!draft.defined.has(member)) throw malformed(`${member} is not defined above`);
-    if (taken.has(member)) throw malformed(`${member} is a member of a group already`);
+    if (taken.has(member)) throw malformed(`${member} already belongs to a group`);
     taken.add(member);
   }
   const threshold = thresholdOf(count, members.length);
@@ -147,21 +147,21 @@ function thresholdOf(count: string, members: number): number {
   if (count === "any") return 1;
   const threshold = fromDecimal(count);
   if (!threshold || threshold > members) {
-    throw malformed(`all, any or a number from 1 to ${members} expected, ${count} found`);
+    throw malformed(`expected all, any or a number from 1 to ${members}, found ${count}`);
   }
   return Number(threshold);
 }
 
 function setQuorum(draft: Draft, [name, ...more]: string[]): void {
-  if (name === undefined || more.length > 0) throw malformed("quorum <name|none> expected");
-  if (draft.quorum !== "") throw malformed("a second quorum line");
+  if (name === undefined || more.length > 0) throw malformed("expected quorum <name|none>");
+  if (draft.quorum !== "") throw malformed("duplicate quorum line");
   if (name !== noQuorum && !draft.defined.has(name)) throw malformed(`${name} is not defined above`);
   draft.quorum = name;
 }
 
 function define(draft: Draft, name: string): void {
-  if (name === noQuorum) throw malformed("the name none is taken");
-  if (draft.defined.has(name)) throw malformed(`the name ${name} is defined already`);
+  if (name === noQuorum) throw malformed("the name none is reserved");
+  if (draft.defined.has(name)) throw malformed(`the name ${name} is already defined`);
   draft.defined.add(name);
 }
 
@@ -169,11 +169,11 @@ const isSameKey = (a: VerifierKey, b: VerifierKey) => a.key.every((byte, i) => b
 
 function newKey(draft: Draft, vkey: string, type: SignerType, expected: string): VerifierKey {
   const key = parseVerifierKey(vkey);
-  if (key.type !== type) throw malformed(`${expected}; ${key.name} has another type`);
+  if (key.type !== type) throw malformed(`${expected}; ${key.name} has a different type`);
   // A key ground to share another's name and id would turn that one's signatures into bad ones.
   const known = [...draft.logs, ...draft.witnesses].map((line) => line.key);
   if (known.some((one) => one.name === key.name && one.id === key.id && !isSameKey(one, key))) {
-    throw malformed(`another key has the name and the id of ${key.name}`);
+    throw malformed(`another key has the same name and id as ${key.name}`);
   }
   return key;
 }
@@ -195,11 +195,11 @@ export function acceptCheckpoint(policy: Policy, signedNote: string): AcceptedCh
   const { origin } = checkpoint;
   const logKeys = policy.logs.map(({ key }) => key).filter(({ name }) => name === origin);
   if (logKeys.length === 0) {
-    throw new Fault("unknown key", `checkpoint: its origin ${origin} is no log of the policy`);
+    throw new Fault("unknown key", `checkpoint: the trust policy does not list the log ${origin}`);
   }
   const signers = verifyNote(note, [...logKeys, ...policy.witnesses.map(({ key }) => key)]);
   if (!signers.some(({ key }) => key.type === "log")) {
-    const detail = `checkpoint: no key of the log ${origin} that the policy lists has signed`;
+    const detail = `checkpoint: not signed by any key that the trust policy lists for the log ${origin}`;
     throw new Fault("unknown key", detail);
   }
   const cosigners = policy.witnesses.flatMap(({ name, key }) => {
@@ -220,7 +220,7 @@ function checkQuorum({ groups, quorum }: Policy, witnessed: Set<string>): void {
     if (found >= threshold) {
       witnessed.add(name);
     } else if (name === quorum) {
-      detail = `${name} needs ${threshold} of ${members.length}, found ${found}; not there: ${missing.join(", ")}`;
+      detail = `${name} needs ${threshold} of ${members.length}, found ${found}; missing: ${missing.join(", ")}`;
     }
   }
   if (!witnessed.has(quorum)) throw new Fault("quorum", `checkpoint: quorum not reached: ${detail}`);

@@ -41,6 +41,6 @@ export class ByteReader {
   finish(what: string): void {
     const left = this.#bytes.length - this.#at;
     if (left < 0) throw malformed(`${what}: cut short`);
-    if (left > 0) throw malformed(`${what}: ${left} bytes too many`);
+    if (left > 0) throw malformed(`${what}: unexpected trailing bytes (${left})`);
   }
 }

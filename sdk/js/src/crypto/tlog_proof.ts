@@ -25,15 +25,15 @@ export function parseTlogProof(text: string): TlogProof {
   if (bytesOf(text).length > tlogProofBytesMax) throw wrong(`more than ${tlogProofBytesMax} bytes`);
   const empty = text.indexOf("\n\n");
   const [first, ...lines] = (empty < 0 ? text : text.slice(0, empty)).split("\n");
-  if (first !== tlogProofFirstLine) throw wrong(`${tlogProofFirstLine} expected as the first line`);
+  if (first !== tlogProofFirstLine) throw wrong(`the first line must be ${tlogProofFirstLine}`);
   const extraLine = lines[0]?.startsWith("extra ") ? lines.shift() : undefined;
   const extra = fromBase64(extraLine?.slice(6) ?? "");
   if (!extra) throw wrong("extra: base64 expected");
-  if (extraLine && extra.length === 0) throw wrong("extra: without data the line is left out");
+  if (extraLine && extra.length === 0) throw wrong("an empty extra line must be omitted");
   const [indexLine, ...hashes] = lines;
   if (!indexLine?.startsWith("index ")) throw wrong("no index line");
   const index = fromDecimal(indexLine.slice(6));
-  if (index === undefined) throw wrong("index: a decimal number of 64 bits without leading zeros expected");
+  if (index === undefined) throw wrong("index: expected a 64-bit decimal number without leading zeros");
   if (empty < 0) throw wrong("no empty line before the checkpoint");
   if (hashes.length > hashesMax) throw wrong(`more than ${hashesMax} hashes`);
   const path = hashes.map((line) => {

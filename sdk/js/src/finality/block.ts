@@ -59,7 +59,7 @@ export function decodeHeader(bytes: Uint8Array, chainId: Uint8Array): BlockHeade
   const reader = new ByteReader(bytes);
   if (!equalBytes(reader.bytes(context.length), context)) throw new FormError("not a block header", "header");
   if (!equalBytes(reader.bytes(hashBytes), chainId)) {
-    throw new FormError("a block of another chain", "header.chain_id");
+    throw new FormError("the block belongs to a different chain", "header.chain_id");
   }
   const height = reader.u64();
   const term = reader.u64();
@@ -72,14 +72,14 @@ export function decodeHeader(bytes: Uint8Array, chainId: Uint8Array): BlockHeade
   const bodies_root = reader.bytes(hashBytes);
   reader.finish("block header");
   if (!kind) throw new FormError("unknown kind of block", "header.kind");
-  if (term > 0xffff_ffffn) throw new FormError("a term has at most 32 bits", "header.term");
+  if (term > 0xffff_ffffn) throw new FormError("the term exceeds 32 bits", "header.term");
   return { height, term: Number(term), parent, time_ms, proposer, kind, config_hash, bodies, bodies_root };
 }
 
 /** Header and signature alone; what the frame lists is not looked at. */
 export function decodeSignedHeader({ header, signature }: BlockFrame, chainId: Uint8Array): Block {
   const decoded = decodeHeader(header, chainId);
-  if (signature.length !== 64) throw new FormError("a signature has 64 bytes", "signature");
+  if (signature.length !== 64) throw new FormError("a signature must be 64 bytes long", "signature");
   return {
     header: decoded,
     bytes: header,
@@ -98,7 +98,7 @@ export function decodeFrame(frame: BlockFrame, chainId: Uint8Array): Block {
     configuration: frame.configuration,
   };
   if (block.bodyHashes.some((hash) => hash.length !== hashBytes)) {
-    throw new FormError("a body hash has 32 bytes", "body_hashes");
+    throw new FormError("a body hash must be 32 bytes long", "body_hashes");
   }
   checkShape(block);
   return block;
@@ -106,23 +106,26 @@ export function decodeFrame(frame: BlockFrame, chainId: Uint8Array): Block {
 
 function checkShape({ header, bodyHashes, configuration }: Block): void {
   if (header.bodies !== bodyHashes.length) {
-    throw new FormError("the header counts other bodies than the block lists", "header.bodies");
+    throw new FormError("the header's body count does not match the block", "header.bodies");
   }
   if (!equalBytes(treeHead(bodyHashes.map(leafHash)), header.bodies_root)) {
-    throw new FormError("the body hashes do not have the header's root", "header.bodies_root");
+    throw new FormError("the body hashes do not match the header's root hash", "header.bodies_root");
   }
   if (new Set(bodyHashes.map(toHex)).size !== bodyHashes.length) {
     throw new FormError("a body is listed twice", "body_hashes");
   }
   const configures = header.kind === "configuration" || header.kind === "recovery";
   if (configures !== configuration.length > 0) {
-    throw new FormError("a configuration stands in configuration blocks, and only there", "configuration");
+    throw new FormError(
+      "a configuration is required in configuration blocks and not allowed in others",
+      "configuration",
+    );
   }
   if (!hasItsConfiguration(header, configuration)) {
-    throw new FormError("the configuration does not have the header's hash", "header.config_hash");
+    throw new FormError("the configuration does not match the header's hash", "header.config_hash");
   }
   if (header.kind !== "records" && header.bodies !== 0) {
-    throw new FormError("only a block of records has bodies", "header.bodies");
+    throw new FormError("only a block of records may have bodies", "header.bodies");
   }
 }
 
@@ -146,8 +149,9 @@ export function hasItsBodies({ bodyHashes }: Block, bodies: readonly Uint8Array[
 /** A canonical `StoredBlock`: a block with its envelopes. */
 export function decodeBlock(bytes: Uint8Array, chainId: Uint8Array): Block & { bodies: Uint8Array[] } {
   const { frame, bodies } = decode(StoredBlock, bytes, storedBlockLimits);
-  if (!frame) throw new FormError("there is no block", "frame");
+  if (!frame) throw new FormError("the evidence contains no block", "frame");
   const block = decodeFrame(frame, chainId);
-  if (!hasItsBodies(block, bodies)) throw new FormError("bodies are missing, or others", "bodies");
+  if (!hasItsBodies(block, bodies))
+    throw new FormError("the bodies are missing or do not match the block", "bodies");
   return { ...block, bodies };
 }

@@ -32,7 +32,8 @@ export function checkHeader({ header, configuration }: Block, parent: Parent, me
     throw fault("the first block of a term that has begun", "kind");
   }
   const leaves = header.kind === "first of a term" && isVoter(members.before, header.proposer);
-  if (!isVoter(members.now, header.proposer) && !leaves) throw fault("the proposer is no voter", "proposer");
+  if (!isVoter(members.now, header.proposer) && !leaves)
+    throw fault("the proposer is not a voter", "proposer");
   if (header.kind === "recovery") {
     if (!begins) throw fault("a recovery begins a term", "term");
     checkRecoveryStep(members.now, configuration, header);

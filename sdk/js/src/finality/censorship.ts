@@ -17,20 +17,20 @@ export function checkCensorship(evidence: Evidence, chainId: Uint8Array, members
   const leader = memberOf(members, evidence.signer);
   const acknowledged = first && attempt(() => decode(Acknowledgement, first));
   if (!leader || !acknowledged || !isAcknowledgedBy(leader, acknowledged, chainId)) {
-    throw notShown("no acknowledgement that a member signed");
+    throw notShown("the evidence contains no acknowledgement signed by a member");
   }
   let before: Block | undefined;
   let blocks = 0;
   for (const statement of frames) {
     const frame = attempt(() => decode(BlockFrame, statement));
-    if (!frame) throw notShown("a block that does not parse");
+    if (!frame) throw notShown("cannot parse a block");
     const block = shown(() => decodeFrame(frame, chainId));
     const height = (before?.header.height ?? acknowledged.height) + 1n;
     checkWithout(block, acknowledged, leader, { height, parent: before?.hash });
     if (block.header.kind === "records") ++blocks;
     before = block;
   }
-  if (blocks < blocksMin) throw notShown("fewer blocks than may pass without it");
+  if (blocks < blocksMin) throw notShown("too few blocks omit the envelope to prove censorship");
   const body = toHex(acknowledged.body);
   return `acknowledged the body ${body} and left it out of the next ${blocks} blocks of term ${acknowledged.term}`;
 }
@@ -66,10 +66,10 @@ function checkWithout(
     BigInt(header.term) === acknowledged.term &&
     header.proposer === leader.node_id &&
     (!parent || equalBytes(header.parent, parent));
-  if (!follows) throw notShown("not the blocks of that leader and term, one after the other");
-  if (!isSignedBy(block, leader.node_key)) throw notShown("a block that the leader has not signed");
+  if (!follows) throw notShown("the blocks are not consecutive blocks of that leader and term");
+  if (!isSignedBy(block, leader.node_key)) throw notShown("a block is not signed by the leader");
   if (header.time_ms < acknowledged.created_at_ms || header.time_ms >= acknowledged.expires_at_ms) {
-    throw notShown("the body could not be ordered at the time of a block");
+    throw notShown("a block's time is outside the envelope's lifetime");
   }
   if (bodyHashes.some((hash) => equalBytes(hash, acknowledged.body))) throw notShown("the body was ordered");
 }

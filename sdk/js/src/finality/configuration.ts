@@ -52,10 +52,10 @@ export function isAscending<Item>(items: readonly Item[], precedes: (a: Item, b:
 
 export function checkMember(member: Member, field: string): void {
   if (member.node_id === 0 || member.node_id > 0xffff) {
-    throw new FormError("node ids are 1 to 65,535", `${field}.node_id`);
+    throw new FormError("a node id must be 1 to 65,535", `${field}.node_id`);
   }
   if (member.role !== "voter" && member.role !== "learner") {
-    throw new FormError("a member is a voter or a learner", `${field}.role`);
+    throw new FormError("a node must be a voter or a learner", `${field}.role`);
   }
   if (!keysOf(member).every(isValidKey)) throw new FormError("not a valid Ed25519 public key", field);
 }
@@ -102,42 +102,43 @@ export function checkConfigurationStep(now: Configuration, bytes: Uint8Array): C
   }
   checkRulesRepeated(now, next);
   if (!isAscending(next.members, (a, b) => a.node_id < b.node_id)) {
-    throw fault("members are ascending by node id, each once");
+    throw fault("members must be unique and sorted by node id");
   }
   for (const member of next.members) {
     checkMember(votes(member) ? { ...member, role: "voter" } : member, "configuration");
   }
   if (isJoint(now)) {
     if (isSame(membersAfter(now), next)) return next;
-    throw step("after a joint configuration its incoming half follows");
+    throw step("a joint configuration must be followed by its new voters");
   }
   if (votersOf(next, "joining").members.length === 0) throw fault("a configuration has voters");
   if (isSame(votersOf(next, "leaving"), votersOf(now, "voter"))) return next;
-  throw step("the voters of before are one half of the next configuration");
+  throw step("the next configuration must have the current voters as its outgoing set");
 }
 
 export function checkRulesRepeated(now: Configuration, next: Configuration): void {
   const isRepeated = isSame(listed([], now.rules), listed([], next.rules));
   if (!isRepeated || next.rules?.approvals.length) {
-    throw step("a configuration repeats the rules of the one before");
+    throw step("the configuration must keep the rules of the previous one");
   }
 }
 
 function checkRulesStep(now: Configuration, next: Configuration): void {
   const { rules } = next;
-  if (!rules || rules.number !== numberOf(now.rules) + 1) throw step("rules follow one after the other");
+  if (!rules || rules.number !== numberOf(now.rules) + 1)
+    throw step("an upgrade must go to the next rules version");
   if (!/^[!-~]+$/.test(rules.program) || rules.program.length > programCharactersMax) {
-    throw step("new rules name the program that brings them");
+    throw step("a rules upgrade must name the release that implements it");
   }
   if (isJoint(now) || !isSame({ members: now.members, rules }, next)) {
-    throw step("a step to new rules changes no member");
+    throw step("a rules upgrade must not change the membership");
   }
   if (rules.approvals.length > approvalsMax || !areApprovals(rules.approvals)) {
-    throw step("officers sign a step to new rules, ascending by key");
+    throw step("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   }
   // Later rules have a record for it.
   if ((rules.approvals.length === 0) === (numberOf(now.rules) === 1)) {
-    throw step("officers sign the step from rules 1");
+    throw step("officer approvals are required to upgrade from rules 1, and not allowed for later upgrades");
   }
 }
 

@@ -76,7 +76,10 @@ function readFile(text: string): HeldEvidence {
   const bytes = fromBase64(base64);
   const proven = bytes && attempt(() => decode(ProvenEvidence, bytes, memberProofLimits));
   if (proven?.evidence) return { ...proven, evidence: proven.evidence };
-  throw new ProofFault("damaged", "it does not parse, is of another version, or says more than it proves");
+  throw new ProofFault(
+    "damaged",
+    "the file is malformed, has an unsupported version, or contains unproven claims",
+  );
 }
 
 function recoveryBlocks({ configured }: ProvenEvidence, { chainId }: Founding): Block[] {
@@ -116,7 +119,7 @@ function check(held: Case): Accusation {
     case "censorship":
       return { nodes, did: checkCensorship(evidence, founding.chainId, members) };
     default:
-      throw notShown("no evidence of this kind is known");
+      throw notShown("unknown kind of evidence");
   }
 }
 
@@ -131,7 +134,7 @@ function twoHeaders({ evidence, founding, members }: Case): Accusation {
     one.header.height === two.header.height &&
     one.header.term === two.header.term &&
     one.header.proposer === two.header.proposer;
-  if (!isSamePlace || equalBytes(one.hash, two.hash)) throw notShown("the headers do not exclude each other");
+  if (!isSamePlace || equalBytes(one.hash, two.hash)) throw notShown("the headers do not conflict");
   if (!isSignedByProposer(one, members) || !isSignedByProposer(two, members)) {
     throw notShown("a header is not signed");
   }
@@ -145,12 +148,12 @@ function cosignature(held: Case): Accusation {
   const signer = memberOf(members, evidence.signer);
   const cosigned = statement && attempt(() => decode(Cosigned, statement));
   if (!signer || cosigned?.root.length !== 32 || cosigned.time_s > cosignatureTimeMax) {
-    throw notShown("no member's cosignature");
+    throw notShown("the evidence contains no cosignature by a member");
   }
   const { size, root, time_s } = cosigned;
   const text = formatCheckpoint({ origin: founding.genesis.origin, size, root, extensions: [] });
   if (!isSignature(cosigned.cosignature, cosignatureMessage(text, time_s), signer.cosign_key)) {
-    throw notShown("the member has not signed it");
+    throw notShown("the member's cosignature is invalid");
   }
   // Only the wall clock can be compared with the time of a block.
   const signedMs = founding.genesis.clock === "wall" ? time_s * 1000n : undefined;
@@ -163,9 +166,10 @@ function checkpointNote(held: Case): Accusation {
   if (!statement) throw notShown("no note");
   const note = shown(() => parseNote(textOf(statement) ?? ""));
   const nodes = [...signersOf(held, note, newestOf(members).height + 1n)];
-  if (nodes.length === 0) throw notShown("no member has signed it");
+  if (nodes.length === 0) throw notShown("no member has signed the checkpoint");
   const signed = attempt(() => parseCheckpoint(note.text));
-  if (signed?.origin !== founding.genesis.origin) throw notShown("no checkpoint is signed");
+  if (signed?.origin !== founding.genesis.origin)
+    throw notShown("the evidence contains no signed checkpoint");
   return { nodes, did: againstLog(held, signed) };
 }
 
@@ -178,8 +182,10 @@ interface SignedRoot {
 function againstLog(held: Case, signed: SignedRoot, signedMs?: bigint): string {
   const { size } = signed;
   const root = rootAt(held, size);
-  if (equalBytes(root, signed.root)) throw notShown("the log has this root at this size");
-  if (mayHaveBeenGivenUp(held, size, signedMs)) throw notShown("a recovery gave up what was signed then");
+  if (equalBytes(root, signed.root))
+    throw notShown("the signed root hash matches the log, so it proves no misconduct");
+  if (mayHaveBeenGivenUp(held, size, signedMs))
+    throw notShown("the signed entries may have been discarded by a recovery");
   return `signed the root ${toHex(signed.root)} for ${size} entries; the final log has ${toHex(root)}`;
 }
 

@@ -41,10 +41,10 @@ export function decodeGenesis(bytes: Uint8Array): Founding {
 export function readGenesis(text: string): Founding {
   const { format, genesis, signatures } = parseObject(text);
   if (format !== fileFormat) {
-    throw new FormError(`not a genesis file of this version: ${fileFormat} expected`);
+    throw new FormError(`unsupported genesis file format: expected ${fileFormat}`);
   }
   if (typeof genesis !== "string" || !Array.isArray(signatures)) {
-    throw new FormError('not a genesis file: an object with "genesis" and "signatures" expected');
+    throw new FormError('not a genesis file: expected an object with "genesis" and "signatures"');
   }
   const bytes = fromBase64(genesis);
   if (!bytes) throw new FormError("not base64", "genesis");
@@ -63,7 +63,7 @@ function readSignature(entry: Json): FounderSignature {
   const { key: hex, signature: base64 }: JsonObject = isJsonObject(entry) ? entry : {};
   const key = typeof hex === "string" ? fromHex(hex, 32) : undefined;
   const signature = typeof base64 === "string" ? fromBase64(base64) : undefined;
-  if (!key || !signature) throw new FormError("a key or signature has a wrong form", "signatures");
+  if (!key || !signature) throw new FormError("malformed key or signature", "signatures");
   return { key, signature };
 }
 
@@ -79,7 +79,7 @@ function verifySigners(chainId: Uint8Array, signatures: readonly FounderSignatur
   const signers = new Set<string>();
   for (const { key, signature } of signatures) {
     const name = toHex(key);
-    if (signers.has(name)) throw new FormError("a key signs once", "signatures");
+    if (signers.has(name)) throw new FormError("duplicate signature by the same key", "signatures");
     if (!isSignature(signature, statement, key)) {
       throw new FormError(`the genesis signature of ${name} does not verify`, "signatures");
     }

@@ -35,7 +35,7 @@ class UsedKeys {
 
   add(key: Uint8Array, field: string): void {
     const name = toHex(key);
-    if (this.#keys.has(name)) throw new FormError("a key stands twice", field);
+    if (this.#keys.has(name)) throw new FormError("duplicate key", field);
     this.#keys.add(name);
   }
 }
@@ -57,44 +57,47 @@ function checkSettings(genesis: Genesis): void {
   const inForce = genesis.configuration?.rules;
   const repeats = rules === 1 ? !inForce : inForce?.number === rules;
   if (!repeats || inForce?.program || inForce?.from_ms || inForce?.approvals.length) {
-    throw new FormError("the configuration has other rules than genesis", "configuration.rules");
+    throw new FormError("the configuration and the genesis specify different rules", "configuration.rules");
   }
   if (!isPlain(origin, originBytesMax) || blankOrPlus.test(origin)) {
-    const asked = "an origin has 1 to 128 bytes without space, plus or control character";
+    const asked = "the origin must be 1 to 128 bytes long, without spaces, plus signs or control characters";
     throw new FormError(asked, "origin");
   }
   if (genesis.clock === "unspecified" || genesis.profile === "unspecified") {
-    throw new FormError("clock and profile are given", "clock");
+    throw new FormError("clock and profile are required", "clock");
   }
   if (genesis.generated_keys && genesis.clock === "wall" && genesis.profile === "production") {
-    throw new FormError("keys that come from a seed are for rehearsal and scripted chains", "generated_keys");
+    throw new FormError(
+      "keys derived from a seed are allowed only on rehearsal and scripted chains",
+      "generated_keys",
+    );
   }
   if (!parameters?.record_lifetime_max_ms) {
-    throw new FormError("records live longer than 0 ms", "parameters.record_lifetime_max_ms");
+    throw new FormError("the record lifetime must be greater than 0 ms", "parameters.record_lifetime_max_ms");
   }
   if (parameters.two_finance_above_minor < 0n) {
-    throw new FormError("an amount is not negative", "parameters.two_finance_above_minor");
+    throw new FormError("the amount must not be negative", "parameters.two_finance_above_minor");
   }
   if (!isAscending(genesis.addresses, (a, b) => a.node_id < b.node_id)) {
-    throw new FormError("addresses are ascending by node id, each once", "addresses");
+    throw new FormError("addresses must be unique and sorted by node id", "addresses");
   }
   if (
     !isAscending(genesis.active, (a, b) => a.type < b.type || (a.type === b.type && a.version < b.version))
   ) {
-    throw new FormError("active types are ascending, each once", "active");
+    throw new FormError("active types must be sorted and unique", "active");
   }
 }
 
 function checkOrganisations({ organisations }: Genesis, keys: UsedKeys): void {
   if (!isAscending(organisations, (a, b) => a.oid < b.oid)) {
-    throw new FormError("organisations are ascending, each once", "organisations");
+    throw new FormError("organisations must be sorted and unique", "organisations");
   }
   const codes = new Set<string>();
   organisations.forEach((organisation, i) => {
     const field = `organisations[${i}]`;
     checkOrganisation(organisation, field, keys);
     const code = organisation.registrar_code;
-    if (codes.has(code)) throw new FormError("a registrar code stands twice", `${field}.registrar_code`);
+    if (codes.has(code)) throw new FormError("duplicate registrar code", `${field}.registrar_code`);
     if (code) codes.add(code);
     const parent = organisation.profile?.parent;
     if (parent && (parent === organisation.oid || !organisations.some(({ oid }) => oid === parent))) {
@@ -112,19 +115,19 @@ function checkOrganisation(organisation: GenesisOrganisation, field: string, key
   }
   const numbers = Object.values(OrgKind);
   if (kinds.length === 0 || !isAscending(kinds, (a, b) => numbers.indexOf(a) < numbers.indexOf(b))) {
-    throw new FormError("kinds are ascending, each once, at least one", `${field}.kinds`);
+    throw new FormError("kinds must be a sorted, non-empty list without duplicates", `${field}.kinds`);
   }
   if (registrar_code && !kinds.includes("registrar")) {
-    throw new FormError("only a registrar has a registrar code", `${field}.registrar_code`);
+    throw new FormError("only a registrar may have a registrar code", `${field}.registrar_code`);
   }
   if (!isAscending(organisation.keys, (a, b) => precedes(a.public_key, b.public_key))) {
-    throw new FormError("keys are ascending, each once", `${field}.keys`);
+    throw new FormError("keys must be sorted and unique", `${field}.keys`);
   }
   const possession = concatBytes(possessionContext, new Uint8Array(32), bytesOf(oid));
   for (const key of organisation.keys) {
     if (!isValidKey(key.public_key)) throw new FormError("not a valid Ed25519 public key", `${field}.keys`);
     keys.add(key.public_key, `${field}.keys`);
-    if (key.usage === "unspecified") throw new FormError("a key has a usage", `${field}.keys`);
+    if (key.usage === "unspecified") throw new FormError("a key requires a usage", `${field}.keys`);
     if (!isSignature(key.possession, possession, key.public_key)) {
       throw new FormError("a key's proof of possession does not verify", `${field}.keys`);
     }
@@ -140,20 +143,21 @@ function checkSettlementBanks({ settlement_banks, organisations }: Genesis): voi
   const isBefore = (a: (typeof settlement_banks)[0], b: (typeof settlement_banks)[0]) =>
     a.exchange < b.exchange || (a.exchange === b.exchange && a.currency < b.currency);
   if (!isAscending(settlement_banks, isBefore)) {
-    throw new FormError("settlement banks are ascending by exchange and currency, each once", field);
+    throw new FormError("settlement banks must be unique and sorted by exchange and currency", field);
   }
   const isOf = (kind: OrgKind, code: string) =>
     organisations.some(({ oid, kinds }) => oid === code && kinds.includes(kind));
   for (const { exchange, bank } of settlement_banks) {
-    if (!isOf("exchange", exchange)) throw new FormError(`${exchange} is no exchange of this genesis`, field);
-    if (!isOf("bank", bank)) throw new FormError(`${bank} is no bank of this genesis`, field);
+    if (!isOf("exchange", exchange))
+      throw new FormError(`${exchange} is not an exchange in this genesis`, field);
+    if (!isOf("bank", bank)) throw new FormError(`${bank} is not a bank in this genesis`, field);
   }
 }
 
 function checkMembers(genesis: Genesis, configuration: Configuration, keys: UsedKeys): void {
   const { members } = configuration;
   if (!isAscending(members, (a, b) => a.node_id < b.node_id)) {
-    throw new FormError("members are ascending by node id, each once", "configuration");
+    throw new FormError("members must be unique and sorted by node id", "configuration");
   }
   // Four bytes of their keys tell the lines of the log apart: no policy could name two that have the same.
   const lines = new Set<string>();
@@ -162,18 +166,18 @@ function checkMembers(genesis: Genesis, configuration: Configuration, keys: Used
     checkMember(member, field);
     for (const key of keysOf(member)) keys.add(key, field);
     if (!genesis.organisations.some(({ oid }) => oid === member.oid)) {
-      throw new FormError("a node of an organisation that genesis does not have", `${field}.oid`);
+      throw new FormError("the node's organisation is not in the genesis", `${field}.oid`);
     }
     lines.add(verifierKey(genesis.origin, "log", member.log_key).id);
   });
   if (lines.size !== members.length) {
-    throw new FormError("two log keys have one key id: make another", "configuration");
+    throw new FormError("two log keys have the same key id; replace one of them", "configuration");
   }
   if (configuration.recovery)
-    throw new FormError("nothing was lost before genesis", "configuration.recovery");
+    throw new FormError("a genesis must not contain a recovery", "configuration.recovery");
   const voters = voterCount(configuration);
   if (voters === 0 || voters > votersMax) {
-    throw new FormError(`a chain has 1 to ${votersMax} voters`, "configuration");
+    throw new FormError(`a chain must have 1 to ${votersMax} voters`, "configuration");
   }
   if ((genesis.parameters?.finality_extra ?? 0) > voters - finalityQuorum(voters, 0)) {
     const detail = "finality needs more cosignatures than there are voters";

@@ -14,11 +14,11 @@ import { attempt, notShown, shown } from "./reading.ts";
 export function checkInvalidBlock(evidence: Evidence, founding: Founding, members: MemberLog): string {
   const [statement] = evidence.statements;
   const frame = statement && attempt(() => decode(BlockFrame, statement));
-  if (!frame) throw notShown("there is no block");
+  if (!frame) throw notShown("the evidence contains no block");
   const block = readHeader(frame, founding.chainId);
   const { header } = block;
   if (header.proposer !== evidence.signer || !isSignedByProposer(block, members)) {
-    throw notShown("no block that its proposer signed");
+    throw notShown("the block is not signed by the accused proposer");
   }
   const parent = readParent(evidence, block, founding);
   let broken = brokenRule(() => checkHeader(block, parent, inForce(members, header.height)));
@@ -30,7 +30,7 @@ export function checkInvalidBlock(evidence: Evidence, founding: Founding, member
   // The members are those of another time, and nothing shows that they were the same at this block.
   const isOfMembers = broken.path === "header.proposer" || broken.path === "members";
   if (isOfMembers || (header.kind === "recovery" && broken.path === "configuration")) {
-    throw notShown("who the members were at this block is not proven");
+    throw notShown("the membership at this block is not proven");
   }
   return `signed an invalid block ${header.height}: ${broken.detail}`;
 }
@@ -49,10 +49,10 @@ function brokenRule(check: () => void): FormError | undefined {
 function readHeader(frame: BlockFrame, chainId: Uint8Array): Block {
   const header = shown(
     () => decodeSignedHeader(frame, chainId),
-    (reason) => `the block does not parse: ${reason}`,
+    (reason) => `cannot parse the block: ${reason}`,
   );
   if (!hasItsConfiguration(header.header, frame.configuration)) {
-    throw notShown("the configuration is missing, or another");
+    throw notShown("the configuration is missing or does not match the header");
   }
   return { ...header, configuration: frame.configuration };
 }
@@ -60,21 +60,22 @@ function readHeader(frame: BlockFrame, chainId: Uint8Array): Block {
 function readParent({ parent }: Evidence, { header }: Block, { chainId, genesis }: Founding): Parent {
   if (header.height === 1n) return { height: 0n, term: 0, hash: chainId, time_ms: genesis.time_ms };
   const before = parent && attempt(() => decodeSignedHeader(parent, chainId));
-  if (!before || !equalBytes(before.hash, header.parent)) throw notShown("the block before it is missing");
+  if (!before || !equalBytes(before.hash, header.parent)) throw notShown("the parent block is missing");
   return { ...before.header, hash: before.hash };
 }
 
 function readBodies({ statements }: Evidence, frame: BlockFrame, chainId: Uint8Array): SignedEnvelope[] {
   const block = shown(
     () => decodeFrame(frame, chainId),
-    () => "header and parent fit, and its bodies are not there",
+    () => "the header is valid, and the evidence omits the block's bodies",
   );
   const bodies = statements.slice(1).map((body) =>
     shown(
       () => readEnvelope(body, chainId),
-      (reason) => `a body does not parse: ${reason}`,
+      (reason) => `cannot parse a body: ${reason}`,
     ),
   );
-  if (!hasItsBodies(block, statements.slice(1))) throw notShown("its bodies are missing, or others");
+  if (!hasItsBodies(block, statements.slice(1)))
+    throw notShown("the bodies are missing or do not match the block");
   return bodies;
 }

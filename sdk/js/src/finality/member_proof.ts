@@ -86,12 +86,12 @@ function addBlock(proof: ProofSoFar, configured: ConfiguredBlock): void {
     equalBytes(found.block_hash, block.hash) &&
     found.height === block.header.height &&
     found.height > newest.height;
-  if (!fits) throw lie("a block with members does not fit");
+  if (!fits) throw lie("a configuration block is malformed, out of order or does not match its entry");
   const { height } = found;
   // No handover is asked for before a recovery: without its block anybody could name the voters of after it.
   const due = proof.recoveries.find((recovery) => recovery.height > newest.height);
   if (due && (height > due.height || (height === due.height && !equalBytes(block.hash, due.blockHash)))) {
-    throw lie(`the recovery of block ${due.height} was left out`);
+    throw lie(`the recovery at block ${due.height} is missing`);
   }
   // A change of voters that was left out shows in the next step.
   const configuration = checkStep(proof, newest.configuration, block);
@@ -103,7 +103,7 @@ function addBlock(proof: ProofSoFar, configured: ConfiguredBlock): void {
   // Whoever signs from here on must have been let in by those who signed before.
   if (note === "") {
     if (handoverAfter(proof.members, height - 1n) !== height) return;
-    throw lie("the voters before have not handed over");
+    throw lie("the previous voters have not signed the handover");
   }
   const { size } = checkNote(proof, note, height);
   if (size !== index + 1n) throw lie("a handover has the checkpoint of another block");
@@ -115,7 +115,7 @@ function checkStep(proof: ProofSoFar, now: Configuration, block: Block): Configu
   if (header.kind !== "recovery") {
     const next = attempt(() => checkConfigurationStep(now, configuration));
     if (next) return next;
-    throw lie("they cannot have changed like this");
+    throw lie("invalid membership change");
   }
   const accepted = proof.recoveries.find(({ height }) => height === header.height);
   if (!accepted || !equalBytes(accepted.blockHash, hash)) {
@@ -125,7 +125,7 @@ function checkStep(proof: ProofSoFar, now: Configuration, block: Block): Configu
   }
   const next = attempt(() => checkRecoveryStep(now, configuration, header));
   if (next) return next;
-  throw lie("no recovery can change them like this");
+  throw lie("invalid membership change in a recovery");
 }
 
 /** The checkpoint in a signed note, when it has one. */
@@ -140,7 +140,8 @@ const sizeOfNote = (text: string) => checkpointOf(text)?.size ?? 0n;
 
 function checkNote(proof: ProofSoFar, text: string, height: bigint): Checkpoint {
   const checkpoint = checkpointOf(text);
-  if (checkpoint?.origin !== proof.founding.genesis.origin) throw lie("a checkpoint of another log");
+  if (checkpoint?.origin !== proof.founding.genesis.origin)
+    throw lie("the checkpoint is malformed or belongs to another log");
   const signers = signersOf(proof, checkpoint.note, height);
   if (!isEnough(proof, signers, height)) {
     throw lie(`too few voters have signed the checkpoint of ${checkpoint.size} entries`);
@@ -151,7 +152,7 @@ function checkNote(proof: ProofSoFar, text: string, height: bigint): Checkpoint 
     const isThere =
       inclusion.length <= pathHashesMax &&
       isIncluded(leafHash(entry), Number(index), Number(size), inclusion, root);
-    if (!isThere) throw lie("a block with members is not in the log");
+    if (!isThere) throw lie("a configuration block is not in the log");
   }
   proof.open = [];
   return checkpoint;

@@ -29,25 +29,26 @@ export interface AcceptedRecovery extends ConfiguredAt {
 /** The text of the file that `circula recover apply` wrote. */
 export function readRecovery({ chainId }: Founding, text: string): AcceptedRecovery {
   const { format, plan: base64 } = parseObject(text);
-  if (format !== fileFormat) throw new FormError("not a recovery: `circula recover plan` writes one");
+  if (format !== fileFormat)
+    throw new FormError("not a recovery file; create one with `circula recover plan`");
   const bytes = typeof base64 === "string" ? fromBase64(base64) : undefined;
-  if (!bytes) throw new FormError("a recovery has base64 in it", "plan");
+  if (!bytes) throw new FormError("the recovery plan is not valid base64", "plan");
   const plan = decode(RecoveryPlan, bytes);
-  if (!equalBytes(plan.chain_id, chainId)) throw new FormError("a recovery of another chain");
+  if (!equalBytes(plan.chain_id, chainId)) throw new FormError("the recovery is for another chain");
   const configuration = plan.configuration ?? { members: [] };
   if (configuration.members.some((member) => votes(member) !== (member.node_id === plan.survivor))) {
-    throw new FormError("another node goes on than the plan says", "plan.survivor");
+    throw new FormError("the plan's surviving node does not match its configuration", "plan.survivor");
   }
-  if (!plan.block) throw new FormError(`node ${plan.survivor} has not applied it yet`);
+  if (!plan.block) throw new FormError(`node ${plan.survivor} has not applied the recovery yet`);
   const block = decodeFrame(plan.block, chainId);
   const isThatBlock =
     block.header.height === plan.height &&
     equalBytes(block.header.parent, plan.parent) &&
     equalBytes(block.configuration, encode(Configuration, configuration));
-  if (!isThatBlock) throw new FormError("its block is not the one that it describes", "block");
+  if (!isThatBlock) throw new FormError("the recovery block does not match the plan", "block");
   const survivor = configuration.members.find(votes);
   if (survivor?.node_id !== block.header.proposer || !isSignedBy(block, survivor.node_key)) {
-    const detail = "its block is not signed by the node that goes on: ask for the file again";
+    const detail = "the recovery block is not signed by the surviving node; obtain a new copy of the file";
     throw new FormError(detail, "block");
   }
   return { height: plan.height, blockHash: block.hash, configuration };
@@ -62,24 +63,25 @@ const fault = (detail: string) => new FormError(detail, "configuration");
 export function checkRecoveryStep(now: Configuration, bytes: Uint8Array, header: BlockHeader): Configuration {
   const next = readConfiguration(bytes);
   const { recovery } = next;
-  if (!recovery) throw fault("a recovery says what it goes on from");
+  if (!recovery) throw fault("the recovery block has no recovery details");
   checkRulesRepeated(now, next);
   if (!isAscending(next.members, (a, b) => a.node_id < b.node_id)) {
-    throw fault("members are ascending by node id, each once");
+    throw fault("members must be unique and sorted by node id");
   }
   for (const member of next.members) {
     const before = findMember(now, member.node_id);
-    if (!before || !isSameNode(before, member)) throw fault("a recovery brings nobody in");
+    if (!before || !isSameNode(before, member)) throw fault("a recovery must not add nodes");
     if (member.role !== (member.node_id === header.proposer ? "voter" : "learner")) {
-      throw fault("after a recovery its proposer votes alone");
+      throw fault("the proposer must be the only voter after a recovery");
     }
   }
-  if (!isVoter(next, header.proposer)) throw fault("after a recovery its proposer votes alone");
+  if (!isVoter(next, header.proposer)) throw fault("the proposer must be the only voter after a recovery");
   const lost = now.members.map(({ node_id }) => node_id).filter((node) => !findMember(next, node));
-  if (lost.join() !== recovery.lost.join()) throw fault("a recovery names whom it leaves out");
-  if (recovery.final_height >= header.height) throw fault("what is final stands before the recovery");
+  if (lost.join() !== recovery.lost.join())
+    throw fault("a recovery must list exactly the nodes that it removes");
+  if (recovery.final_height >= header.height) throw fault("the last final block must precede the recovery");
   if (recovery.approvals.length !== officers || !areApprovals(recovery.approvals)) {
-    throw fault("two officers sign a recovery, ascending by key");
+    throw fault("a recovery requires the signatures of two officers, sorted by key");
   }
   return next;
 }

@@ -32,11 +32,11 @@ export function readVoters(
   recoveries: readonly AcceptedRecovery[] = [],
 ): Voters {
   const proven = attempt(() => readFile(text));
-  if (!proven) throw new ProofFault("damaged", "this shows nobody's votes");
+  if (!proven) throw new ProofFault("damaged", "not a valid voters file");
   const { members, checkpoint, inNeed } = proveMembers(founding, proven.configured, proven.note, recoveries);
   const last = members.recoveries.at(-1)?.height ?? 0n;
   if ((members.configurations.at(-1)?.height ?? 0n) < last) {
-    throw notShown(`this ends before the recovery of block ${last}`);
+    throw notShown(`the voters file ends before the recovery at block ${last}`);
   }
   const configurations = members.configurations
     .map(({ configuration }) => configuration)

@@ -77,7 +77,7 @@ function compare(expected: readonly ExpectedLine[], booked: IncomeBooked): void 
     throw differs(place, `computed ${line.amount_minor}, booked ${found.amount_minor}`);
   });
   if (booked.lines.length > expected.length)
-    throw differs("lines", "more lines are booked than the event gives");
+    throw differs("lines", "more lines are booked than the event produces");
 }
 
 /** Where all lines of a record went: on the exchange suspense is as good as an account. */
@@ -94,15 +94,16 @@ export function checkTopUps(subjects: ProvenSubjects, organisation: string, book
   const seen = new Set<string>();
   booked.lines.forEach((line, number) => {
     const place = `lines[${number}]`;
-    if (line.agreement.length !== 16) throw differs(place, "not an agreement's id");
+    if (line.agreement.length !== 16) throw differs(place, "invalid agreement id");
     const { state, terms } = versionOf(line, subjects, place);
     const last = state.versions.findLastIndex(({ from_s }) => from_s <= booked.event_time_s) + 1;
-    if (last !== line.version) throw differs(place, "closed by another version than the last one");
+    if (last !== line.version)
+      throw differs(place, "the period was not closed under the latest agreement version");
     const key = `${toHex(line.agreement)} ${line.line}`;
-    if (seen.has(key)) throw differs(place, "the line is there twice");
+    if (seen.has(key)) throw differs(place, "duplicate line");
     seen.add(key);
     if (!isGuaranteed(line, terms.guarantees ?? [], organisation)) {
-      throw differs(place, `no guarantee gives ${line.amount_minor}`);
+      throw differs(place, `no guarantee yields the amount ${line.amount_minor}`);
     }
   });
 }

@@ -73,11 +73,12 @@ export function statedVersions(
   for (const [path, node] of event.nodes) {
     const { state, terms } = versionOf(node, subjects, path);
     const name = `${terms.agreement}@${node.version}`;
-    if (toHex(state.product) !== toHex(node.product)) throw differs(path, `${name} is about another product`);
+    if (toHex(state.product) !== toHex(node.product))
+      throw differs(path, `${name} is for a different product`);
     checkVersion(path, node, event.settled, state, name);
     const other = stated.get(terms.product);
     if (other && other.version !== terms.version)
-      throw differs(path, "two versions of one agreement in one event");
+      throw differs(path, "the event uses two versions of the same agreement");
     stated.set(terms.product, terms);
   }
   return stated;
@@ -96,7 +97,7 @@ function checkVersion(
     throw differs(path, `${name} is not the version that the contract pins`);
   if (isPinned && pinned_at_s === 0n) return;
   if (!wasInForce(state, version, pinned_at_s || time_s)) {
-    throw differs(path, `${name} was not in force at the time that decides`);
+    throw differs(path, `${name} was not in force at the applicable time`);
   }
 }
 

@@ -72,13 +72,13 @@ function compare(node: IncomeNode, recorded: EventNodeState | undefined): void {
     const place = linePlace(node, i);
     const [expected, found] = [lines[i], recorded.lines[i]];
     if (!found) throw differs(place, "the line is missing");
-    if (!expected) throw differs(place, "there is no such line");
+    if (!expected) throw differs(place, "unexpected line");
     if (equalBytes(encode(NodeLine, expected), encode(NodeLine, found))) continue;
     throw differs(place, `recorded ${found.amount_minor}, computed ${expected.amount_minor}`);
   }
   const whole = { ...idsOf(node), gross_minor: node.gross, lines };
   if (equalBytes(encode(EventNodeState, whole), encode(EventNodeState, recorded))) return;
-  throw differs(node.path, "the node's product, agreement or gross differs");
+  throw differs(node.path, "the node's product, agreement or gross amount differs");
 }
 
 export function linePlace(node: IncomeNode, line: number): string {

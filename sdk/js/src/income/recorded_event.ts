@@ -40,7 +40,7 @@ export function readEvent(effects: readonly RecordEffect[]): RecordedEvent {
     .sort((a, b) => (a.subject < b.subject ? -1 : 1));
   const sale = shown.find(({ content }) => contentAs(EventSettled, content));
   const settled = sale && contentAs(EventSettled, sale.content);
-  if (!settled) throw differs("event", "the entry settles nothing");
+  if (!settled) throw differs("event", "the entry contains no settlement");
   const nodes = new Map<string, EventNodeState>();
   const counters: CounterRead[] = [];
   const carries: CarryRead[] = [];
@@ -56,7 +56,7 @@ export function readEvent(effects: readonly RecordEffect[]): RecordedEvent {
   if (nodes.size < settled.nodes && shown.length < effects.length)
     throw new LedgerError("E_NOT_PARTY", `${nodes.size} of ${settled.nodes} nodes are shown`, "event");
   const event = { event: sale.subject.slice("event/".length), settled, nodes, counters, carries };
-  if (!hasValues(event)) throw differs("event", "an id or a number that no event has");
+  if (!hasValues(event)) throw differs("event", "the event contains an invalid id or number");
   return event;
 }
 

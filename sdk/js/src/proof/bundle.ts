@@ -72,7 +72,7 @@ function checkBundle(bundle: Bundle, policy: Policy, step: Step): BundleFacts {
     "words",
     () => {
       if (bundle.shows === shows(bundle, value) && bundle.doesNotShow === doesNotShow) return;
-      throw contradiction("the sentences of the bundle do not say what it shows");
+      throw contradiction("the bundle's description does not match its contents");
     },
     () => bundle.shows,
   );
@@ -93,9 +93,9 @@ function checkBlock(
 function checkState({ subject, value, stateProof, block }: Bundle): StateValue | undefined {
   const kind = kindOfKey(subject);
   if (!kind) {
-    throw new ProofFault("newer", `a kind of subject that this program does not know: ${subject}`);
+    throw new ProofFault("newer", `this version does not support the subject kind of ${subject}`);
   }
-  if (!isSubjectKey(subject)) throw contradiction(`no subject can have this key: ${subject}`);
+  if (!isSubjectKey(subject)) throw contradiction(`invalid subject key: ${subject}`);
   const root = block.entry.state_root;
   if (!value) {
     if (isAbsent(root, subject, stateProof)) return undefined;
@@ -105,8 +105,8 @@ function checkState({ subject, value, stateProof, block }: Bundle): StateValue |
     throw contradiction(`the proof does not lead from the value of ${subject} to the state root`);
   }
   const decoded = decodeStateValue(subject, value);
-  if (!decoded) throw contradiction("the value: not a state value of version 1");
-  if (decoded.kind !== kind.number) throw contradiction("the value is one of another kind of subject");
+  if (!decoded) throw contradiction("invalid state value: not a state value of version 1");
+  if (decoded.kind !== kind.number) throw contradiction("the value belongs to a different kind of subject");
   return decoded;
 }
 
@@ -115,16 +115,16 @@ function checkHistory(bundle: Bundle, value: StateValue | undefined): Effect[] {
   const { question, leaves, blocks, historyPath } = bundle;
   const [first] = leaves;
   if (!value || question.ask === "value") {
-    if (first) throw contradiction("events that nobody asked for");
+    if (first) throw contradiction("the bundle contains events that were not requested");
     return [];
   }
-  if (!first) throw contradiction("no event of the history is there");
+  if (!first) throw contradiction("the bundle contains no events");
   const effects = effectsOf(bundle);
   const { count, history_root } = value;
   if (question.ask === "history") {
-    if (blocks.length > 0) throw contradiction("blocks that nobody asked for");
+    if (blocks.length > 0) throw contradiction("the bundle contains blocks that were not requested");
     if (BigInt(leaves.length) !== count) {
-      throw contradiction(`the history has ${count} events, ${leaves.length} are there`);
+      throw contradiction(`the history has ${count} events, but the bundle contains ${leaves.length}`);
     }
   }
   const hashes = leaves.map(({ entry, effect }) => historyLeaf(entry, effect));
@@ -138,9 +138,10 @@ function effectsOf({ leaves, block }: Bundle): Effect[] {
   let previous = -1n;
   return leaves.map(({ seq, entry, effect }) => {
     const decoded = decodeEffect(effect);
-    if (decoded?.seq !== seq) throw contradiction(`event ${seq} is not that event of the history`);
+    if (decoded?.seq !== seq)
+      throw contradiction(`event ${seq} is malformed or has the wrong sequence number`);
     if (entry <= previous || entry >= indexOf(block.entry)) {
-      throw contradiction("the entries of the events do not rise up to the block");
+      throw contradiction("the events' entries must be in ascending order and precede the block entry");
     }
     previous = entry;
     return decoded;
@@ -149,7 +150,8 @@ function effectsOf({ leaves, block }: Bundle): Effect[] {
 
 function checkBounds(question: BundleQuestion, block: BlockEntry): void {
   if ("height" in question && question.height > block.height) {
-    throw contradiction("a height after the block of the state");
+    throw contradiction("the requested height is after the block of the proven state");
   }
-  if (question.ask === "period" && question.fromMs >= question.toMs) throw contradiction("an empty period");
+  if (question.ask === "period" && question.fromMs >= question.toMs)
+    throw contradiction("the period is empty");
 }

@@ -64,7 +64,7 @@ export function readBundle(text: string): Bundle {
   const value = parseProofText(text);
   const members = new Members(value);
   if (members.text("format") !== bundleFormat) {
-    throw new ProofFault("damaged", `not a bundle of this version: ${bundleFormat} expected`);
+    throw new ProofFault("damaged", `unsupported bundle format: expected ${bundleFormat}`);
   }
   const kind = members.text("kind");
   const bundle: Bundle = {

@@ -68,11 +68,11 @@ export function checkRange(bundle: Bundle, count: bigint): void {
   for (const place of outermost(bundle)) {
     const leaf = bundle.leaves[place];
     const block = leaf && blockOf(bundle, leaf);
-    if (!block) throw contradiction(`the block of event ${leaf?.seq} is not there`);
+    if (!block) throw contradiction(`the block of event ${leaf?.seq} is missing`);
     heights.add(block.height);
   }
   if ([...heights].join() !== bundle.blocks.map(({ entry }) => entry.height).join()) {
-    throw contradiction("not exactly the blocks of the outermost events, in order");
+    throw contradiction("the bundle must list exactly the blocks of its outermost events, in order");
   }
   const { ask } = bundle.question;
   if (ask === "before" || ask === "height") checkLastEvent(bundle, count);
@@ -84,25 +84,25 @@ function checkPeriod(bundle: Bundle, count: bigint): void {
   const { leaves } = bundle;
   const [first, last] = [leaves[0], leaves.at(-1)];
   if (sideOf(bundle, first) !== "before" && first?.seq !== 0n) {
-    throw contradiction("the event before the period is not there");
+    throw contradiction("the event before the period is missing");
   }
   if (sideOf(bundle, last) !== "after" && last?.seq !== count - 1n) {
-    throw contradiction("the event after the period is not there");
+    throw contradiction("the event after the period is missing");
   }
   if (leaves.length < 2) return;
   if (sideOf(bundle, leaves[1]) === "before" || sideOf(bundle, leaves.at(-2)) === "after") {
-    throw contradiction("events outside the period beyond its neighbours");
+    throw contradiction("the bundle has more than one event before or after the period");
   }
 }
 
 function checkLastEvent(bundle: Bundle, count: bigint): void {
   const [first, second, ...more] = bundle.leaves;
-  if (more.length > 0) throw contradiction("an as-of bundle has one or two events");
+  if (more.length > 0) throw contradiction("an as-of bundle must contain one or two events");
   const side = sideOf(bundle, first);
   if (second) {
     if (side === "inside" && sideOf(bundle, second) === "after") return;
-    throw contradiction("the two events do not stand on the two sides of the bound");
+    throw contradiction("the two events are not on opposite sides of the requested point");
   }
-  if (side === "inside" && first?.seq !== count - 1n) throw contradiction("the next event is not there");
-  if (side === "after" && first?.seq !== 0n) throw contradiction("the event before is not there");
+  if (side === "inside" && first?.seq !== count - 1n) throw contradiction("the next event is missing");
+  if (side === "after" && first?.seq !== 0n) throw contradiction("the previous event is missing");
 }

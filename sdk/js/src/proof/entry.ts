@@ -61,11 +61,11 @@ export function decodeEntry(bytes: Uint8Array): Entry {
   const tag = reader.number(1);
   const version = reader.number(1);
   const isVersioned = tag === tags.block || tag === tags.due;
-  if (version !== 1 && !(version === 2 && isVersioned)) throw malformed("entry of an unknown version");
+  if (version !== 1 && !(version === 2 && isVersioned)) throw malformed("unknown entry version");
   const entry = readEntry(reader, tag, version);
   reader.finish("entry");
   if (entry.kind === "block" && (entry.rules === 1) !== (version === 1)) {
-    throw malformed("an entry of another version names these rules");
+    throw malformed("the entry version does not match its rules version");
   }
   return entry;
 }
@@ -114,6 +114,6 @@ function readEntry(reader: ByteReader, tag: number, version: number): Entry {
     case tags.genesis:
       return { kind: "genesis", chain_id: hash(), ...effects() };
     default:
-      throw malformed(`entry of unknown kind ${tag}`);
+      throw malformed(`unknown entry kind ${tag}`);
   }
 }

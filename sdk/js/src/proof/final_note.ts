@@ -68,11 +68,14 @@ function checkLines(policy: Policy, note: Note): void {
   const origin = originOf(note.text);
   if (!policy.logs.some(({ key }) => key.name === origin)) {
     const ours = policy.logs[0]?.key.name ?? "none";
-    throw new ProofFault("policy", `it is of the log ${origin}, the policy of ${ours}: another chain`);
+    throw new ProofFault(
+      "policy",
+      `the checkpoint is from another chain: its log is ${origin}, but the trust policy is for ${ours}`,
+    );
   }
   const seen = new Set<string>();
   for (const { name, keyId } of listedLines(policy, note)) {
-    if (seen.has(`${name} ${keyId}`)) throw contradiction(`two signature lines of ${name}`);
+    if (seen.has(`${name} ${keyId}`)) throw contradiction(`duplicate signature line for ${name}`);
     seen.add(`${name} ${keyId}`);
   }
 }

@@ -11,7 +11,7 @@ export class Members {
   constructor(value: unknown, place = "") {
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
     this.#place = place;
-    if (!isObject) throw new ProofFault("damaged", `${place || "the file"}: an object expected`);
+    if (!isObject) throw new ProofFault("damaged", `${place || "the file"}: expected an object`);
     this.#members = Object.entries(value);
   }
 
@@ -34,14 +34,14 @@ export class Members {
 
   text(name: string): string {
     const value = this.#take(name);
-    if (typeof value !== "string" || !value.isWellFormed()) throw this.fault(name, "a text expected");
+    if (typeof value !== "string" || !value.isWellFormed()) throw this.fault(name, "expected a string");
     return value;
   }
 
   /** Below 2 to the power of `bits`. */
   number(name: string, bits = 64): bigint {
     const number = fromDecimal(this.text(name));
-    if (number === undefined || number >> BigInt(bits)) throw this.fault(name, "a decimal number expected");
+    if (number === undefined || number >> BigInt(bits)) throw this.fault(name, "expected a decimal number");
     return number;
   }
 
@@ -53,7 +53,7 @@ export class Members {
 
   hex(name: string): Uint8Array {
     const bytes = fromHex(this.text(name), 32);
-    if (!bytes) throw this.fault(name, "32 bytes in lower-case hex expected");
+    if (!bytes) throw this.fault(name, "expected 32 bytes in lower-case hex");
     return bytes;
   }
 
@@ -76,7 +76,7 @@ export class Members {
 
   #list(name: string): unknown[] {
     const value = this.#take(name);
-    if (!Array.isArray(value)) throw this.fault(name, "a list expected");
+    if (!Array.isArray(value)) throw this.fault(name, "expected a list");
     return value;
   }
 

@@ -16,8 +16,8 @@ export function parseProofText(text: string): unknown {
     const at = jsonEndsAt(text);
     throw damaged(
       at === text.length
-        ? `the file is cut off: it ends in the middle, after ${byteAt(text, at)} bytes`
-        : `not JSON at byte ${byteAt(text, at)}`,
+        ? `the file is truncated after ${byteAt(text, at)} bytes`
+        : `invalid JSON at byte ${byteAt(text, at)}`,
     );
   }
 }
@@ -31,7 +31,7 @@ export function checkProofText(text: string, value: unknown): void {
   if (text === written) return;
   let at = 0;
   while (at < text.length && text[at] === written[at]) ++at;
-  throw damaged(`byte ${byteAt(text, at)} is not as the one form of this file has it`);
+  throw damaged(`byte ${byteAt(text, at)} differs from the file's canonical form`);
 }
 
 /** What editors and mail programs do to a file, and leave what it says. */

@@ -83,7 +83,7 @@ function checkReceipt(receipt: Receipt, policy: Policy, step: Step): ReceiptFact
     "words",
     () => {
       if (receipt.shows === wordsOf(receipt, entry) && receipt.doesNotShow === doesNotShow) return;
-      throw contradiction("the sentences of the receipt do not say what it shows");
+      throw contradiction("the receipt's description does not match its contents");
     },
     () => receipt.shows,
   );
@@ -109,29 +109,32 @@ function checkReceipt(receipt: Receipt, policy: Policy, step: Step): ReceiptFact
 function recordOf({ entry: bytes, record, outcome, outcomeName }: Receipt) {
   const entry = recordEntryOf(bytes);
   // The salt of each effect is a hash of the whole record: both are bounded before any is made.
-  if (record.length > recordBytesMax) throw contradiction("a record has at most 32 KiB");
+  if (record.length > recordBytesMax) throw contradiction("the record exceeds 32 KiB");
   if (entry.effects > effectsMax) throw contradiction("more effects than a record can have");
   // A leader may list the envelope again: then its records are out of time or decided already.
   if (entry.effects === 0) {
-    throw new ProofFault("undecided", "this entry decided nothing; another one may have");
+    throw new ProofFault(
+      "undecided",
+      "this entry did not decide the record's outcome; another entry may have",
+    );
   }
   const fields = fieldsOf(record);
   const id = leafHash(record);
   if (!equalBytes(id, entry.record_id)) {
-    throw contradiction(`the record's id is ${toHex(id)}, the entry names ${toHex(entry.record_id)}`);
+    throw contradiction(`the record's id is ${toHex(id)}, but the entry refers to ${toHex(entry.record_id)}`);
   }
   if (fields.type !== entry.type || fields.version !== entry.type_version) {
-    throw contradiction("the record has another type than the entry says");
+    throw contradiction("the record's type does not match the entry");
   }
   const name = Object.entries(outcomes).find(([, row]) => row.number === entry.outcome)?.[0] ?? "";
   const known = entry.outcome === 0 ? "E_OK" : name;
   if (outcome === entry.outcome && !known) {
-    const detail = `outcome ${outcome} is newer than this program: verify the file with a later one`;
+    const detail = `outcome ${outcome} is unknown to this version; verify the file with a newer release`;
     throw new ProofFault("newer", detail);
   }
   if (outcome !== entry.outcome || outcomeName !== known) {
     const said = `${entry.outcome}${known && ` ${known}`}`;
-    throw contradiction(`the entry says outcome ${said}, the receipt says ${outcome} ${outcomeName}`);
+    throw contradiction(`the entry has outcome ${said}, but the receipt has ${outcome} ${outcomeName}`);
   }
   return { entry, record: fields };
 }
@@ -143,14 +146,14 @@ function recordEntryOf(bytes: Uint8Array): RecordEntry {
   } catch (fault) {
     if (!(fault instanceof Fault)) throw fault;
   }
-  throw contradiction("the entry is not a record's entry");
+  throw contradiction("the entry is not a record entry");
 }
 
 function fieldsOf(record: Uint8Array): RecordMessage {
   try {
     return decode(RecordMessage, record);
   } catch (fault) {
-    throw fault instanceof FormError ? contradiction(`the record: ${fault.message}`) : fault;
+    throw fault instanceof FormError ? contradiction(`invalid record: ${fault.message}`) : fault;
   }
 }
 
@@ -159,14 +162,16 @@ function checkSignatures({ envelope }: Receipt, entry: RecordEntry, record: Reco
   const { chainId, records, root, path, signatures } = envelope;
   const message = concatBytes(bytesOf("circula/v1/envelope\n"), chainId, bigEndian(records, 4), root);
   if (!equalBytes(sha256(message), entry.envelope_id)) {
-    throw contradiction("chain, count and root of the envelope do not give the envelope id of the entry");
+    throw contradiction(
+      "the envelope's chain, record count and root hash do not match the entry's envelope id",
+    );
   }
   if (!isIncluded(entry.record_id, entry.position, records, path, root)) {
     throw contradiction("the record's path in its envelope does not lead to the root");
   }
   const keys = [...new Set([record.author, ...record.signers].map(toHex))].sort();
   if (keys.join() !== signatures.map(({ key }) => toHex(key)).join()) {
-    throw contradiction("not exactly the signatures of the record's author and signers");
+    throw contradiction("the signatures do not match the record's author and signers");
   }
   const bad = signatures.find(({ key, signature }) => !isSignature(signature, message, key));
   if (bad) throw contradiction(`the signature of ${toHex(bad.key)} does not verify`);
@@ -180,7 +185,7 @@ function checkEffects({ record, effects }: Receipt, entry: RecordEntry): void {
     "withheld" in one ? one.withheld : effectLeaf(record, number, one.subject, one.effect),
   );
   if (!equalBytes(treeHead(leaves), entry.effects_root)) {
-    throw contradiction("the effects do not give the effects root of the entry");
+    throw contradiction("the effects do not match the entry's effects root");
   }
 }
 

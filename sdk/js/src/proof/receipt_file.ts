@@ -32,7 +32,7 @@ export function readReceipt(text: string): Receipt {
   const value = parseProofText(text);
   const members = new Members(value);
   if (members.text("format") !== receiptFormat) {
-    throw new ProofFault("damaged", `not a receipt of this version: ${receiptFormat} expected`);
+    throw new ProofFault("damaged", `unsupported receipt format: expected ${receiptFormat}`);
   }
   const shows = members.text("shows");
   const doesNotShow = members.text("does_not_show");
@@ -70,7 +70,7 @@ function readEnvelope(members: Members): Receipt["envelope"] {
     path: members.path("path"),
     signatures: members.objects("signatures").map((one) => {
       const signed = { key: one.hex("key"), signature: one.base64("signature") };
-      if (signed.signature.length !== 64) throw one.fault("signature", "a signature has 64 bytes");
+      if (signed.signature.length !== 64) throw one.fault("signature", "a signature must be 64 bytes long");
       one.finish();
       return signed;
     }),
@@ -81,6 +81,7 @@ function readEnvelope(members: Members): Receipt["envelope"] {
 
 function readProof(text: string): TlogProof {
   const proof = reading("damaged", () => parseTlogProof(text));
-  if (proof.extra.length > 0) throw new ProofFault("damaged", "a receipt's proof has no extra data");
+  if (proof.extra.length > 0)
+    throw new ProofFault("damaged", "a receipt's proof must not contain extra data");
   return proof;
 }

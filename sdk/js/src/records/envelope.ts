@@ -70,21 +70,21 @@ export function readEnvelope(bytes: Uint8Array, chainId: Uint8Array): SignedEnve
   if (chainId.length !== 32)
     throw new LedgerError("E_CHAIN", `a chain id has 32 bytes, this one ${chainId.length}`);
   if (bytes.length > envelopeBytesMax) {
-    throw new LedgerError("E_SIZE", `an envelope has at most 1 MiB, this one ${bytes.length} bytes`);
+    throw new LedgerError("E_SIZE", `the envelope has ${bytes.length} bytes; the limit is 1 MiB`);
   }
   const message = inForm("E_CANONICAL", "", () => decode(Envelope, bytes));
   if (message.suite !== suiteEd25519) {
-    throw new LedgerError("E_SUITE", `suite 1 expected, ${message.suite} found`, "suite");
+    throw new LedgerError("E_SUITE", `expected suite 1, found ${message.suite}`, "suite");
   }
   if (message.records.length === 0 || message.records.length > recordsMax) {
     throw new LedgerError(
       "E_LIMIT",
-      `an envelope has 1 to 4,096 records, this one ${message.records.length}`,
+      `an envelope must contain 1 to 4,096 records, not ${message.records.length}`,
       "records",
     );
   }
   if (message.signatures.length > signaturesMax) {
-    throw new LedgerError("E_LIMIT", "an envelope has at most 32 signatures", "signatures");
+    throw new LedgerError("E_LIMIT", "the envelope has more than 32 signatures", "signatures");
   }
   const records = message.records.map((record, i) => {
     const read = readRecord(record, `records[${i}]`);

@@ -40,7 +40,7 @@ export function isEncryptedKey(pem: string): boolean {
 export async function readKeyFile(pem: string, passphrase?: string): Promise<Uint8Array> {
   const { label, content } = firstBlock(pem);
   if (label === "PRIVATE KEY") return seedOf(content);
-  if (label !== "ENCRYPTED PRIVATE KEY") throw unusable(`PRIVATE KEY expected, ${label} found`);
+  if (label !== "ENCRYPTED PRIVATE KEY") throw unusable(`expected PRIVATE KEY, found ${label}`);
   if (!passphrase) throw unusable("it is encrypted; a passphrase is needed");
   return seedOf(await decrypt(content, passphrase));
 }
@@ -49,16 +49,16 @@ function firstBlock(pem: string): { label: string; content: Uint8Array } {
   if (pem.length > fileCharactersMax) throw unusable(`more than ${fileCharactersMax} characters`);
   const [, label, text = ""] = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/.exec(pem) ?? [];
   const content = fromBase64(text.replaceAll(/\s/g, ""));
-  if (label === undefined || !content) throw unusable('no PEM block "-----BEGIN PRIVATE KEY-----" in it');
+  if (label === undefined || !content) throw unusable('missing PEM block "-----BEGIN PRIVATE KEY-----"');
   return { label, content };
 }
 
 function seedOf(der: Uint8Array): Uint8Array {
   const info = new DerReader(der).take(sequence);
   info.take(integer);
-  if (toHex(info.take(sequence).bytes(identifier)) !== ed25519) throw unusable("an Ed25519 key expected");
+  if (toHex(info.take(sequence).bytes(identifier)) !== ed25519) throw unusable("expected an Ed25519 key");
   const seed = info.take(octets).bytes(octets);
-  if (seed.length !== 32) throw unusable("an Ed25519 key of 32 bytes expected");
+  if (seed.length !== 32) throw unusable("expected a 32-byte Ed25519 key");
   return seed;
 }
 

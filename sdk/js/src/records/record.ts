@@ -74,7 +74,7 @@ export function distinct(keys: Iterable<Uint8Array>): Uint8Array[] {
 
 /** E_SIZE and E_CANONICAL; checkRecord() has the other rules. */
 export function readRecord(bytes: Uint8Array, place = ""): LedgerRecord {
-  if (bytes.length > recordBytesMax) throw new LedgerError("E_SIZE", "a record has at most 32 KiB", place);
+  if (bytes.length > recordBytesMax) throw new LedgerError("E_SIZE", "the record exceeds 32 KiB", place);
   const fields = inForm("E_CANONICAL", place, () => decode(RecordMessage, bytes));
   const record: LedgerRecord = { bytes, id: leafHash(bytes), fields };
   const row = recordTypes.find(({ type, version }) => type === fields.type && version === fields.version);
@@ -97,18 +97,18 @@ export function checkRecord({ fields }: LedgerRecord, place: string): void {
   if (fields.signers.some((key) => key.length !== 32)) throw wrong("a public key has 32 bytes", "signers");
   const ordered = distinct(fields.signers).filter((key) => !equalBytes(key, fields.author));
   if (!isSame(ordered, fields.signers))
-    throw wrong("signers are ascending, each once, without the author", "signers");
-  if (fields.nonce.length !== 16) throw wrong("a nonce has 16 bytes", "nonce");
+    throw wrong("signers must be sorted and unique, and exclude the author", "signers");
+  if (fields.nonce.length !== 16) throw wrong("a nonce must be 16 bytes long", "nonce");
   if (![0, 16].includes(fields.delegation.length))
-    throw wrong("a delegation has 16 bytes, or is absent", "delegation");
+    throw wrong("a delegation must be 16 bytes long or absent", "delegation");
   for (const number of [fields.type, fields.version]) {
-    if (number < 1 || number > 65_535) throw wrong("type and version are 1 to 65,535", "type");
+    if (number < 1 || number > 65_535) throw wrong("type and version must be 1 to 65,535", "type");
   }
   if (fields.expects.length > expectationsMax)
-    throw new LedgerError("E_LIMIT", "at most 64 expectations", "expects");
+    throw new LedgerError("E_LIMIT", "at most 64 expectations are allowed", "expects");
   const subjects = fields.expects.map(({ subject }) => subject);
   if (!isSame(distinct(subjects), subjects))
-    throw wrong("expectations are ascending by subject, each once", "expects");
+    throw wrong("expectations must be unique and sorted by subject", "expects");
 }
 
 function isSame(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {

@@ -82,7 +82,7 @@ class JsonReader {
     do {
       if (this.#next() !== '"') throw this.#fault("a key in quotes expected");
       const key = this.#string();
-      if (key in object) throw this.#fault(`the key "${key}" stands twice in one object`);
+      if (key in object) throw this.#fault(`duplicate key "${key}" in an object`);
       this.#expect(":");
       object[key] = this.value(depth);
     } while (this.#take(","));
@@ -129,7 +129,7 @@ class JsonReader {
     number.lastIndex = this.#at;
     const [digits, fraction, exponent] = number.exec(this.#text) ?? [];
     if (digits === undefined)
-      throw this.#fault(this.#text.trim() === "" ? "it is empty" : "a value expected");
+      throw this.#fault(this.#text.trim() === "" ? "the input is empty" : "a value expected");
     this.#at += digits.length;
     return fraction === undefined && exponent === undefined ? BigInt(digits) : Number(digits);
   }
@@ -137,7 +137,7 @@ class JsonReader {
   #fault(detail: string): LedgerError {
     const lines = this.#text.slice(0, this.#at).split("\n");
     const place = `line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`;
-    return new LedgerError("E_FORMAT", `no JSON: ${detail}`, place);
+    return new LedgerError("E_FORMAT", `invalid JSON: ${detail}`, place);
   }
 }
 

@@ -87,7 +87,7 @@ class Reader {
     let value = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
       const byte = this.#bytes[this.#at++];
-      if (byte === undefined) throw new FormError("the bytes end within a number");
+      if (byte === undefined) throw new FormError("truncated number");
       if (shift === 63n && byte > 1) break;
       value |= BigInt(byte & 0x7f) << shift;
       if (byte >= 0x80) continue;
@@ -100,7 +100,7 @@ class Reader {
   delimited(): Uint8Array {
     const length = this.varint();
     const left = this.#bytes.length - this.#at;
-    if (length > left) throw new FormError(`length ${length}, but ${left} bytes are left`);
+    if (length > left) throw new FormError(`length ${length} exceeds the remaining ${left} bytes`);
     const content = this.#bytes.subarray(this.#at, this.#at + Number(length));
     this.#at += content.length;
     return content;

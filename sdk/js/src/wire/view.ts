@@ -86,7 +86,7 @@ export function fromView<T extends object>(type: MessageType<T>, json: Json): T 
 const below = (path: string, name: string) => (path ? `${path}.${name}` : name);
 
 function readMessage(type: MessageType<object>, json: Json, path: string): Values {
-  if (!isJsonObject(json)) throw wrong(path, "an object {…} expected");
+  if (!isJsonObject(json)) throw wrong(path, "expected an object");
   const values: Values = {};
   for (const [key, value = null] of Object.entries(json)) {
     const field = type.fields.find(({ name }) => name === key);
@@ -109,7 +109,7 @@ function readMessage(type: MessageType<object>, json: Json, path: string): Value
 /** Undefined for what says nothing. */
 function readField(type: MessageType<object>, field: Field, json: Json, path: string): unknown {
   if (field.repeated) {
-    if (!Array.isArray(json)) throw wrong(path, "a list […] expected");
+    if (!Array.isArray(json)) throw wrong(path, "expected a list");
     return json.map((element, i) => readValue(type, field, element, `${path}[${i}]`));
   }
   const value = readValue(type, field, json, path);
@@ -120,13 +120,13 @@ function readField(type: MessageType<object>, field: Field, json: Json, path: st
 }
 
 function readTime(field: Field, json: Json, beside: Json | undefined, path: string): bigint | undefined {
-  if (typeof json !== "string") throw wrong(path, 'a time such as "2023-05-01T08:00:00+08:00" expected');
+  if (typeof json !== "string") throw wrong(path, 'expected a time such as "2023-05-01T08:00:00+08:00"');
   if (beside !== undefined) {
     if (timeOf(field, wholeNumber(beside, path)) === json) return undefined;
-    throw wrong(path, `not the time of ${field.name}; leave one of them out`);
+    throw wrong(path, `the time conflicts with ${field.name}; omit one of them`);
   }
   const seconds = at(path, () => parseTime(json));
-  if (seconds < 0n) throw wrong(path, "a time from 1970 on expected");
+  if (seconds < 0n) throw wrong(path, "the time must not be before 1970");
   return (seconds * 1000n) / timeUnitMs(field);
 }
 
@@ -144,18 +144,18 @@ function readValue(type: MessageType<object>, field: Field, json: Json, path: st
     case "message":
       return readMessage(field.of(), json, path);
     case "bytes":
-      if (typeof json !== "string") throw wrong(path, 'a text "…" expected');
+      if (typeof json !== "string") throw wrong(path, "expected a string");
       return readBytes(type, field, json, path);
     case "string":
-      if (typeof json !== "string") throw wrong(path, 'a text "…" expected');
+      if (typeof json !== "string") throw wrong(path, "expected a string");
       return json;
     case "bool":
-      if (typeof json !== "boolean") throw wrong(path, "true or false expected");
+      if (typeof json !== "boolean") throw wrong(path, "expected true or false");
       return json;
     case "enum": {
       const names = Object.values(field.values);
       if (typeof json === "string" && names.includes(json)) return json;
-      throw wrong(path, `one of ${names.slice(1).join(", ")} expected`);
+      throw wrong(path, `expected one of ${names.slice(1).join(", ")}`);
     }
     case "int32":
     case "uint32":
@@ -177,7 +177,7 @@ function readBytes(type: MessageType<object>, field: Field, text: string, path: 
   if (hex) return hex;
   const form = bytesForm(type, field);
   if (form.text) return bytesOf(text);
-  if (!form.object) throw wrong(path, "lower-case hexadecimal expected");
+  if (!form.object) throw wrong(path, "expected lower-case hexadecimal");
   const { kind, id } = at(path, () => parseObjectId(text));
   if (kind === form.object || (form.either && (kind === "asset" || kind === "product"))) return id;
   throw wrong(

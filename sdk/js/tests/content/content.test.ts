@@ -34,7 +34,7 @@ describe("a statement", () => {
     const [first, ...rest] = facts.events;
     if (!first) throw new Error("the vector has events");
     const alone = { ...facts, events: rest.map((event) => ({ ...event })) };
-    expect(() => statementOf(alone)).toThrow("its total is");
+    expect(() => statementOf(alone)).toThrow("the total is");
   });
 
   it("is nothing that a single value gives", () => {

@@ -77,7 +77,7 @@ describe("signed notes", () => {
       "the signature of b.example does not verify",
     );
     const late = signatureLine("text\n", witness, 2n ** 63n);
-    expect(() => verifyNote(parseNote(`text\n\n${late}`), [witness])).toThrow("beyond 2^63 - 1");
+    expect(() => verifyNote(parseNote(`text\n\n${late}`), [witness])).toThrow("exceeds 2^63 - 1");
   });
 });
 
@@ -112,7 +112,7 @@ describe("checkpoints", () => {
   it.each([
     ["origin\n1\n", "three lines"],
     [text.slice(0, -1), "does not end"],
-    [`${text}\n`, "an empty line"],
+    [`${text}\n`, "unexpected empty line"],
     [text.replace("\n6\n", "\n06\n"), "size"],
     [text.replace("\n6\n", `\n${2n ** 64n}\n`), "size"],
     [text.replace("=\n", "\n"), "root"],

@@ -27,7 +27,7 @@ describe("trust policies", () => {
       checkpoint: { origin, size: 7n },
       cosigners: [{ name: "x1" }, { name: "x3" }, { name: "y2", timeS: 1000n }],
     });
-    expect(accepts(0, 1, 2)).toThrow("both needs 2 of 2, found 1; not there: Y");
+    expect(accepts(0, 1, 2)).toThrow("both needs 2 of 2, found 1; missing: Y");
     expect(accepts(0, 3, 4)).toThrow("not there: X");
     expect(accepts(0, 0, 3)).toThrow("not there: X"); // a repeated line counts once
   });
@@ -35,12 +35,12 @@ describe("trust policies", () => {
   it("ask for a listed key of the log", () => {
     const none = policyOf("quorum none\n");
     expect(acceptCheckpoint(none, signedBy()).cosigners).toEqual([]);
-    expect(() => acceptCheckpoint(none, signedNote(text, [witness(0)]))).toThrow("no key of the log");
+    expect(() => acceptCheckpoint(none, signedNote(text, [witness(0)]))).toThrow("not signed by any key");
     expect(() => acceptCheckpoint(none, signedNote(text, [testSigner(origin, "log", 2)]))).toThrow(
       "known key",
     );
     const elsewhere = text.replace(origin, "elsewhere.example");
-    expect(() => acceptCheckpoint(none, signedNote(elsewhere, [log]))).toThrow("is no log of the policy");
+    expect(() => acceptCheckpoint(none, signedNote(elsewhere, [log]))).toThrow("does not list the log");
   });
 
   it("allow blanks, comments and addresses", () => {
@@ -51,25 +51,25 @@ describe("trust policies", () => {
   it.each([
     ["", "no quorum"],
     ["quorum x9\n", "line 7: x9 is not defined above"],
-    ["quorum x1\nquorum x1\n", "line 8: a second quorum line"],
+    ["quorum x1\nquorum x1\n", "line 8: duplicate quorum line"],
     ["quorum x1 x2\n", "line 7"],
-    ["quorum x1", "line 7: the last line does not end"],
+    ["quorum x1", "line 7: missing final newline"],
     ["group g 2 x1\nquorum g\n", "1 to 1"],
     ["group g 0 x1\nquorum g\n", "1 to 1"],
     ["group g 01 x1\nquorum g\n", "1 to 1"],
     ["group g all\nquorum g\n", "line 7"],
-    ["group g all x1 x1\nquorum g\n", "a member of a group already"],
-    ["group g all x1\ngroup h all x1 g\nquorum h\n", "a member of a group already"],
+    ["group g all x1 x1\nquorum g\n", "already belongs to a group"],
+    ["group g all x1\ngroup h all x1 g\nquorum h\n", "already belongs to a group"],
     ["group g all g\nquorum g\n", "g is not defined above"],
-    ["group x1 all x2\nquorum x1\n", "defined already"],
-    ["group none all x2\nquorum none\n", "taken"],
-    [`witness z ${vkey(0)}\nquorum z\n`, "listed already"],
+    ["group x1 all x2\nquorum x1\n", "already defined"],
+    ["group none all x2\nquorum none\n", "reserved"],
+    [`witness z ${vkey(0)}\nquorum z\n`, "duplicate witness key"],
     ["witness z\nquorum z\n", "line 7"],
     ["observer x1\nquorum x1\n", "observer found"],
-    ["quorum\vx1\n", "a control character"],
-    ["quorum x1\r\n", "Windows line ends"],
-    [`log ${formatVerifierKey(log)}\n`, "listed already"],
-    [`log ${vkey(0)}\n`, "a log signs with type 0x01"],
+    ["quorum\vx1\n", "unexpected control character"],
+    ["quorum x1\r\n", "Windows line endings"],
+    [`log ${formatVerifierKey(log)}\n`, "duplicate log key"],
+    [`log ${vkey(0)}\n`, "a log key must have type 0x01"],
   ])("refuse %j", (rules, why) => {
     expect(() => policyOf(rules)).toThrow(why);
   });

@@ -29,7 +29,7 @@ describe("entries of the log", () => {
     expect(() => decodeEntry(bytesOfHex(bytes.slice(0, -2)))).toThrow("cut short");
     expect(() => decodeEntry(bytesOfHex(`${bytes}00`))).toThrow("1 bytes too many");
     expect(() => decodeEntry(bytesOfHex(`${bytes.slice(0, 2)}03${bytes.slice(4)}`))).toThrow(
-      "unknown version",
+      "unknown entry version",
     );
     expect(() => decodeEntry(bytesOfHex(`05${bytes.slice(2)}`))).toThrow(/unknown/);
   });
@@ -38,6 +38,6 @@ describe("entries of the log", () => {
     const block = vectors.findLast(([kind]) => kind === "block")?.[1].bytes ?? "";
     const old = block.replace(/0002([0-9a-f]{64})$/, "0001$1");
     expect(old).not.toBe(block);
-    expect(() => decodeEntry(bytesOfHex(old))).toThrow("another version");
+    expect(() => decodeEntry(bytesOfHex(old))).toThrow("does not match its rules version");
   });
 });

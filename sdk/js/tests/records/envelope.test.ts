@@ -107,7 +107,7 @@ describe("a record", () => {
       "author: a public key has 32 bytes",
     );
     const nonce = new Uint8Array(15);
-    expect(() => buildRecord(Rights, transfer, { author, nonce })).toThrow("a nonce has 16 bytes");
+    expect(() => buildRecord(Rights, transfer, { author, nonce })).toThrow("a nonce must be 16 bytes long");
   });
 
   it("is refused when no node could read its body", () => {

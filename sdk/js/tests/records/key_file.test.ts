@@ -50,11 +50,11 @@ describe("key files", () => {
 
   const body = example.split("\n")[1] ?? "";
   it.each([
-    ["no PEM block", ""],
-    ["PRIVATE KEY expected, PUBLIC KEY found", example.replaceAll("PRIVATE", "PUBLIC")],
+    ["missing PEM block", ""],
+    ["expected PRIVATE KEY, found PUBLIC KEY", example.replaceAll("PRIVATE", "PUBLIC")],
     ["not PKCS#8", example.replace(body, "AAAA")],
     ["cut short", example.replace(body, body.slice(0, 60))],
-    ["an Ed25519 key expected", example.replace("K2Vw", "K2Vu")],
+    ["expected an Ed25519 key", example.replace("K2Vw", "K2Vu")],
     ["more than 16384 characters", "x".repeat(20_000)],
   ])("are refused: %s", async (why, pem) => {
     await expect(readKeyFile(pem)).rejects.toThrow(why);
