@@ -28,7 +28,7 @@ Result<AcknowledgementFile> AcknowledgementFile::create(const std::string& direc
   if (auto made = ledger::create_directory(disk, directory); !made) return made.error();
   const std::string path = directory + "/" + name + std::string(kSuffix);
   const int descriptor = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0600);
-  if (descriptor < 0) return error(Code::E_FILE, ledger::disk_error("create", path).detail);
+  if (descriptor < 0) return error(Code::E_FILE, ledger::disk_error("cannot create {}", path).detail);
   AcknowledgementFile file(descriptor);
   if (auto synced = ledger::sync_directory(disk, directory); !synced) return synced.error();
   return file;
@@ -47,14 +47,14 @@ Result<void> AcknowledgementFile::keep(const std::vector<AcknowledgedRecord>& re
   const std::string text = lines.str();
   ledger::DiskCalls& disk = ledger::system_disk();
   if (ledger::write_all(disk, descriptor_, text.data(), text.size()) != 0 || fdatasync(descriptor_) != 0)
-    return error(Code::E_FILE, ledger::disk_error("write", "an acknowledgement").detail);
+    return error(Code::E_FILE, ledger::disk_error("cannot write {}", "an acknowledgement").detail);
   return {};
 }
 
 Result<std::vector<AcknowledgedRecord>> read_acknowledged(const std::string& directory) {
   std::vector<std::string> names;
   if (ledger::system_disk().list(directory, names) != 0)
-    return error(Code::E_FILE, ledger::disk_error("list", directory).detail);
+    return error(Code::E_FILE, ledger::disk_error("cannot list directory {}", directory).detail);
   std::ranges::sort(names);
   std::vector<AcknowledgedRecord> all;
   for (const std::string& name : names) {

@@ -22,7 +22,7 @@ Result<bool> make_new_directory(const std::string& path) {
     return error(Code::E_FILE, above.error().detail);
   if (disk.mkdir(path) == 0) return true;
   if (errno == EEXIST) return false;
-  return error(Code::E_FILE, ledger::disk_error("create directory", path).detail);
+  return error(Code::E_FILE, ledger::disk_error("cannot create directory {}", path).detail);
 }
 
 }  // namespace

@@ -55,7 +55,7 @@ TEST_F(MoneyMistakes, a_payout_whose_answer_gets_lost_is_not_paid_twice) {
   for (const auto& [amount, output] : {std::pair("100", "/dev/full"), std::pair("10", kClosed.c_str())}) {
     const Ended lost = order(amount, {}, output);
     EXPECT_EQ(lost.exit, 0) << lost.err;
-    EXPECT_TRUE(value_at(lost.err, "/warning").starts_with("stdout cannot be written")) << lost.err;
+    EXPECT_TRUE(value_at(lost.err, "/warning").starts_with("cannot write to standard output")) << lost.err;
     EXPECT_EQ(value_at(lost.err, "/status"), "final") << lost.err;
     EXPECT_EQ(as("buyer", {"show", value_at(lost.err, "/id")}).exit, 0) << lost.err;
     paid = std::to_string(std::stoi(paid) - std::stoi(amount));

@@ -243,7 +243,8 @@ TEST_F(Up, moves_a_port_that_was_taken_while_nodes_started) {
     const Ended again = up_alone();
     ASSERT_EQ(again.exit, 0) << again.err;
     if (!taken.get()->listens()) continue;  // the node was quicker
-    EXPECT_NE(again.err.find("port " + std::to_string(port) + " is now "), std::string::npos) << again.err;
+    EXPECT_NE(again.err.find("port " + std::to_string(port) + " changed to "), std::string::npos)
+        << again.err;
     return;
   }
   GTEST_SKIP() << "the node was quicker each time";

@@ -205,7 +205,7 @@ TEST_F(Paying, takes_an_amount_in_one_way) {
             std::string::npos);
   EXPECT_NE(problem("--amount 1.00 --amount-minor 100").find("either --amount or --amount-minor"),
             std::string::npos);
-  EXPECT_NE(problem("--amount 1.5").find("has not the 2 decimals of CNY"), std::string::npos);
+  EXPECT_NE(problem("--amount 1.5").find("CNY requires 2 decimal places"), std::string::npos);
   EXPECT_EQ(as("buyer", order("--amount-minor 100")).exit, 0);
   EXPECT_EQ(chain_.available("buyer"), 89'999'900);
 }

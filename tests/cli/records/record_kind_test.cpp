@@ -113,8 +113,8 @@ TEST_F(BodyFields, refuse_what_has_another_form) {
     std::string typed, problem;
   };
   for (const auto& [form, typed, problem] : {
-           Row{Form::kNumber, "many", R"(--x: a whole number is expected, not "many")"},
-           Row{Form::kNumbers, "-1", R"(--x: a whole number is expected, not "-1")"},
+           Row{Form::kNumber, "many", R"(--x must be a whole number, not "many")"},
+           Row{Form::kNumbers, "-1", R"(--x must be a whole number, not "-1")"},
            Row{Form::kTime, "soon",
                R"(--x is a date 2023-05-01 or a time 2023-05-01T08:00:00+08:00, not "soon")"},
            Row{Form::kSeconds, "7",

@@ -92,7 +92,7 @@ TEST(Help, has_the_kinds_of_records_under_headings) {
     std::size_t before = 0;
     for (const std::string part :
          {"\n\nRegister and transfer titles\n  ", " transfer ", "\n\nDeposit, reserve and pay out money\n  ",
-          " funds-in ", "\n\nManage members and keys\n  ", "\n\nOthers\n  ", " record "}) {
+          " funds-in ", "\n\nManage members and keys\n  ", "\n\nOther commands\n  ", " record "}) {
       const auto at = help.find(part, before);
       ASSERT_NE(at, std::string::npos) << group << part << "\n" << help;
       before = at;
