@@ -284,7 +284,11 @@ boost::json::object market_json(Names& names, const MarketFigures& figures) {
 }
 
 std::string market_text(Names& names, const MarketFigures& figures) {
-  const auto term = [](const std::string& name) { return as_sentence(term_text(name)); };
+  const auto term = [](const std::string& name) {
+    std::string text = as_sentence(term_text(name));
+    std::ranges::replace(text, '_', ' ');
+    return text;
+  };
   std::string text = tr("Market summary at block {}\n", figures.height);
   text += counts_section(tr("Members by role"), figures.institutions, term);
   text += registrations_section(figures);

@@ -99,11 +99,11 @@ std::string last_day_text(ledger::Seconds end) { return date_text(last_valid_tex
 std::string holders_words(const ledger::HolderShares& holders, const NameOf& name_of) {
   std::vector<std::string> items;
   for (const auto& [oid, ppm] : holders)
-    items.push_back(holders.size() == 1 ? name_of(oid) : with_remark(name_of(oid), share_text(ppm)));
+    items.push_back(holders.size() == 1 ? name_of(oid) : name_of(oid) + " " + share_text(ppm));
   return enumerated(items);
 }
 
-// "This title is held by @a (70%), @b (30%) until 2031-06-30."
+// "This title is held by @a 70%, @b 30% until 2031-06-30."
 std::string headline(const std::vector<HeldLetter>& held, const std::optional<Certificate>& certificate,
                      const std::optional<ledger::proto::TitleState>& title, const NameOf& name_of) {
   if (!certificate) return tr("This title has no holder: no certificate has been issued.");

@@ -10,7 +10,7 @@ namespace {
 
 std::string shares_text(const ledger::HolderShares& shares, const NameOf& name_of) {
   std::vector<std::string> items;
-  for (const auto& [oid, ppm] : shares) items.push_back(with_remark(name_of(oid), share_text(ppm)));
+  for (const auto& [oid, ppm] : shares) items.push_back(name_of(oid) + " " + share_text(ppm));
   return enumerated(items);
 }
 

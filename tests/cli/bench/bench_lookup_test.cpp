@@ -83,7 +83,8 @@ TEST(BenchLookup, says_why_a_node_does_not_hand_out_an_entry) {
   second.refused_pages = 1'000;
   const BenchLookup lookup = look_up_at(second);
   ASSERT_EQ(lookup.lost.size(), 1U);
-  EXPECT_TRUE(lookup.lost.front().ends_with("answered 503")) << lookup.lost.front();
+  EXPECT_TRUE(lookup.lost.front().ends_with("returned an unexpected response (HTTP 503)"))
+      << lookup.lost.front();
 }
 
 }  // namespace

@@ -264,10 +264,9 @@ TEST_F(Deciding, tells_which_decisions_cannot_count_any_more) {
   decide("parameter notice 10", {"exchange", "bank", "regulator"});
   EXPECT_EQ(told("bank", "decide list"), "No proposals are open.\n");
   const std::string shown = told("bank", "decide show " + id);
-  EXPECT_NE(
-      shown.find("status   can no longer take effect: the current value is 10, but the proposal expects "
-                 "5; propose it again"),
-      std::string::npos)
+  EXPECT_NE(shown.find("status   can no longer take effect: the current value is 10, but the proposal \n"
+                       "         + expects 5; propose it again"),
+            std::string::npos)
       << shown;
 }
 

@@ -33,7 +33,8 @@ class NodeHealth : public node::testing::ApiServer {
 TEST_F(NodeHealth, findings_stand_first_with_the_command_that_mends_them) {
   find(2);
   const std::string status = ask({"status"});
-  EXPECT_TRUE(status.starts_with("! Running; the next failure of a voter stops it\n✔ ready  node 1 (leader)"))
+  EXPECT_TRUE(
+      status.starts_with("! Running; one more voter failure would stop the chain\n✔ ready  node 1 (leader)"))
       << status;
   EXPECT_NE(status.find("\n! node 2 does not count as a voter\n    replace it by"), std::string::npos)
       << status;

@@ -102,10 +102,12 @@ TEST_F(ChineseOutput, verified_files_are_translated) {
   expect_chinese({"verify", file}, {name_, "离线验证通过"});
   (void)output("en", income_, {"--proof", file});
   expect_chinese({"verify", file}, {name_, "12,345.67 CNY"});
-  const auto title = boost::json::parse(output("en", {"title", product_, "--json"}));
+  ledger::proto::Org body;
+  body.mutable_update()->set_oid(provider_);
+  body.mutable_update()->mutable_profile()->set_name("Closing balance");
   (void)output("en",
-               {"proof", std::string(title.at_pointer("/rights/0/lines/0/record").as_string()), "-o", file});
-  expect_chinese({"verify", file}, {"账本已接受该记录"});
+               {"proof", record(ledger::testing::spec("provider", node::testing::kOrg, body)), "-o", file});
+  expect_chinese({"verify", file}, {"账本已接受该记录", "名称：\"Closing balance\""});
 }
 
 TEST_F(ChineseOutput, exports_and_proofs_do_not_depend_on_the_language) {

@@ -291,7 +291,7 @@ TEST_F(DatedProofs, never_claim_a_date_after_their_block) {
   std::string absence = output_of({"proof", "asset/" + std::string(32, '0'), "--height", "1"});
   const std::string asked = R"("height": "1")";
   absence.replace(absence.find(asked), asked.size(), R"("height": "999")");
-  EXPECT_PRED2(says, verify(absence).out, "there is none as of 2023-07-31T12:00:00+08:00");
+  EXPECT_PRED2(says, verify(absence).out, "not on the ledger as of 2023-07-31T12:00:00+08:00");
 }
 
 TEST_F(DatedProofs, of_one_event_show_holders_only_if_nothing_changed_later) {
@@ -343,7 +343,8 @@ TEST_F(Documents, are_not_made_of_what_is_not_there) {
   const CommandRun made = run({"history", "as-" + product.substr(3), "-o", scratch_ / "none.html", "--home",
                                scratch_ / "home", "--url", server->origin(), "--policy", policy_});
   EXPECT_EQ(made.exit, 3) << made.err;
-  EXPECT_PRED2(says, made.err, "there is no asset/as-");
+  EXPECT_PRED2(says, made.err, "  asset/as-");
+  EXPECT_PRED2(says, made.err, " does not exist");
   EXPECT_FALSE(exists(scratch_ / "none.html"));
 }
 

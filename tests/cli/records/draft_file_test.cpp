@@ -144,7 +144,7 @@ TEST_F(Drafts, have_no_key_twice) {
   const auto read = read_draft(text);
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().code, ledger::Code::E_DRAFT);
-  EXPECT_NE(read.error().detail.find("\"records\" stands twice"), std::string::npos) << read.error().detail;
+  EXPECT_NE(read.error().detail.find("duplicate key \"records\""), std::string::npos) << read.error().detail;
 }
 
 TEST_F(Drafts, of_different_records_do_not_merge) {

@@ -116,9 +116,9 @@ TEST_F(BodyFields, refuse_what_has_another_form) {
            Row{Form::kNumber, "many", R"(--x must be a whole number, not "many")"},
            Row{Form::kNumbers, "-1", R"(--x must be a whole number, not "-1")"},
            Row{Form::kTime, "soon",
-               R"(--x is a date 2023-05-01 or a time 2023-05-01T08:00:00+08:00, not "soon")"},
+               R"(invalid --x "soon"; expected a date (2023-05-01) or a time (2023-05-01T08:00:00+08:00))"},
            Row{Form::kSeconds, "7",
-               R"(--x is a date 2023-05-01 or a time 2023-05-01T08:00:00+08:00, not "7")"},
+               R"(invalid --x "7"; expected a date (2023-05-01) or a time (2023-05-01T08:00:00+08:00))"},
            Row{Form::kRight, "R", R"(the right must be H (holding), U (use) or O (operation), not "R")"},
            Row{Form::kObject, kAssetId,
                "\"" + kAssetId + "\" is the wrong kind of id: expected contract, found asset"},
@@ -157,7 +157,7 @@ TEST_F(BodyFields, give_way_to_a_whole_body_from_a_file) {
   arguments.set("FILE", {file});
   EXPECT_EQ(made(kind, arguments), R"({"report":{"seller":")" + test_oid(2) + R"("}})");
   arguments.set("x", {"2"});
-  EXPECT_EQ(made(kind, arguments), "E_USAGE either FILE or --x, not both");
+  EXPECT_EQ(made(kind, arguments), "E_USAGE use either FILE or --x, not both");
 }
 
 // A file that is not there left its salt behind.
