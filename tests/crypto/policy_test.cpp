@@ -139,7 +139,7 @@ TEST_F(Policies, broken_policies_are_refused_with_the_line) {
       {"quorum x9\n", "line 8"},
       {"quorum x1\nquorum x1\n", "line 9"},
       {"quorum x1 x2\n", "line 8"},
-      {"quorum x1", "does not end"},
+      {"quorum x1", "missing final newline"},
       {"group g 2 x1\nquorum g\n", "1 to 1"},
       {"group g 0 x1\nquorum g\n", "line 8"},
       {"group g 01 x1\nquorum g\n", "line 8"},

@@ -61,7 +61,7 @@ TEST_F(HealthWords, what_ails_a_learner_or_a_certificate_is_not_what_to_do_first
   status.peers.push_back({.node_id = 5, .role = "learner", .up = false});
   status.peers[0].condition->certificate_ends_ms = 1;
   status.peers[3].condition->read_only = true;
-  EXPECT_NE(summary().words.english.find("Node 4 takes no new blocks"), std::string::npos)
+  EXPECT_NE(summary().words.english.find("Node 4 is not accepting new blocks"), std::string::npos)
       << summary().words.english;
 }
 

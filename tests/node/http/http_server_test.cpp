@@ -77,7 +77,7 @@ TEST_F(HttpServerTest, describes_errors_as_problems) {
   EXPECT_EQ(got.headers.at("retry-after"), "1");
   EXPECT_EQ(got.headers.at("trace-id"), "0af7651916cd43dd8448eb211c80319c");
   for (const std::string_view part :
-       {R"("type":"\/errors\/E_QUOTA")", R"("title":"Over quota")", R"("status":429)",
+       {R"("type":"\/errors\/E_QUOTA")", R"("title":"Too many requests")", R"("status":429)",
         R"("detail":"slow \"down\"")", R"("code":"E_QUOTA")", R"("retryable":true)",
         R"("fields":["records[3]"])", R"("trace":"0af7651916cd43dd8448eb211c80319c")"}) {
     std::string plain(part);

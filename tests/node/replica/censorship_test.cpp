@@ -114,7 +114,7 @@ TEST_F(Censorship, without_an_acknowledgement_is_an_alarm) {
   follow(300);
   EXPECT_TRUE(evidence_.empty());
   ASSERT_EQ(alarms_.size(), 1U);
-  EXPECT_NE(alarms_[0].find("node 2 leads"), std::string::npos);
+  EXPECT_NE(alarms_[0].find("the leader, node 2,"), std::string::npos);
 }
 
 TEST_F(Censorship, is_shown_by_the_leader_s_signatures_alone) {

@@ -40,7 +40,7 @@ export class ByteReader {
   /** REQUIRES that all parts have been read. */
   finish(what: string): void {
     const left = this.#bytes.length - this.#at;
-    if (left < 0) throw malformed(`${what}: cut short`);
+    if (left < 0) throw malformed(`${what}: truncated data`);
     if (left > 0) throw malformed(`${what}: unexpected trailing bytes (${left})`);
   }
 }

@@ -30,14 +30,14 @@ describe("signed notes", () => {
     ["", "no empty line"],
     [`text\n${exampleLine}`, "no empty line"],
     ["text\n\n", "no signature"],
-    [example.slice(0, -1), "does not end"],
+    [example.slice(0, -1), "missing final newline"],
     ["text\n\n- example.com/foo Uw2QOkn8\n", "em dash"],
     [`te\txt\n\n${exampleLine}`, "control character"],
     [`te\ud800xt\n\n${exampleLine}`, "UTF-8"],
-    ["text\n\n\u2014 a+b Uw2QOkn8\n", "unusable"],
-    ["text\n\n\u2014  Uw2QOkn8\n", "unusable"],
-    ["text\n\n\u2014 na\u2028me Uw2QOkn8\n", "unusable"],
-    ["text\n\n\u2014 name Uw2QOg==\n", "cut short"],
+    ["text\n\n\u2014 a+b Uw2QOkn8\n", "invalid key name"],
+    ["text\n\n\u2014  Uw2QOkn8\n", "invalid key name"],
+    ["text\n\n\u2014 na\u2028me Uw2QOkn8\n", "invalid key name"],
+    ["text\n\n\u2014 name Uw2QOg==\n", "truncated"],
     [example.replace("M=\n", "N=\n"), "base64"], // a spare bit that is not zero
     [`text\n\n${exampleLine.repeat(101)}`, "more than 100"],
   ])("refuse %j", (text, why) => {
@@ -87,7 +87,7 @@ describe("verifier keys", () => {
 
   it.each([
     ["example.com/foo", "name+id+key"],
-    [exampleKey.replace("+530d903a", "+630d903a"), "id 530d903a expected"],
+    [exampleKey.replace("+530d903a", "+630d903a"), "expected id 530d903a"],
     [exampleKey.replace("example.com", "a b"), "spaces"],
     [`${exampleKey}A`, "base64"],
     [`a.example+530d903a+${toBase64(Uint8Array.of(2, ...Array(32).fill(1)))}`, "type 0x01"],
@@ -111,7 +111,7 @@ describe("checkpoints", () => {
 
   it.each([
     ["origin\n1\n", "three lines"],
-    [text.slice(0, -1), "does not end"],
+    [text.slice(0, -1), "missing final newline"],
     [`${text}\n`, "unexpected empty line"],
     [text.replace("\n6\n", "\n06\n"), "size"],
     [text.replace("\n6\n", `\n${2n ** 64n}\n`), "size"],

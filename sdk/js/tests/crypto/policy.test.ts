@@ -28,8 +28,8 @@ describe("trust policies", () => {
       cosigners: [{ name: "x1" }, { name: "x3" }, { name: "y2", timeS: 1000n }],
     });
     expect(accepts(0, 1, 2)).toThrow("both needs 2 of 2, found 1; missing: Y");
-    expect(accepts(0, 3, 4)).toThrow("not there: X");
-    expect(accepts(0, 0, 3)).toThrow("not there: X"); // a repeated line counts once
+    expect(accepts(0, 3, 4)).toThrow("missing: X");
+    expect(accepts(0, 0, 3)).toThrow("missing: X"); // a repeated line counts once
   });
 
   it("ask for a listed key of the log", () => {
@@ -65,7 +65,7 @@ describe("trust policies", () => {
     ["group none all x2\nquorum none\n", "reserved"],
     [`witness z ${vkey(0)}\nquorum z\n`, "duplicate witness key"],
     ["witness z\nquorum z\n", "line 7"],
-    ["observer x1\nquorum x1\n", "observer found"],
+    ["observer x1\nquorum x1\n", "found observer"],
     ["quorum\vx1\n", "unexpected control character"],
     ["quorum x1\r\n", "Windows line endings"],
     [`log ${formatVerifierKey(log)}\n`, "duplicate log key"],

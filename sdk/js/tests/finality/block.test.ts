@@ -41,7 +41,7 @@ describe("a block", () => {
 
   it("of another chain is none of this one", () => {
     const frame = decode(BlockFrame, bytes(blocks[0].frame));
-    expect(() => decodeFrame(frame, new Uint8Array(32))).toThrow("another chain");
+    expect(() => decodeFrame(frame, new Uint8Array(32))).toThrow("different chain");
   });
 
   it("is refused, or not signed, with a bit of its frame flipped", () => {

@@ -26,8 +26,8 @@ describe("entries of the log", () => {
   });
 
   it.each(vectors)("refuse a %s entry that is cut, too long, or of another version", (_, { bytes }) => {
-    expect(() => decodeEntry(bytesOfHex(bytes.slice(0, -2)))).toThrow("cut short");
-    expect(() => decodeEntry(bytesOfHex(`${bytes}00`))).toThrow("1 bytes too many");
+    expect(() => decodeEntry(bytesOfHex(bytes.slice(0, -2)))).toThrow("truncated");
+    expect(() => decodeEntry(bytesOfHex(`${bytes}00`))).toThrow("unexpected trailing bytes (1)");
     expect(() => decodeEntry(bytesOfHex(`${bytes.slice(0, 2)}03${bytes.slice(4)}`))).toThrow(
       "unknown entry version",
     );
