@@ -188,18 +188,20 @@ TEST(JsonInput, refuses_values_of_another_type_or_range) {
   EXPECT_EQ(read(R"({"u32": 4294967296})"), "u32: expected an integer from 0 to 4294967295");
   EXPECT_EQ(read(R"({"u32": -1})"), "u32: expected an integer from 0 to 4294967295");
   for (const char* number : {"1.0", "1e3", "\"01\"", "\"+1\"", "\"-0\"", "\" 1\"", "\"\"", "true", "null"}) {
-    EXPECT_TRUE(read(std::string(R"({"u64": )") + number + "}").starts_with("u64: a whole number")) << number;
+    EXPECT_TRUE(read(std::string(R"({"u64": )") + number + "}").starts_with("u64: expected an integer"))
+        << number;
   }
   EXPECT_EQ(read(R"({"flag": 1})"), "flag: expected true or false");
-  EXPECT_EQ(read(R"({"colour": "green"})"), "colour: one of red, blue expected");
-  EXPECT_EQ(read(R"({"colour": 1})"), "colour: one of red, blue expected");
+  EXPECT_EQ(read(R"({"colour": "green"})"), "colour: expected one of red, blue");
+  EXPECT_EQ(read(R"({"colour": 1})"), "colour: expected one of red, blue");
   EXPECT_EQ(read(R"({"text": 1})"), "text: expected a string");
   EXPECT_EQ(read(R"({"data": "0G"})"), "data: expected lower-case hexadecimal");
   EXPECT_EQ(read(R"({"words": "a"})"), "words: expected a list");
   EXPECT_EQ(read(R"({"words": ["a", null]})"), "words[1]: expected a string");
   EXPECT_EQ(read(R"({"asset_id": "ct-000g40r40m30e209185gr38e1w"})"),
             "asset_id: expected an id that begins with as-");
-  EXPECT_TRUE(read(R"({"created_at": "2023-13-01"})").starts_with("created_at: a time such as"));
+  EXPECT_TRUE(
+      read(R"({"created_at": "2023-13-01"})").starts_with("created_at: expected a date or a time such as"));
 }
 
 TEST(JsonInput, refuses_a_time_that_is_not_that_of_its_number) {

@@ -179,7 +179,9 @@ function checkSignatures({ envelope }: Receipt, entry: RecordEntry, record: Reco
 
 function checkEffects({ record, effects }: Receipt, entry: RecordEntry): void {
   if (effects.length !== entry.effects) {
-    throw contradiction(`the entry has ${counted(entry.effects, "effect")}, the receipt ${effects.length}`);
+    throw contradiction(
+      `the entry has ${counted(entry.effects, "effect")}, but the receipt has ${effects.length}`,
+    );
   }
   const leaves = effects.map((one, number) =>
     "withheld" in one ? one.withheld : effectLeaf(record, number, one.subject, one.effect),
