@@ -1,11 +1,17 @@
 // Addresses within the pages: "#/title/as-7k2m?at=2026-05-01" is the page "title" with the path ["as-7k2m"].
 
 import { useEffect, useState } from "preact/hooks";
+import type { Who } from "./api_types.ts";
 
 export interface Address {
   readonly page: string;
   readonly path: readonly string[];
   readonly query: URLSearchParams;
+}
+
+export interface PageProps extends Address {
+  /** Who is signed in. */
+  readonly who: Who | undefined;
 }
 
 export function readAddress(hash: string): Address {

@@ -3,8 +3,8 @@ import { formatCheckpoint, formatPolicy } from "circula";
 import { beforeEach, expect, test, vi } from "vitest";
 import { treeHead } from "../../sdk/js/src/crypto/log_tree.ts";
 import { signedNote, testSigner } from "../../sdk/js/tests/signed_notes.ts";
-import { compareWith } from "../src/compare/compare.ts";
 import { checkFile } from "../src/proof/checked.ts";
+import { compareWith } from "../src/proof/compare/compare.ts";
 
 // A log with a voter, whose node answers with what it has here.
 const origin = "example.org/log";

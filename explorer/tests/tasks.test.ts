@@ -3,8 +3,9 @@ import { fromView, type Json, type MessageType, recordTypes } from "circula";
 import { expect, test } from "vitest";
 import type { Contract } from "../src/ledger/deal/contract.ts";
 import type { Next } from "../src/ledger/deal/next.ts";
-import { type Choice, choicesOf, type Given } from "../src/pages/tasks/choices.ts";
-import type { About, Task } from "../src/pages/tasks/gather.ts";
+import type { Choice, Given } from "../src/pages/tasks/choice.ts";
+import { choicesOf } from "../src/pages/tasks/choices.ts";
+import type { About, Task } from "../src/pages/tasks/task.ts";
 import { nodes, status, statusWithRecovery, subject } from "./answers.ts";
 import { type Answers, barriers, describePages, type View } from "./browser.ts";
 

@@ -14,6 +14,8 @@ export const words = inBothLanguages(
     showMore: "Show more",
     cutShort:
       "A list was too long to be read to its end. What this page shows and adds up lacks the rest of it.",
+    search: "Search",
+    searchHint: "Certificate, title, organisation",
     late: "late",
     loading: "Reading the ledger …",
     tryAgain: "Try again",
@@ -40,6 +42,8 @@ export const words = inBothLanguages(
     first: (shown, all) => `共 ${all} 行，显示前 ${shown} 行。`,
     showMore: "显示更多",
     cutShort: "列表过长，未能读完。本页的内容和合计不含其余部分。",
+    search: "查询",
+    searchHint: "凭证编号、标题、机构",
     late: "已逾期",
     loading: "正在读取账本……",
     tryAgain: "重试",

@@ -1,6 +1,6 @@
 import type { SignedEnvelope } from "circula";
 import { useState } from "preact/hooks";
-import type { DraftProps } from "./DraftToSign.tsx";
+import type { DraftProps } from "./new_record.ts";
 import { OpenDraft } from "./OpenDraft.tsx";
 import { unanswered } from "./outbox.ts";
 import { Sending } from "./Sending.tsx";

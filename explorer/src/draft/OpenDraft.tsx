@@ -4,7 +4,7 @@ import { Answer } from "../components/Answer.tsx";
 import { useDrop } from "../drop.ts";
 import { useLoaded } from "../loaded.ts";
 import { DraftChoice } from "./DraftChoice.tsx";
-import type { DraftProps } from "./DraftToSign.tsx";
+import type { DraftProps } from "./new_record.ts";
 import { asAnswer } from "./node.ts";
 import { prepare, review } from "./prepare.ts";
 import { Signing } from "./Signing.tsx";

@@ -1,7 +1,7 @@
 import { type Draft, signersOf } from "circula";
 import { Id } from "../components/Id.tsx";
-import { Organisation } from "../components/Named.tsx";
 import { Table } from "../components/Table.tsx";
+import { Organisation } from "../ledger/NameLinks.tsx";
 import { wordFor } from "../ledger/words.ts";
 import type { Prepared } from "./prepare.ts";
 import { words } from "./words.ts";

@@ -47,3 +47,10 @@ export interface Wish {
   /** Others who sign although no rule names them, such as a holder of most of right O. */
   readonly signers?: readonly string[] | undefined;
 }
+
+export interface DraftProps extends Omit<Wish, "records"> {
+  /** What is to be signed. Without any, it takes the draft that somebody else began, from a file. */
+  readonly records?: readonly NewRecord[];
+  /** The ledger has accepted all of it; each record has this id for what it creates. */
+  readonly onAccepted?: (created: readonly Uint8Array[]) => void;
+}

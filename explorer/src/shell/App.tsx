@@ -1,13 +1,13 @@
 import type { ComponentType } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useAddress } from "../address.ts";
+import { type PageProps, useAddress } from "../address.ts";
 import { ApiProblem, ask } from "../api.ts";
 import type { Who } from "../api_types.ts";
 import { Loading } from "../components/Loading.tsx";
 import { chooseLanguage, type Language, language, locale } from "../language.ts";
 import { forgetSession, sessionToken } from "../session.ts";
 import { Header } from "./Header.tsx";
-import { type PageProps, pages } from "./pages.ts";
+import { pages } from "./pages.ts";
 import { words } from "./words.ts";
 
 export function App() {

@@ -2,11 +2,11 @@ import { to } from "../address.ts";
 import { ask } from "../api.ts";
 import type { Who } from "../api_types.ts";
 import { Quoted } from "../components/Quoted.tsx";
+import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
 import { forgetSession } from "../session.ts";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { linksFor } from "./links.ts";
-import { SearchField } from "./SearchField.tsx";
 import { words } from "./words.ts";
 
 interface Props {

@@ -1,11 +1,5 @@
 import type { ComponentType } from "preact";
-import type { Address } from "../address.ts";
-import type { Who } from "../api_types.ts";
-
-export interface PageProps extends Address {
-  /** Who is signed in. */
-  readonly who: Who | undefined;
-}
+import type { PageProps } from "../address.ts";
 
 type Page = () => Promise<{ default: ComponentType<PageProps> }>;
 

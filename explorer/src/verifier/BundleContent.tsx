@@ -24,8 +24,8 @@ import { words as incomeWords } from "../ledger/income/words.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import { day, lastValid, moment, period, shortDay } from "../time.ts";
+import type { Beside } from "./beside.ts";
 import { Moment, provenMoment } from "./Moment.tsx";
-import type { Beside } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
 interface Props {

@@ -3,8 +3,8 @@ import { count } from "../amount.ts";
 import { Quoted } from "../components/Quoted.tsx";
 import { Table } from "../components/Table.tsx";
 import { BundleContent } from "./BundleContent.tsx";
+import type { Beside } from "./beside.ts";
 import { ReceiptContent } from "./ReceiptContent.tsx";
-import type { Beside } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
 /** A page that somebody was mailed, and each proof inside it. */

@@ -6,7 +6,7 @@ import { Fields } from "../ledger/Fields.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { wordFor } from "../ledger/words.ts";
 import { moment } from "../time.ts";
-import type { Beside } from "./Verdict.tsx";
+import type { Beside } from "./beside.ts";
 import { words } from "./words.ts";
 
 interface Props {

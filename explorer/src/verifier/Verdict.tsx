@@ -12,22 +12,17 @@ import {
 import { useMemo } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Id } from "../components/Id.tsx";
-import { ProofSteps } from "../components/ProofSteps.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
+import { ProofSteps } from "../proof/ProofSteps.tsx";
 import { words as proofWords } from "../proof/words.ts";
 import { BundleContent } from "./BundleContent.tsx";
+import type { Beside } from "./beside.ts";
 import { Changes, DocumentContent } from "./DocumentContent.tsx";
 import type { Given } from "./given.ts";
 import { ReceiptContent } from "./ReceiptContent.tsx";
 import { words } from "./words.ts";
-
-/** What the names and times of a proof rest on. */
-export interface Beside {
-  readonly names: Names;
-  readonly timeOf: (entry: bigint) => bigint | undefined;
-}
 
 /** What was proven, in sentences; or why nothing was. */
 export function Verdict({ given }: { given: Given }) {

@@ -106,9 +106,9 @@ export { accountDigest, referenceDigest, referenceForm } from "./values/referenc
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
 export { fieldWord, isExclusiveEnd, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
-export type { DocumentFacts } from "./verify/document_file.ts";
 export { makeDocument } from "./verify/make_document.ts";
-export { type Finding, type Verification, type VerifyOptions, verify } from "./verify/verify.ts";
+export type { DocumentFacts, Finding, Verification } from "./verify/verification.ts";
+export { type VerifyOptions, verify } from "./verify/verify.ts";
 export type { VotersFacts } from "./verify/voters_file.ts";
 export { isJsonObject, type Json, type JsonObject, parseJson, writeJson } from "./wire/json_text.ts";
 export { decode, encode, FormError, type Init, type MessageType } from "./wire/message.ts";

@@ -1,6 +1,6 @@
-import { Organisation } from "../../components/Named.tsx";
 import { listed } from "../../listed.ts";
 import { lastMoment } from "../../time.ts";
+import { Organisation } from "../NameLinks.tsx";
 import { isLate, isPossible, type Next } from "./next.ts";
 import { words } from "./words.ts";
 

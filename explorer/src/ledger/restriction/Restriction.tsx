@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { Organisation, TitleName } from "../NameLinks.tsx";
 import { type Restriction, restrictionOf } from "./load.ts";
 import { words } from "./words.ts";
 

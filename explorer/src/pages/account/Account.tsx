@@ -1,14 +1,13 @@
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Organisation } from "../../components/Named.tsx";
 import { Problem } from "../../components/Problem.tsx";
-import { Proof } from "../../components/Proof.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { Proven } from "../../proof/checked.ts";
+import { Proof } from "../../proof/Proof.tsx";
 import type { Agreement } from "../../proof/use_proof.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { boundsOf, isPeriod, periodAfter, periodText } from "../income/periods.ts";
 import { type AccountId, accountKinds, readStatement, type Statement } from "./load.ts";
 import { Movements } from "./Movements.tsx";

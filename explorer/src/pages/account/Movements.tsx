@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
-import { Organisation } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statementCsv } from "../../ledger/statement_csv.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { day, shortDay } from "../../time.ts";

@@ -1,11 +1,10 @@
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { TitleName } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { Cases } from "./Cases.tsx";
 import { Deals } from "./Deals.tsx";
 import { Disputes } from "./Disputes.tsx";

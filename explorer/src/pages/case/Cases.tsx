@@ -1,12 +1,12 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
+import { SearchField } from "../../components/SearchField.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { SearchField } from "../../shell/SearchField.tsx";
 import { shortDay } from "../../time.ts";
 import { FileField } from "../home/FileField.tsx";
 import { OpenTable } from "./OpenTable.tsx";

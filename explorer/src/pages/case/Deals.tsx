@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
 import type { CaseRecord, Deal } from "./load.ts";
 import { words } from "./words.ts";

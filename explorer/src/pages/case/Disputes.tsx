@@ -1,6 +1,6 @@
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
 import type { CaseRecord, Objection, Order } from "./load.ts";

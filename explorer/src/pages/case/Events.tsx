@@ -1,5 +1,5 @@
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
 import { type CaseEvent, eventsOf } from "./events.ts";
 import type { CaseRecord } from "./load.ts";

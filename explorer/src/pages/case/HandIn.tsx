@@ -1,7 +1,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { count } from "../../amount.ts";
-import { ProofsNote } from "../../components/AllProofs.tsx";
 import { downloadText } from "../../download.ts";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { useProofs } from "../../proof/use_proofs.ts";
 import type { CaseRecord } from "./load.ts";
 import { fileOf, proofsOf } from "./proofs.ts";

@@ -1,4 +1,4 @@
-import { Organisation } from "../../components/Named.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { day } from "../../time.ts";
 import type { CaseRecord } from "./load.ts";

@@ -1,10 +1,10 @@
 import { Id } from "../../components/Id.tsx";
 import { Late } from "../../components/Late.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Actors } from "../../ledger/deal/NextStep.tsx";
 import { isLate } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { isoMoment, shortDay } from "../../time.ts";
 import type { OpenCase, OpenCases } from "./open.ts";

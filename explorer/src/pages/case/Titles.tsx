@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { count, share } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { type CaseRecord, type CaseTitle, type Made, mostMade } from "./load.ts";
 import { words } from "./words.ts";

@@ -6,10 +6,10 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
-import { SubjectProof } from "../../components/Proof.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { SubjectProof } from "../../proof/Proof.tsx";
 import { day } from "../../time.ts";
 import { words } from "./words.ts";
 

@@ -1,12 +1,12 @@
+import type { PageProps } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
-import { HistoryProof, SubjectProof } from "../../components/Proof.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
+import { HistoryProof, SubjectProof } from "../../proof/Proof.tsx";
 import { firstStep } from "./first_step.ts";
 import { Headline } from "./Headline.tsx";
 import { Licence } from "./Licence.tsx";

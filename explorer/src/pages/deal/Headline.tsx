@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { money } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { milestoneAt } from "../../ledger/deal/contract.ts";
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { day } from "../../time.ts";
 import type { DealStep } from "./first_step.ts";
 import type { Deal } from "./load.ts";

@@ -1,6 +1,6 @@
+import { SearchField } from "../../components/SearchField.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { words as componentWords } from "../../components/words.ts";
-import { SearchField } from "../../shell/SearchField.tsx";
 import { words } from "./words.ts";
 
 /** Whoever is no party sees what everybody may. The node does not say whether there is such a deal. */

@@ -1,10 +1,10 @@
 import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { type Step, stepsOf } from "../../ledger/deal/steps.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
 import type { Deal } from "./load.ts";

@@ -1,7 +1,7 @@
+import type { PageProps } from "../../address.ts";
 import { Problem } from "../../components/Problem.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import type { PageProps } from "../../shell/pages.ts";
 import { words } from "./words.ts";
 
 /** For whoever was sent a draft: what it says, who has signed, and from the last signature on the way to the ledger. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Found, SearchAnswer } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -9,7 +9,6 @@ import { Sentence } from "../../components/Sentence.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { words } from "./words.ts";
 
 const fileDigest = /^[0-9a-f]{64}$/;

@@ -1,5 +1,5 @@
+import { SearchField } from "../../components/SearchField.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
-import { SearchField } from "../../shell/SearchField.tsx";
 import { FileField } from "./FileField.tsx";
 import { KeptBy } from "./KeptBy.tsx";
 import { words } from "./words.ts";

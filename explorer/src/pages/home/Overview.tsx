@@ -1,6 +1,6 @@
+import type { PageProps } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Problem } from "../../components/Problem.tsx";
-import type { PageProps } from "../../shell/pages.ts";
 import { Member } from "./Member.tsx";
 import { Operator } from "./Operator.tsx";
 import { Supervisor } from "./Supervisor.tsx";

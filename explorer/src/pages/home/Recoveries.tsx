@@ -1,9 +1,9 @@
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { addressOf } from "../tasks/gather.ts";
 import { recoveryTasks } from "../tasks/recoveries.ts";
 import { TaskWarning } from "../tasks/TaskWarning.tsx";
+import { addressOf } from "../tasks/task.ts";
 import { actName } from "../tasks/words.ts";
 
 /** Pending recovery keys, for an overview that has no task list. */

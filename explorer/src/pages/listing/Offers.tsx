@@ -1,8 +1,8 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedTo } from "../../ledger/related.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";

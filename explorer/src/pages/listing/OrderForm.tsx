@@ -5,7 +5,6 @@ import { money } from "../../amount.ts";
 import { Field } from "../../components/Field.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import { pages } from "../../shell/pages.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -47,7 +46,7 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
         />
         {isPlaced ? (
           <p>
-            {say.placed} {Object.hasOwn(pages, "tasks") && <a href={to("tasks")}>{say.tasks}</a>}
+            {say.placed} <a href={to("tasks")}>{say.tasks}</a>
           </p>
         ) : (
           <button type="button" onClick={() => setOrder(undefined)}>

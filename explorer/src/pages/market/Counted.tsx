@@ -1,6 +1,6 @@
 import { count } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
 import { type Counts, countsOf, type Market, yearBefore } from "./figures.ts";
 import { type Figure, linesOf } from "./lines/address.ts";

@@ -1,4 +1,4 @@
-import type { PageProps } from "../../shell/pages.ts";
+import type { PageProps } from "../../address.ts";
 import { Lines } from "./lines/Lines.tsx";
 import { isFigure } from "./lines/load.ts";
 import { MarketYear } from "./Year.tsx";

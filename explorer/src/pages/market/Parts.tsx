@@ -1,8 +1,8 @@
 import { plainAmount } from "circula";
 import type { ComponentChildren } from "preact";
 import { figure } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { byExchange, byRole, type Part, type Sales } from "./figures.ts";

@@ -1,9 +1,8 @@
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { month as monthText } from "../../time.ts";
 import { isPeriod, monthAfter, monthsOf } from "../income/periods.ts";
 import { BankComparison } from "./BankComparison.tsx";

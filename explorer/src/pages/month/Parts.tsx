@@ -1,9 +1,9 @@
 import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { Proof } from "../../components/Proof.tsx";
 import { Table } from "../../components/Table.tsx";
 import type { Proven } from "../../proof/checked.ts";
+import { Proof } from "../../proof/Proof.tsx";
 import type { Agreement } from "../../proof/use_proof.ts";
 import { boundsOf } from "../income/periods.ts";
 import type { Books } from "./load.ts";

@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import type { Offer, OrganisationRecord } from "./load.ts";

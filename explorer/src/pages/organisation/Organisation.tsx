@@ -1,12 +1,11 @@
-import { to } from "../../address.ts";
-import { AllProofs } from "../../components/AllProofs.tsx";
+import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { SubjectProof } from "../../components/Proof.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { AllProofs } from "../../proof/AllProofs.tsx";
+import { SubjectProof } from "../../proof/Proof.tsx";
 import { agreesWith } from "../../proof/same.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { Headline } from "./Headline.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { readOrganisation } from "./load.ts";

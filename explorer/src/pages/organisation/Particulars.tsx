@@ -1,7 +1,7 @@
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import type { OrganisationRecord } from "./load.ts";

@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
 import type { Agreement, Contract, Decision, OrganisationRecord } from "./load.ts";

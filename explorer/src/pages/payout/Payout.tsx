@@ -1,15 +1,14 @@
 import type { Shape } from "circula";
 import { useState } from "preact/hooks";
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Organisation } from "../../components/Named.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { loadPurse, type Place, type Purse } from "./load.ts";
 import { PayoutForm } from "./PayoutForm.tsx";
 import { words } from "./words.ts";

@@ -1,7 +1,7 @@
 import { figure } from "../../amount.ts";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { Table } from "../../components/Table.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { Part } from "./sharing.ts";
 import { words } from "./words.ts";

@@ -1,8 +1,8 @@
+import type { PageProps } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { SaleForm } from "./SaleForm.tsx";
 import { loadMarket } from "./wares.ts";
 import { words } from "./words.ts";

@@ -1,12 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { forgetSession, keepSession } from "../../session.ts";
-import type { PageProps } from "../../shell/pages.ts";
 import { words } from "./words.ts";
 
 /** Opened by a link that has the token of a session. The address with it stays in no history. */

@@ -2,7 +2,7 @@ import type { Shape } from "circula";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words as dealWords } from "../deal/words.ts";
-import type { Ask } from "./choices.ts";
+import type { Ask } from "./choice.ts";
 import { words } from "./words.ts";
 
 const mostCharacters = 200;

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Field, Mistake } from "../../components/Field.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { ActsField, AskedField } from "./AskedField.tsx";
-import type { Choice, Given } from "./choices.ts";
+import type { Choice, Given } from "./choice.ts";
 import { fileDigest } from "./file_digest.ts";
 import { words } from "./words.ts";
 

@@ -1,12 +1,12 @@
 import { plainAmount } from "circula";
 import { money } from "../../amount.ts";
 import { Late } from "../../components/Late.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { isLate } from "../../ledger/deal/next.ts";
 import { words as actWords } from "../../ledger/deal/words.ts";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoMoment, lastMoment } from "../../time.ts";
-import { addressOf, type Task } from "./gather.ts";
+import { addressOf, type Task } from "./task.ts";
 import { actName, words } from "./words.ts";
 
 interface Props {

@@ -1,6 +1,6 @@
 import { Id } from "../../components/Id.tsx";
-import { Organisation } from "../../components/Named.tsx";
-import type { About } from "./gather.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import type { About } from "./task.ts";
 import { words } from "./words.ts";
 
 /** Warns about a pending recovery key or a payout from a frozen account. */

@@ -1,14 +1,14 @@
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
-import { addressOf, type Gathered, gatherTasks } from "./gather.ts";
+import { type Gathered, gatherTasks } from "./gather.ts";
 import { NoTask, OneTask } from "./OneTask.tsx";
 import { TaskTable } from "./TaskTable.tsx";
+import { addressOf } from "./task.ts";
 import { Waiting } from "./Waiting.tsx";
 import { words } from "./words.ts";
 

@@ -1,6 +1,6 @@
-import { TitleName } from "../../components/Named.tsx";
 import { isLate } from "../../ledger/deal/next.ts";
 import { words as actWords } from "../../ledger/deal/words.ts";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { lastMoment } from "../../time.ts";
 import type { Gathered } from "./gather.ts";
 import { words } from "./words.ts";

@@ -2,30 +2,9 @@
 import { referenceDigest, type Shape, toHex } from "circula";
 import type { NewRecord } from "../../draft/new_record.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import type { Task } from "./gather.ts";
+import { type Ask, afterDay, type Choice, dayS, digested, type Given } from "./choice.ts";
+import type { Task } from "./task.ts";
 import { titleChoices } from "./title_choices.ts";
-import type { words } from "./words.ts";
-
-type Words = ReturnType<typeof words>;
-
-export interface Ask {
-  readonly name: keyof Words["asks"];
-  /** Of a file the digest is taken; the file stays where it is. */
-  readonly kind: "text" | "file" | "day" | "percent" | "number" | "acts" | "mode" | "arbitrator" | "refusal";
-  readonly initial?: string;
-  readonly isOptional?: boolean;
-}
-
-/** By the names of what was asked: texts as typed, of files the digest in hex, of several things with commas. */
-export type Given = Readonly<Partial<Record<Ask["name"], string>>>;
-
-export interface Choice {
-  readonly name: keyof Words["choices"];
-  readonly asks?: readonly Ask[];
-  readonly record: (given: Given) => NewRecord;
-}
-
-const dayS = 86_400;
 
 /** Beside the acceptance days, before a hold may expire (docs/reference/records, 19 HOLD). */
 const holdDays = 5;
@@ -87,15 +66,6 @@ function referred({ reference = "" }: Given): Shape<"DataDigest"> {
   const { digest, ...rest } = referenceDigest(reference);
   return { ...rest, digest: toHex(digest) };
 }
-
-export const digested = (digest: string | undefined): Shape<"DataDigest"> => ({
-  suite: 1,
-  digest: digest ?? "",
-});
-
-/** The first moment after a day, at UTC+8. */
-export const afterDay = (day: string | undefined) =>
-  String(Date.parse(`${day}T00:00:00+08:00`) / 1000 + dayS);
 
 function orderChoices(order: string): Choice[] {
   return [

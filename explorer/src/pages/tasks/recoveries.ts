@@ -1,6 +1,6 @@
 import { ask } from "../../api.ts";
 import type { Status, Who } from "../../api_types.ts";
-import type { Task } from "./gather.ts";
+import type { Task } from "./task.ts";
 
 /** The node reports pending recovery keys as findings. Each is a task for its institution and for every regulator. */
 export async function recoveryTasks({ oid, kinds }: Who, signal: AbortSignal): Promise<Task[]> {

@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
-import { afterDay, type Choice, digested } from "./choices.ts";
-import type { Task } from "./gather.ts";
+import { afterDay, type Choice, digested } from "./choice.ts";
+import type { Task } from "./task.ts";
 
 const wholePpm = 1_000_000;
 

@@ -4,7 +4,7 @@ import { waitingWith } from "../../ledger/deal/for_registrars.ts";
 import { msOf } from "../../ledger/deal/next.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { relatedTo } from "../../ledger/related.ts";
-import type { Asker, Task } from "./gather.ts";
+import type { Asker, Task } from "./task.ts";
 
 /** What a registrar decides, or a regulator in its place, and what applicants and holders answer. */
 export async function titleTasks(asker: Asker): Promise<Task[]> {

@@ -1,7 +1,7 @@
 import type { Holder } from "circula";
 import type { ComponentChildren } from "preact";
 import { share } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";
 import type { Register } from "./register.ts";

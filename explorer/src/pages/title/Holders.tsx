@@ -1,6 +1,6 @@
 import { alignedShares } from "../../amount.ts";
-import { Organisation } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { HeldRight } from "./standing.ts";
 import { rightName, words } from "./words.ts";
 

@@ -1,7 +1,7 @@
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { TitleName } from "../../components/Named.tsx";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { Register } from "./register.ts";

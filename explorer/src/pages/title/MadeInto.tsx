@@ -1,5 +1,5 @@
 import { Answer } from "../../components/Answer.tsx";
-import { TitleName } from "../../components/Named.tsx";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { useLoaded } from "../../loaded.ts";

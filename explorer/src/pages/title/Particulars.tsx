@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Organisation } from "../../components/Named.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";

@@ -1,6 +1,6 @@
 import { Facts } from "../../components/Facts.tsx";
-import { HistoryProof, Proof, type Report } from "../../components/Proof.tsx";
 import { type History, until } from "../../ledger/history.ts";
+import { HistoryProof, Proof, type Report } from "../../proof/Proof.tsx";
 import type { Agreement } from "../../proof/use_proof.ts";
 import { day as dayText } from "../../time.ts";
 import { dayAfter, startOf } from "./day.ts";

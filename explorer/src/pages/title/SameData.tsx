@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { Id } from "../../components/Id.tsx";
-import { Organisation, TitleName } from "../../components/Named.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
 import type { OtherTitle } from "./others.ts";
 import type { Register } from "./register.ts";

@@ -1,5 +1,5 @@
 import type { TitleChange } from "circula";
-import { Organisation } from "../../components/Named.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { shortDay } from "../../time.ts";
 import type { Right } from "./register.ts";
 import { rightName, words } from "./words.ts";

@@ -1,14 +1,13 @@
 import { useCallback, useState } from "preact/hooks";
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import type { Report } from "../../components/Proof.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { PageProps } from "../../shell/pages.ts";
+import type { Report } from "../../proof/Proof.tsx";
 import { Offers } from "../listing/Offers.tsx";
 import { Changes } from "./Changes.tsx";
 import { DayField } from "./DayField.tsx";

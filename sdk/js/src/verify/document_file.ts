@@ -7,19 +7,7 @@ import { advices } from "../proof/advice.ts";
 import { bundlesIn } from "../proof/bundle_file.ts";
 import type { VerifyStep } from "../proof/verdict.ts";
 import { LedgerError } from "../values/problem.ts";
-import type { Finding, Verification } from "./verify.ts";
-
-export interface DocumentFacts {
-  /** Of the first proof. */
-  readonly shows: string;
-  readonly doesNotShow: string;
-  /** What each proof in it shows. */
-  readonly proven: readonly DocumentProof[];
-  /** What an auditor says, in JSON: only the checkpoint of an audit is proven. */
-  readonly report?: string;
-  /** Names and times, as FILE.details has them. */
-  readonly details: string;
-}
+import type { DocumentFacts, Finding, Verification } from "./verification.ts";
 
 /** `verifyProof` is verify(), by the policy and the options for the document. */
 export function verifyDocument(

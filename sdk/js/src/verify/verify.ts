@@ -2,22 +2,21 @@
 import { bytesOf, textOf } from "../crypto/bytes.ts";
 import { type Policy, parsePolicy } from "../crypto/policy.ts";
 import { parseTlogProof } from "../crypto/tlog_proof.ts";
-import type { ChangedPassage } from "../documents/changes.ts";
 import { type EvidenceFacts, verifyEvidence } from "../finality/evidence.ts";
 import type { Founding } from "../finality/genesis.ts";
 import type { AcceptedRecovery } from "../finality/recovery.ts";
 import { advices, type Reason } from "../proof/advice.ts";
 import { verifyBundle } from "../proof/bundle.ts";
-import type { BundleFacts } from "../proof/bundle_facts.ts";
 import { readBundle } from "../proof/bundle_file.ts";
-import { type CheckpointFacts, verifyCheckpoint, verifyTlogProof } from "../proof/checkpoint_file.ts";
+import { verifyCheckpoint, verifyTlogProof } from "../proof/checkpoint_file.ts";
 import { recogniseFile } from "../proof/given_file.ts";
 import { type EarlierPolicy, policyOfThen } from "../proof/policies.ts";
 import { type Rewriting, restoreProofText } from "../proof/proof_text.ts";
-import { type ReceiptFacts, verifyReceipt } from "../proof/receipt.ts";
+import { verifyReceipt } from "../proof/receipt.ts";
 import { readReceipt } from "../proof/receipt_file.ts";
-import type { Verdict, VerifyStep } from "../proof/verdict.ts";
-import { type DocumentFacts, verifyDocument } from "./document_file.ts";
+import type { Verdict } from "../proof/verdict.ts";
+import { verifyDocument } from "./document_file.ts";
+import type { Finding, Verification } from "./verification.ts";
 import { type VotersFacts, verifyVoters } from "./voters_file.ts";
 
 export interface VerifyOptions {
@@ -30,33 +29,6 @@ export interface VerifyOptions {
   /** Of readRecovery(), when people who run nodes have accepted one. */
   readonly recoveries?: readonly AcceptedRecovery[];
 }
-
-export interface Finding<Facts> {
-  readonly verified: boolean;
-  /** The last one is the one that failed. */
-  readonly steps: readonly VerifyStep[];
-  /** What a good file proves, and what not; empty for any other. */
-  readonly shows: string;
-  readonly doesNotShow: string;
-  /** Whether it was altered, or the node that made it lied: said only where it follows. */
-  readonly contradicts: boolean;
-  /** Why it is not verified, and what to do. */
-  readonly reason?: Reason;
-  readonly advice?: string;
-  /** Of a good file. */
-  readonly facts?: Facts;
-  /** When it was judged by the policy of earlier voters: until so many entries that counted. */
-  readonly policyUntil?: bigint;
-}
-
-export type Verification =
-  | ({ readonly kind: "receipt" } & Finding<ReceiptFacts>)
-  | ({ readonly kind: "bundle" } & Finding<BundleFacts>)
-  | ({ readonly kind: "checkpoint" | "tlog-proof" } & Finding<CheckpointFacts>)
-  | ({ readonly kind: "evidence" } & Finding<EvidenceFacts>)
-  | ({ readonly kind: "voters" } & Finding<VotersFacts>)
-  | ({ readonly kind: "document"; readonly changes?: readonly ChangedPassage[] } & Finding<DocumentFacts>)
-  | ({ readonly kind: "unknown" } & Finding<never>);
 
 /** `policy` is the text of policy.txt, where one is needed; a Fault names the line in it that is wrong. */
 export function verify(file: Uint8Array | string, policy: string, options: VerifyOptions = {}): Verification {

@@ -2,7 +2,8 @@
 // it is no damaged copy, and two values in it cannot both be true.
 import { describe, expect, it } from "vitest";
 import { proofText } from "../../src/proof/proof_text.ts";
-import { type Verification, verify } from "../../src/verify/verify.ts";
+import type { Verification } from "../../src/verify/verification.ts";
+import { verify } from "../../src/verify/verify.ts";
 import { edited } from "./edits.ts";
 import { proofFile } from "./files.ts";
 

@@ -3,9 +3,9 @@
 import { plainAmount, type Shape } from "circula";
 import { to } from "../../../address.ts";
 import { figure, money } from "../../../amount.ts";
-import { Organisation, TitleName } from "../../../components/Named.tsx";
 import { Quoted } from "../../../components/Quoted.tsx";
 import type { Column } from "../../../components/Table.tsx";
+import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { regionName } from "../../../ledger/places.ts";
 import { RestrictionMark } from "../../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";

@@ -18,6 +18,12 @@ export interface WordNames {
   readonly currency?: string | undefined;
 }
 
+/**
+ * By type and operation, "15.list", or by type alone where the body has no operations. `operation` has the fields of the
+ * operation, `body` those beside it.
+ */
+export type Sentences = { readonly [kind: string]: (operation: Body, body: Body) => string };
+
 const digestShown = 16;
 
 export class Body {

@@ -2,17 +2,11 @@
 // `circula sign` says the same. It is made of the record's own bytes: only names are somebody's word.
 import { toView } from "../../wire/view.ts";
 import type { LedgerRecord } from "../record.ts";
-import { Body, type WordNames } from "./body.ts";
+import { Body, type Sentences, type WordNames } from "./body.ts";
 import { english } from "./en/index.ts";
 import { type Language, phrases } from "./language.ts";
 import { shownText } from "./quoted.ts";
 import { chinese } from "./zh/index.ts";
-
-/**
- * By type and operation, "15.list", or by type alone where the body has no operations. `operation` has the fields of the
- * operation, `body` those beside it.
- */
-export type Sentences = { readonly [kind: string]: (operation: Body, body: Body) => string };
 
 export const sentences: { readonly [language in Language]: Sentences } = { en: english, zh: chinese };
 

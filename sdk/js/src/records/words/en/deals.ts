@@ -1,6 +1,5 @@
 // Records 12 LICENCE, 15 LISTING, 16 ORDER, 17 CONTRACT and 22 ACCEPTANCE.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 function schedule(contract: Body): string {
   return contract

@@ -1,6 +1,5 @@
 // Records 18 FUNDS_IN, 19 HOLD, 23 SETTLE, 24 REFUND, 28 PERIOD_CLOSE and 29 PAYOUT.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 const forFund = (body: Body) => (body.flag("guarantee_fund") ? "the guarantee fund of " : "");
 

@@ -1,6 +1,5 @@
 // Records 7 ASSET_UPDATE, 8 CERTIFY, 9 OBJECTION, 11 RIGHTS and 33 REG_ORDER.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 const letters: { readonly [right: string]: string } = { holding: "H", use: "U", operation: "O" };
 

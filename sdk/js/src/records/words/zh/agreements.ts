@@ -1,6 +1,5 @@
 // Record 26 AGREEMENT: who gets how much of a product's income.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 const ofBase = (step: Body) => (step.has("base") ? `${step.term("base")}的 ` : "");
 

@@ -1,4 +1,4 @@
-import type { Sentences } from "../sentence.ts";
+import type { Sentences } from "../body.ts";
 import { agreementSentences } from "./agreements.ts";
 import { dealSentences } from "./deals.ts";
 import { memberSentences } from "./members.ts";

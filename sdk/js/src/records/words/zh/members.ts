@@ -1,6 +1,5 @@
 // Records 1 ORG and 2 KEY: who may act, and with which keys.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 const because = (body: Body) => (body.has("reason") ? `，原因：${body.quoted("reason")}` : "");
 

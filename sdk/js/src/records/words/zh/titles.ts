@@ -1,6 +1,5 @@
 // Records 7 ASSET_UPDATE, 8 CERTIFY, 9 OBJECTION, 11 RIGHTS and 33 REG_ORDER.
-import type { Body } from "../body.ts";
-import type { Sentences } from "../sentence.ts";
+import type { Body, Sentences } from "../body.ts";
 
 const rights = { holding: "数据持有权", use: "数据使用权", operation: "数据经营权" };
 

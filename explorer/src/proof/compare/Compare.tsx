@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
-import { count } from "../amount.ts";
-import { downloadText } from "../download.ts";
-import { useDrop } from "../drop.ts";
+import { count } from "../../amount.ts";
+import { downloadText } from "../../download.ts";
+import { useDrop } from "../../drop.ts";
 import { type Comparison, compareWith } from "./compare.ts";
 import { words } from "./words.ts";
 

@@ -1,6 +1,6 @@
 import { render } from "preact";
-import { App } from "./shell/App.tsx";
-import "./style.css";
+import { App } from "./App.tsx";
+import "../style.css";
 
 const place = document.getElementById("pages");
 if (place) render(<App />, place);

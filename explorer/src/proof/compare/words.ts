@@ -1,4 +1,4 @@
-import { inBothLanguages } from "../language.ts";
+import { inBothLanguages } from "../../language.ts";
 
 export const words = inBothLanguages(
   {

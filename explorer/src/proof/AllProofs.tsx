@@ -1,7 +1,7 @@
 import { count } from "../amount.ts";
-import type { ProofState } from "../proof/use_proof.ts";
-import { type Checkable, useProofs } from "../proof/use_proofs.ts";
-import { words } from "../proof/words.ts";
+import type { ProofState } from "./use_proof.ts";
+import { type Checkable, useProofs } from "./use_proofs.ts";
+import { words } from "./words.ts";
 
 /** Whether everything that a table shows matches what the voters have signed. */
 export function AllProofs({ of: items }: { of: readonly Checkable[] }) {

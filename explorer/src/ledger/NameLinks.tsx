@@ -1,6 +1,6 @@
 import { to } from "../address.ts";
-import { titleSubject, useName } from "../ledger/names.ts";
-import { Quoted } from "./Quoted.tsx";
+import { Quoted } from "../components/Quoted.tsx";
+import { titleSubject, useName } from "./names.ts";
 
 const mostCharacters = 80;
 

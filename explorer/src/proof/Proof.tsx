@@ -1,15 +1,15 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Subject } from "../api_types.ts";
-import { OtherNode } from "../compare/OtherNode.tsx";
 import { downloadText } from "../download.ts";
 import type { History } from "../ledger/history.ts";
-import { trustThisNode } from "../proof/check.ts";
-import type { Proven } from "../proof/checked.ts";
-import { detailsOf } from "../proof/details.ts";
-import { agreesWith, agreesWithHistory } from "../proof/same.ts";
-import { type Agreement, type ProofState, useProof } from "../proof/use_proof.ts";
-import { words } from "../proof/words.ts";
+import { trustThisNode } from "./check.ts";
+import type { Proven } from "./checked.ts";
+import { OtherNode } from "./compare/OtherNode.tsx";
+import { detailsOf } from "./details.ts";
 import { ProofSteps } from "./ProofSteps.tsx";
+import { agreesWith, agreesWithHistory } from "./same.ts";
+import { type Agreement, type ProofState, useProof } from "./use_proof.ts";
+import { words } from "./words.ts";
 
 interface Props {
   /** "/v1/proofs/…" with the subject's key as the API writes it under `proof`. */

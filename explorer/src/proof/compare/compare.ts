@@ -1,8 +1,8 @@
 // Whether another node shows the same log: its signed checkpoint against that of the node that served the page.
 
 import { type Checkpoint, Fault, headsFromTiles, parseCheckpoint, signedCheckpointIn, toHex } from "circula";
-import { askForBytes, askForText } from "../api.ts";
-import { checkProof } from "../proof/check.ts";
+import { askForBytes, askForText } from "../../api.ts";
+import { checkProof } from "../check.ts";
 
 export type Comparison =
   | { readonly found: "same" | "continued" | "behind"; readonly ownSize: bigint; readonly otherSize: bigint }

@@ -1,7 +1,7 @@
 import type { VerifyStep } from "circula";
+import { Facts } from "../components/Facts.tsx";
 import { wordFor } from "../ledger/words.ts";
-import { words } from "../proof/words.ts";
-import { Facts } from "./Facts.tsx";
+import { words } from "./words.ts";
 
 /** How a proof was checked: each step in a sentence, and behind it what the verifier noted, for who compares. */
 export function ProofSteps({ steps }: { steps: readonly VerifyStep[] }) {

@@ -1,0 +1,7 @@
+import type { Names } from "circula";
+
+/** What the names and times of a proof rest on. */
+export interface Beside {
+  readonly names: Names;
+  readonly timeOf: (entry: bigint) => bigint | undefined;
+}
