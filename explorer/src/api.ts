@@ -1,10 +1,14 @@
-// Asks the node that served the pages.
+// Binds the SDK's client to the node that served the web UI, and converts its errors for display.
 
-import { fetchWithRetries } from "circula";
+import { type LedgerNode, NodeProblem, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
 import { sessionToken } from "./session.ts";
 
 const answerTimeoutMs = 30_000;
+// Browser defaults, which a proxy with its own login needs. The cache is revalidated because nodes up to 0.2.0 marked
+// responses as immutable; those may belong to a former chain at this address.
+const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-cache" } as const;
+const noAnswer = { code: "NO_ANSWER", status: 0, title: "The node does not answer", retryable: true };
 
 /** The node refused, or did not answer. */
 export class ApiProblem extends Error {
@@ -17,15 +21,19 @@ export class ApiProblem extends Error {
   }
 }
 
-interface Request {
-  readonly method?: "GET" | "POST" | "DELETE";
-  readonly json?: unknown;
+interface Options {
+  readonly method?: "DELETE";
   readonly signal?: AbortSignal | undefined;
 }
 
+export function thisNode(signal?: AbortSignal): LedgerNode {
+  const token = sessionToken();
+  return { url: location.origin, ...(token && { token }), ...(signal && { signal }) };
+}
+
 /** The answer as JSON; its type is what docs/reference/api.md says about the path. */
-export async function ask<Answer>(path: string, request: Request = {}): Promise<Answer> {
-  const response = await send(path, request);
+export async function ask<Answer>(path: string, options: Options = {}): Promise<Answer> {
+  const response = await send(path, options);
   if (response.status === 204) return undefined as Answer;
   return response.json().catch(() => {
     throw new ApiProblem(notTheNode(response));
@@ -33,49 +41,26 @@ export async function ask<Answer>(path: string, request: Request = {}): Promise<
 }
 
 /** The answer as it came: proofs must be kept to the byte. */
-export async function askForText(path: string, request: Request = {}): Promise<string> {
-  return (await send(path, request)).text();
+export async function askForText(path: string, options: Options = {}): Promise<string> {
+  return (await send(path, options)).text();
 }
 
 export async function askForBytes(path: string): Promise<Uint8Array> {
   return new Uint8Array(await (await send(path, {})).arrayBuffer());
 }
 
-async function send(path: string, { method = "GET", json, signal }: Request): Promise<Response> {
-  const headers = new Headers();
-  const token = sessionToken();
-  if (token) headers.set("Authorization", `Bearer ${token}`);
-  if (json !== undefined) headers.set("Content-Type", "application/json");
-
+async function send(path: string, { signal, ...question }: Options): Promise<Response> {
   const timeout = AbortSignal.timeout(answerTimeoutMs);
-  let response: Response;
-  try {
-    response = await fetchWithRetries(path, {
-      method,
-      headers,
-      // Up to 0.2.0, nodes marked responses as immutable; those may belong to a former chain at this address.
-      cache: "no-cache",
-      body: json === undefined ? null : JSON.stringify(json),
-      signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
-    });
-  } catch (fault) {
-    if (signal?.aborted) throw fault;
-    throw new ApiProblem({
-      code: "NO_ANSWER",
-      status: 0,
-      title: "The node does not answer",
-      retryable: true,
-    });
-  }
-  if (!response.ok) throw new ApiProblem(await problemOf(response));
-  return response;
+  const node = { ...thisNode(signal ? AbortSignal.any([signal, timeout]) : timeout), fetchOptions };
+  return request(node, path, question).catch((fault) => {
+    throw signal?.aborted ? fault : new ApiProblem(problemOf(fault));
+  });
 }
 
-async function problemOf(response: Response): Promise<ProblemDetails> {
-  if (response.headers.get("Content-Type")?.startsWith("application/problem+json")) {
-    return (await response.json()) as ProblemDetails;
-  }
-  return notTheNode(response);
+function problemOf(fault: Error): ProblemDetails {
+  if (!(fault.cause instanceof Response)) return noAnswer;
+  const isProblem = fault.cause.headers.get("Content-Type")?.startsWith("application/problem+json");
+  return isProblem && fault instanceof NodeProblem ? fault.problem : notTheNode(fault.cause);
 }
 
 /** A proxy or a portal on the way has answered, in a form of its own. */

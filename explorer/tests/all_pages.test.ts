@@ -5,8 +5,9 @@ import { wasCutShort } from "../src/loaded.ts";
 /** A node that has `total` rows, and tells them a thousand at a time. */
 function node(total: number) {
   vi.stubGlobal("sessionStorage", { getItem: () => null });
-  vi.stubGlobal("fetch", async (path: string) => {
-    const from = Number(path.split("=")[1] ?? 0);
+  vi.stubGlobal("location", { origin: "http://node.invalid" });
+  vi.stubGlobal("fetch", async (url: URL) => {
+    const from = Number(url.searchParams.get("from") ?? 0);
     const subjects = Array.from({ length: Math.min(1000, total - from) }, (_, at) => from + at);
     return Response.json({ subjects, ...(from + 1000 < total && { next: `/list?from=${from + 1000}` }) });
   });

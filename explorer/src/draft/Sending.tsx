@@ -6,8 +6,8 @@ import { Problem } from "../components/Problem.tsx";
 import { downloadText } from "../download.ts";
 import { Contents } from "./Contents.tsx";
 import { createdBy } from "./created.ts";
-import { problemOf, refusal } from "./node.ts";
 import { forget, send } from "./outbox.ts";
+import { problemOf, refusal } from "./problems.ts";
 import { words } from "./words.ts";
 
 interface Props {

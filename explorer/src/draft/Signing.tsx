@@ -2,8 +2,8 @@ import { type Draft, missingSigners, type SignedEnvelope, sealDraft } from "circ
 import { Problem } from "../components/Problem.tsx";
 import { moment } from "../time.ts";
 import { Contents } from "./Contents.tsx";
-import { refusal } from "./node.ts";
 import type { Prepared } from "./prepare.ts";
+import { refusal } from "./problems.ts";
 import { SignElsewhere } from "./SignElsewhere.tsx";
 import { Signers } from "./Signers.tsx";
 import { SignHere } from "./SignHere.tsx";

@@ -19,10 +19,9 @@ import {
   signersOf,
   toHex,
 } from "circula";
-import { ask } from "../api.ts";
+import { ask, thisNode } from "../api.ts";
 import { createdBy } from "./created.ts";
 import type { NewRecord, Wish } from "./new_record.ts";
-import { thisNode } from "./node.ts";
 import {
   anyKeyOf,
   type Demand,

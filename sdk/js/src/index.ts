@@ -1,6 +1,5 @@
 export type * from "./client/answers.ts";
-export { ask, askText, type LedgerNode, NodeProblem } from "./client/node.ts";
-export { fetchWithRetries } from "./client/retry.ts";
+export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders } from "./content/dated.ts";

@@ -11,6 +11,8 @@ export interface LedgerNode {
   /** Of a session: openSession(). */
   token?: string;
   signal?: AbortSignal;
+  /** By default, requests bypass the cache, omit browser credentials and follow no redirects. */
+  fetchOptions?: Pick<RequestInit, "cache" | "credentials" | "redirect">;
 }
 
 export interface Question {
@@ -29,6 +31,8 @@ export class NodeProblem extends LedgerError {
   readonly remedy: string;
   /** The same request may succeed later. */
   readonly retryable: boolean;
+  /** The response body. */
+  readonly problem: Problem;
 
   constructor(answer: Problem) {
     super(answer.code as Code, answer.detail || answer.title, answer.fields?.join(", "));
@@ -36,6 +40,7 @@ export class NodeProblem extends LedgerError {
     this.title = answer.title;
     this.remedy = answer.remedy;
     this.retryable = answer.retryable;
+    this.problem = answer;
   }
 }
 
@@ -49,11 +54,17 @@ export async function ask<Answer>(node: LedgerNode, path: string, question: Ques
   }
 }
 
-export async function askText(
+export async function askText(node: LedgerNode, path: string, question: Question = {}): Promise<string> {
+  const response = await request(node, path, question);
+  return reached(node, () => boundedText(response));
+}
+
+/** Returns a 2xx response with its body unread. Any other response becomes the `cause` of the error thrown. */
+export async function request(
   node: LedgerNode,
   path: string,
   { method, body }: Question = {},
-): Promise<string> {
+): Promise<Response> {
   const isBytes = body instanceof Uint8Array;
   const headers = new Headers({ Accept: "application/json, */*" });
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
@@ -66,12 +77,15 @@ export async function askText(
       redirect: "error",
       credentials: "omit",
       cache: "no-store",
+      ...node.fetchOptions,
       signal: node.signal ?? null,
     }),
   );
+  if (response.ok) return response;
   const text = await reached(node, () => boundedText(response));
-  if (response.ok) return text;
-  throw problemIn(text) ?? unexpected(node, `${path} with status ${response.status}`);
+  const fault = problemIn(text) ?? unexpected(node, `${path} with status ${response.status}`);
+  fault.cause = response;
+  throw fault;
 }
 
 async function reached<T>(node: LedgerNode, attempt: () => Promise<T>): Promise<T> {

@@ -1,14 +1,8 @@
-// The node that served the page, as the SDK asks it.
+// Converts errors in preparing or submitting a draft for display.
 
-import { LedgerError, type LedgerNode, NodeProblem, outcomes } from "circula";
+import { LedgerError, NodeProblem, outcomes } from "circula";
 import { ApiProblem } from "../api.ts";
 import type { ProblemDetails } from "../api_types.ts";
-import { sessionToken } from "../session.ts";
-
-export function thisNode(signal?: AbortSignal): LedgerNode {
-  const token = sessionToken();
-  return { url: location.origin, ...(token && { token }), ...(signal && { signal }) };
-}
 
 /** A refusal with its cause and the way out, as pages show them. */
 export function problemOf(fault: LedgerError): ProblemDetails {

@@ -1,0 +1,47 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { ask } from "../src/api.ts";
+
+function serve(respond: () => Response) {
+  const stub = vi.fn(async (_url: URL, _init: RequestInit) => respond());
+  vi.stubGlobal("location", { origin: "http://node.invalid" });
+  vi.stubGlobal("sessionStorage", { getItem: () => "abc" });
+  vi.stubGlobal("fetch", stub);
+  return stub;
+}
+
+afterEach(() => vi.unstubAllGlobals());
+
+test("sends the session token and the browser's credentials", async () => {
+  const requests = serve(() => new Response(null, { status: 204 }));
+  await ask("/v1/session", { method: "DELETE" });
+  const sent = requests.mock.lastCall?.[1];
+  expect(sent).toMatchObject({ method: "DELETE", credentials: "same-origin", cache: "no-cache" });
+  expect(new Headers(sent?.headers).get("Authorization")).toBe("Bearer abc");
+});
+
+test("reports a node's error unchanged", async () => {
+  const problem = { code: "E_NOT_FOUND", status: 404, title: "Not found", fields: ["id"] };
+  serve(() =>
+    Response.json(problem, { status: 404, headers: { "Content-Type": "application/problem+json" } }),
+  );
+  await expect(ask("/v1/status")).rejects.toHaveProperty("problem", problem);
+});
+
+test.each([
+  [502, "Bad Gateway", "<html>"],
+  [403, "Forbidden", '{"code": "denied"}'],
+  [200, "OK", "<html>"],
+])("recognises a proxy's %i response", async (status, statusText, body) => {
+  serve(() => new Response(body, { status, statusText }));
+  const problem = { code: "NOT_THE_NODE", title: `${status} ${statusText}` };
+  await expect(ask("/v1/status")).rejects.toMatchObject({ problem });
+});
+
+test("reports a failed connection, unless the caller aborted", async () => {
+  const fault = new TypeError("fetch failed");
+  serve(() => {
+    throw fault;
+  });
+  await expect(ask("/v1/status")).rejects.toHaveProperty("problem.code", "NO_ANSWER");
+  await expect(ask("/v1/status", { signal: AbortSignal.abort() })).rejects.toBe(fault);
+});
