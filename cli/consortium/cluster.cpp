@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "cli/client/node_client.h"
+#include "cli/consortium/fictional_names.h"
 #include "cli/consortium/institutions.h"
 #include "cli/shell/free_port.h"
 #include "cli/shell/home.h"
@@ -86,9 +87,9 @@ Result<Cluster> plan_cluster(const std::string& directory, const ClusterPlan& pl
 }
 
 // As each member does on its own machine.
-Result<void> init_member(const Cluster& cluster, const ClusterMember& member) {
+Result<void> init_member(const Cluster& cluster, const ClusterMember& member, const std::string& name) {
   std::vector<std::string> words{"org",    "init",      "--home", cluster.home(member.name),
-                                 "--name", member.name, "--oid",  member.oid,
+                                 "--name", name,        "--oid",  member.oid,
                                  "--kind", member.kind, "--json"};
   for (const ClusterNode& node : cluster.nodes) {
     if (node.member != member.name) continue;
@@ -101,14 +102,16 @@ Result<void> init_member(const Cluster& cluster, const ClusterMember& member) {
 }
 
 // Some at a time: each waits for the disk to keep its keys.
-Result<void> init_members(const Cluster& cluster) {
+Result<void> init_members(const Cluster& cluster, const ClusterPlan& plan) {
   constexpr std::size_t kAtATime = 8;
   std::atomic<std::size_t> next = 0;
   std::mutex mutex;  // guards failed
   std::optional<ledger::Error> failed;
   const auto work = [&] {
     for (std::size_t at = next++; at < cluster.members.size() && !interrupted(); at = next++) {
-      if (auto done = init_member(cluster, cluster.members[at]); !done) {
+      const ClusterMember& member = cluster.members[at];
+      const std::string name = plan.market ? fictional_institution(at, member.name) : member.name;
+      if (auto done = init_member(cluster, member, name); !done) {
         const std::lock_guard lock(mutex);
         failed = done.error();
         next = cluster.members.size();
@@ -313,7 +316,7 @@ std::vector<std::string> names_besides_ours(const std::string& directory) {
 Result<Cluster> found_in(const std::string& directory, const ClusterPlan& plan, const Progress& progress) {
   auto cluster = plan_cluster(directory, plan);
   if (!cluster) return cluster.error();
-  if (auto done = init_members(*cluster); !done) return done.error();
+  if (auto done = init_members(*cluster, plan); !done) return done.error();
   progress(tr("keys"), tr("{} organisations, each with its own home directory", cluster->members.size()));
   if (auto done = found_chain(*cluster, plan); !done) return done.error();
   if (auto done = read_genesis(*cluster); !done) return done.error();
