@@ -1,5 +1,5 @@
-// Envelopes that do not depend on each other, for several clients to send at once: assets that the members of a
-// consortium apply for on one ledger day, and that the registrar refuses.
+// Envelopes that do not depend on each other, for several clients to send at once: daily files that a merchant
+// applies to register on one ledger day, and that the registrar refuses.
 #pragma once
 
 #include "cli/generator/generator_ledger_year.h"

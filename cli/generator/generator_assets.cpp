@@ -18,55 +18,46 @@ namespace proto = ledger::proto;
 using ledger::Code;
 
 constexpr std::int64_t kValidForS = 2 * 365 * ledger::kSecondsPerDay;
-constexpr std::size_t kDepthMax = 3;
-constexpr std::size_t kFirstAtOneExchange = 24;
-constexpr std::size_t kFirstCertified = 6;  // applications before the first one that may be refused
+constexpr std::uint32_t kShareStepPpm = 50'000;
+// By role, in days after the core asset. A derived asset waits until its sources have agreements.
+constexpr std::int64_t kApplicationDays[kAssetRoles] = {0, 4, 24, 44, 12};
 
-struct Industry {
-  std::string_view code;  // GB/T 4754
-  std::string_view title;
-  std::uint64_t weight;
-};
-constexpr Industry kIndustries[] = {{"J66", "Credit index", 24},     {"I64", "Visitor flows", 15},
-                                    {"G54", "Bus positions", 12},    {"Q84", "Clinic capacity", 9},
-                                    {"D44", "Grid load", 8},         {"S92", "Permit register", 8},
-                                    {"C39", "Machine telemetry", 8}, {"I63", "Network quality", 6},
-                                    {"M74", "Weather stations", 5},  {"A01", "Crop yields", 5}};
-constexpr std::string_view kRegions[] = {"35", "3501", "3502", "44", "4403", "31", "11", "12"};
-constexpr std::string_view kDormantRegions[] = {"46", "54", "64"};
-constexpr std::size_t kDormantEvery = 17;  // of the applications
+constexpr std::string_view kRegions[] = {"3501", "3502", "44", "31", "11", "35", "12", "4403"};
+constexpr std::string_view kDormantRegions[] = {"46", "52", "54", "62", "64"};
 
-const Industry& pick_industry(Draw& draw) {
-  std::uint64_t left = draw.below(100);
-  for (const Industry& industry : kIndustries) {
-    if (left < industry.weight) return industry;
-    left -= industry.weight;
-  }
-  return kIndustries[0];
+// Every second archive is in a province that has no other data.
+std::string_view asset_region(const GeneratedAsset& asset) {
+  if (asset.role == AssetRole::kArchive && asset.portfolio % 2 == 1)
+    return kDormantRegions[asset.portfolio / 2 % std::size(kDormantRegions)];
+  return kRegions[asset.portfolio % std::size(kRegions)];
 }
 
-proto::AssetRegister register_body(GeneratorYearPlan& year, std::size_t number, const GeneratedAsset& asset) {
+proto::AssetRegister register_body(GeneratorYearPlan& year, const GeneratedAsset& asset) {
+  constexpr proto::AssetForm kFormByRole[kAssetRoles] = {
+      proto::ASSET_FORM_RESOURCE, proto::ASSET_FORM_RESOURCE, proto::ASSET_FORM_DATASET,
+      proto::ASSET_FORM_INDEX, proto::ASSET_FORM_DATASET};
+  constexpr proto::UpdateRhythm kUpdateByRole[kAssetRoles] = {
+      proto::UPDATE_RHYTHM_STREAM, proto::UPDATE_RHYTHM_DAY, proto::UPDATE_RHYTHM_WEEK,
+      proto::UPDATE_RHYTHM_MONTH, proto::UPDATE_RHYTHM_ONCE};
   const std::vector<ledger::ShortId>& sources = asset.sources;
   Draw& draw = year.draw;
-  const Industry& industry = pick_industry(draw);
+  const SampleSector& sector = sector_of(asset.portfolio);
+  const auto role = static_cast<std::size_t>(asset.role);
   proto::AssetRegister body;
   proto::AssetDescription& description = *body.mutable_description();
-  const std::uint64_t drawn = draw.below(100);
-  description.set_asset_class(drawn < 22   ? proto::ASSET_CLASS_PUBLIC
-                              : drawn < 92 ? proto::ASSET_CLASS_ENTERPRISE
-                                           : proto::ASSET_CLASS_MIXED);
-  description.set_form(!sources.empty()       ? proto::ASSET_FORM_INDEX
-                       : draw.below(100) < 58 ? proto::ASSET_FORM_RESOURCE
-                                              : proto::ASSET_FORM_DATASET);
-  description.set_title(std::string(industry.title) + " no. " + std::to_string(number + 1));
-  description.set_industry(std::string(industry.code));
-  description.set_region(std::string(asset.dormant_in.empty() ? draw.pick(kRegions) : asset.dormant_in));
+  description.set_asset_class(!sector.public_data ? proto::ASSET_CLASS_ENTERPRISE
+                              : sources.empty()   ? proto::ASSET_CLASS_PUBLIC
+                                                  : proto::ASSET_CLASS_MIXED);
+  description.set_form(kFormByRole[role]);
+  description.set_title(portfolio_title(sector.assets[role], asset.portfolio));
+  description.set_industry(std::string(sector.industry));
+  description.set_region(std::string(asset_region(asset)));
   const std::uint64_t graded = draw.below(98);
   description.set_grade(std::max(asset.grade, graded < 18 ? 1U : graded < 59 ? 2U : graded < 90 ? 3U : 4U));
   description.set_personal_information(proto::PERSONAL_INFORMATION_NONE);
-  description.set_size_bytes(std::uint64_t{1} << draw.between(28, 42));
-  description.set_rows(std::uint64_t{1} << draw.between(12, 30));
-  description.set_update(static_cast<proto::UpdateRhythm>(draw.between(1, 5)));
+  description.set_rows((10 + draw.below(890)) * (sources.empty() ? 100'000 : 1'000));
+  description.set_size_bytes(description.rows() * (80 + draw.below(400)));
+  description.set_update(kUpdateByRole[role]);
   *description.mutable_content() = generated_digest(std::to_string(year.seed) + " " + description.title());
   if (sources.empty()) description.add_sources()->set_how(proto::SOURCE_KIND_COLLECTED);
   for (const ledger::ShortId& source : sources) {
@@ -110,25 +101,46 @@ void transfer(GeneratorYearPlan& year, const RightName& right, const GeneratedOr
 // A transfer, and now and then one that must fail.
 void some_transfer(GeneratorYearPlan& year, std::uint64_t number) {
   const GeneratedAsset& asset = year.draw.pick(year.assets);
-  const RightName right{asset.id, "HUO"[year.draw.below(3)]};
+  const bool has_story = asset.portfolio == kVendorPortfolio && asset.role == AssetRole::kCore;
+  const RightName right{asset.id, "UOH"[year.draw.below(has_story ? 2 : 3)]};  // see plan_chain_of_title()
   const GeneratedOrganisation& from = main_holder(year, right);
   const std::uint32_t held = year.truth.holders.at(right).at(from.oid);
   const GeneratedOrganisation& to = pick_other(year, sellers(year), {from.oid});
-  const auto ppm = static_cast<std::uint32_t>(year.draw.between(1, held / 2));
+  if (held < 2 * kShareStepPpm) return;
+  const auto ppm = kShareStepPpm * static_cast<std::uint32_t>(year.draw.between(1, held / 2 / kShareStepPpm));
   transfer(year, right, from, to, ppm);
   if (number % 4 == 0) {
     std::vector<std::string> holders{to.oid};
     for (const auto& [oid, share] : year.truth.holders.at(right)) holders.push_back(oid);
     const GeneratedOrganisation& stranger = pick_other(year, sellers(year), holders);
-    year.diary.write(11, transfer_body(right, stranger.oid, to.oid, 1'000), {&stranger.cdo(), &to.cdo()},
-                     Code::E_NO_RIGHT, "transfer by a non-holder");
+    year.diary.write(11, transfer_body(right, stranger.oid, to.oid, kShareStepPpm),
+                     {&stranger.cdo(), &to.cdo()}, Code::E_NO_RIGHT, "transfer by a non-holder");
   } else if (number % 4 == 1) {
     const std::uint32_t left = year.truth.holders.at(right).at(from.oid);
     year.diary.write(11, transfer_body(right, from.oid, to.oid, left + 1), {&from.cdo(), &to.cdo()},
                      Code::E_PPM, "transfer of more than is held");
   } else if (number % 4 == 2) {
-    year.diary.write(11, transfer_body(right, from.oid, to.oid, 1'000), {&from.finance(), &to.cdo()},
+    year.diary.write(11, transfer_body(right, from.oid, to.oid, kShareStepPpm), {&from.finance(), &to.cdo()},
                      Code::E_POLICY, "transfer signed by a finance key");
+  }
+}
+
+// The right to hold the vendor's core asset has the same history with every seed.
+void plan_chain_of_title(GeneratorYearPlan& year) {
+  struct Sale {
+    std::int64_t day;
+    std::string_view from, to;
+    std::uint32_t ppm;
+  };
+  static constexpr Sale kSales[] = {{116, "vendor-b", "provider", 300'000},
+                                    {207, "vendor-b", "merchant", 100'000},
+                                    {270, "provider", "merchant", 50'000},
+                                    {340, "merchant", "vendor-b", 150'000}};
+  for (const Sale& sale : kSales) {
+    year.at_day(sale.day, [&year, &sale] {
+      transfer(year, {asset_of(year, kVendorPortfolio, AssetRole::kCore).id, 'H'},
+               *find_named(year.world, sale.from), *find_named(year.world, sale.to), sale.ppm);
+    });
   }
 }
 
@@ -176,7 +188,7 @@ void certify(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   open_tables(year, asset, body.issue());
   ++year.truth.counts["certificates"];
   year.certified_provinces.insert(asset.province);
-  if (!asset.dormant_in.empty()) return;
+  if (asset.role == AssetRole::kArchive) return;
   year.assets.push_back(asset);
   GeneratedAsset& certified = year.assets.back();
   year.days_later(1, [&year, &certified] { make_agreement(year, certified); });
@@ -186,6 +198,7 @@ void refuse(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   proto::Certify body;
   body.mutable_refuse()->set_subject(bytes_of(asset.id));
   body.mutable_refuse()->set_reason(proto::REFUSAL_REASON_SOURCE);
+  body.mutable_refuse()->set_note("No evidence of lawful collection. 未提供合法采集的证明材料。");
   year.diary.write(8, body, {&registrar_of(year.world).cdo()});
   ++year.truth.counts["refused applications"];
 }
@@ -206,7 +219,7 @@ void publish(GeneratorYearPlan& year, const GeneratedAsset& asset, std::size_t n
                        "certificate before the notice is over");
     });
   }
-  const bool refused = number >= kFirstCertified && year.draw.below(100) < 5;
+  const bool refused = asset.role == AssetRole::kArchive && asset.portfolio % 4 == 3;
   const std::int64_t decided_s = over_s + year.draw.between(0, 3) * ledger::kSecondsPerDay + 9 * 3600;
   year.at_time(decided_s, [&year, asset, refused] {
     if (refused) return refuse(year, asset);
@@ -214,47 +227,32 @@ void publish(GeneratorYearPlan& year, const GeneratedAsset& asset, std::size_t n
   });
 }
 
-// Certified assets of the same home with income, of which the applicant has some of right U afterwards.
-void take_sources(GeneratorYearPlan& year, GeneratedAsset& derived) {
-  const GeneratedOrganisation& applicant = *derived.applicant;
-  std::vector<const GeneratedAsset*> candidates;
-  for (const GeneratedAsset& asset : year.assets) {
-    if (asset.income_from_s != 0 && asset.income_from_s < year.diary.now_s() && asset.depth < kDepthMax &&
-        asset.home == derived.home)
-      candidates.push_back(&asset);
-  }
-  for (std::uint64_t left = 1 + year.draw.below(2); left > 0 && !candidates.empty(); --left) {
-    // The earlier ones twice as likely, so that a few sources serve many.
-    const std::size_t at = std::min(year.draw.below(candidates.size()), year.draw.below(candidates.size()));
-    const GeneratedAsset& source = *candidates[at];
-    candidates.erase(candidates.begin() + static_cast<std::ptrdiff_t>(at));
-    const RightName use{source.id, 'U'};
-    if (!year.truth.holders.at(use).contains(applicant.oid)) {
-      const GeneratedOrganisation& holder = main_holder(year, use);
-      if (year.truth.holders.at(use).at(holder.oid) < 100'000) continue;
-      transfer(year, use, holder, applicant, 50'000);
-    }
-    derived.sources.push_back(source.id);
-    derived.depth = std::max(derived.depth, source.depth + 1);
-    derived.grade = std::max(derived.grade, source.grade);
-  }
+// The applicant first acquires a share of the right to use the source, if it has none.
+void take_source(GeneratorYearPlan& year, GeneratedAsset& derived, AssetRole role) {
+  const GeneratedAsset& source = asset_of(year, derived.portfolio, role);
+  const RightName use{source.id, 'U'};
+  if (!year.truth.holders.at(use).contains(derived.applicant->oid))
+    transfer(year, use, main_holder(year, use), *derived.applicant, kShareStepPpm);
+  derived.sources.push_back(source.id);
+  derived.grade = std::max(derived.grade, source.grade);
 }
 
 void apply_for(GeneratorYearPlan& year, std::size_t number) {
   GeneratedAsset asset;
-  asset.applicant = number % 5 == 0 ? find_named(year.world, "vendor-b") : year.draw.pick(sellers(year));
-  // Members of genesis have accounts everywhere. The first ones meet at one exchange, so that a small market,
-  // too, has sellers who buy from one another.
-  const GeneratedOrganisation* chosen = number < kFirstAtOneExchange
-                                            ? all_of_kind(year.world, proto::ORG_KIND_EXCHANGE).front()
-                                            : year.draw.pick(year.homes);
-  asset.home =
-      asset.applicant->admitted_by.empty() ? chosen : find_oid(year.world, asset.applicant->admitted_by);
-  if (number % kDormantEvery == kDormantEvery / 2)
-    asset.dormant_in = kDormantRegions[number / kDormantEvery % std::size(kDormantRegions)];
-  else if (year.draw.below(100) < 55)
-    take_sources(year, asset);
-  const proto::AssetRegister body = register_body(year, number, asset);
+  asset.portfolio = number / kAssetRoles;
+  asset.role = static_cast<AssetRole>(number % kAssetRoles);
+  const GeneratedOrganisation& owner = portfolio_owner(year.world, asset.portfolio);
+  asset.applicant = asset.role == AssetRole::kIndex ? find_named(year.world, "merchant") : &owner;
+  // Founding members have accounts everywhere. They share one exchange so that they can buy from one another.
+  asset.home = owner.admitted_by.empty() ? all_of_kind(year.world, proto::ORG_KIND_EXCHANGE).front()
+                                         : find_oid(year.world, owner.admitted_by);
+  if (asset.role == AssetRole::kCombined) {
+    take_source(year, asset, AssetRole::kCore);
+    take_source(year, asset, AssetRole::kSecondary);
+  } else if (asset.role == AssetRole::kIndex) {
+    take_source(year, asset, AssetRole::kCombined);
+  }
+  const proto::AssetRegister body = register_body(year, asset);
   asset.title = body.description().title();
   asset.grade = body.description().grade();
   asset.province = body.description().region().substr(0, 2);
@@ -272,6 +270,14 @@ void apply_for(GeneratorYearPlan& year, std::size_t number) {
 }
 
 }  // namespace
+
+const GeneratedAsset& asset_of(const GeneratorYearPlan& year, std::size_t portfolio, AssetRole role) {
+  const auto found = std::ranges::find_if(year.assets, [&](const GeneratedAsset& asset) {
+    return asset.portfolio == portfolio && asset.role == role;
+  });
+  assert(found != year.assets.end());
+  return *found;
+}
 
 const GeneratedOrganisation& main_holder(const GeneratorYearPlan& year, const RightName& right) {
   const Holders& holders = year.truth.holders.at(right);
@@ -329,11 +335,15 @@ proto::AssetDescription plain_description(std::uint64_t seed, const std::string&
 }
 
 void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to_day) {
-  const auto assets = static_cast<std::int64_t>(year.scaled(2'600));
-  for (std::int64_t number = 0; number < assets; ++number) {
-    year.at_day(from_day + number * (to_day - from_day) / assets,
-                [&year, number] { apply_for(year, static_cast<std::size_t>(number)); });
+  const auto portfolios = static_cast<std::int64_t>(year.scaled(500));
+  std::size_t applications = 0;
+  for (std::int64_t portfolio = 0; portfolio < portfolios; ++portfolio) {
+    for (const std::int64_t days : kApplicationDays) {
+      year.at_day(from_day + portfolio * (to_day - from_day) / portfolios + days,
+                  [&year, number = applications++] { apply_for(year, number); });
+    }
   }
+  plan_chain_of_title(year);
   const std::uint64_t transfers = year.scaled(1'000);
   constexpr std::int64_t kTransfersFromDay = 60;
   constexpr std::int64_t kTransfersToDay = 360;
@@ -345,7 +355,7 @@ void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to
   }
 }
 
-// These can differ from kDormantRegions: an application can be refused, and not every asset gets an agreement.
+// These can differ from kDormantRegions, because an application can be refused.
 void label_dormant_provinces(GeneratorYearPlan& year) {
   std::set<std::string> dormant = year.certified_provinces;
   for (const GeneratedAsset& asset : year.assets) {

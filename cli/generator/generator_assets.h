@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/generator/generator_diary.h"
+#include "cli/generator/generator_vocabulary.h"
 #include "cli/generator/generator_world.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/asset.pb.h"
@@ -18,28 +19,31 @@ namespace circula::cli {
 struct GeneratedAsset {
   ledger::ShortId id{};
   std::string title;
+  std::size_t portfolio = 0;
+  AssetRole role = AssetRole::kCore;
   std::string province;
   const GeneratedOrganisation* applicant = nullptr;
   const GeneratedOrganisation* home = nullptr;  // the exchange where all who share its income have accounts
   std::uint32_t grade = 0;
-  std::size_t depth = 0;  // 0: not derived
   std::vector<ledger::ShortId> sources;
   ledger::ShortId agreement{};
   std::int64_t income_from_s = 0;  // its agreement is in force since; 0: none
   std::uint32_t versions = 0;
   bool revised = false;                 // has, or will have, more than one version
-  std::string_view dormant_in;          // a province whose data nobody ever uses; empty: not so
   ledger::proto::AgreementTerms terms;  // of the newest
 };
 
-// A product that is made of an asset or of another product, in the words of an asset: its one source, and
-// how many products deep it is.
+// A product that is made of an asset or of another product, in the words of an asset with one source.
 struct GeneratedProduct {
   GeneratedAsset item;
+  const SampleProduct* sample = nullptr;
   const GeneratedOrganisation* exchange = nullptr;
   ledger::ShortId listing{};
   std::uint32_t price_version = 0;  // 0: not listed yet
-  std::int64_t price_minor = 100;   // the present one
+  std::int64_t price_minor = 0;     // the present one
+
+  [[nodiscard]] std::int64_t regular_price_minor() const { return sample->price_yuan * 100; }
+  [[nodiscard]] std::string purpose() const { return std::string(sector_of(item.portfolio).purpose); }
 };
 
 // A year that is being made: what is to happen, by time, and everything that has happened.
@@ -56,7 +60,6 @@ struct GeneratorYearPlan {
   std::multimap<std::int64_t, std::function<void()>> actions;  // of one time in the order of planning
   std::deque<GeneratedAsset> assets;                           // certified ones
   std::deque<GeneratedProduct> products;
-  std::vector<const GeneratedOrganisation*> homes;  // the exchange of each trader: the active ones more often
   std::set<const GeneratedOrganisation*> sold_in_parts = {};  // to stay below what two finance keys must sign
   std::set<std::string> certified_provinces = {};
   // Income is counted apart by where it comes from, as the ledger does; all agreements stand in both.
@@ -73,6 +76,9 @@ void plan_assets(GeneratorYearPlan& year, std::int64_t from_day, std::int64_t to
 // Labels the provinces that have certified assets but use none of them. Call it at the end of the year.
 void label_dormant_provinces(GeneratorYearPlan& year);
 
+// REQUIRES: the asset is certified.
+[[nodiscard]] const GeneratedAsset& asset_of(const GeneratorYearPlan& year, std::size_t portfolio,
+                                             AssetRole role);
 // Who holds most of a right, and the keys of all its holders, the largest one's first.
 [[nodiscard]] const GeneratedOrganisation& main_holder(const GeneratorYearPlan& year, const RightName& right);
 [[nodiscard]] Signers holders_cdos(const GeneratorYearPlan& year, const RightName& right);

@@ -22,16 +22,16 @@ using ledger::Code;
 
 constexpr std::int64_t kSettledAtScale1 = 420'000'000'000;  // 4.2 bn yuan
 constexpr std::int64_t kDealsFromDay = 60;
-constexpr std::int64_t kDealsToDay = 310;
-constexpr std::int64_t kMeteredToDay = 150;  // the last one's six months end within the year
+constexpr std::int64_t kDealsToDay = 320;
+constexpr std::int64_t kMeteredToDay = 200;  // the last one's six months end within the year
 constexpr std::size_t kMeteredMonths = 6;
 constexpr std::int64_t kLastCloseDay = 370;
 
-// Values of a lognormal distribution with sigma 1.8, in thousandths of its median, at the middles of 32
-// classes of equal probability.
-constexpr std::int64_t kDealWeights[] = {21,   49,   78,   109,  144,  182,  224,  271,   324,   383,  449,
-                                         523,  607,  701,  809,  932,  1073, 1236, 1426,  1648,  1912, 2228,
-                                         2612, 3086, 3684, 4459, 5497, 6955, 9150, 12833, 20424, 48278};
+// Orders on an exchange. Each is a whole number of months or seats of several products.
+constexpr std::int64_t kOrderTotalsYuan[] = {240'000, 720'000, 1'200'000, 360'000, 120'000, 1'440'000,
+                                             480'000, 180'000, 1'800'000, 600'000, 360'000};
+constexpr std::int64_t kRoundDealMinor = 1'000'000;
+constexpr std::size_t kFormsWithoutGuarantees[] = {0, 1, 2, 4, 5};
 
 struct Deal {
   ledger::ShortId contract{};
@@ -184,7 +184,7 @@ void settle(GeneratorYearPlan& year, const Deal& deal, std::size_t milestone) {
     year.diary.write(23, body, both, Code::E_SETTLED, "a milestone settled twice");
   const std::uint64_t drawn = year.draw.below(1'000);
   if (drawn >= 60) return;
-  const std::int64_t back_minor = drawn < 15 ? amount_minor : amount_minor / 3 + 1;
+  const std::int64_t back_minor = drawn < 15 ? amount_minor : amount_minor / 4;
   year.days_later(7, [&year, deal, event, back_minor] { refund(year, deal, event, back_minor); });
 }
 
@@ -229,30 +229,42 @@ void report_deal(GeneratorYearPlan& year, std::int64_t total_minor, bool metered
   }
 }
 
+// Later days are likelier, as the market grows.
+std::int64_t draw_deal_day(Draw& draw, std::int64_t to_day) {
+  const std::int64_t first = draw.between(kDealsFromDay, to_day);
+  return std::max(first, draw.between(kDealsFromDay, to_day));
+}
+
 }  // namespace
 
 std::vector<std::int64_t> cut_milestones(Draw& draw, std::int64_t total_minor, bool metered) {
-  const std::uint64_t drawn = draw.below(100);
-  const std::size_t count = metered ? kMeteredMonths : drawn < 70 ? 1 : drawn < 92 ? 2 : 3;
   std::vector<std::int64_t> weights;
-  for (std::size_t at = 0; at < count; ++at) weights.push_back(draw.between(100, 200));
+  if (metered) {
+    for (std::size_t month = 0; month < kMeteredMonths; ++month) weights.push_back(draw.between(100, 200));
+  } else if (const std::uint64_t drawn = draw.below(100); drawn < 70) {
+    weights = {100};
+  } else if (drawn < 92) {
+    weights = {50, 50};
+  } else {
+    weights = {30, 40, 30};
+  }
   return ledger::apportion(total_minor, weights);
 }
 
 void agree_on_product(GeneratorYearPlan& year, GeneratedAsset& product,
                       const GeneratedOrganisation& exchange) {
-  constexpr std::size_t kForms[] = {0, 1, 2, 4, 5};  // without guarantees
   const auto parties = pick_parties(year, product, exchange);
-  const std::size_t form = year.draw.pick(kForms);
+  const std::size_t form = year.draw.pick(kFormsWithoutGuarantees);
   register_version(year, product, make_terms(form, parties, year.draw));
 }
 
 void make_agreement(GeneratorYearPlan& year, GeneratedAsset& asset) {
-  const std::uint64_t number = year.truth.counts["agreements"];
-  if (number >= year.scaled(1'500)) return;
-  ++year.truth.counts["agreements"];
-  const proto::AgreementTerms terms = make_terms(static_cast<std::size_t>(number) % kTermForms,
-                                                 pick_parties(year, asset, *asset.home), year.draw);
+  const std::uint64_t number = year.truth.counts["agreements"]++;
+  const bool has_products = asset.role == AssetRole::kCore;
+  const std::size_t form = has_products
+                               ? kFormsWithoutGuarantees[asset.portfolio % std::size(kFormsWithoutGuarantees)]
+                               : (asset.portfolio + static_cast<std::size_t>(asset.role)) % kTermForms;
+  const proto::AgreementTerms terms = make_terms(form, pick_parties(year, asset, *asset.home), year.draw);
   if (number % 10 == 4) {
     proto::AgreementTerms wrong = terms;
     proto::SplitStep& split = *wrong.mutable_steps(wrong.steps_size() - 1)->mutable_split();
@@ -260,9 +272,9 @@ void make_agreement(GeneratorYearPlan& year, GeneratedAsset& asset) {
     year.diary.write(26, version_body(asset, wrong, 1, tomorrow(year)), agreement_signers(year, asset, wrong),
                      Code::E_SHARE_SUM, "shares that do not make a whole");
   }
-  asset.revised = number % 5 == 1;
+  asset.revised = !has_products && number % 5 == 1;
   register_version(year, asset, terms);
-  year.days_later(2, [&year, &asset] { make_products(year, asset); });
+  if (has_products) year.days_later(2, [&year, &asset] { make_products(year, asset); });
   if (asset.revised) {
     year.days_later(60,
                     [&year, &asset] { register_version(year, asset, next_terms(asset.terms, year.draw)); });
@@ -276,19 +288,27 @@ void make_agreement(GeneratorYearPlan& year, GeneratedAsset& asset) {
 void plan_deals(GeneratorYearPlan& year) {
   const std::uint64_t metered = year.scaled(620);
   const std::uint64_t deals = year.scaled(1'573) + metered;
-  std::vector<std::int64_t> weights;
-  for (std::uint64_t at = 0; at < deals; ++at)
-    weights.push_back(kDealWeights[year.draw.below(std::size(kDealWeights))]);
-  const std::int64_t total_minor = kSettledAtScale1 / 1'000'000 * year.scale_ppm;
-  const std::vector<std::int64_t> totals = ledger::apportion(total_minor, weights);
+  std::int64_t left_minor = kSettledAtScale1 / 1'000'000 * year.scale_ppm;
+  std::vector<std::int64_t> weights;  // of the reported deals, which share the rest of the total
   for (std::uint64_t at = 0; at < deals; ++at) {
-    const bool by_usage = at < metered;
-    const std::int64_t day = year.draw.between(kDealsFromDay, by_usage ? kMeteredToDay : kDealsToDay);
-    const bool reported = by_usage || at % 8 == 0;
-    year.at_day(day, [&year, amount_minor = totals[at], by_usage, reported] {
-      if (!reported && (trade_in_pattern(year, amount_minor) || trade_something(year, amount_minor))) return;
-      report_deal(year, amount_minor, by_usage);
+    if (at < metered || at % 8 == 0) {
+      weights.push_back(year.draw.between(100, 600));
+      continue;
+    }
+    const std::int64_t amount_minor = 100 * kOrderTotalsYuan[at % std::size(kOrderTotalsYuan)];
+    left_minor -= amount_minor;
+    year.at_day(draw_deal_day(year.draw, kDealsToDay), [&year, amount_minor] {
+      if (!trade_in_pattern(year, amount_minor) && !trade_something(year, amount_minor))
+        report_deal(year, amount_minor, false);
     });
+  }
+  const std::vector<std::int64_t> units = ledger::apportion(left_minor / kRoundDealMinor, weights);
+  for (std::size_t at = 0; at < units.size(); ++at) {
+    const std::int64_t amount_minor =
+        units[at] * kRoundDealMinor + (at == 0 ? left_minor % kRoundDealMinor : 0);
+    const bool by_usage = at < metered;
+    year.at_day(draw_deal_day(year.draw, by_usage ? kMeteredToDay : kDealsToDay),
+                [&year, amount_minor, by_usage] { report_deal(year, amount_minor, by_usage); });
   }
 }
 

@@ -6,7 +6,7 @@
 
 namespace circula::cli {
 
-// An agreement on a product that was certified yesterday; at most as many as the scale says.
+// An agreement on a product that was certified yesterday.
 void make_agreement(GeneratorYearPlan& year, GeneratedAsset& asset);
 // An agreement on a product of an asset, with parties who have accounts at the exchange.
 void agree_on_product(GeneratorYearPlan& year, GeneratedAsset& product,

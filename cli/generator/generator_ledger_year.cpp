@@ -8,6 +8,7 @@
 #include "cli/generator/generator_assets.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_diary.h"
+#include "cli/generator/generator_tasks.h"
 #include "cli/generator/generator_titles.h"
 #include "ledger/members/clock.pb.h"
 #include "ledger/members/identity.pb.h"
@@ -22,7 +23,7 @@ using ledger::Code;
 constexpr std::int64_t kOfficeHourS = 9 * 3600;
 constexpr std::int64_t kTradersFromDay = 1;
 constexpr std::int64_t kAssetsFromDay = 22;
-constexpr std::int64_t kAssetsToDay = 230;
+constexpr std::int64_t kAssetsToDay = 180;
 constexpr std::int64_t kLastDay = 374;  // 31 July 2023
 
 ledger::Result<void> require_kinds(const GeneratedWorld& world) {
@@ -32,8 +33,9 @@ ledger::Result<void> require_kinds(const GeneratedWorld& world) {
     if (all_of_kind(world, kind).empty())
       return ledger::error(Code::E_NOT_FOUND, "genesis has no " + proto::OrgKind_Name(kind));
   }
-  if (find_named(world, "vendor-b") == nullptr)
-    return ledger::error(Code::E_NOT_FOUND, "genesis has no vendor-b");
+  for (const std::string name : {"provider", "vendor-b", "merchant", "buyer"}) {
+    if (find_named(world, name) == nullptr) return ledger::error(Code::E_NOT_FOUND, "genesis has no " + name);
+  }
   return {};
 }
 
@@ -60,7 +62,7 @@ void add_gateways(GeneratorYearPlan& year, const GeneratedOrganisation& trader) 
     proto::Key changed;
     if (fate == 0) {
       changed.mutable_revoke()->set_public_key(added.add().public_key());
-      changed.mutable_revoke()->set_reason("its host was broken into");
+      changed.mutable_revoke()->set_reason("The gateway server was compromised. 网关服务器遭入侵。");
       changed.mutable_revoke()->set_compromised_since_s(year.diary.now_s());
     } else {
       const crypto::SigningKey next = seeded_key(year.seed, trader.oid, name + ", the next one");
@@ -129,7 +131,7 @@ std::vector<const GeneratedOrganisation*> homes_of(GeneratorYearPlan& year, std:
 
 void plan_traders(GeneratorYearPlan& year) {
   const std::uint64_t traders = year.scaled(1'423);
-  year.homes = homes_of(year, traders);
+  const auto homes = homes_of(year, traders);
   const std::uint64_t providers = (traders + 4) / 5;
   for (std::uint64_t at = 0; at < traders; ++at) {
     const proto::OrgKind kind = at < providers       ? proto::ORG_KIND_PROVIDER
@@ -137,7 +139,7 @@ void plan_traders(GeneratorYearPlan& year) {
                                                      : proto::ORG_KIND_BUYER;
     const auto day =
         kTradersFromDay + static_cast<std::int64_t>(at) * 20 / static_cast<std::int64_t>(traders);
-    year.at_day(day, [&year, at, kind, exchange = year.homes[at]] {
+    year.at_day(day, [&year, at, kind, exchange = homes[at]] {
       year.world.push_back(seeded_trader(year.seed, at + 1, kind));
       year.world.back().admitted_by = exchange->oid;
       admit(year, *exchange, year.world.back());
@@ -200,12 +202,12 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
                          .actions = {},
                          .assets = {},
                          .products = {},
-                         .homes = {},
                          .posted = {},
                          .reported = {}};
   plan_traders(year);
   plan_assets(year, kAssetsFromDay, kAssetsToDay);
   plan_deals(year);
+  plan_tasks(year, kLastDay);
   if (plan.rules > 1) plan_titles(year, kLastDay);
   year.at_day(kLastDay, [&year] { move_clock(year); });
   while (!year.actions.empty()) {

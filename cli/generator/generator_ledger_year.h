@@ -43,7 +43,7 @@ struct GeneratedYear {
 };
 
 // Adds the traders to the world. E_NOT_FOUND when genesis lacks a kind of organisation that it needs:
-// exchange, registrar, provider, vendor-b, buyer, tax authority.
+// exchange, registrar, provider, vendor-b, merchant, buyer, tax authority.
 [[nodiscard]] ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, GeneratedWorld& world);
 
 }  // namespace circula::cli

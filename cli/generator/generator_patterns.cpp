@@ -20,24 +20,25 @@ void label(GeneratorYearPlan& year, const std::string& pattern, const crypto::Di
   year.truth.labels[pattern].push_back(crypto::to_hex(first.view()));
 }
 
-// One product each of up to three makers at the exchange of some product.
-std::vector<GeneratedProduct*> ring_of(GeneratorYearPlan& year) {
-  const auto listed = listed_products(year);
+// One product each of `makers` makers at one exchange, for equal parts of the total.
+std::vector<GeneratedProduct*> ring_of(GeneratorYearPlan& year, std::int64_t total_minor,
+                                       std::size_t makers) {
+  const auto listed = listed_products(year, equal_parts(total_minor, makers).front());
   for (const GeneratedProduct* first : listed) {
     std::vector<GeneratedProduct*> ring;
     for (GeneratedProduct* product : listed) {
       const bool has_maker = std::ranges::any_of(
           ring, [&](const GeneratedProduct* one) { return one->item.applicant == product->item.applicant; });
-      if (product->exchange == first->exchange && !has_maker && ring.size() < kRingMax)
-        ring.push_back(product);
+      if (product->exchange == first->exchange && !has_maker && ring.size() < makers) ring.push_back(product);
     }
-    if (ring.size() > 1) return ring;
+    if (ring.size() == makers) return ring;
   }
   return {};
 }
 
 bool trade_in_ring(GeneratorYearPlan& year, std::int64_t total_minor) {
-  const auto ring = ring_of(year);
+  auto ring = ring_of(year, total_minor, kRingMax);
+  if (ring.empty()) ring = ring_of(year, total_minor, 2);
   if (ring.empty()) return false;
   const auto parts = equal_parts(total_minor, ring.size());
   // Each buys from the one before, the first from the last.
@@ -51,7 +52,7 @@ bool trade_in_ring(GeneratorYearPlan& year, std::int64_t total_minor) {
 
 bool trade_in_parts(GeneratorYearPlan& year, std::int64_t total_minor) {
   const std::int64_t parts = total_minor / kApprovalLimitMinor + 1;
-  const auto listed = listed_products(year);
+  const auto listed = listed_products(year, total_minor / parts);
   if (parts < 2 || parts > kPartsMax || listed.empty()) return false;
   GeneratedProduct& product = *year.draw.pick(listed);
   // Two in one week would be one.

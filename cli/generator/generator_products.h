@@ -6,9 +6,8 @@
 
 namespace circula::cli {
 
-// Products of an asset whose agreement is in force, and products of those, unless its cascade spans
-// exchanges, has terms that change during the year, or guarantees (whose top-ups the truth does not follow
-// into accounts).
+// The products of a core asset. REQUIRES: its agreement is in force, never changes, and has no guarantees (whose
+// top-ups the truth does not follow into accounts).
 void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset);
 
 }  // namespace circula::cli

@@ -1,7 +1,5 @@
 #include "cli/generator/generator_terms.h"
 
-#include <algorithm>
-
 namespace circula::cli {
 namespace {
 
@@ -17,7 +15,7 @@ proto::PercentStep& add_percent(proto::AgreementTerms& terms, const TermParties&
                                 proto::ShareBase base, Draw& draw) {
   proto::PercentStep& fee = *terms.add_steps()->mutable_percent();
   fee.set_payee(parties.exchange);
-  fee.set_rate_ppm(static_cast<std::uint32_t>(draw.between(15'000, 30'000)));
+  fee.set_rate_ppm(static_cast<std::uint32_t>(5'000 * draw.between(3, 6)));
   fee.set_base(base);
   return fee;
 }
@@ -73,7 +71,7 @@ void add_recoupment(proto::AgreementTerms& terms, const TermParties& parties, Dr
   recoup.set_id("investment");
   recoup.set_payee(parties.investor);
   recoup.set_rate_ppm(500'000);
-  recoup.set_total_minor(draw.between(20'000'000, 90'000'000));
+  recoup.set_total_minor(10'000'000 * draw.between(2, 9));
 }
 
 }  // namespace
@@ -83,7 +81,7 @@ proto::AgreementTerms make_terms(std::size_t form, const TermParties& parties, D
   terms.set_rounding(form == 4 ? proto::ROUNDING_CARRY : proto::ROUNDING_LARGEST_REMAINDER);
   std::vector<std::uint32_t> rates;
   for (std::size_t at = 0; at < parties.sources.size(); ++at)
-    rates.push_back(static_cast<std::uint32_t>(draw.between(50'000, 250'000)));
+    rates.push_back(static_cast<std::uint32_t>(50'000 * draw.between(1, 5)));
   proto::ShareBase royalty_base = proto::SHARE_BASE_REMAINING;
   if (form == 0 || form == 1) {
     add_tax(terms, parties);
@@ -105,9 +103,9 @@ proto::AgreementTerms make_terms(std::size_t form, const TermParties& parties, D
     add_tiers(terms, parties.investor, proto::TIER_PERIOD_YEAR, 50'000'000);
   }
   add_royalty(*terms.mutable_steps(), rates, parties, royalty_base);
-  const auto partner_ppm = static_cast<std::uint32_t>(draw.between(100'000, 400'000));
+  const auto partner_ppm = static_cast<std::uint32_t>(50'000 * draw.between(3, 8));
   proto::SplitStep& split =
-      add_split(*terms.mutable_steps(), parties, partner_ppm, form == 0 || form == 3 ? 333'333 : 0);
+      add_split(*terms.mutable_steps(), parties, partner_ppm, form == 0 || form == 3 ? 200'000 : 0);
   if (form == 1) {
     split.mutable_payees(1)->mutable_withhold()->set_payee(parties.tax);
     split.mutable_payees(1)->mutable_withhold()->set_rate_ppm(200'000);
@@ -136,8 +134,7 @@ proto::AgreementTerms make_terms(std::size_t form, const TermParties& parties, D
 proto::AgreementTerms next_terms(const proto::AgreementTerms& terms, Draw& draw) {
   proto::AgreementTerms next = terms;
   proto::SplitStep& split = *next.mutable_steps(next.steps_size() - 1)->mutable_split();
-  const auto moved = std::min<std::uint32_t>(split.payees(1).share_ppm() - 1,
-                                             static_cast<std::uint32_t>(draw.between(1'000, 90'000)));
+  const auto moved = static_cast<std::uint32_t>(50'000 * draw.between(1, 2));
   split.mutable_payees(1)->set_share_ppm(split.payees(1).share_ppm() - moved);
   split.mutable_payees(0)->set_share_ppm(split.payees(0).share_ppm() + moved);
   return next;

@@ -26,6 +26,19 @@ constexpr std::int64_t kShortTitleDays = 60;
 constexpr std::uint64_t kSharedAtScale1 = 100, kLapsedAtScale1 = 60, kObjectionsAtScale1 = 80,
                         kLicencesAtScale1 = 60;
 
+// The first title of a pair suits the provider, and the second the vendor.
+using TitlePair = std::array<Bilingual, 2>;
+constexpr TitlePair kSharedTitles = {{{"Tide gauge readings", "潮位观测"}, {"Ferry ridership", "轮渡客流"}}};
+constexpr TitlePair kLicensedTitles = {{{"Quay crane cycles", "岸桥作业"}, {"Bridge traffic", "大桥车流"}}};
+constexpr TitlePair kLapsingTitles = {
+    {{"Boat show visitors", "船展客流"}, {"Marathon detours", "马拉松绕行"}}};
+constexpr TitlePair kDisputedTitles = {
+    {{"Port road traffic", "疏港车流"}, {"Lorry queue times", "货车排队时长"}}};
+
+std::string paired_title(const TitlePair& titles, std::uint64_t number) {
+  return sample_title(titles[number % 2], number / 2);
+}
+
 const GeneratedOrganisation& provider_of(const GeneratorYearPlan& year, std::uint64_t number) {
   return *all_of_kind(year.world, proto::ORG_KIND_PROVIDER)[number % 2];
 }
@@ -75,7 +88,7 @@ void certify(GeneratorYearPlan& year, const proto::TitleDecision& body, Code out
 }
 
 void share_data(GeneratorYearPlan& year, std::uint64_t number) {
-  const std::string title = "Tide gauge no. " + std::to_string(number + 1);
+  const std::string title = paired_title(kSharedTitles, number);
   const ShortId first = apply(year, provider_of(year, 0), title);
   const ShortId second = apply(year, provider_of(year, 1), title);
   publish(year, first);
@@ -84,7 +97,7 @@ void share_data(GeneratorYearPlan& year, std::uint64_t number) {
     certify(year, issue_to(year, first, provider_of(year, 0), 700));
     proto::TitleDecision beside = issue_to(year, second, provider_of(year, 1), 700);
     certify(year, beside, Code::E_DUP_CONTENT, "a second title without a reason");
-    beside.mutable_issue()->set_beside_because("both have gauges of their own");
+    beside.mutable_issue()->set_beside_because("Both applicants collected the data. 双方共同采集。");
     certify(year, beside);
     year.truth.labels["shared data"].push_back(
         crypto::to_hex(crypto::as_bytes(plain_description(year.seed, title).content().digest())));
@@ -114,7 +127,7 @@ void lend(GeneratorYearPlan& year, std::uint64_t number) {
   const GeneratedOrganisation& owner = provider_of(year, number);
   const GeneratedOrganisation& licensee = provider_of(year, number + 1);
   const GeneratedOrganisation& next = *all_of_kind(year.world, proto::ORG_KIND_MERCHANT).front();
-  const ShortId asset = apply(year, owner, "Harbour cranes no. " + std::to_string(number + 1));
+  const ShortId asset = apply(year, owner, paired_title(kLicensedTitles, number));
   publish(year, asset);
   later(year, [&year, &owner, &licensee, &next, asset, number] {
     certify(year, issue_to(year, asset, owner, 700));
@@ -132,7 +145,7 @@ void lend(GeneratorYearPlan& year, std::uint64_t number) {
     year.days_later(40, [&year, &owner, grant, below] {
       proto::Licence back;
       back.mutable_revoke()->set_grant(bytes_of(grant));
-      back.mutable_revoke()->set_reason("used for something else");
+      back.mutable_revoke()->set_reason("Used beyond the licensed purpose. 超出许可用途。");
       year.diary.write(12, back, {&owner.cdo()});
       year.truth.labels["licence taken back"].push_back(ledger::object_text(ObjectKind::kGrant, below));
     });
@@ -141,7 +154,7 @@ void lend(GeneratorYearPlan& year, std::uint64_t number) {
 
 void let_lapse(GeneratorYearPlan& year, std::uint64_t number) {
   const GeneratedOrganisation& owner = provider_of(year, number);
-  const ShortId asset = apply(year, owner, "Event visitors no. " + std::to_string(number + 1));
+  const ShortId asset = apply(year, owner, paired_title(kLapsingTitles, number));
   publish(year, asset);
   later(year, [&year, &owner, asset] {
     certify(year, issue_to(year, asset, owner, kShortTitleDays));
@@ -149,23 +162,29 @@ void let_lapse(GeneratorYearPlan& year, std::uint64_t number) {
   });
 }
 
-void object_to(GeneratorYearPlan& year, std::uint64_t number) {
-  const GeneratedOrganisation& owner = provider_of(year, number);
-  const ShortId asset = apply(year, owner, "Parcel counts no. " + std::to_string(number + 1));
-  publish(year, asset);
+ShortId claim_ownership(GeneratorYearPlan& year, const ShortId& asset,
+                        const GeneratedOrganisation& objector) {
   proto::Objection body;
   body.mutable_open()->set_subject(bytes_of(asset));
   body.mutable_open()->set_ground(proto::OBJECTION_GROUND_OWNERSHIP);
-  body.mutable_open()->set_note("counted by our machines");
-  const crypto::Digest record = year.diary.write(9, body, {&provider_of(year, number + 1).cdo()});
-  later(year, [&year, &owner, asset, number, objection = object_of(record)] {
+  body.mutable_open()->set_note("Our sensors collected this data. 该数据由我方设备采集。");
+  return object_of(year.diary.write(9, body, {&objector.cdo()}));
+}
+
+void object_to(GeneratorYearPlan& year, std::uint64_t number) {
+  const GeneratedOrganisation& owner = provider_of(year, number);
+  const ShortId asset = apply(year, owner, paired_title(kDisputedTitles, number));
+  publish(year, asset);
+  const ShortId objection = claim_ownership(year, asset, provider_of(year, number + 1));
+  later(year, [&year, &owner, asset, number, objection] {
     certify(year, issue_to(year, asset, owner, 700), Code::E_OBJECTION_OPEN, "a title that is objected to");
     const bool upheld = number % 2 == 0;
     proto::Objection decision;
     proto::ObjectionResolve& resolve = *decision.mutable_resolve();
     resolve.set_objection(bytes_of(objection));
     resolve.set_upheld(upheld);
-    resolve.set_reason(upheld ? "the machines are its own" : "the machines were sold with their data");
+    resolve.set_reason(upheld ? "The objector owns the sensors. 设备属异议人所有。"
+                              : "The sensors were sold with their data. 设备及数据已一并转让。");
     *resolve.mutable_document() = generated_digest("ruling " + std::to_string(number));
     year.diary.write(9, decision, {&registrar_of(year.world).officer()});
     if (!upheld) certify(year, issue_to(year, asset, owner, 700));
@@ -174,10 +193,26 @@ void object_to(GeneratorYearPlan& year, std::uint64_t number) {
   });
 }
 
-// Of the first product on sale, with what it is made of.
+void plan_open_applications(GeneratorYearPlan& year, std::int64_t last_day) {
+  year.at_day(last_day - 28, [&year] {
+    const ShortId asset = apply(year, *find_named(year.world, "merchant"),
+                                sample_title({"Weighbridge records", "货车过磅记录"}));
+    publish(year, asset);
+    (void)claim_ownership(year, asset, provider_of(year, 0));
+  });
+  year.at_day(last_day - 11, [&year] {
+    publish(year, apply(year, provider_of(year, 0), sample_title({"Shore power usage", "岸电用量"})));
+  });
+  year.at_day(last_day, [&year] {
+    (void)apply(year, provider_of(year, 1), sample_title({"Shared bike trips", "共享单车骑行"}));
+  });
+}
+
+// Freezes a core asset and its products.
 void freeze_lineage(GeneratorYearPlan& year) {
   const auto sold = std::ranges::find_if(year.products, [](const GeneratedProduct& product) {
-    return product.item.depth == 1 && product.price_version > 0;
+    return product.item.portfolio == kFrozenPortfolio && product.sample->depth == 1 &&
+           product.price_version > 0;
   });
   if (sold == year.products.end()) return;
   const ShortId& asset = sold->item.sources.front();
@@ -185,7 +220,7 @@ void freeze_lineage(GeneratorYearPlan& year) {
   proto::RegFreeze& freeze = *body.mutable_freeze();
   freeze.set_subject(bytes_of(asset));
   freeze.set_with_products(true);
-  freeze.set_reason("an inquiry into its source");
+  freeze.set_reason("Suspected collection without consent. 涉嫌未经同意采集。");
   *freeze.mutable_document() = generated_digest("order of the regulator");
   year.diary.write(33, body, {&all_of_kind(year.world, proto::ORG_KIND_REGULATOR).front()->officer()});
   year.truth.labels["frozen title"].push_back(ledger::object_text(ObjectKind::kAsset, asset));
@@ -195,7 +230,7 @@ void freeze_lineage(GeneratorYearPlan& year) {
   order.mutable_place()->set_price_version(sold->price_version);
   order.mutable_place()->set_quantity(1);
   order.mutable_place()->set_total_minor(sold->price_minor);
-  order.mutable_place()->set_purpose("research");
+  order.mutable_place()->set_purpose(sold->purpose());
   order.mutable_place()->set_open_until_s(year.diary.now_s() + ledger::kSecondsPerDay);
   year.diary.write(16, order, {&all_of_kind(year.world, proto::ORG_KIND_BUYER).front()->officer()},
                    Code::E_FROZEN, "an order of what was made of frozen data");
@@ -219,6 +254,7 @@ void plan_titles(GeneratorYearPlan& year, std::int64_t last_day) {
   plan_each(year, kLapsedAtScale1, let_lapse);
   plan_each(year, kObjectionsAtScale1, object_to);
   plan_each(year, kLicencesAtScale1, lend);
+  plan_open_applications(year, last_day);
   year.at_day(last_day, [&year] { freeze_lineage(year); });
 }
 

@@ -35,6 +35,7 @@ struct Trade {
   const GeneratedOrganisation* buyer = nullptr;
   ledger::ShortId contract{};
   std::vector<std::int64_t> milestones;
+  OpenStep open = OpenStep::kNone;
 };
 
 const GeneratedOrganisation& seller_of(const Trade& trade) { return *trade.product->item.applicant; }
@@ -73,56 +74,43 @@ void pay_in(GeneratorYearPlan& year, const GeneratedOrganisation& buyer,
 void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
              const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
   if (amount_minor <= 0) return;
-  proto::Payout order;
-  order.mutable_order()->set_payee(payee.oid);
-  order.mutable_order()->set_exchange(exchange.oid);
-  order.mutable_order()->set_currency("CNY");
-  order.mutable_order()->set_amount_minor(amount_minor);
-  *order.mutable_order()->mutable_account() = generated_digest("bank account of " + payee.oid);
-  const ledger::ShortId payout = object_of(year.diary.write(29, order, money_keys(payee)));
-  if (year.truth.counts["bank transfers out"] % 12 == 0) {
-    order.mutable_order()->set_amount_minor(account(year, payee.oid, exchange) - amount_minor + 1);
-    year.diary.write(29, order, money_keys(payee), Code::E_FUNDS, "a payout of more than there is");
-  }
+  const ledger::ShortId payout = order_payout(year, payee, exchange, amount_minor);
   proto::Payout paid;
   paid.mutable_paid()->set_payout(bytes_of(payout));
   *paid.mutable_paid()->mutable_bank_reference() = numbered_digest(year, "bank transfers out");
   year.diary.write(29, paid, money_keys(settlement_bank(year.world, exchange)));
-  account(year, payee.oid, exchange) -= amount_minor;
   year.truth.banks[exchange.oid] -= amount_minor;
 }
 
-ledger::ShortId ordered(GeneratorYearPlan& year, GeneratedProduct& product,
-                        const GeneratedOrganisation& buyer, std::int64_t total_minor) {
-  if (product.price_minor != total_minor) {
+crypto::Digest place_order(GeneratorYearPlan& year, GeneratedProduct& product,
+                           const GeneratedOrganisation& buyer, std::int64_t total_minor) {
+  const bool cuts_price = product.price_minor != product.regular_price_minor();
+  if (cuts_price) {
+    product.price_minor = product.regular_price_minor();
     proto::Listing price;
     price.mutable_price()->set_listing(bytes_of(product.listing));
-    price.mutable_price()->set_price_minor(total_minor);
+    price.mutable_price()->set_price_minor(product.price_minor);
     year.diary.write(15, price, {&product.item.applicant->cdo(), &product.exchange->officer()});
     ++product.price_version;
-    product.price_minor = total_minor;
   }
   proto::Order place;
   place.mutable_place()->set_listing(bytes_of(product.listing));
   place.mutable_place()->set_price_version(product.price_version);
-  place.mutable_place()->set_quantity(1);
+  place.mutable_place()->set_quantity(static_cast<std::uint32_t>(total_minor / product.price_minor));
   place.mutable_place()->set_total_minor(total_minor);
-  place.mutable_place()->set_purpose("research");
+  place.mutable_place()->set_purpose(product.purpose());
   place.mutable_place()->set_open_until_s(year.diary.now_s() + 5 * kDay);
-  if (++year.truth.counts["orders"] % 10 == 1 && product.price_version > 1) {
+  ++year.truth.counts["orders"];
+  if (cuts_price) {
     proto::Order late = place;
     late.mutable_place()->set_price_version(product.price_version - 1);
     year.diary.write(16, late, {&buyer.officer()}, Code::E_PRICE_CHANGED, "an order at an old price");
   }
-  const ledger::ShortId order = object_of(year.diary.write(16, place, {&buyer.officer()}));
-  proto::Order accept;
-  accept.mutable_accept()->set_order(bytes_of(order));
-  year.diary.write(16, accept, {&product.item.applicant->cdo()});
-  return order;
+  return year.diary.write(16, place, {&buyer.officer()});
 }
 
-proto::Contract contract_body(GeneratorYearPlan& year, const ledger::ShortId& order,
-                              const std::vector<std::int64_t>& milestones) {
+proto::Contract contract_body(GeneratorYearPlan& year, const GeneratedProduct& product,
+                              const ledger::ShortId& order, const std::vector<std::int64_t>& milestones) {
   proto::Contract body;
   proto::ContractSign& sign = *body.mutable_sign();
   const std::int64_t now_s = year.diary.now_s();
@@ -130,7 +118,7 @@ proto::Contract contract_body(GeneratorYearPlan& year, const ledger::ShortId& or
   proto::LicenceTerms& licence = *sign.mutable_licence();
   licence.add_acts(proto::LICENCE_ACT_QUERY);
   licence.add_acts(proto::LICENCE_ACT_DOWNLOAD);
-  licence.add_purposes("research");
+  licence.add_purposes(product.purpose());
   licence.set_from_s(now_s);
   licence.set_to_s(now_s + 365 * kDay);
   licence.set_exclusivity(proto::EXCLUSIVITY_NONE);
@@ -200,7 +188,7 @@ void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, 
   ++year.truth.counts["settlements"];
   const std::uint64_t drawn = year.draw.below(1'000);
   if (drawn < 60) {
-    const std::int64_t back_minor = drawn < 15 ? amount_minor : amount_minor / 3 + 1;
+    const std::int64_t back_minor = drawn < 15 ? amount_minor : amount_minor / 4;
     year.days_later(7, [&year, trade, event, back_minor] { give_back(year, trade, event, back_minor); });
     return;
   }
@@ -220,8 +208,8 @@ proto::Delivery start_body(const Trade& trade, std::size_t milestone) {
   proto::Delivery body = delivery_body(trade, milestone);
   body.mutable_start()->set_mode(proto::DELIVERY_MODE_FILE);
   body.mutable_start()->set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
-  body.mutable_start()->set_provider_process("out-1");
-  body.mutable_start()->set_consumer_process("in-1");
+  body.mutable_start()->set_provider_process("export-batch-" + std::to_string(milestone + 1));
+  body.mutable_start()->set_consumer_process("import-batch-" + std::to_string(milestone + 1));
   return body;
 }
 
@@ -229,7 +217,7 @@ proto::Acceptance accept_body(GeneratorYearPlan& year, const Trade& trade, std::
   proto::Acceptance body;
   body.set_contract(bytes_of(trade.contract));
   body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
-  body.mutable_accept()->set_score_ppm(static_cast<std::uint32_t>(year.draw.between(700'000, 1'000'000)));
+  body.mutable_accept()->set_score_ppm(static_cast<std::uint32_t>(50'000 * year.draw.between(16, 20)));
   return body;
 }
 
@@ -238,7 +226,8 @@ void deliver(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone)
   proto::Delivery complete = delivery_body(trade, milestone);
   *complete.mutable_complete()->mutable_content() = numbered_digest(year, "deliveries");
   year.diary.write(20, complete, {&seller_of(trade).officer()});
-  if (year.draw.below(100) < 18) {  // nobody says a word
+  if (trade.open == OpenStep::kAcceptance) return;
+  if (trade.open == OpenStep::kNone && year.draw.below(100) < 18) {  // nobody says a word
     const std::int64_t deemed_s = year.diary.now_s() + kDeemedDays * kDay;
     ++year.truth.counts["deemed acceptances"];
     year.at_time(deemed_s + kDay,
@@ -247,6 +236,7 @@ void deliver(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone)
   }
   year.days_later(kAcceptDays, [&year, trade, milestone] {
     year.diary.write(22, accept_body(year, trade, milestone), {&trade.buyer->officer()});
+    if (trade.open == OpenStep::kSettlement) return;
     const std::int64_t accepted_s = year.diary.now_s();
     year.days_later(1, [&year, trade, milestone, accepted_s] { settle(year, trade, milestone, accepted_s); });
   });
@@ -270,26 +260,53 @@ void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   if (year.truth.counts["holds"] % 12 == 3)
     year.diary.write(22, accept_body(year, trade, milestone), {&trade.buyer->officer()},
                      Code::E_NOT_DELIVERED, "an acceptance before the delivery");
+  if (trade.open == OpenStep::kDelivery) return;
   year.days_later(kDeliverDays, [&year, trade, milestone] { deliver(year, trade, milestone); });
 }
 
 }  // namespace
 
-std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year) {
+ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
+                             const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
+  proto::Payout order;
+  order.mutable_order()->set_payee(payee.oid);
+  order.mutable_order()->set_exchange(exchange.oid);
+  order.mutable_order()->set_currency("CNY");
+  order.mutable_order()->set_amount_minor(amount_minor);
+  *order.mutable_order()->mutable_account() = generated_digest("bank account of " + payee.oid);
+  const ledger::ShortId payout = object_of(year.diary.write(29, order, money_keys(payee)));
+  if (year.truth.counts["bank transfers out"] % 12 == 0) {
+    order.mutable_order()->set_amount_minor(account(year, payee.oid, exchange) - amount_minor + 1);
+    year.diary.write(29, order, money_keys(payee), Code::E_FUNDS, "a payout of more than there is");
+  }
+  account(year, payee.oid, exchange) -= amount_minor;
+  return payout;
+}
+
+std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year, std::int64_t total_minor) {
+  constexpr std::int64_t kMonthsMax = 12, kSeatsMax = 50;
   std::vector<GeneratedProduct*> listed;
   for (GeneratedProduct& product : year.products) {
-    if (product.price_version > 0) listed.push_back(&product);
+    const std::int64_t price_minor = product.regular_price_minor();
+    const std::int64_t most = product.sample->unit == proto::PRODUCT_UNIT_MONTH ? kMonthsMax : kSeatsMax;
+    if (product.price_version > 0 && total_minor % price_minor == 0 && total_minor / price_minor <= most)
+      listed.push_back(&product);
   }
   return listed;
 }
 
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
-                     const std::vector<std::int64_t>& milestones) {
+                     const std::vector<std::int64_t>& milestones, OpenStep open) {
   const std::int64_t total_minor = std::accumulate(milestones.begin(), milestones.end(), std::int64_t{0});
-  Trade made{&product, &buyer, {}, milestones};
-  const ledger::ShortId order = ordered(year, product, buyer, total_minor);
+  Trade made{&product, &buyer, {}, milestones, open};
+  const crypto::Digest placed = place_order(year, product, buyer, total_minor);
+  if (open == OpenStep::kOrder) return placed;
+  const ledger::ShortId order = object_of(placed);
+  proto::Order accept;
+  accept.mutable_accept()->set_order(bytes_of(order));
+  year.diary.write(16, accept, {&product.item.applicant->cdo()});
   const Signers three{&product.item.applicant->officer(), &buyer.officer(), &product.exchange->officer()};
-  proto::Contract body = contract_body(year, order, milestones);
+  proto::Contract body = contract_body(year, product, order, milestones);
   if (++year.truth.counts["contracts"] % 10 == 1) {
     proto::Contract wrong = body;
     wrong.mutable_sign()->set_total_minor(total_minor + 1);
@@ -305,7 +322,7 @@ crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const G
 }
 
 bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor) {
-  const auto listed = listed_products(year);
+  const auto listed = listed_products(year, total_minor);
   if (listed.empty()) return false;
   GeneratedProduct& product = *year.draw.pick(listed);
   std::vector<const GeneratedOrganisation*> buyers;

@@ -6,12 +6,20 @@
 
 namespace circula::cli {
 
-// Those that can be ordered now.
-[[nodiscard]] std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year);
-// A deal from the order to the payout; the contract.
+// The step at which a deal stops, and waits for a user of the demo.
+enum class OpenStep : std::uint8_t { kNone, kOrder, kDelivery, kAcceptance, kSettlement };
+
+// The listed products of which a plausible quantity costs exactly `total_minor`.
+[[nodiscard]] std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year,
+                                                             std::int64_t total_minor);
+// A deal from the order to the payout. Returns the contract's record, or the order's if the deal stops there.
+// REQUIRES: the milestones add up to a multiple of the regular price.
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
-                     const std::vector<std::int64_t>& milestones);
-// Any listed product to any buyer, if there is a product yet; says whether the deal was made.
+                     const std::vector<std::int64_t>& milestones, OpenStep open = OpenStep::kNone);
+// A payout that the bank has not yet confirmed.
+ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
+                             const GeneratedOrganisation& exchange, std::int64_t amount_minor);
+// Any listed product to any buyer, if one fits the total; says whether the deal was made.
 bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor);
 
 }  // namespace circula::cli

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "cli/consortium/institutions.h"
-#include "cli/generator/generator_draw.h"
+#include "cli/generator/generator_vocabulary.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/format/signing.h"
@@ -14,10 +14,6 @@ namespace {
 
 namespace proto = ledger::proto;
 
-constexpr std::string_view kPlaces[] = {"Linhe",  "Anyuan",  "Qingpu", "Donghai",  "Xishan", "Nanping",
-                                        "Beiwan", "Yunfeng", "Haitan", "Minjiang", "Luxi",   "Taihe"};
-constexpr std::string_view kIndustryTable[] = {"Finance", "Transport",   "Health",      "Energy",
-                                               "Telecom", "Meteorology", "Agriculture", "Industry"};
 constexpr std::size_t kVoters = 4;
 constexpr std::size_t kFirstTraderNumber = 1000;  // after the organisations of genesis
 
@@ -25,11 +21,6 @@ std::vector<crypto::SigningKey> seeded_keys(std::uint64_t seed, std::string_view
   std::vector<crypto::SigningKey> keys;
   for (const std::string_view name : kGeneratedKeyNames) keys.push_back(seeded_key(seed, oid, name));
   return keys;
-}
-
-std::string_view kind_word(proto::OrgKind kind) {
-  if (kind == proto::ORG_KIND_BUYER) return "Analytics";
-  return kind == proto::ORG_KIND_MERCHANT ? "Data Merchants" : "Data Services";
 }
 
 }  // namespace
@@ -70,15 +61,21 @@ GeneratedWorld seeded_world(std::uint64_t seed) {
 }
 
 GeneratedOrganisation seeded_trader(std::uint64_t seed, std::size_t number, proto::OrgKind kind) {
-  Draw draw(seed ^ (0x7261646572ULL + number));
   GeneratedOrganisation trader;
-  const std::string industry(draw.pick(kIndustryTable));
-  const std::string place(draw.pick(kPlaces));
-  trader.name = place + " " + industry + " " + std::string(kind_word(kind));
+  const Bilingual& business = kind == proto::ORG_KIND_BUYER
+                                  ? buyer_business(number)
+                                  : sector_of(kFirstTraderPortfolio + number - 1).business;
+  trader.name = fictional_name(kFirstTraderNumber + number, business);
   trader.oid = made_up_oid(kFirstTraderNumber + number);
   trader.kinds = {kind};
   trader.keys = seeded_keys(seed, trader.oid);
   return trader;
+}
+
+const GeneratedOrganisation& portfolio_owner(const GeneratedWorld& world, std::size_t portfolio) {
+  if (portfolio == kVendorPortfolio) return *find_named(world, "vendor-b");
+  if (portfolio == kProviderPortfolio) return *find_named(world, "provider");
+  return *find_oid(world, made_up_oid(kFirstTraderNumber + portfolio - kFirstTraderPortfolio + 1));
 }
 
 proto::GenesisOrganisation genesis_entry(const GeneratedOrganisation& organisation) {

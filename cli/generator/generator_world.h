@@ -53,6 +53,9 @@ using GeneratedWorld = std::deque<GeneratedOrganisation>;
 // A provider, merchant or buyer that asks to be admitted; `number` counts from 1.
 [[nodiscard]] GeneratedOrganisation seeded_trader(std::uint64_t seed, std::size_t number,
                                                   ledger::proto::OrgKind kind);
+// The seller whose name fits the portfolio's sector (generator_vocabulary.h). REQUIRES: it has been admitted.
+[[nodiscard]] const GeneratedOrganisation& portfolio_owner(const GeneratedWorld& world,
+                                                           std::size_t portfolio);
 [[nodiscard]] crypto::SigningKey seeded_key(std::uint64_t seed, std::string_view oid, std::string_view name);
 [[nodiscard]] ledger::proto::GenesisOrganisation genesis_entry(const GeneratedOrganisation& organisation);
 // Who keeps the yuan of the exchange's customers. REQUIRES: there is a bank.

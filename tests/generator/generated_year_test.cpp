@@ -15,12 +15,14 @@
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/income.pb.h"
 #include "ledger/assets/asset.pb.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/ledger.h"
+#include "ledger/market/listing.pb.h"
 #include "ledger/money/account.h"
 #include "ledger/storage/memory_storage.h"
 #include "tests/ledger/audited_block.h"
@@ -210,10 +212,11 @@ TEST_P(GeneratedYearTest, comes_out_as_its_truth_says) {
         balance_minor);
   }
   EXPECT_GT(truth.counts.at("contracts on the exchange"), 10U);
+  for (const char* pattern : {"ring", "split", "dormant region"})
+    EXPECT_FALSE(truth.hidden(pattern).empty()) << pattern;
   EXPECT_EQ(truth.hidden("dormant region"), dormant_provinces(*chain.chain));
 }
 
-// With seed 4 the only application of a province is refused; with seed 13 a fourth province is dormant.
 INSTANTIATE_TEST_SUITE_P(Seeds, GeneratedYearTest,
                          testing::Values(Generated{1, 1}, Generated{1, 2}, Generated{1, 3}, Generated{1, 4},
                                          Generated{1, 5}, Generated{2, 1}, Generated{2, 2}, Generated{2, 3},
@@ -253,7 +256,7 @@ TEST(GeneratedYear, is_the_same_whichever_compiler_built_it) {
     }
   }
   EXPECT_EQ(crypto::to_hex(crypto::sha256(diary).view()),
-            "758f7db48ec4d823a9a70a323978a60dfff7256bf6724640cd517d9c3731328d");
+            "54e2ec71b703efd2e648a5cc576163b3135550470ba5142e2f203ac950da3edc");
 }
 
 // What is hidden in the data is what the audit points at.
@@ -345,6 +348,33 @@ TEST(GeneratedYear, has_every_kind_of_step_and_of_failure) {
         "E_KEY_REUSED", "E_INPUT_BASIS", "E_SCHEDULE_SUM",   "E_HOLD_EXISTS",   "E_NOT_DELIVERED",
         "E_FUNDS"})
     EXPECT_TRUE(codes.contains(code)) << code;
+}
+
+TEST(GeneratedYear, has_distinct_names_and_round_figures_when_the_vocabulary_repeats) {
+  ScriptedChain chain(2);
+  GeneratorPlan plan = plan_for(chain, 1);
+  plan.scale_ppm = 40'000;
+  const auto year = generate_year(plan, chain.world);
+  ASSERT_TRUE(year);
+  for (const GeneratedEnvelope& envelope : year->envelopes) (void)chain.execute(envelope.bytes);
+
+  std::set<std::string> names, titles;
+  for (const GeneratedOrganisation& organisation : chain.world) {
+    EXPECT_TRUE(names.insert(organisation.name).second) << organisation.name;
+    EXPECT_TRUE(organisation.admitted_by.empty() || organisation.name.ends_with("(demo)"));
+  }
+  const ledger::Subjects listings = chain.chain->subjects("listing/", "", 1'000).value();
+  for (const auto& [key, subject] : listings) {
+    const auto listing = chain.read<proto::ListingState>(key);
+    EXPECT_EQ(listing.price_minor() % 25'000, 0) << key;
+    titles.insert(
+        chain.read<proto::ProductState>("product/" + crypto::to_hex(crypto::as_bytes(listing.product())))
+            .title());
+  }
+  EXPECT_EQ(titles.size(), 60U);
+  for (const auto& [right, holders] : year->truth.holders) {
+    for (const auto& [oid, ppm] : holders) EXPECT_EQ(ppm % 50'000, 0U) << oid;
+  }
 }
 
 // What titles have since rules 2, of each at least one.
