@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <fstream>
 #include <sstream>
@@ -47,7 +48,7 @@ Result<void> AcknowledgementFile::keep(const std::vector<AcknowledgedRecord>& re
   const std::string text = lines.str();
   ledger::DiskCalls& disk = ledger::system_disk();
   if (ledger::write_all(disk, descriptor_, text.data(), text.size()) != 0 || fdatasync(descriptor_) != 0)
-    return error(Code::E_FILE, ledger::disk_error("cannot write {}", "an acknowledgement").detail);
+    return error(Code::E_FILE, ledger::disk_error("cannot write {}", "the acknowledgement file").detail);
   return {};
 }
 
@@ -64,10 +65,11 @@ Result<std::vector<AcknowledgedRecord>> read_acknowledged(const std::string& dir
       std::istringstream words(line);
       AcknowledgedRecord one;
       if (!(words >> one.record >> one.index >> one.outcome >> one.envelope >> one.node))
-        return error(Code::E_FILE, directory + "/" + name + " has a line that is no acknowledgement");
+        return error(Code::E_FILE,
+                     fmt::format("{}/{} contains a malformed acknowledgement", directory, name));
       all.push_back(std::move(one));
     }
-    if (!file.eof()) return error(Code::E_FILE, directory + "/" + name + " cannot be read");
+    if (!file.eof()) return error(Code::E_FILE, fmt::format("cannot read {}/{}", directory, name));
   }
   return all;
 }

@@ -1,5 +1,8 @@
 // demo: a consortium that is founded, used, hurt and checked (cli/demo/demo_run.h).
 #include "cli/demo/demo_run.h"
+
+#include <fmt/core.h>
+
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
@@ -20,7 +23,8 @@ Result<std::uint32_t> parse_scale(const std::string& text) {
     const std::uint64_t scale_ppm = (*whole - 1) * 1'000'000 + *millionths;
     if (scale_ppm >= 20'000 && scale_ppm <= 1'000'000) return static_cast<std::uint32_t>(scale_ppm);
   }
-  return error(Code::E_USAGE, "--scale is 0.02 to 1, not \"" + text + "\"");
+  return error(Code::E_USAGE,
+               fmt::format("--scale must be from 0.02 to 1, with at most 6 decimals, not \"{}\"", text));
 }
 
 Result<int> demo(Shell& shell, const Arguments& arguments) {
@@ -38,19 +42,21 @@ Result<int> demo(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kDemoOptions[] = {
-    {"--once", "", "Check everything and end; else stay until Ctrl-C", Take::kFlag},
-    {"--seed", "N", "Of the generated data (1)"},
-    {"--scale", "S", "Of the generated data: 0.02 (default) to 1, which settles 4.2 bn yuan"},
-    {"--dir", "DIR", "Where everything goes (circula-demo, or the next free circula-demo-N)"},
-    {"--keep", "", "Keep the directory", Take::kFlag},
+    {"--once", "", "Print every check and exit, instead of running until Ctrl-C", Take::kFlag},
+    {"--seed", "N", "Generate the sample data from seed N (default: 1)"},
+    {"--scale", "S", "Scale the market from 0.02 to 1, where 1 settles 4.2 billion yuan (default: 0.02)"},
+    {"--dir", "DIR", "Create the demo in DIR (default: circula-demo, or the next free circula-demo-N)"},
+    {"--keep", "", "Keep the directory when the demo exits", Take::kFlag},
 };
 
 constexpr std::string_view kDemoDetails =
-    "With --json each check is a line on stderr, and the answer is one object when all are made.";
+    "Starts five nodes, loads a year of fictional trades, kills the leader halfway through and checks the "
+    "result. It then prints a link to the web UI for each role.\n\nThe checks are listed with --once, or if "
+    "one fails. With --json, the result is one object that contains every check.";
 
 const Command kDemoCommands[] = {
-    {"demo", "A consortium that is founded, used for a ledger year, hurt and checked", kDemoOptions, &demo,
-     "--once --seed 7", kDemoDetails},
+    {"demo", "Run a sample consortium with a year of trades", kDemoOptions, &demo, "--once --seed 7",
+     kDemoDetails},
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "cli/demo/demo_directory.h"
 
+#include <fmt/core.h>
 #include <cerrno>
 
 #include "cli/shell/local_file.h"
@@ -37,10 +38,11 @@ Result<std::string> make_demo_directory(const std::string& name, const std::stri
     if (!made) return made.error();
     if (*made) return *path;
     if (!name.empty())
-      return error(Code::E_FILE, *path + " is there already: choose another --dir or remove it");
+      return error(Code::E_FILE, fmt::format("{} already exists; remove it or choose another --dir", *path));
   }
-  return error(Code::E_FILE, std::to_string(kDemosMax) + " directories " + std::string(kDemoName) +
-                                 "-N are there already: remove them or choose a --dir");
+  return error(Code::E_FILE,
+               fmt::format("{} directories named {}-N already exist; remove them or specify --dir", kDemosMax,
+                           kDemoName));
 }
 
 }  // namespace circula::cli

@@ -1,8 +1,10 @@
 // A vendor's income, read from a node and computed again on the client's side.
+#include <fmt/core.h>
 #include <boost/json.hpp>
 
 #include "cli/demo/demo_checks.h"
 #include "cli/read/recomputed_income.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "ledger/proof/bundle_file.h"
 #include "ledger/proof/trust_policy.h"
@@ -13,7 +15,8 @@ namespace {
 constexpr std::string_view kVendor = "vendor-b";
 
 void recompute_all(DemoSubject& demo, NodeClient& client, const ProvenStatement& statement) {
-  const std::string what = "lines of " + std::string(kVendor) + " computed again from agreement and event";
+  const CheckName what{"lines of " + std::string(kVendor) + " computed again from agreement and event",
+                       tr("Income lines of {} recomputed from the agreements", kVendor)};
   auto computed = recompute_income(client, statement);
   if (!computed) return demo.report.fail(what, computed.error());
   demo.report.compare(what, std::to_string(*computed), std::to_string(statement.sheet.lines.size()));
@@ -22,22 +25,24 @@ void recompute_all(DemoSubject& demo, NodeClient& client, const ProvenStatement&
 // What an exchange would hand over that keeps a payment to itself: the statement's proof without its last
 // line.
 void check_truncated(DemoSubject& demo, const std::string& bundle) {
-  constexpr std::string_view kWhat = "a statement that lacks its last line";
+  const CheckName what{"a statement that lacks its last line", tr("Truncated statement fails verification")};
   auto file = ledger::read_bundle(bundle);
-  if (!file || file->bundle.leaves.empty()) return demo.report.check(kWhat, false, "there is no such bundle");
+  if (!file || file->bundle.leaves.empty())
+    return demo.report.check(what, false, "the statement's bundle is empty or invalid");
   file->bundle.leaves.pop_back();
   const std::string path = demo.cluster.directory + "/demo.truncated.bundle.json";
   if (auto written = write_text(path, ledger::write_bundle(file->bundle)); !written)
-    return demo.report.fail(kWhat, written.error());
+    return demo.report.fail(what, written.error());
   auto verified = run_offline({"verify", path, "--policy", demo.cluster.directory + "/policy.txt", "--json"});
-  if (!verified) return demo.report.fail(kWhat, verified.error());
-  demo.report.compare(kWhat, "exit " + std::to_string(verified->exit_code), "exit 7");
+  if (!verified) return demo.report.fail(what, verified.error());
+  demo.report.compare(what, fmt::format("exit {}", verified->exit_code), "exit 7");
 }
 
 }  // namespace
 
 void check_income(DemoSubject& demo) {
-  const std::string what = "income of " + std::string(kVendor) + " in fen";
+  const CheckName what{"income of " + std::string(kVendor) + " in fen",
+                       tr("Total income of {}, in fen", kVendor)};
   std::string oid;
   for (const ClusterMember& member : demo.cluster.members) {
     if (member.name == kVendor) oid = member.oid;

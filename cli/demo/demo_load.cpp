@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "cli/demo/demo_acknowledged.h"
+#include "cli/shell/language.h"
 
 namespace circula::cli {
 namespace {
@@ -56,7 +57,7 @@ class Submitter {
 
   [[nodiscard]] Result<void> submit(const GeneratedEnvelope& envelope) {
     const Clock::time_point began = Clock::now();
-    Error last = error(Code::E_TIMEOUT, "not final in two minutes");
+    Error last = error(Code::E_TIMEOUT, "an envelope did not become final within 2 minutes");
     while (Clock::now() < began + kLoadPatience && !interrupted()) {
       next_ = (next_ + 1) % clients_.size();
       auto answer = clients_[next_].post_bytes("/v1/records?wait=final&timeout_ms=3000", envelope.bytes);
@@ -149,7 +150,7 @@ Result<void> run_rush(Shell& shell, const Cluster& cluster, const DemoData& data
   auto leader = leader_of(shell, cluster);
   if (!leader) return leader.error();
   const auto process = read_pid_file(cluster.pid_file(node_of(cluster, *leader)));
-  if (!process) return error(Code::E_NOT_FOUND, "the leader's process is not known");
+  if (!process) return error(Code::E_NOT_FOUND, "cannot find the leader's process");
   load.killed = static_cast<std::uint16_t>(*leader);
   std::vector<Submitter> clients;
   for (std::size_t number = 0; number < kRushClients; ++number) {
@@ -178,8 +179,7 @@ Result<void> start_node(const Cluster& cluster, const ClusterNode& node) {
   return write_pid_file(cluster.pid_file(node), *process);
 }
 
-Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData& data,
-                           const Progress& progress) {
+Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData& data) {
   DemoLoad load;
   load.acknowledged = cluster.directory + "/acknowledged";
   const Clock::time_point began = Clock::now();
@@ -188,15 +188,13 @@ Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData&
   for (std::size_t at = 0; at < data.year.size(); ++at) {
     if (at == data.rush_before) {
       if (auto done = run_rush(shell, cluster, data, load); !done) return done.error();
-      progress("load", std::to_string(data.rush.size()) + " envelopes by " + std::to_string(kRushClients) +
-                           " clients at once, node " + std::to_string(load.killed) + " killed among them");
+      shell.terminal().note(
+          tr("Halfway: killed the leader (node {}) to test failover. Loading the rest...", load.killed));
     }
     if (auto done = client->submit(data.year[at]); !done) return done.error();
     if (at == data.rush_before + kRestartAfter) {
       if (auto started = start_node(cluster, node_of(cluster, load.killed)); !started) return started.error();
     }
-    if (at % 50 == 49 || at + 1 == data.year.size())
-      progress("load", std::to_string(at + 1) + " of " + std::to_string(data.year.size()) + " envelopes");
   }
   load.took_ms = between(began, Clock::now()).count();
   return load;

@@ -33,8 +33,7 @@ struct DemoLoad {
 };
 
 // REQUIRES: all nodes are up. E_TIMEOUT when an envelope is not final after two minutes.
-[[nodiscard]] Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData& data,
-                                         const Progress& progress);
+[[nodiscard]] Result<DemoLoad> load_year(Shell& shell, const Cluster& cluster, const DemoData& data);
 // Starts a node that is down, as `up` does.
 [[nodiscard]] Result<void> start_node(const Cluster& cluster, const ClusterNode& node);
 [[nodiscard]] const ClusterNode& node_of(const Cluster& cluster, std::uint64_t id);

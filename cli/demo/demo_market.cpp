@@ -1,9 +1,11 @@
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/demo/demo_checks.h"
 #include "cli/read/market_figures.h"
 #include "cli/read/proven_statement.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "ledger/proof/trust_policy.h"
 
@@ -20,14 +22,14 @@ std::string name_of(const DemoSubject& demo, const std::string& oid) {
 // What only the truth file and the node's figures of one height say.
 void compare_figures(DemoSubject& demo, const MarketFigures& figures) {
   const auto settled = figures.settled_minor.find("CNY");
-  demo.report.compare("settled in all, in fen",
+  demo.report.compare({"settled in all, in fen", tr("Total settled, in fen")},
                       std::to_string(settled == figures.settled_minor.end() ? 0 : settled->second),
                       std::to_string(demo.truth.settled_minor));
   const auto count = demo.truth.counts.find("settlements");
-  demo.report.compare("settlements", std::to_string(figures.trades),
+  demo.report.compare({"settlements", tr("Number of settlements")}, std::to_string(figures.trades),
                       std::to_string(count == demo.truth.counts.end() ? 0 : count->second));
   const auto products = demo.truth.counts.find("products");
-  demo.report.compare("products", std::to_string(figures.products),
+  demo.report.compare({"products", tr("Number of products")}, std::to_string(figures.products),
                       std::to_string(products == demo.truth.counts.end() ? 0 : products->second));
 }
 
@@ -42,17 +44,21 @@ void compare_banks(DemoSubject& demo, const MarketFigures& figures) {
     claimed += sums.claimed_minor();
     expected += expected_minor;
     if (sums.bank_minor != expected_minor)
-      demo.report.compare("money at the bank of " + name_of(demo, exchange), std::to_string(sums.bank_minor),
-                          std::to_string(expected_minor));
+      demo.report.compare({"money at the bank of " + name_of(demo, exchange),
+                           tr("Bank balance of {}, in fen", name_of(demo, exchange))},
+                          std::to_string(sums.bank_minor), std::to_string(expected_minor));
     if (sums.bank_minor != sums.claimed_minor())
-      demo.report.compare("accounts of the customers of " + name_of(demo, exchange),
+      demo.report.compare({"accounts of the customers of " + name_of(demo, exchange),
+                           tr("Customer balances at {}, in fen", name_of(demo, exchange))},
                           std::to_string(sums.claimed_minor()), std::to_string(sums.bank_minor));
   }
   const std::string venues =
       std::to_string(demo.truth.banks.size()) + " exchanges in fen, each as it must be";
-  demo.report.compare("money at the banks of " + venues, std::to_string(at_banks), std::to_string(expected));
-  demo.report.compare("accounts of the customers of " + venues, std::to_string(claimed),
-                      std::to_string(at_banks));
+  demo.report.compare({"money at the banks of " + venues, tr("Bank balances of all exchanges, in fen")},
+                      std::to_string(at_banks), std::to_string(expected));
+  demo.report.compare(
+      {"accounts of the customers of " + venues, tr("Customer balances equal bank balances, in fen")},
+      std::to_string(claimed), std::to_string(at_banks));
 }
 
 // The banks' own books beside the ledger: one bank has a fen too much.
@@ -67,7 +73,9 @@ void compare_books(DemoSubject& demo, const MarketFigures& figures) {
   }
   for (const std::string& exchange : demo.truth.hidden("bank book"))
     hidden += (hidden.empty() ? "" : ", ") + name_of(demo, exchange) + " by 1";
-  demo.report.compare("books of the banks that differ from the ledger, in fen", differ, hidden);
+  demo.report.compare(
+      {"books of the banks that differ from the ledger, in fen", tr("Planted bank discrepancy is detected")},
+      differ, hidden, tr("1 fen"));
 }
 
 // Provinces whose certified data nobody uses.
@@ -77,7 +85,8 @@ void compare_dormant(DemoSubject& demo, const MarketFigures& figures) {
     if (assets.certified > 0 && assets.dormant == assets.certified) dormant += province + " ";
   }
   for (const std::string& province : demo.truth.hidden("dormant region")) hidden += province + " ";
-  demo.report.compare("provinces whose data sleeps", dormant, hidden);
+  demo.report.compare({"provinces whose data sleeps", tr("Provinces with only unused assets")}, dormant,
+                      hidden);
 }
 
 // A small number is one in JSON, too.
@@ -88,16 +97,17 @@ std::uint64_t count_at(const boost::json::object& object, std::string_view name)
 
 std::string counts_text(std::uint64_t sales, std::uint64_t institutions, std::uint64_t products,
                         std::uint64_t listed, std::uint64_t certified, std::uint64_t dormant) {
-  return std::to_string(sales) + " sales, " + std::to_string(institutions) + " institutions, " +
-         std::to_string(products) + " products, " + std::to_string(listed) + " of them listed, " +
-         std::to_string(certified) + " assets, " + std::to_string(dormant) + " of them dormant";
+  return fmt::format(
+      "{} sales, {} institutions, {} products, {} of them listed, {} assets, {} of them dormant", sales,
+      institutions, products, listed, certified, dormant);
 }
 
 // What nodes count while they execute, for everybody, is what the state adds up to.
 void compare_public(DemoSubject& demo, NodeClient& client, const MarketFigures& figures) {
-  constexpr std::string_view kWhat = "monthly figures of the market, as everybody reads them";
+  const CheckName what{"monthly figures of the market, as everybody reads them",
+                       tr("Public market statistics match the ledger")};
   const auto market = client.get("/v1/market");
-  if (!market) return demo.report.fail(kWhat, market.error());
+  if (!market) return demo.report.fail(what, market.error());
   const auto sum = [](const boost::json::array& rows, std::string_view name) {
     std::uint64_t all = 0;
     for (const boost::json::value& row : rows) all += count_at(object_in(row), name);
@@ -122,7 +132,7 @@ void compare_public(DemoSubject& demo, NodeClient& client, const MarketFigures& 
     certified += assets.certified;
     dormant += assets.dormant;
   }
-  demo.report.compare(kWhat,
+  demo.report.compare(what,
                       counts_text(sales, sum(array_at(now, "institutions"), "count"),
                                   count_at(now, "products"), sum(array_at(now, "listed"), "products"),
                                   sum(provinces, "certified"), sum(provinces, "dormant")),
@@ -137,8 +147,9 @@ void compare_accounts(DemoSubject& demo, NodeClient& client, const std::string& 
   std::size_t accounts = 0;
   for (const auto& [account, expected] : demo.truth.accounts) {
     if (account.first != oid) continue;
-    const std::string what =
-        "account of " + std::string(kMarketVendor) + " at " + name_of(demo, account.second) + ", proven";
+    const CheckName what{
+        "account of " + std::string(kMarketVendor) + " at " + name_of(demo, account.second) + ", proven",
+        tr("Verified balance of {} at {}, in fen", kMarketVendor, name_of(demo, account.second))};
     ++accounts;
     sum += expected;
     auto statement =
@@ -151,21 +162,23 @@ void compare_accounts(DemoSubject& demo, NodeClient& client, const std::string& 
     if (statement->sheet.closing_minor != expected)
       demo.report.compare(what, std::to_string(statement->sheet.closing_minor), std::to_string(expected));
   }
-  demo.report.compare("accounts of " + std::string(kMarketVendor) + " at " + std::to_string(accounts) +
-                          " exchanges in fen, each proven and as it must be",
+  demo.report.compare({"accounts of " + std::string(kMarketVendor) + " at " + std::to_string(accounts) +
+                           " exchanges in fen, each proven and as it must be",
+                       tr("Verified balances of {} at all exchanges, in fen", kMarketVendor)},
                       std::to_string(proven), std::to_string(sum));
 }
 
 }  // namespace
 
 void check_market(DemoSubject& demo) {
-  constexpr std::string_view kWhat = "figures of the market";
+  const CheckName what{"figures of the market", tr("Market statistics are readable")};
   auto regulator = client_of(demo, demo.cluster.nodes.back(), "regulator");
-  if (!regulator) return demo.report.fail(kWhat, regulator.error());
+  if (!regulator) return demo.report.fail(what, regulator.error());
   auto figures = market_figures(*regulator);
-  if (!figures) return demo.report.fail(kWhat, figures.error());
-  demo.report.check("figures of the market, of one height", figures->height > 0,
-                    "height " + std::to_string(figures->height));
+  if (!figures) return demo.report.fail(what, figures.error());
+  demo.report.check(
+      {"figures of the market, of one height", tr("Market statistics come from a single block")},
+      figures->height > 0, fmt::format("height {}", figures->height));
   compare_figures(demo, *figures);
   compare_banks(demo, *figures);
   compare_books(demo, *figures);
@@ -178,15 +191,16 @@ void check_market(DemoSubject& demo) {
   }
   auto vendor = client_of(demo, demo.cluster.nodes.back(), std::string(kMarketVendor));
   auto text = read_text(demo.cluster.directory + "/policy.txt");
-  if (!vendor || !text) return demo.report.fail(kWhat, vendor ? text.error() : vendor.error());
+  if (!vendor || !text) return demo.report.fail(what, vendor ? text.error() : vendor.error());
   auto policy = ledger::read_policy(*text);
-  if (!policy) return demo.report.fail(kWhat, policy.error());
+  if (!policy) return demo.report.fail(what, policy.error());
   compare_accounts(demo, *vendor, oid, *policy);
 
   auto other = client_of(demo, demo.cluster.nodes.back(), "provider");
-  if (!other) return demo.report.fail(kWhat, other.error());
+  if (!other) return demo.report.fail(what, other.error());
   auto refused = other->get("/v1/history/income/" + oid + "/CNY");
-  demo.report.compare("the provider reading the income of " + std::string(kMarketVendor),
+  demo.report.compare({"the provider reading the income of " + std::string(kMarketVendor),
+                       tr("Another member cannot read the income of {}", kMarketVendor)},
                       refused ? "shown" : ledger::name(refused.error().code), "E_NOT_PARTY");
 }
 

@@ -3,25 +3,41 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/shell/language.h"
+
 namespace circula::cli {
 
-void DemoReport::compare(std::string_view what, std::string_view left, std::string_view right) {
+void DemoReport::compare(const CheckName& what, std::string_view left, std::string_view right,
+                         const std::string& summary) {
+  const std::string value = summary.empty() ? translated(left) : summary;
   const bool same = left == right;
-  check(what, same, std::string(left) + (same ? " = " : " differs from ") + std::string(right));
+  add(what, same, std::string(left) + (same ? " = " : " differs from ") + std::string(right),
+      same ? value : tr("found {}, expected {}", translated(left), translated(right)));
 }
 
-void DemoReport::check(std::string_view what, bool good, std::string_view text) {
-  checks_.push_back({std::string(what), good, std::string(text)});
+void DemoReport::check(const CheckName& what, bool good, std::string_view text) {
+  add(what, good, std::string(text), translated(text));
+}
+
+void DemoReport::fail(const CheckName& what, const ledger::Error& problem) {
+  const std::string code(ledger::name(problem.code));
+  add(what, false, code + " " + problem.detail, code + " " + translated(problem.detail));
+}
+
+void DemoReport::add(const CheckName& what, bool good, std::string text, const std::string& shown) {
+  checks_.push_back({what.id, good, std::move(text)});
   Terminal& terminal = shell_.terminal();
-  const std::string line =
-      (good ? terminal.good() : terminal.bad()) + " " + std::string(what) + ": " + std::string(text);
-  // The object holds them all; until it is there they are progress.
-  if (shell_.json()) return terminal.note(line);
-  terminal.print(line + "\n");
-}
-
-void DemoReport::fail(std::string_view what, const ledger::Error& problem) {
-  check(what, false, std::string(ledger::name(problem.code)) + " " + problem.detail);
+  const char* colon = output_language() == Language::kChinese ? "：" : ": ";
+  unprinted_.push_back((good ? terminal.good() : terminal.bad()) + " " + what.label + colon + shown);
+  if (!verbose_ && failed() == 0) return;
+  for (const std::string& line : unprinted_) {
+    // With --json, stdout is reserved for the final object.
+    if (shell_.json())
+      terminal.note(line);
+    else
+      terminal.print(line + "\n");
+  }
+  unprinted_.clear();
 }
 
 void DemoReport::answer() const {
@@ -30,7 +46,7 @@ void DemoReport::answer() const {
     checks.push_back(boost::json::object{{"check", one.what}, {"passed", one.good}, {"found", one.text}});
   const std::size_t passed = checks_.size() - failed();
   shell_.answer("demo", {{"passed", passed}, {"failed", failed()}, {"checks", std::move(checks)}},
-                std::to_string(passed) + " passed, " + std::to_string(failed()) + " failed\n");
+                tr("{} passed, {} failed\n", passed, failed()));
 }
 
 std::size_t DemoReport::failed() const {

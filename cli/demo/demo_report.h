@@ -1,4 +1,4 @@
-// What a demonstration found: one line a check, with both sides of the comparison.
+// What a demonstration found: one line a check. A failure shows both sides of the comparison.
 #pragma once
 
 #include <string>
@@ -9,15 +9,22 @@
 
 namespace circula::cli {
 
+struct CheckName {
+  std::string id;     // for JSON; never reworded
+  std::string label;  // for the terminal, in the output language
+};
+
 class DemoReport {
  public:
-  explicit DemoReport(Shell& shell) : shell_(shell) {}
+  // Unless `verbose`, the checks are printed only if one of them fails.
+  DemoReport(Shell& shell, bool verbose) : shell_(shell), verbose_(verbose) {}
 
-  // Passes when both sides are the same.
-  void compare(std::string_view what, std::string_view left, std::string_view right);
+  // Passes when both sides are the same. The terminal then shows `summary`, or else the value.
+  void compare(const CheckName& what, std::string_view left, std::string_view right,
+               const std::string& summary = {});
   // Passes when `good`; the text holds both sides.
-  void check(std::string_view what, bool good, std::string_view text);
-  void fail(std::string_view what, const ledger::Error& problem);
+  void check(const CheckName& what, bool good, std::string_view text);
+  void fail(const CheckName& what, const ledger::Error& problem);
 
   // "N passed, M failed", or the object with every check.
   void answer() const;
@@ -30,7 +37,11 @@ class DemoReport {
     std::string text;
   };
 
+  void add(const CheckName& what, bool good, std::string text, const std::string& shown);
+
   Shell& shell_;
+  bool verbose_;
+  std::vector<std::string> unprinted_;
   std::vector<Check> checks_;
 };
 

@@ -1,5 +1,6 @@
 #include "cli/demo/demo_run.h"
 
+#include <fmt/core.h>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <thread>
@@ -10,6 +11,7 @@
 #include "cli/demo/demo_suggestions.h"
 #include "cli/generator/generator_ledger_year.h"
 #include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
 #include "crypto/encoding.h"
@@ -43,7 +45,8 @@ Result<ProcessName> bring_up(const std::string& directory) {
   }
   if (interrupted()) return *up;
   const auto text = read_text(log);
-  return error(Code::E_UNAVAILABLE, "`circula up` ended:\n" + (text ? *text : std::string{}));
+  return error(Code::E_UNAVAILABLE, fmt::format("`circula up` exited before the nodes were ready:\n{}",
+                                                (text ? *text : std::string{})));
 }
 
 // Stops the nodes whatever happens, and removes what was made.
@@ -58,7 +61,7 @@ class Cleanup {
     if (up_) (void)stop_processes({*up_}, kStopPatience);
     if (is_cluster(directory_)) (void)run_command({"down", "--dir", directory_, "--json"});
     if (keep_) {
-      shell_.terminal().note("kept: " + directory_);
+      shell_.terminal().note(tr("Kept the demo's files in {}", directory_));
       return;
     }
     std::error_code failed;
@@ -78,7 +81,7 @@ Result<ledger::proto::OrgKind> kind_named(const std::string& text) {
     if (ledger::enum_text(*kinds->value(at)) == text)
       return static_cast<ledger::proto::OrgKind>(kinds->value(at)->number());
   }
-  return error(Code::E_FORMAT, "no kind " + text);
+  return error(Code::E_FORMAT, fmt::format("unknown organisation kind {}", text));
 }
 
 // The members with the keys that stand in their homes.
@@ -103,14 +106,12 @@ Result<GeneratedWorld> world_of(Shell& shell, const Cluster& cluster) {
 
 std::string truth_file(const Cluster& cluster) { return cluster.directory + "/truth.json"; }
 
-constexpr std::uint32_t kSmallScalePpm = 20'000;
-
 // What to send; what must come out of it stands in the truth file alone.
 Result<DemoData> generate_for(Shell& shell, const Cluster& cluster, const DemoPlan& wanted) {
   auto world = world_of(shell, cluster);
   if (!world) return world.error();
   auto chain = crypto::fixed_from_hex<crypto::Digest>(cluster.chain_id, "chain id");
-  if (!chain) return error(Code::E_FORMAT, "the cluster's chain id is none");
+  if (!chain) return error(Code::E_FORMAT, "the cluster's chain id is invalid");
   const GeneratorPlan plan{.seed = wanted.seed,
                            .scale_ppm = wanted.scale_ppm,
                            .chain_id = *chain,
@@ -147,24 +148,21 @@ void run_checks(DemoSubject& demo) {
   check_audit(demo);
 }
 
-// The figures of the market, when the node that the audit had stopped answers again; or why not.
-std::string market_of(const Cluster& cluster) {
+// The audit stopped the regulator's node. If it does not come back, the regulator's link shows the error.
+void restart_learner(const Cluster& cluster) {
+  if (!start_node(cluster, cluster.nodes.back())) return;
   const auto deadline = std::chrono::steady_clock::now() + kStopPatience;
-  while (true) {
-    auto market = run_command({"market", "--home", cluster.home("regulator")});
-    if (market) return *market;
-    if (std::chrono::steady_clock::now() >= deadline || interrupted()) return market.error().detail;
+  while (!run_command({"market", "--home", cluster.home("regulator")}) &&
+         std::chrono::steady_clock::now() < deadline && !interrupted())
     std::this_thread::sleep_for(kRunPoll);
-  }
 }
 
 void stay(Shell& shell, const Cluster& cluster, const GeneratorTruth& truth) {
-  (void)start_node(cluster, cluster.nodes.back());
-  // With --json the answer is one object, and it has been given.
-  if (!shell.json()) shell.terminal().print("\n" + market_of(cluster) + "\n");
-  shell.terminal().note("in a browser, as\n" + demo_links(shell.terminal(), cluster) +
-                        "in another terminal\n" + demo_suggestions(shell.terminal(), cluster, truth) +
-                        "Ctrl-C stops all nodes");
+  restart_learner(cluster);
+  Terminal& terminal = shell.terminal();
+  terminal.note("\n" + demo_links(cluster));
+  terminal.note(demo_suggestions(terminal, cluster, truth));
+  terminal.note(tr("Press Ctrl-C to stop the demo."));
   while (!interrupted()) std::this_thread::sleep_for(kRunPoll);
 }
 
@@ -175,34 +173,26 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   // Before there is a cleanup: what somebody else made is not ours to stop and remove.
   auto directory = make_demo_directory(plan.directory);
   if (!directory) return directory.error();
-  shell.terminal().note("a consortium of four voters and a learner in " + *directory +
-                        ": founded, used for a ledger year, its leader killed, checked; " +
-                        (plan.scale_ppm <= kSmallScalePpm ? "15 to 30 seconds" : "some minutes"));
+  shell.terminal().note(tr("Starting 4 voters and 1 learner in {}...", *directory));
   Cleanup cleanup(shell, *directory, plan.keep);
-  const Progress progress = [&](const std::string& step, const std::string& text) {
-    shell.terminal().note("  " + step + "  " + text);
-  };
   auto up = bring_up(*directory);
   if (up) cleanup.stop_first(*up);
   if (interrupted()) return kInterrupted;
   if (!up) return up.error();
   auto cluster = read_cluster(*directory);
   if (!cluster) return cluster.error();
-  std::string urls;
-  for (const ClusterNode& node : cluster->nodes) urls += (urls.empty() ? "" : " ") + node.url();
-  progress("nodes", urls);
   auto data = generate_for(shell, *cluster, plan);
   if (!data) return data.error();
-  progress("data", std::to_string(data->year.size() + data->rush.size()) + " envelopes from seed " +
-                       std::to_string(plan.seed) + ", truth in " + truth_file(*cluster));
-  auto load = load_year(shell, *cluster, *data, progress);
+  shell.terminal().note(tr("Loading a year of sample trading..."));
+  auto load = load_year(shell, *cluster, *data);
   if (interrupted()) return kInterrupted;
   if (!load) return load.error();
   auto truth = read_truth(*cluster);
   if (!truth) return truth.error();
   auto acknowledged = read_acknowledged(load->acknowledged);
   if (!acknowledged) return acknowledged.error();
-  DemoReport report(shell);
+  shell.terminal().note(tr("Checking the ledger against the expected results..."));
+  DemoReport report(shell, plan.once);
   DemoSubject demo{shell, *cluster, *truth, *acknowledged, *load, report};
   run_checks(demo);
   if (interrupted()) return kInterrupted;

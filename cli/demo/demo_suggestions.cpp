@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "cli/generator/generator_vocabulary.h"
+#include "cli/shell/language.h"
 #include "cli/shell/program.h"
 #include "ledger/values/object_id.h"
 
@@ -10,57 +12,55 @@ namespace {
 
 using CommandWords = std::vector<std::string>;
 
-// vendor-b's account where it has most money; empty when it has none.
-CommandWords richest_account(const Cluster& cluster, const GeneratorTruth& truth) {
-  const auto vendor = std::ranges::find(cluster.members, "vendor-b", &ClusterMember::name);
-  const ClusterMember* richest = nullptr;
-  std::int64_t most = 0;
-  for (const ClusterMember& member : cluster.members) {
-    const auto account = truth.accounts.find({vendor->oid, member.oid});
-    if (account == truth.accounts.end() || account->second <= most) continue;
-    most = account->second;
-    richest = &member;
-  }
-  if (richest == nullptr) return {};
-  return {"statement",         "--account", "--org",   "@vendor-b", "--exchange",
-          "@" + richest->name, "--month",   "2023-05", "--home",    cluster.home("vendor-b")};
-}
-
-constexpr std::string_view kVisitors[] = {"regulator", "exchange-a", "vendor-b"};
+struct DemoRole {
+  const char* member;
+  const char* task;
+  const char* key;
+};
+constexpr DemoRole kDemoRoles[] = {
+    {"provider", "Provider: accept a purchase order", "cdo"},
+    {"vendor-b", "Vendor: review your income, then start a delivery", "cdo"},
+    {"buyer", "Buyer: accept a delivery", "cdo"},
+    {"registrar", "Registrar: issue a certificate", "cdo"},
+    {"bank", "Bank: confirm a payout", "finance"},
+    {"exchange-a", "Exchange: settle a sale", "finance"},
+    {"regulator", "Regulator: decide an overdue objection", "officer"},
+};
 
 }  // namespace
 
-std::string demo_links(const Terminal& terminal, const Cluster& cluster) {
-  constexpr std::size_t kNameColumn = 12;
-  std::string lines = "  stranger    " + cluster.nodes.front().url() + "/\n";
-  for (const std::string_view visitor : kVisitors) {
-    std::string name(visitor);
-    const auto link = run_command({"page", "--home", cluster.home(name)});
-    name.resize(kNameColumn, ' ');
-    lines += "  " + name + (link ? *link : link.error().detail + "\n");
+std::string demo_links(const Cluster& cluster) {
+  std::string lines = tr("The market is ready. All its organisations and data are fictional.\n");
+  lines += tr("Open a link and choose Tasks. The signing keys are in {}.\n\n", cluster.directory + "/homes");
+  const Bilingual& asset = sector_of(kVendorPortfolio).assets.front();
+  lines += tr("Public: search for \"{}\" to see its holders\n",
+              output_language() == Language::kChinese ? asset.chinese : asset.english);
+  lines += "  " + cluster.nodes.front().url() + "/\n";
+  for (const DemoRole& role : kDemoRoles) {
+    const auto link = run_command({"page", "--home", cluster.home(role.member)});
+    lines += tr("{} (sign with {}/keys/{}.pem)\n", translated(role.task), role.member, role.key);
+    lines += "  " + (link ? *link : translated(link.error().detail) + "\n");
   }
-  return lines + "  again after an hour: " + terminal.command({"page", "--home", cluster.home("vendor-b")}) +
-         "\n";
+  return lines;
 }
 
 std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, const GeneratorTruth& truth) {
   const auto most = std::ranges::max_element(truth.moves, {}, [](const auto& row) { return row.second; });
   const auto& [asset, right] = most->first;
-  const std::string regulator = cluster.home("regulator");
-  const CommandWords commands[] = {
-      {"status", "--home", regulator},
-      {"history", ledger::object_text(ledger::ObjectKind::kAsset, asset), "--right", std::string(1, right),
-       "--as-of", "2023-05-01", "--home", cluster.home("provider")},
-      {"statement", "--income", "--org", "@vendor-b", "--month", "2023-05", "--home",
-       cluster.home("vendor-b")},
-      richest_account(cluster, truth),
-      {"market", "--home", regulator},
-      {"verify", cluster.directory + "/demo.receipt.json", "--policy", cluster.directory + "/policy.txt"},
+  const std::pair<std::string, CommandWords> commands[] = {
+      {tr("In another terminal, show a chain of title:"),
+       {"history", ledger::object_text(ledger::ObjectKind::kAsset, asset), "--right", std::string(1, right),
+        "--home", cluster.home("provider")}},
+      {tr("Show the vendor's income for a month:"),
+       {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
+      {tr("Verify a receipt offline:"),
+       {"verify", cluster.directory + "/demo.receipt.json", "--policy", cluster.directory + "/policy.txt"}},
+      {tr("Links expire after an hour. To get a new one:"), {"page", "--home", cluster.home("vendor-b")}},
+      {tr("The ledger clock is paused at 31 July 2023. To advance it and let deadlines pass:"),
+       {"clock", "advance", "--by", "7d", "--home", cluster.home("exchange-a")}},
   };
   std::string lines;
-  for (const CommandWords& words : commands) {
-    if (!words.empty()) lines += "  " + terminal.command(words) + "\n";
-  }
+  for (const auto& [purpose, words] : commands) lines += purpose + "\n  " + terminal.command(words) + "\n";
   return lines;
 }
 

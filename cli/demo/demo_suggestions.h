@@ -9,10 +9,10 @@
 
 namespace circula::cli {
 
-// Links that open the pages of a node, one as each of some members.
-[[nodiscard]] std::string demo_links(const Terminal& terminal, const Cluster& cluster);
+// A link to the web UI for each role, with the task that awaits it.
+[[nodiscard]] std::string demo_links(const Cluster& cluster);
 
-// Commands to paste as they stand, each on a line of its own and indented by two.
+// Commands to paste, each indented by two under a line that describes it.
 [[nodiscard]] std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster,
                                            const GeneratorTruth& truth);
 

@@ -52,9 +52,11 @@ TEST_F(Demo, two_at_once_in_one_place_pass_every_check) {
   EXPECT_EQ(wait_for(first), 0) << read_text(log("first"));
   EXPECT_EQ(wait_for(second), 0) << read_text(log("second"));
   EXPECT_GE(passed_of(last_line(log("first"))), kChecksMin);
+  EXPECT_NE(read_text(log("first")).find("Receipt verifies offline"), std::string::npos);
   const std::string answer = last_line(log("second"));
   EXPECT_EQ(value_at(answer, "/failed"), "0");
   EXPECT_EQ(value_at(answer, "/checks/" + std::to_string(kChecksMin) + "/passed"), "true");
+  EXPECT_EQ(value_at(answer, "/checks/0/check"), "data set loaded over HTTP");
   EXPECT_TRUE(std::filesystem::is_empty(place));
 }
 

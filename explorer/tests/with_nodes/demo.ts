@@ -8,8 +8,8 @@ import { join } from "node:path";
 export const { CIRCULA_BIN: program = "" } = process.env;
 
 export interface Demo {
-  /** When its market can be looked at. */
-  readonly ready: Promise<void>;
+  /** Resolves to the demo's output once its market is ready. */
+  readonly ready: Promise<string>;
   /** Everything that the demo has made, and room for more. */
   readonly directory: string;
   /** What a command says, in the home of a member. */
@@ -22,15 +22,18 @@ export interface Demo {
 export function startDemo(): Demo {
   const room = mkdtempSync(join(tmpdir(), "circula-market-"));
   const directory = join(room, "demo");
-  const demo = spawn(program, ["demo", "--dir", directory], { cwd: room, stdio: ["ignore", "pipe", "pipe"] });
+  const demo = spawn(program, ["demo", "--dir", directory, "--lang", "en"], {
+    cwd: room,
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const ended = new Promise((done) => demo.once("close", done));
 
   let said = "";
-  const ready = new Promise<void>((done, fail) => {
+  const ready = new Promise<string>((done, fail) => {
     for (const output of [demo.stdout, demo.stderr]) {
       output.on("data", (text) => {
         said += text;
-        if (said.includes("Ctrl-C stops all nodes")) done();
+        if (said.includes("Ctrl-C")) done(said);
       });
     }
     demo.once("error", fail);

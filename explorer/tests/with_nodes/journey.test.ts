@@ -1,4 +1,6 @@
 // What people come for, on pages that real nodes serve, in the market that `circula demo` invents.
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -7,6 +9,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { openEachPart } from "../opened_figures.ts";
 import { type Demo, program, startDemo } from "./demo.ts";
+import { newPerson } from "./people.ts";
 
 /** A folder for the pictures of the manual. */
 const { CIRCULA_PICTURES: pictures } = process.env;
@@ -15,8 +18,9 @@ const { CIRCULA_PICTURES: pictures } = process.env;
 const languages = [
   {
     locale: "en-GB",
+    overview: "overview.png",
     search: "Look it up",
-    holds: /holds this title/,
+    holds: /holds? this title/,
     allMatch: "Holders, certificate and entries match their proofs",
     valid: /^This certificate is valid until/,
     differs: "Does not match its proof",
@@ -31,6 +35,7 @@ const languages = [
   },
   {
     locale: "zh-CN",
+    overview: "overview.zh.png",
     search: "查询",
     holds: /持有本产权/,
     allMatch: "权利人、凭证和登记事项均与证明一致",
@@ -52,12 +57,13 @@ describe.skipIf(!program || !chromiumPath)(
   { timeout: slowMachineMs },
   () => {
     let demo: Demo;
+    let output: string;
     let browser: Browser;
     const complaints: string[] = [];
 
     beforeAll(async () => {
       demo = startDemo();
-      await demo.ready;
+      output = await demo.ready;
       browser = await startBrowser();
     }, slowMachineMs);
     afterEach(() => closePages(browser));
@@ -88,6 +94,14 @@ describe.skipIf(!program || !chromiumPath)(
       const isEnglish = (await page.locator("html").getAttribute("lang"))?.startsWith("en");
       if (pictures && isEnglish) await page.screenshot({ path: join(pictures, `${name}.png`) });
     }
+    async function overviewPicture(page: Page, file: string) {
+      if (!pictures) return;
+      await page.evaluate(() => scrollTo(0, 0));
+      const top = await page.locator("h1").evaluate((heading) => heading.getBoundingClientRect().top);
+      const bottom = await page.locator("svg.flow").evaluate((chart) => chart.getBoundingClientRect().bottom);
+      const clip = { x: 0, y: top - 24, width: 1000, height: bottom - top + 32 };
+      await page.screenshot({ path: join(pictures, file), fullPage: true, clip });
+    }
     /** Signs in, and goes on to a page that the header names. */
     async function signIn(member: string, locale: string, to: string) {
       const page = await open(demo.run(member, "page").trim(), locale);
@@ -101,9 +115,9 @@ describe.skipIf(!program || !chromiumPath)(
     test.each(languages)("a stranger finds who holds some data: $locale", async (say) => {
       const { origin } = new URL(demo.run("exchange-a", "page"));
       const page = await open(origin, say.locale);
-      await page.getByRole("searchbox").fill("tide gauge no. 1");
+      await page.getByRole("searchbox").fill("bus gps traces");
       await page.getByRole("button", { name: say.search }).click();
-      const found = page.getByRole("link", { name: "Tide gauge no. 1" });
+      const found = page.getByRole("link", { name: "Bus GPS traces" });
       await found.first().waitFor();
       expect(await barriers(page)).toEqual([]);
       await found.first().locator("bdi").click(); // the quotation marks around it are no link
@@ -118,8 +132,8 @@ describe.skipIf(!program || !chromiumPath)(
 
     test.each(languages)("a node that lengthens a certificate is found out: $locale", async (say) => {
       const { origin } = new URL(demo.run("exchange-a", "page"));
-      const page = await open(`${origin}/#/find/tide gauge no. 1`, say.locale);
-      await page.getByRole("link", { name: "Tide gauge no. 1" }).first().locator("bdi").click();
+      const page = await open(`${origin}/#/find/bus gps traces`, say.locale);
+      await page.getByRole("link", { name: "Bus GPS traces" }).first().locator("bdi").click();
       await page.locator("a[href^='#/certificate/']").first().click();
       await answer(page, say.valid);
       const honest = await page.locator("h1").innerText();
@@ -144,6 +158,7 @@ describe.skipIf(!program || !chromiumPath)(
       expect(await page.locator("h1").innerText()).toContain(amount);
       expect(await barriers(page)).toEqual([]);
       await picture(page, "income");
+      await overviewPicture(page, say.overview);
 
       await page.getByText(say.matches).first().click();
       const saved = (ending: string) =>
@@ -201,9 +216,15 @@ describe.skipIf(!program || !chromiumPath)(
       },
     );
 
+    /** An admitted buyer, which has one account. Founding members have one at every exchange. */
     function someBuyer(): string {
+      const { buyer: founder } = JSON.parse(
+        readFileSync(join(demo.directory, "homes/buyer/aliases.json"), "utf8"),
+      );
       const { lines } = JSON.parse(demo.run("vendor-b", "statement", "--income", "--year", "2023", "--json"));
-      return lines.findLast(({ went, payer }: Record<string, string>) => went === "account" && payer).payer;
+      return lines.findLast(
+        ({ went, payer }: Record<string, string>) => went === "account" && payer && payer !== founder,
+      ).payer;
     }
 
     test.each([
@@ -257,7 +278,7 @@ describe.skipIf(!program || !chromiumPath)(
     test("one button saves a dated extract that the command line verifies", async () => {
       const run = (...words: string[]) => JSON.parse(demo.run("exchange-a", ...words, "--json"));
       const { origin } = new URL(demo.run("exchange-a", "page"));
-      const { id } = run("find", "Clinic capacity no. 25").found[0];
+      const { id } = run("find", "Bus GPS traces").found[0];
       const page = await open(`${origin}/#/title/${id}?at=2023-06-10`, "en-GB");
       const saving = page.waitForEvent("download");
       await page.getByRole("button", { name: "Save extract with proof" }).click();
@@ -274,6 +295,38 @@ describe.skipIf(!program || !chromiumPath)(
     test("behind each part of the market's value an auditor finds the sales that it adds up", async () => {
       const page = await signIn("auditor", "en-GB", "market");
       expect((await openEachPart(page)).length).toBeGreaterThan(2);
+    });
+
+    // The remaining tests change the ledger.
+    const noInput = async () => {};
+    const enter = (label: string | RegExp, text: string) => (page: Page) => page.getByLabel(label).fill(text);
+    const invoice = { name: "invoice.txt", mimeType: "text/plain", buffer: Buffer.from("invoice") };
+
+    test.each<[string, string, (page: Page) => Promise<void>]>([
+      ["provider", "Accept or reject the order", noInput],
+      ["vendor-b", "Deliver", noInput],
+      ["exchange-a", "Settle the sale", (page) => page.getByLabel("Invoice").setInputFiles(invoice)],
+      ["buyer", "Accept or reject the delivery", noInput],
+      ["registrar", "Issue the certificate", enter("Valid until", "2025-07-31")],
+      ["bank", "Pay out the money", enter(/reference/, "T-1")],
+      ["regulator", "Decide on the objection, as the registrar was to do", enter("Reason", "No evidence")],
+    ])("%s completes a task with the printed link and key: %s", async (member, task, fill) => {
+      const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
+      expect(link).toMatch(/^http:/);
+      const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
+      const market = { directory: demo.directory, run };
+      const person = await newPerson(browser, market, member, (about) => complaints.push(about), link);
+      await person.take(task, () => fill(person.page));
+      await person.sign(key);
+      await person.send();
+    });
+
+    test("the demo summarises its checks, and its suggested commands work", () => {
+      expect(output).toMatch(/^\d+ passed, 0 failed$/m);
+      expect(output).not.toContain("Receipt verifies offline");
+      expect(demo.run("buyer", "clock")).toContain("2023-07-31");
+      for (const command of output.match(/^ {2}(?!http).+/gm) ?? []) execFileSync("sh", ["-c", command]);
+      expect(demo.run("exchange-a", "clock")).toContain("2023-08-07");
     });
 
     test("whoever runs a node sees that another one is away, and what to do", async () => {

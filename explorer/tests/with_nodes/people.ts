@@ -25,9 +25,10 @@ export interface Person {
 
 export async function newPerson(
   browser: Browser,
-  market: Rehearsal,
+  market: Pick<Rehearsal, "directory" | "run">,
   member: string,
   complain: (about: string) => void,
+  printedLink?: string,
 ): Promise<Person> {
   const home = join(market.directory, "homes", member);
   const run = (...words: string[]) => market.run(...words, "--home", home);
@@ -40,7 +41,7 @@ export async function newPerson(
     const isAnswer = message.text().startsWith("Failed to load resource");
     if (message.type() === "error" && !isAnswer) complain(`${member}: ${message.text()}`);
   });
-  const [link = ""] = /http:\S+/.exec(run("page")) ?? [];
+  const [link = ""] = /http:\S+/.exec(printedLink ?? run("page")) ?? [];
   await page.goto(link);
   await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
 

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "cli/demo/demo_directory.h"
+#include "cli/demo/demo_report.h"
 #include "cli/demo/demo_suggestions.h"
 #include "cli/shell/command_line.h"
 #include "tests/cli/command_run.h"
@@ -47,14 +48,27 @@ TEST(DemoDirectory, is_removed_by_nobody_else) {
   EXPECT_EQ(others.get(), 0);
 }
 
+TEST(DemoReport, lists_every_check_once_one_fails) {
+  std::istringstream in;
+  std::ostringstream out, err;
+  Terminal terminal(Streams{in, out, err});
+  const Arguments globals;
+  Shell shell(
+      terminal, [](const std::string&) { return std::nullopt; }, globals);
+  DemoReport report(shell, false);
+  report.compare({"a", "First"}, "1", "1");
+  EXPECT_EQ(out.str(), "");
+  report.compare({"b", "Second"}, "1", "2");
+  report.compare({"c", "Third"}, "3", "3");
+  EXPECT_EQ(out.str(), terminal.good() + " First: 1\n" + terminal.bad() + " Second: found 1, expected 2\n" +
+                           terminal.good() + " Third: 3\n");
+}
+
 TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
   Cluster cluster;
   cluster.directory = "/srv/my data/circula-demo";
-  for (const char* name : {"provider", "vendor-b", "regulator", "exchange-a"})
-    cluster.members.push_back({name, "", std::string("oid of ") + name, ""});
   GeneratorTruth truth;
   truth.moves[{ledger::ShortId{}, 'O'}] = 3;
-  truth.accounts[{"oid of vendor-b", "oid of exchange-a"}] = 5;
   std::istringstream in;
   std::ostringstream out, err;
   Streams streams{in, out, err};
@@ -62,7 +76,7 @@ TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
 
   std::istringstream lines(demo_suggestions(Terminal(streams), cluster, truth));
   std::vector<std::string_view> paths;
-  for (std::string line; std::getline(lines, line);) {
+  for (std::string purpose, line; std::getline(lines, purpose) && std::getline(lines, line);) {
     ASSERT_TRUE(line.starts_with("  ")) << line;
     std::vector<std::string> words = words_of_line(line.substr(2));
     EXPECT_EQ(words.front(), streams.program) << line;
@@ -73,8 +87,8 @@ TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
     const std::string where = parsed->arguments.text("home", parsed->arguments.text("FILE"));
     EXPECT_TRUE(where.starts_with(cluster.directory + "/")) << line;
   }
-  EXPECT_EQ(paths, (std::vector<std::string_view>{"status", "history", "statement", "statement", "market",
-                                                  "verify"}));
+  EXPECT_EQ(paths,
+            (std::vector<std::string_view>{"history", "statement", "verify", "page", "clock advance"}));
 }
 
 }  // namespace
