@@ -36,7 +36,7 @@ Result<void> check_signers(Execution& execution, const RecordType& type, ByteVie
 Result<void> check_no_audit_key(const Execution& execution) {
   std::string_view field = "author";
   for (const Signer& signer : execution.signers()) {
-    if (signer.usage == proto::KEY_USAGE_AUDIT && execution.rules().number() > 1)
+    if (signer.usage == proto::KEY_USAGE_AUDIT && execution.rules().has(Feature::kReadOnlyAuditKeys))
       return error(Code::E_POLICY,
                    fmt::format("audit keys are read-only; sign with another key of {}", signer.oid),
                    std::string(field));
@@ -52,7 +52,8 @@ bool is_active(const ChainContext& chain, const proto::Record& record) {
                      [&](const proto::RecordVersion& one) {
                        return one.type() == record.type() && one.version() == record.version();
                      }) ||
-         (chain.rules.number() > 1 && rules_1().find_record_type(record.type(), record.version()) == nullptr);
+         (chain.rules.has(Feature::kAutomaticActivation) &&
+          rules_1().find_record_type(record.type(), record.version()) == nullptr);
 }
 
 // The members can stop a type of records that a fault of the program makes dangerous.
@@ -132,7 +133,7 @@ void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const Subj
   row.set_salt_seed(std::string(seed.text()));
   const Effects effects = commit(execution, seed.view(), row);
   DueEntry entry{rule, {}, effects.count, effects.root};
-  if (!chain_.rules.blinds_effects()) entry.subject_hash = crypto::sha256(subject);
+  if (!chain_.rules.has(Feature::kBlinding)) entry.subject_hash = crypto::sha256(subject);
   append(entry, row);
 }
 
@@ -249,7 +250,7 @@ Result<void> BlockRun::check_room(const Execution& execution) const {
 void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint32_t body) {
   const SignedRecord& record = envelope.records()[position];
   // First, so that its own nonce hides what it does from all who do not hold it.
-  if (chain_.rules.blinds_effects()) state_.secret().add(record.bytes);
+  if (chain_.rules.has(Feature::kBlinding)) state_.secret().add(record.bytes);
   Execution execution = begin(&record, time_ms_, false);
   // What is out of time or spent already spends nothing: the same bytes may come again.
   Result<void> done = check_first(record);

@@ -33,6 +33,7 @@
 #include "ledger/trade/lending.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/settlement.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -45,24 +46,38 @@ constexpr const Family* kFamilies1[] = {
     &kFundsFamily,      &kGovernFamily,
 };
 
-// What rules 2 add to those.
-constexpr const Family* kAdded2[] = {&kResolutionFamily, &kDepositFamily,   &kPayoutRequestFamily,
-                                     &kTitleFamily,      &kObjectionFamily, &kRegOrderFamily,
-                                     &kLendingFamily};
+// Each later family, with the feature that activates it. Guards run in this order, so append new families.
+constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
+    {&kResolutionFamily, Feature::kResolutions},
+    {&kDepositFamily, Feature::kDepositCorrections},
+    {&kPayoutRequestFamily, Feature::kPayoutRequests},
+    {&kTitleFamily, Feature::kTitles},
+    {&kRegOrderFamily, Feature::kFreezes},
+    {&kObjectionFamily, Feature::kObjections},
+    {&kLendingFamily, Feature::kStandaloneLicences},
+};
 
-template <std::size_t N, std::size_t M>
-constexpr std::array<const Family*, N + M> with(const Family* const (&families)[N],
-                                                const Family* const (&added)[M]) {
-  std::array<const Family*, N + M> all{};
-  std::ranges::copy(families, all.begin());
-  std::ranges::copy(added, all.begin() + N);
+template <std::uint16_t version>
+constexpr auto families_of_rules() {
+  constexpr auto kIsActive = [](const auto& row) { return has_feature(version, row.second); };
+  std::array<const Family*, std::size(kFamilies1) + std::ranges::count_if(kLaterFamilies, kIsActive)> all{};
+  auto next = std::ranges::copy(kFamilies1, all.begin()).out;
+  for (const auto& row : kLaterFamilies) {
+    if (kIsActive(row)) *next++ = row.first;
+  }
   return all;
 }
-constexpr auto kFamilies2 = with(kFamilies1, kAdded2);
+constexpr auto kFamilies2 = families_of_rules<2>();
 
-constexpr Rules kRules1{1, kFamilies1};
-// Whether a regulator stops a deal is looked up for all that its product is made of and all who share the income.
-constexpr Rules kRules2{2, kFamilies2, Limits{.subjects_per_entry = 2 * kSubjectsPerEntryMax}};
+constexpr Rules make_rules(std::uint16_t version, std::span<const Family* const> families) {
+  Limits limits;
+  // Freezes are looked up for a product's whole lineage and for every payee.
+  if (has_feature(version, Feature::kLargeReadSets)) limits.subjects_per_entry *= 2;
+  return {version, families, limits};
+}
+
+constexpr Rules kRules1 = make_rules(1, kFamilies1);
+constexpr Rules kRules2 = make_rules(2, kFamilies2);
 constexpr const Rules* kAllRules[] = {&kRules1, &kRules2};
 constexpr RuleBook kBook{kAllRules};
 static_assert(kRules2.number() == kNewestRules);

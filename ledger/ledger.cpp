@@ -115,7 +115,7 @@ Result<void> Ledger::check_consistency() const {
       (*row)->state_root() != state_root().text() || (*row)->root_after() != here.log.root().text()) {
     return error(Code::E_STORAGE_CORRUPT, "state/ does not match the root hashes of its block");
   }
-  if (rules_->blinds_effects() != state_->secret().has_value())
+  if (rules_->has(Feature::kBlinding) != state_->secret().has_value())
     return error(Code::E_STORAGE_CORRUPT,
                  "the node secret in state/ is missing, or is present before the rules require it");
   auto first = index_.block(0);
@@ -135,7 +135,7 @@ Result<void> Ledger::execute_genesis() try {
                            .codes = CodeBook(rules_->number())};
   const std::uint64_t time_ms = genesis_.message().time_ms();
   // Anybody knows that, and what genesis does. The first records make a secret of it.
-  if (rules_->blinds_effects()) block_state.changes().secret = NodeSecret(genesis_.chain_id());
+  if (rules_->has(Feature::kBlinding)) block_state.changes().secret = NodeSecret(genesis_.chain_id());
   BlockRun run(block_state, chain, {}, 0, time_ms);
   run.genesis(genesis_);
   const auto root = state_->apply(block_state.changes());
@@ -147,7 +147,7 @@ Result<void> Ledger::execute_genesis() try {
   sealed.state_keys = state_->tree().size();
   sealed.time_ms = time_ms;
   sealed.rules = rules_->number();
-  if (rules_->blinds_effects()) sealed.secret_hash = block_state.secret().hash();
+  if (rules_->has(Feature::kBlinding)) sealed.secret_hash = block_state.secret().hash();
   run.seal(sealed);
 
   const Position next{0, 0, time_ms, genesis_.chain_id(), run.log()};
@@ -191,7 +191,7 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   auto chain = read_chain_context(block_state, genesis_, *rules);
   if (!chain) return chain.error();
   chain->time_ms = header.time_ms;
-  if (rules->blinds_effects()) {
+  if (rules->has(Feature::kBlinding)) {
     auto secret = state_->secret() ? Result<NodeSecret>(*state_->secret()) : state_->first_secret();
     if (!secret) return secret.error();
     block_state.changes().secret = *secret;
@@ -222,7 +222,7 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   sealed.term = static_cast<std::uint32_t>(header.term);
   sealed.proposer = header.proposer;
   sealed.rules = rules->number();
-  if (rules->blinds_effects()) sealed.secret_hash = block_state.secret().hash();
+  if (rules->has(Feature::kBlinding)) sealed.secret_hash = block_state.secret().hash();
   run.seal(sealed);
 
   ExecutedBlock executed{header.height,       before.log.size(), header.time_ms,

@@ -1,5 +1,5 @@
 // Finds restrictions that a subject's own fields do not show, such as a freeze order on a product's source. It runs
-// the checks that execution runs for a sale, so a display cannot disagree with the rules.
+// the guards and checks that execution runs for a sale, so a display cannot disagree with the rules.
 //
 // Thread rule: any thread on which the reader may be called. Its reads may span consecutive blocks.
 #pragma once
@@ -8,21 +8,22 @@
 #include <span>
 #include <vector>
 
-#include "ledger/assets/reg_order.h"
+#include "ledger/families.h"
 #include "ledger/format/genesis.h"
 
 namespace circula::ledger {
 
 struct Restriction {
   SubjectKey subject;
-  Error refusal;                 // from the first check that fails
-  std::optional<Freeze> freeze;  // set for E_FROZEN
+  Error refusal;                   // from the first check that fails
+  std::optional<VetoCause> cause;  // if that check is a guard that gives one
 };
 
 // Returns one entry per restricted asset, product (its newest version) or listing (the listed version).
 // E_NOT_FOUND for an unknown subject, E_REQUEST for any other kind, or the reader's error.
 [[nodiscard]] Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, SubjectReader read,
                                                                  std::uint64_t time_ms,
-                                                                 std::span<const SubjectKey> subjects);
+                                                                 std::span<const SubjectKey> subjects,
+                                                                 const RuleBook& book = rule_book());
 
 }  // namespace circula::ledger

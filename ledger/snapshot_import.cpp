@@ -10,6 +10,7 @@
 #include "ledger/members/govern.h"
 #include "ledger/snapshot.h"
 #include "ledger/state/state_rows.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -86,7 +87,7 @@ Result<void> SnapshotImport::check_head() {
                                                      block_.rules));
   if (block_.first + block_.entries + 1 != log_.size())
     return lie("the block entry is not the last entry of the log");
-  const bool has_secret = block_.rules > 1;
+  const bool has_secret = has_feature(block_.rules, Feature::kBlinding);
   if (secret_.has_value() != has_secret || (has_secret && secret_->hash() != block_.secret_hash))
     return lie("the node secret does not match the block");
 

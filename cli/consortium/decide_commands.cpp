@@ -18,6 +18,7 @@
 #include "cli/shell/quoted_text.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -72,7 +73,7 @@ std::string strangers_rows(const Session& session, const std::string& shown) {
 }
 
 Result<void> check_rules(const Session& session) {
-  if (session.rules >= 2) return {};
+  if (has_feature(session.rules, ledger::Feature::kResolutions)) return {};
   return error(
       Code::E_STATE,
       "this proposal requires rules 2, but the chain uses rules 1; see `circula rules` for the upgrade");

@@ -28,6 +28,7 @@
 #include "ledger/proof/trust_policy.h"
 #include "ledger/storage/durable_file.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/nearest_name.h"
 #include "node/peers/host_port.h"
 #include "node/runtime/clock.h"
@@ -224,7 +225,7 @@ Result<void> choose_rules(const Arguments& arguments, proto::Genesis& genesis) {
     return error(Code::E_USAGE, fmt::format("{}; omit --rules, or add --profile rehearsal",
                                             ledger::unapproved_rules_text(*number)));
   genesis.set_rules(static_cast<std::uint32_t>(*number));
-  if (*number > 1)
+  if (has_feature(*number, ledger::Feature::kExplicitRules))
     *genesis.mutable_configuration()->mutable_rules() = ledger::founding_rules(genesis.rules());
   return {};
 }
@@ -320,7 +321,7 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
                                  "chains: include every institution that you need in the genesis"),
                               {2, 2, shell.terminal().width()}) +
                   "\n";
-    else if (genesis->message().rules() == 1)
+    else if (!has_feature(genesis->message().rules(), ledger::Feature::kResolutions))
       gap_rows += tr("  `circula decide` requires rules 2: see `circula rules` for the upgrade\n");
   }
   for (const std::string& doubt : doubtful_addresses(genesis->message()))

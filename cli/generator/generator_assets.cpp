@@ -10,6 +10,7 @@
 #include "ledger/assets/rights.pb.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -89,7 +90,8 @@ proto::Rights transfer_body(const RightName& right, const std::string& from, con
 void transfer(GeneratorYearPlan& year, const RightName& right, const GeneratedOrganisation& from,
               const GeneratedOrganisation& to, std::uint32_t ppm) {
   Signers signers{&from.cdo(), &to.cdo()};
-  if (year.rules > 1) signers.push_back(&registrar_of(year.world).cdo());  // so that it counts at once
+  if (has_feature(year.rules, ledger::Feature::kRegisteredTransfers))
+    signers.push_back(&registrar_of(year.world).cdo());  // so that it counts at once
   year.diary.write(11, transfer_body(right, from.oid, to.oid, ppm), signers);
   Holders& holders = year.truth.holders[right];
   holders[to.oid] += ppm;
@@ -262,7 +264,7 @@ void apply_for(GeneratorYearPlan& year, std::size_t number) {
   }
   asset.id = object_of(year.diary.write(6, body, {&asset.applicant->cdo()}));
   ++year.truth.counts["assets"];
-  if (number % 16 == 5 && asset.sources.empty() && year.rules == 1) {
+  if (number % 16 == 5 && asset.sources.empty() && !has_feature(year.rules, ledger::Feature::kTitles)) {
     year.diary.write(6, body, {&asset.applicant->cdo()}, Code::E_DUP_CONTENT,
                      "the same content registered again");
   }

@@ -13,6 +13,7 @@
 #include "ledger/members/clock.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -208,7 +209,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   plan_assets(year, kAssetsFromDay, kAssetsToDay);
   plan_deals(year);
   plan_tasks(year, kLastDay);
-  if (plan.rules > 1) plan_titles(year, kLastDay);
+  if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kLastDay);
   year.at_day(kLastDay, [&year] { move_clock(year); });
   while (!year.actions.empty()) {
     const auto next = year.actions.begin();

@@ -14,6 +14,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -42,7 +43,7 @@ class Screen {
     show_money();
     row("holidays", holidays());
     show_limits();
-    row("later", message_.rules() == 1
+    row("later", !has_feature(message_.rules(), ledger::Feature::kResolutions)
                      ? "The members decide about nodes from the beginning. About all else they decide once "
                        "the chain has "
                        "gone over to rules 2 (`circula rules`); until then it stays as it stands here"
@@ -150,7 +151,7 @@ class Screen {
     std::set<std::string_view> shown{"holidays", "workdays", "finality_extra"};
     std::string label = "limits";
     for (const ChainParameter& parameter : chain_parameters()) {
-      if (is_of_titles(parameter) && message_.rules() == 1) continue;
+      if (is_of_titles(parameter) && !has_feature(message_.rules(), ledger::Feature::kTitles)) continue;
       const auto& values = is_of_titles(parameter) ? titles : agreed;
       const auto value = static_cast<std::int64_t>(number_at(values, parameter.field));
       row(label, std::string(parameter.sentence) + " " + value_text(parameter, value));

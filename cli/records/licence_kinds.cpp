@@ -69,6 +69,6 @@ constexpr RecordKind kLicenceKinds[] = {
 
 }  // namespace
 
-KindGroup licence_kinds() { return {"License data", kLicenceKinds, 2}; }
+KindGroup licence_kinds() { return {"License data", kLicenceKinds, ledger::Feature::kStandaloneLicences}; }
 
 }  // namespace circula::cli

@@ -7,6 +7,8 @@
 #include "cli/records/typed_reference.h"
 #include "cli/shell/amount.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -34,19 +36,11 @@ Result<void> hold_all(Making& making) {
   return {};
 }
 
-// Whether the next block executes by them.
-Result<bool> has_rules_2(Names& names) {
-  const auto voters = names.fields("config/voters");
-  if (!voters) return voters.error();
-  return number_at(object_at(*voters, "rules"), "number") > 1;
-}
-
 Result<void> order_payout(Making& making) {
   if (auto found = find_exchange(making); !found) return found;
   const std::string reference = making.arguments.text("reference");
-  const auto rules_2 = has_rules_2(making.names);
-  if (!rules_2) return rules_2.error();
-  if (!*rules_2) {
+  CIRCULA_TRY(const auto voters, making.names.fields("config/voters"));  // has the rules of the next block
+  if (!has_feature(number_at(object_at(voters, "rules"), "number"), ledger::Feature::kPayoutRequests)) {
     return reference.empty() ? Result<void>()
                              : error(Code::E_USAGE,
                                      "--reference requires rules 2, which this chain does not use yet; omit "

@@ -253,8 +253,9 @@ const Command kSubmit{
 
 std::string kind_details(const KindGroup& group, const RecordKind& kind) {
   std::string details(kind.details);
-  if (group.rules == 1) return details;
-  return details + (details.empty() ? "" : "\n") + fmt::format("Requires rules {}.", group.rules);
+  if (!group.feature) return details;
+  return details + (details.empty() ? "" : "\n") +
+         fmt::format("Requires rules {}.", first_rules(*group.feature));
 }
 
 // Rows whose texts and options live as long as the program.

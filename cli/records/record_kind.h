@@ -6,6 +6,7 @@
 #pragma once
 
 #include <boost/json/fwd.hpp>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "cli/records/body_field.h"
 #include "cli/records/drafting.h"
 #include "cli/shell/command.h"
+#include "ledger/values/feature.h"
 
 namespace google::protobuf {
 class FieldDescriptor;
@@ -58,7 +60,7 @@ struct RecordKind {
 struct KindGroup {
   std::string_view heading;
   std::span<const RecordKind> kinds;
-  std::uint32_t rules = 1;  // the rules version that every kind in the group requires
+  std::optional<ledger::Feature> feature = {};  // required by the kinds in the group
 };
 [[nodiscard]] KindGroup asset_kinds();
 [[nodiscard]] KindGroup title_kinds();

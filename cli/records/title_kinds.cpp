@@ -369,8 +369,12 @@ constexpr RecordKind kRegulationKinds[] = {
 
 }  // namespace
 
-KindGroup title_kinds() { return {asset_kinds().heading, kTitleKinds, 2}; }
-KindGroup registrar_kinds() { return {certificate_kinds().heading, kRegistrarKinds, 2}; }
-KindGroup regulation_kinds() { return {"Handle objections and freezes", kRegulationKinds, 2}; }
+KindGroup title_kinds() { return {asset_kinds().heading, kTitleKinds, ledger::Feature::kTitles}; }
+KindGroup registrar_kinds() {
+  return {certificate_kinds().heading, kRegistrarKinds, ledger::Feature::kTitles};
+}
+KindGroup regulation_kinds() {
+  return {"Handle objections and freezes", kRegulationKinds, ledger::Feature::kFreezes};
+}
 
 }  // namespace circula::cli

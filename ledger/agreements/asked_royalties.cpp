@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.h"
@@ -23,7 +24,7 @@ std::int64_t royalty_to(const std::vector<RevenueStep>& steps, const std::string
 
 Result<void> check_asked_royalties(Execution& execution, const ShortId& product,
                                    const RevenueAgreement& agreement, const std::string& field) {
-  if (!has_titles(execution)) return {};
+  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
   const auto registered = read_registered(execution, product);
   if (!registered) return {};
   const proto::TitleState title = title_of(execution, *registered);

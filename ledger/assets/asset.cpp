@@ -3,7 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "ledger/assets/reg_order.h"
+#include "crypto/try.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -162,7 +162,7 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
     if (held_ppm(use, applicant) == 0)
       return error(Code::E_SOURCE, fmt::format("{} holds no share of right U in the source", applicant),
                    field);
-    if (auto good = check_not_frozen(execution, found->id(), field); !good) return good;
+    CIRCULA_TRY(execution.permit(Action::kDerive, Target::title(found->id()), field));
     if (description.grade() < found->grade())
       return error(Code::E_GRADE_LOWERED,
                    fmt::format("the grade must be at least {}, the grade of a source", found->grade()),
@@ -217,7 +217,7 @@ Result<void> list_title(Execution& execution, const proto::AssetDescription& des
 
 // An application of version 1 does not say what its products take the place of.
 Result<void> check_claims(Execution& execution, const proto::AssetDescription& description) {
-  if (!has_titles(execution)) return {};
+  if (!execution.rules().has(Feature::kTitles)) return {};
   const bool operates =
       std::ranges::find(description.rights_claimed(), static_cast<int>(proto::RIGHT_KIND_OPERATION)) !=
       description.rights_claimed().end();
@@ -235,9 +235,9 @@ Result<void> register_asset(Execution& execution, const proto::AssetRegister& bo
       !signed_by)
     return signed_by;
   if (auto good = check_claims(execution, description); !good) return good;
-  return apply_for(
-      execution, description,
-      has_titles(execution) ? applied_title(execution, execution.author_oid()) : proto::TitleState());
+  return apply_for(execution, description,
+                   execution.rules().has(Feature::kTitles) ? applied_title(execution, execution.author_oid())
+                                                           : proto::TitleState());
 }
 
 constexpr RecordType kAssetRecords[] = {
@@ -258,8 +258,8 @@ Result<void> apply_for(Execution& execution, const proto::AssetDescription& desc
   if (read_registered(execution, execution.new_id()))
     return error(Code::E_DUPLICATE, fmt::format("{} or a product with the same id already exists", key));
   if (auto good = check_registrable(description); !good) return good;
-  auto taken = has_titles(execution) ? list_title(execution, description, title)
-                                     : take_content(execution, description, key);
+  auto taken = execution.rules().has(Feature::kTitles) ? list_title(execution, description, title)
+                                                       : take_content(execution, description, key);
   if (!taken) return taken;
 
   proto::AssetRegistered effect;

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -51,7 +51,7 @@ Result<void> check_unrelated(Execution& execution, const std::string& registrar,
 
 std::string registrar_in_charge(Execution& execution, const Registered& subject) {
   std::string registrar = successor_of(execution, subject.registrar(), proto::ORG_KIND_REGISTRAR);
-  if (!has_titles(execution) || registrar.empty()) return registrar;
+  if (!execution.rules().has(Feature::kTitles) || registrar.empty()) return registrar;
   // An exchange hands the vouchers that it has looked up on with its members.
   const auto organisation = execution.read<proto::OrgState>(org_key(registrar));
   const bool is_registrar = organisation && has_kind(*organisation, proto::ORG_KIND_REGISTRAR);
@@ -63,7 +63,7 @@ Result<proto::OrgState> require_registrar(Execution& execution, const Registered
   if (!registrar) return registrar.error();
   const std::string in_charge = registrar_in_charge(execution, subject);
   // Since rules 2 an exchange deals with the vouchers that it has looked up.
-  const bool is_its_own = has_titles(execution) && in_charge == execution.author_oid();
+  const bool is_its_own = execution.rules().has(Feature::kTitles) && in_charge == execution.author_oid();
   if (!has_kind(*registrar, proto::ORG_KIND_REGISTRAR) && !is_its_own)
     return error(Code::E_ROLE, "only a registrar can decide on a registration", "author");
   const bool important = subject.grade() >= kGradeImportant;
@@ -79,7 +79,7 @@ Result<proto::OrgState> require_independent_registrar(Execution& execution, cons
   auto registrar = require_registrar(execution, subject);
   if (!registrar) return registrar;
   bool is_one_of_them = is_related(execution, execution.author_oid(), subject.applicant());
-  if (has_titles(execution)) {
+  if (execution.rules().has(Feature::kTitles)) {
     const proto::TitleState title = title_of(execution, subject);
     for (const std::string& applicant : title.applicants())
       is_one_of_them = is_one_of_them || is_related(execution, execution.author_oid(), applicant);
@@ -115,7 +115,7 @@ Result<void> open_notice(Execution& execution, const std::string& id, bool waive
   if (auto good = check_applicant(execution, *subject, field); !good) return good;
   // The certificate will need a number.
   if (auto good = check_registrar_code(registrar->registrar_code(), "author"); !good) return good;
-  if (has_titles(execution) && subject->asset() != nullptr) {
+  if (execution.rules().has(Feature::kTitles) && subject->asset() != nullptr) {
     const std::string& data = subject->asset()->description().content().digest();
     if (auto listed = list_in_data(execution, data, subject->id()); !listed) return listed;
   }
@@ -228,7 +228,7 @@ void open_tables(Execution& execution, const ShortId& subject, const std::string
 
 // What rules 2 ask beside.
 Result<void> check_title(Execution& execution, const Registered& subject, const Issue& issue) {
-  if (auto good = check_not_held_up(execution, subject, "issue.subject"); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kCertify, Target::title(subject.id()), "issue.subject"));
   if (auto good = check_title_end(execution, execution.time_s(), issue.valid_to_s, "issue.valid_to_s"); !good)
     return good;
   const int others = other_titles_in_force(execution, title_of(execution, subject), subject.id());
@@ -283,7 +283,7 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
   if (body.valid_to_s() <= execution.time_s() || body.valid_to_s() > kTimeMax)
     return error(Code::E_TIME, "the certificate must expire in the future, and by the year 9999",
                  "issue.valid_to_s");
-  if (has_titles(execution)) {
+  if (execution.rules().has(Feature::kTitles)) {
     auto of_title = tables_of_title(title_of(execution, *subject), tables);
     if (!of_title) return of_title.error();
     tables.swap(*of_title);
@@ -305,7 +305,7 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
   effect.set_valid_to_s(issue.valid_to_s);
   subject->write(execution, kEffectAssetCertified, effect);
   write_certificate(execution, body.subject(), issue.valid_to_s, *number);
-  if (has_titles(execution)) write_issued_title(execution, *subject, issue);
+  if (execution.rules().has(Feature::kTitles)) write_issued_title(execution, *subject, issue);
   open_tables(execution, subject->id(), *number, tables);
   return {};
 }
@@ -343,8 +343,7 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
   if (!number) return number.error();
 
   title.set_data(body.description().content().digest());
-  if (auto good = check_data_not_frozen(execution, title.data(), "adopt.description.content"); !good)
-    return good;
+  CIRCULA_TRY(execution.permit(Action::kAdopt, Target::data(title.data()), "adopt.description.content"));
   title.set_ends_s(body.valid_to_s());
   title.set_national_no(body.national_no());
   if (auto listed = list_in_data(execution, title.data(), id); !listed) return listed;
@@ -373,7 +372,7 @@ void end_application(Execution& execution, Registered subject, const proto::Asse
     state.set_registrar(why.registrar());
   });
   subject.write(execution, kEffectAssetRefused, why);
-  if (!has_titles(execution)) return;
+  if (!execution.rules().has(Feature::kTitles)) return;
   proto::TitleState title = title_of(execution, subject);
   for (const std::string& data : {title.data(), title.grouped()}) {
     if (!data.empty()) take_from_data(execution, data, subject.id());
@@ -396,7 +395,7 @@ void end_certificate(Execution& execution, Registered subject, Ending ending,
   state.set_revoked_at_s(execution.time_s());
   execution.change(certificate, kEffectCertificateRevoked, why, state);
   bool is_bound = true;
-  if (has_titles(execution)) {
+  if (execution.rules().has(Feature::kTitles)) {
     proto::TitleState title = title_of(execution, subject);
     is_bound = !title.lapsed();
     if (is_bound) title.set_ends_s(0);
@@ -454,8 +453,9 @@ Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
 
 // Programs of rules 1 name ends that lie far away: since rules 2 their certificates end when a title does at the latest.
 std::int64_t end_of_issue(Execution& execution, std::int64_t valid_to_s) {
-  return has_titles(execution) ? std::min(valid_to_s, last_title_end(execution, execution.time_s()))
-                               : valid_to_s;
+  return execution.rules().has(Feature::kTitles)
+             ? std::min(valid_to_s, last_title_end(execution, execution.time_s()))
+             : valid_to_s;
 }
 
 Result<void> apply_certify(Execution& execution, const proto::Certify& body) {

@@ -139,7 +139,7 @@ Result<void> note_licensed(proto::TitleState& title, const std::vector<proto::Li
 
 Result<void> check_licences_stand(Execution& execution, const Registered& product,
                                   const std::set<std::string>& below, const std::string& field) {
-  if (!has_titles(execution) || product.product() == nullptr) return {};
+  if (!execution.rules().has(Feature::kStandaloneLicences) || product.product() == nullptr) return {};
   const proto::TitleState title = title_of(execution, product);
   for (const proto::LicensedInput& licensed : title.licensed()) {
     if (!below.contains(licensed.input())) continue;  // of another version

@@ -229,16 +229,27 @@ Result<void> apply_objection(Execution& execution, const proto::Objection& body)
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+std::optional<Veto> objection_guard(Execution& execution, const Target& target) {
+  const auto title = execution.read<proto::TitleState>(title_key(target.id));
+  if (!title || title->objections().empty()) return std::nullopt;
+  return Veto{error(Code::E_OBJECTION_OPEN,
+                    fmt::format("the title has open objections ({})", title->objections_size()))};
+}
+
 constexpr RecordType kObjectionRecords[] = {
     record_type<proto::Objection, apply_objection>(9, 1, "OBJECTION")};
 constexpr EffectType kObjectionEffects[] = {
     effect_type<proto::ObjectionState>(kEffectObjection, "objection")};
 constexpr SubjectFields kObjectionSubjects[] = {
     subject_fields<proto::ObjectionState>(SubjectKind::kObjection, "objection/")};
+constexpr Action kObjectedActions[] = {Action::kCertify, Action::kChange, Action::kTransfer,
+                                       Action::kLicense};
+constexpr Guard kObjectionGuards[] = {{kObjectedActions, objection_guard}};
 
 }  // namespace
 
-const Family kObjectionFamily = {"objection", kObjectionRecords, kObjectionEffects, kObjectionSubjects, {}};
+const Family kObjectionFamily = {"objection", kObjectionRecords, kObjectionEffects, kObjectionSubjects,
+                                 {},          kObjectionGuards};
 
 void end_objections(Execution& execution, const proto::TitleState& title, std::string_view decided) {
   for (const std::string& objection : title.objections()) {

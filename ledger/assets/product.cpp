@@ -108,7 +108,7 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
   proto::ProductState state;
   state.set_maker(maker);
   state.set_status(proto::ASSET_STATUS_APPLIED);
-  if (has_titles(execution)) {
+  if (execution.rules().has(Feature::kTitles)) {
     proto::TitleState title = applied_title(execution, maker);
     for (const proto::RightKind right : kRightKinds) title.add_rights(right);
     if (auto noted = note_licensed(title, lineage->licensed, field + ".inputs"); !noted) return noted;
@@ -185,7 +185,7 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
   const bool waits =
       state->status() == proto::ASSET_STATUS_APPLIED || state->status() == proto::ASSET_STATUS_NOTICE;
   if (waits) state->set_status(proto::ASSET_STATUS_CANCELLED);
-  if (waits && has_titles(execution)) {
+  if (waits && execution.rules().has(Feature::kTitles)) {
     const Registered product(short_id(body.product()), *state);
     end_title(execution, product.id(), title_of(execution, product));
   }

@@ -3,9 +3,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/product.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -53,7 +53,7 @@ Result<void> check_right(Execution& execution, const Registered& input, const st
 
 Result<void> check_licence(Execution& execution, const Registered& input, const std::string& maker,
                            const std::string& field, Lineage& lineage) {
-  if (!has_titles(execution))
+  if (!execution.rules().has(Feature::kStandaloneLicences))
     return error(Code::E_INPUT_BASIS, "licensed inputs require rules 2", field + ".basis");
   auto licensed = licensed_input(execution, input, maker, field);
   if (!licensed) return licensed.error();
@@ -68,7 +68,7 @@ Result<void> check_basis(Execution& execution, const Registered& input, const pr
   switch (named.basis()) {
     case proto::INPUT_BASIS_OWN:
       // What it owes for its data it owes for what it makes of them next.
-      if (has_titles(execution)) {
+      if (execution.rules().has(Feature::kStandaloneLicences)) {
         const proto::TitleState title = title_of(execution, input);
         lineage.licensed.insert(lineage.licensed.end(), title.licensed().begin(), title.licensed().end());
       }
@@ -97,9 +97,8 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
                        const std::string& field, Lineage& lineage) {
   const auto input = find_registered(execution, named.subject(), field + ".subject");
   if (!input) return input.error();
-  if (auto good = check_version_not_frozen(execution, input->id(), named.version(), field + ".subject");
-      !good)
-    return good;
+  CIRCULA_TRY(execution.permit(Action::kDerive, Target::at_version(input->id(), named.version()),
+                               field + ".subject"));
   lineage.ancestors.insert(named.subject());
   if (input->product() == nullptr) {
     if (named.version() != 0)
@@ -114,11 +113,11 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
 
 }  // namespace
 
-Result<void> check_ancestors(Execution& execution, const ShortId& product, std::uint32_t version,
-                             const std::string& field) {
+Result<void> check_ancestors(Execution& execution, Action action, const ShortId& product,
+                             std::uint32_t version, const std::string& field) {
   const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
   if (!made) return error(Code::E_NOT_FOUND, "the product has no such version", field);
-  if (auto good = check_version_not_frozen(execution, product, version, field); !good) return good;
+  CIRCULA_TRY(execution.permit(action, Target::at_version(product, version), field));
   const std::set<std::string> below(made->ancestors().begin(), made->ancestors().end());
   for (const std::string& ancestor : below) {
     const auto found = read_registered(execution, short_id(ancestor));
@@ -128,7 +127,7 @@ Result<void> check_ancestors(Execution& execution, const ShortId& product, std::
                    fmt::format("the certificate of input {} was revoked", found->key()), field);
     if (auto good = check_licences_stand(execution, *found, below, field); !good) return good;
   }
-  if (!has_titles(execution)) return {};
+  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
   const auto itself = read_registered(execution, product);
   return itself ? check_licences_stand(execution, *itself, below, field) : Result<void>();
 }

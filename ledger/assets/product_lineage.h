@@ -28,9 +28,9 @@ struct Lineage {
                                             const proto::ProductDescription& description,
                                             const std::string& field);
 
-// What a product stands on was certified when it was made. E_NOT_CERTIFIED when something of it was revoked, and since rules 2
-// E_LICENCE_INACTIVE when a licence to it was taken back.
-[[nodiscard]] Result<void> check_ancestors(Execution& execution, const ShortId& product,
+// Runs the action's guards on a product version, then checks its lineage for a revoked certificate
+// (E_NOT_CERTIFIED) or licence (E_LICENCE_INACTIVE).
+[[nodiscard]] Result<void> check_ancestors(Execution& execution, Action action, const ShortId& product,
                                            std::uint32_t version, const std::string& field);
 
 }  // namespace circula::ledger

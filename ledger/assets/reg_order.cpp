@@ -19,25 +19,28 @@ using Ids = google::protobuf::RepeatedPtrField<std::string>;
 
 enum class Reach : std::uint8_t { kItself, kProducts };
 
-std::optional<Freeze> freeze_among(Execution& execution, const Ids& orders, Reach reach,
-                                   const std::string& target) {
+std::optional<Veto> freeze_among(Execution& execution, const Ids& orders, Reach reach,
+                                 const std::string& target) {
   for (const std::string& id : orders) {
     const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
     assert(order && "an order stands on its own subject");
-    if (reach == Reach::kItself || order->freeze().with_products())
-      return Freeze{target, id, order->regulator(), reach == Reach::kProducts};
+    const bool inherited = reach == Reach::kProducts;
+    if (inherited && !order->freeze().with_products()) continue;
+    return Veto{
+        frozen_error(target, id, order->regulator(), {}),
+        VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order->regulator(), target, inherited}};
   }
   return std::nullopt;
 }
 
-std::optional<Freeze> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
-                                     const std::string& target) {
+std::optional<Veto> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
+                                   const std::string& target) {
   if (data.empty()) return std::nullopt;
   const auto state = execution.read<proto::DataState>(data_key(Digest::from(crypto::as_bytes(data))));
   return state ? freeze_among(execution, state->reg_orders(), reach, target) : std::nullopt;
 }
 
-std::optional<Freeze> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
+std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
   const auto registered = read_registered(execution, id);
   if (!registered) return std::nullopt;
   const proto::TitleState title = title_of(execution, *registered);
@@ -50,9 +53,23 @@ std::optional<Freeze> freeze_of_title(Execution& execution, const ShortId& id, R
   return std::nullopt;
 }
 
-Result<void> refuse_if_frozen(const std::optional<Freeze>& found, const std::string& field) {
-  if (!found) return {};
-  return frozen_error(found->target, found->reg_order, found->regulator, field);
+std::optional<Veto> freeze_guard(Execution& execution, const Target& target) {
+  if (target.kind == Target::Kind::kData)
+    return freeze_of_data(execution, target.digest, Reach::kItself, "the data");
+  if (auto found = freeze_of_title(execution, target.id, Reach::kItself)) return found;
+  if (target.kind == Target::Kind::kTitle) return std::nullopt;
+  std::uint32_t version = target.version;
+  if (target.kind == Target::Kind::kNewest) {
+    const auto registered = read_registered(execution, target.id);
+    if (!registered || registered->product() == nullptr) return std::nullopt;
+    version = registered->product()->versions();
+  }
+  const auto made = execution.read<proto::ProductVersionState>(product_key(target.id, version));
+  if (!made) return std::nullopt;
+  for (const std::string& ancestor : made->ancestors()) {
+    if (auto found = freeze_of_title(execution, short_id(ancestor), Reach::kProducts)) return found;
+  }
+  return std::nullopt;
 }
 
 // --- Whom it lies with
@@ -233,44 +250,15 @@ constexpr SubjectFields kRegOrderSubjects[] = {
     subject_fields<proto::RegOrderState>(SubjectKind::kRegOrder, "reg_order/"),
     subject_fields<proto::FrozenState>(SubjectKind::kFrozen, "frozen/"),
 };
+constexpr Action kFrozenActions[] = {
+    Action::kAdopt,       Action::kCertify, Action::kGroup,     Action::kChange, Action::kTransfer,
+    Action::kLicense,     Action::kDerive,  Action::kList,      Action::kSell,   Action::kPlaceHold,
+    Action::kReleaseHold, Action::kDeliver, Action::kTerminate, Action::kSettle};
+constexpr Guard kRegOrderGuards[] = {{kFrozenActions, freeze_guard}};
 
 }  // namespace
 
 const Family kRegOrderFamily = {
-    "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}};
-
-Result<void> check_not_frozen(Execution& execution, const ShortId& subject, const std::string& field) {
-  if (!has_titles(execution)) return {};
-  return refuse_if_frozen(freeze_of_title(execution, subject, Reach::kItself), field);
-}
-
-Result<void> check_data_not_frozen(Execution& execution, const std::string& data, const std::string& field) {
-  return refuse_if_frozen(freeze_of_data(execution, data, Reach::kItself, "the data"), field);
-}
-
-Result<void> check_sold_not_frozen(Execution& execution, const std::string& subject,
-                                   const std::string& field) {
-  if (!has_titles(execution)) return {};
-  const auto registered = read_registered(execution, short_id(subject));
-  if (!registered) return {};
-  if (registered->asset() != nullptr) return check_not_frozen(execution, registered->id(), field);
-  return check_version_not_frozen(execution, registered->id(), registered->product()->versions(), field);
-}
-
-Result<void> check_version_not_frozen(Execution& execution, const ShortId& product, std::uint32_t version,
-                                      const std::string& field) {
-  return refuse_if_frozen(find_freeze(execution, product, version), field);
-}
-
-std::optional<Freeze> find_freeze(Execution& execution, const ShortId& subject, std::uint32_t version) {
-  if (!has_titles(execution)) return std::nullopt;
-  if (auto found = freeze_of_title(execution, subject, Reach::kItself)) return found;
-  const auto made = execution.read<proto::ProductVersionState>(product_key(subject, version));
-  if (!made) return std::nullopt;
-  for (const std::string& ancestor : made->ancestors()) {
-    if (auto found = freeze_of_title(execution, short_id(ancestor), Reach::kProducts)) return found;
-  }
-  return std::nullopt;
-}
+    "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}, kRegOrderGuards};
 
 }  // namespace circula::ledger

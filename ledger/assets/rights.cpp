@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/title.h"
@@ -167,12 +168,13 @@ Result<void> check_gainers(Execution& execution, const Registered& subject, cons
 // Since rules 2 a move counts when the registrar has signed: with the parties, or in its answer, which `asked` waits for.
 Result<bool> waits_for_registrar(Execution& execution, const Registered& subject, const Move& move,
                                  proto::TitleRequestState asked) {
-  if (!has_titles(execution)) return false;
+  if (!execution.rules().has(Feature::kRegisteredTransfers)) return false;
   if (auto good = check_gainers(execution, subject, move); !good) return good.error();
   const bool waits = !registrar_has_signed(execution, subject);
-  auto good = waits ? ask_registrar(execution, subject, std::move(asked))
-                    : check_not_held_up(execution, subject, move.field + ".subject");
-  return good ? Result<bool>(waits) : good.error();
+  CIRCULA_TRY(
+      waits ? ask_registrar(execution, subject, std::move(asked))
+            : execution.permit(Action::kTransfer, Target::title(subject.id()), move.field + ".subject"));
+  return waits;
 }
 
 Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {

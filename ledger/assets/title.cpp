@@ -7,7 +7,6 @@
 #include "crypto/encoding.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/objection.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title_records.h"
 #include "ledger/assets/title_request.h"
@@ -214,14 +213,6 @@ Result<void> check_title_end(Execution& execution, std::int64_t from_s, std::int
   return error(Code::E_TIME,
                fmt::format("the title must expire by {}; it can be renewed later", format_time(last_s)),
                field);
-}
-
-Result<void> check_not_held_up(Execution& execution, const Registered& subject, const std::string& field) {
-  if (auto good = check_not_frozen(execution, subject.id(), field); !good) return good;
-  const proto::TitleState title = title_of(execution, subject);
-  if (title.objections().empty()) return {};
-  return error(Code::E_OBJECTION_OPEN,
-               fmt::format("the title has open objections ({})", title.objections_size()), field);
 }
 
 Result<void> check_national_no(Execution& execution, const std::string& number, const ShortId& subject,

@@ -40,8 +40,6 @@ inline constexpr std::uint16_t kEffectTitleStopped = 3303;
 // Due work: the certificate has ended and was not renewed.
 inline constexpr std::uint16_t kDueTitleLapses = 802;
 
-[[nodiscard]] inline bool has_titles(const Execution& execution) { return execution.rules().number() > 1; }
-
 [[nodiscard]] proto::TitleTerms default_title_terms();
 // The clocks, as the members have set them.
 [[nodiscard]] proto::TitleTerms title_terms(Execution& execution);
@@ -74,10 +72,6 @@ void take_from_data(Execution& execution, const std::string& data, const ShortId
 [[nodiscard]] std::int64_t last_title_end(Execution& execution, std::int64_t from_s);
 [[nodiscard]] Result<void> check_title_end(Execution& execution, std::int64_t from_s, std::int64_t to_s,
                                            const std::string& field);
-
-// Whether anything keeps the registrar from certifying, moving or renewing: E_OBJECTION_OPEN, E_FROZEN.
-[[nodiscard]] Result<void> check_not_held_up(Execution& execution, const Registered& subject,
-                                             const std::string& field);
 
 // The number of the national register, "SJ" and 13 more characters: E_FORMAT; E_DUPLICATE when another title in force has
 // it.

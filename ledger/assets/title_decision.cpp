@@ -2,9 +2,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_records.h"
@@ -110,7 +110,7 @@ Result<void> group(Execution& execution, const proto::TitleGrouping& body) {
   const auto subject = find_registered(execution, body.subject(), "group.subject");
   if (!subject) return subject.error();
   if (auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
-  if (auto good = check_not_frozen(execution, subject->id(), "group.subject"); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kGroup, Target::title(subject->id()), "group.subject"));
   proto::TitleState title = title_of(execution, *subject);
   if (title.data().empty())
     return error(Code::E_REF, "only titles to data assets can be grouped", "group.subject");

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/joint_signatures.h"
@@ -225,8 +226,10 @@ Result<bool> carry_out(Execution& execution, const Registered& subject, const Wa
       !good)
     return good.error();
   // A renewal moves nothing: whoever objects does not make a title lapse.
-  if (auto good = asked.has_renew() ? Result<void>() : check_not_held_up(execution, subject, field); !good)
-    return good.error();
+  if (!asked.has_renew()) {
+    const Action action = asked.has_transfer() || asked.has_surrender() ? Action::kTransfer : Action::kChange;
+    CIRCULA_TRY(execution.permit(action, Target::title(subject.id()), field));
+  }
   switch (asked.asked_case()) {
     case proto::TitleRequestState::kTransfer:
     case proto::TitleRequestState::kSurrender: {

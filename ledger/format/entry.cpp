@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "crypto/encoding.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -28,8 +29,13 @@ Bytes write(const RecordEntry& entry) {
   return out;
 }
 
+// No rules have version 0, but an entry that names it is well-formed.
+bool names_its_rules(const BlockEntry& entry) {
+  return entry.rules == 0 || has_feature(entry.rules, Feature::kExplicitRules);
+}
+
 Bytes write(const BlockEntry& entry) {
-  Bytes out = {BlockEntry::kTag, entry.rules == 1 ? kEntryVersion : kRulesEntryVersion};
+  Bytes out = {BlockEntry::kTag, names_its_rules(entry) ? kRulesEntryVersion : kEntryVersion};
   put_u64be(out, entry.height);
   put_u64be(out, entry.first);
   put_u32be(out, entry.entries);
@@ -39,7 +45,7 @@ Bytes write(const BlockEntry& entry) {
   put_u64be(out, entry.time_ms);
   put_u32be(out, entry.term);
   put_u16be(out, entry.proposer);
-  if (entry.rules == 1) return out;
+  if (!names_its_rules(entry)) return out;
   put_u16be(out, entry.rules);
   put_bytes(out, entry.secret_hash.view());
   return out;
@@ -118,7 +124,7 @@ Result<Entry> decode_entry(ByteView bytes) {
   }
   if (auto done = in.finish("entry"); !done) return error(Code::E_FORMAT, done.error().detail);
   if (const auto* block = std::get_if<BlockEntry>(&entry);
-      block != nullptr && (block->rules == 1) != (version == kEntryVersion))
+      block != nullptr && names_its_rules(*block) == (version == kEntryVersion))
     return error(Code::E_FORMAT, "the entry version does not match its rules version");
   return entry;
 }

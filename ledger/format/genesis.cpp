@@ -14,6 +14,7 @@
 #include "ledger/format/organisation_profile.h"
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/currency.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/text.h"
 
@@ -134,7 +135,7 @@ Result<void> Genesis::check() const {
   }
   if (!are_rules_approved(message_, message_.rules()))
     return error(Code::E_FORMAT_VERSION, unapproved_rules_text(message_.rules()));
-  if (configuration().has_rules() != (message_.rules() > 1) ||
+  if (configuration().has_rules() != has_feature(message_.rules(), Feature::kExplicitRules) ||
       serialise_canonical(configuration().rules()) != serialise_canonical(founding_rules(message_.rules())))
     return error(Code::E_FORMAT, "the configuration and the genesis specify different rules",
                  "configuration.rules");

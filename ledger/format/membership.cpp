@@ -9,6 +9,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/format/canonical.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 namespace {
@@ -104,7 +105,7 @@ Result<void> check_rules_step(const proto::Configuration& now, const proto::Conf
       !std::ranges::is_sorted(rules.approvals(), std::ranges::less_equal(), &proto::RulesApproval::officer))
     return fault("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   // Later rules have a record for it.
-  return rules.approvals().empty() == (rules_of(now) == 1)
+  return rules.approvals().empty() != has_feature(rules_of(now), Feature::kUpgradeByResolution)
              ? fault(
                    "officer approvals are required to upgrade from rules 1, and not allowed for later "
                    "upgrades")
@@ -117,7 +118,7 @@ std::uint32_t rules_of(const proto::Configuration& configuration) {
 
 proto::RulesInForce founding_rules(std::uint32_t number) {
   proto::RulesInForce rules;
-  if (number > 1) rules.set_number(number);
+  if (has_feature(number, Feature::kExplicitRules)) rules.set_number(number);
   return rules;
 }
 

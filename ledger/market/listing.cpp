@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/asked_royalties.h"
 #include "ledger/agreements/income.h"
@@ -216,10 +217,8 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
                  "list.product_version");
   const auto certified = find_certified(execution, body.product(), "list.product", Code::E_NOT_CERTIFIED);
   if (!certified) return certified.error();
-  if (auto clean =
-          check_ancestors(execution, short_id(body.product()), body.product_version(), "list.product");
-      !clean)
-    return clean;
+  CIRCULA_TRY(check_ancestors(execution, Action::kList, short_id(body.product()), body.product_version(),
+                              "list.product"));
   if (auto signed_by =
           require_both(execution, body.product(), body.exchange(), product->grade(), "list.exchange");
       !signed_by)
@@ -289,10 +288,8 @@ Result<void> resume(Execution& execution, const proto::ListingResume& body) {
   if (!listing) return listing.error();
   const auto product = find_certified(execution, listing->product(), "resume.listing", Code::E_NOT_CERTIFIED);
   if (!product) return product.error();
-  if (auto clean = check_ancestors(execution, short_id(listing->product()), listing->product_version(),
-                                   "resume.listing");
-      !clean)
-    return clean;
+  CIRCULA_TRY(check_ancestors(execution, Action::kList, short_id(listing->product()),
+                              listing->product_version(), "resume.listing"));
   if (auto signed_by = require_both(execution, listing->product(), listing->exchange(), product->grade(),
                                     "resume.listing");
       !signed_by)
@@ -391,9 +388,8 @@ Result<void> check_saleable(Execution& execution, const proto::ListingState& lis
   if (auto active = active_organisation(execution, listing.exchange(), field); !active) return active.error();
   const auto product = find_certified(execution, listing.product(), field, Code::E_NOT_CERTIFIED);
   if (!product) return product.error();
-  if (auto clean = check_ancestors(execution, short_id(listing.product()), listing.product_version(), field);
-      !clean)
-    return clean;
+  CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(listing.product()),
+                              listing.product_version(), field));
   const LedgerAgreements agreements(execution);
   const std::int64_t now_s = execution.time_s();
   const ShortId id = short_id(listing.product());

@@ -135,7 +135,7 @@ Result<void> require_owners(Execution& execution, const proto::Configuration& no
 Result<void> check_as_proposed(Execution& execution, const MemberDifference& change,
                                const proto::DecisionState& decision) {
   const bool votes_the_same = change.joining.empty() && change.leaving.empty();
-  if (execution.rules().number() == 1 || votes_the_same || change.replaces_one()) return {};
+  if (!execution.rules().has(Feature::kVoterConflicts) || votes_the_same || change.replaces_one()) return {};
   const auto changed = execution.read<proto::VotersChanged>(kChangedKey);
   if (!changed || decision.proposed_at_ms() > changed->at_ms()) return {};
   return error(Code::E_CONFLICT,
@@ -356,7 +356,7 @@ void follow_configuration(Execution& execution, const proto::Configuration& conf
   *effect.mutable_configuration() = configured;
   execution.change(kVotersKey, kEffectVotersSet, effect, configured);
   execution.change(kNextKey, kEffectNextVoters, proto::NextVoters(), proto::NextVoters());
-  if (execution.rules().number() > 1 && voter_count(configured) != voter_count(before)) {
+  if (execution.rules().has(Feature::kVoterConflicts) && voter_count(configured) != voter_count(before)) {
     proto::VotersChanged changed;
     changed.set_at_ms(execution.time_ms());
     execution.change(kChangedKey, kEffectVotersChanged, changed, changed);

@@ -7,6 +7,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/text.h"
 
@@ -82,7 +83,7 @@ Result<void> register_org(Execution& execution, const proto::OrgRegister& body) 
 // institution, which could otherwise change them whenever a decision about it is to count.
 bool has_given_scope(std::uint32_t rules, const proto::OrgState& organisation) {
   return has_kind(organisation, proto::ORG_KIND_REGULATOR) ||
-         (rules > 1 &&
+         (has_feature(rules, Feature::kFixedInstitutionScopes) &&
           std::ranges::any_of(organisation.kinds(), [](int kind) { return is_institution(kind); }));
 }
 
@@ -134,7 +135,7 @@ Result<void> set_status(Execution& execution, const std::string& oid, proto::Org
 
 // Whoever was a regulator when it suspended somebody may be none any more.
 bool is_own_suspension(Execution& execution, const std::string& by) {
-  return execution.rules().number() == 1 || by.empty() ||
+  return !execution.rules().has(Feature::kStrictSuspensions) || by.empty() ||
          exchange_in_charge(execution, by) == execution.author_oid();
 }
 
@@ -146,7 +147,7 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
   const auto target = execution.read<proto::OrgState>(org_key(oid));
   if (!target) return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), field);
   if (auto allowed = check_authority(execution, *target); !allowed) return allowed;
-  if (execution.rules().number() > 1 && oid == execution.author_oid())
+  if (execution.rules().has(Feature::kStrictSuspensions) && oid == execution.author_oid())
     return error(Code::E_SCOPE, "an organisation cannot suspend or reinstate itself", "author");
   const bool by_regulator = is_regulator(execution, target->suspended_by());
   const bool regulates = is_regulator(execution, execution.author_oid());
@@ -166,7 +167,7 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
 Result<std::string> exchange_of_leaver(Execution& execution, const std::string& oid,
                                        const proto::OrgState& organisation) {
   if (!organisation.admitted_by().empty()) return exchange_in_charge(execution, organisation.admitted_by());
-  if (execution.rules().number() == 1) {
+  if (!execution.rules().has(Feature::kFounderExit)) {
     return error(Code::E_STATE,
                  "a founding organisation cannot leave under rules 1; remove its node, or ask a regulator to "
                  "suspend it",

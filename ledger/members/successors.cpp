@@ -13,7 +13,7 @@ std::string successor_of(const proto::Successors& successors, std::string oid, p
 }
 
 std::string successor_of(Execution& execution, const std::string& oid, proto::OrgKind duty) {
-  if (execution.rules().number() == 1 || oid.empty()) return oid;
+  if (!execution.rules().has(Feature::kResolutions) || oid.empty()) return oid;
   const auto successors = execution.read<proto::Successors>(config_key("successors"));
   return successors ? successor_of(*successors, oid, duty) : oid;
 }

@@ -40,7 +40,7 @@ bool covers(const proto::FrozenAccounts& accounts, const Venue& venue) {
 
 std::optional<proto::FrozenAccounts> frozen_by(Execution& execution, std::string_view oid,
                                                const Venue& venue) {
-  if (execution.rules().number() == 1) return std::nullopt;
+  if (!execution.rules().has(Feature::kFreezes)) return std::nullopt;
   const proto::FrozenState state = frozen_state(execution, oid);
   for (const proto::FrozenAccounts& accounts : state.accounts()) {
     if (covers(accounts, venue)) return accounts;

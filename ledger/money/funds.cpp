@@ -42,7 +42,7 @@ Result<void> receive(Execution& execution, const proto::FundsIn& body) {
   *deposit.mutable_bank_reference() = body.bank_reference();
   deposit.set_guarantee_fund(body.guarantee_fund());
   Postings postings(execution, venue, proto::MONEY_CAUSE_FUNDS_IN, execution.new_id());
-  if (execution.rules().number() == 1) {
+  if (!execution.rules().has(Feature::kDepositCorrections)) {
     const SubjectKey bank = account_key(AccountKind::kBank, venue.exchange, venue);
     const AccountKind owners = body.guarantee_fund() ? AccountKind::kFund : AccountKind::kAvailable;
     pay_in(postings, deposit, account_key(owners, body.oid(), venue), bank);
@@ -153,7 +153,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   if (!reference.empty()) {
     if (auto first = check_payout_reference(execution, reference); !first) return first;
   }
-  if (execution.rules().number() > 1) {
+  if (execution.rules().has(Feature::kPayoutRequests)) {
     if (auto may = check_payout_account(execution, body); !may) return may;
   }
   Postings postings(execution, venue, proto::MONEY_CAUSE_PAYOUT, execution.new_id());
@@ -177,7 +177,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   proto::PayoutOrdered effect;
   *effect.mutable_order() = body;
   execution.change(key, kEffectPayoutOrdered, effect, state);
-  if (execution.rules().number() > 1) count_order(execution, body);
+  if (execution.rules().has(Feature::kDailyPayoutThreshold)) count_order(execution, body);
   if (!reference.empty()) take_unique(execution, reference, key);
   std::map<std::string, int> open_items = {{body.payee(), 1}};  // until it is paid or returned
   if (auto written = postings.write(open_items); !written) return written;

@@ -35,7 +35,7 @@ proto::PayoutSumsState sums_of_a_day(Execution& execution, const proto::PayoutOr
 }  // namespace
 
 Result<void> require_finance_for_order(Execution& execution, const proto::PayoutOrder& order) {
-  if (execution.rules().number() == 1)
+  if (!execution.rules().has(Feature::kDailyPayoutThreshold))
     return require_finance(execution, order.payee(), order.amount_minor(), "order.payee");
   const proto::PayoutSumsState day = sums_of_a_day(execution, order);
   const std::int64_t before_minor = std::accumulate(day.sums().begin(), day.sums().end(), std::int64_t{0},

@@ -28,7 +28,7 @@ std::string first_bank(const proto::BankAppointments& appointments, const Venue&
 }
 
 proto::BankAppointments bank_appointments(Execution& execution) {
-  if (execution.rules().number() == 1) return {};
+  if (!execution.rules().has(Feature::kResolutions)) return {};
   return execution.read<proto::BankAppointments>(config_key("banks")).value_or(proto::BankAppointments());
 }
 

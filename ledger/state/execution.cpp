@@ -79,6 +79,20 @@ std::uint64_t Execution::version(const SubjectKey& key) {
   return subject == nullptr ? 0 : subject->count();
 }
 
+Result<void> Execution::permit(Action action, const Target& target, std::string_view field) {
+  for (const Family* family : rules().families()) {
+    for (const Guard& guard : family->guards) {
+      if (std::ranges::find(guard.actions, action) == guard.actions.end()) continue;
+      if (auto veto = guard.check(*this, target)) {
+        veto_cause_ = std::move(veto->cause);
+        veto->refusal.field = field;
+        return std::move(veto->refusal);
+      }
+    }
+  }
+  return {};
+}
+
 void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
                        const google::protobuf::Message& effect, const google::protobuf::Message& fields) {
   assert(key.size() <= kSubjectKeyBytesMax);
@@ -90,7 +104,8 @@ void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
   subject = Subject{seen.before ? before.kind : kind_of(key), before.history, canonical_text(fields),
                     entry_.log_index};
   Effect made{effect_type, before.count(), &effect == &fields ? subject->fields : canonical_text(effect)};
-  if (rules().blinds_effects() && has_blind(subject->kind)) made.blind = state_.secret().blind(key, made.seq);
+  if (rules().has(Feature::kBlinding) && has_blind(subject->kind))
+    made.blind = state_.secret().blind(key, made.seq);
   Bytes bytes = encode(made);
   subject->history.append(history_leaf(entry_.log_index, bytes),
                           [&](unsigned level, std::uint64_t n, const Digest& head) {

@@ -24,6 +24,7 @@
 #include "ledger/format/genesis.pb.h"
 #include "ledger/format/subject.h"
 #include "ledger/state/code_book.h"
+#include "ledger/state/guard.h"
 #include "ledger/state/state.h"
 #include "ledger/values/outcome.h"
 
@@ -141,7 +142,7 @@ class Execution {
   }
   // For numbers that cannot be counted up: only nodes can foresee it, not who merely holds this record.
   // Another one for each purpose. A dry run does not show the one that will be.
-  // REQUIRES: rules().blinds_effects().
+  // REQUIRES: Feature::kBlinding.
   [[nodiscard]] Digest unguessable(std::string_view purpose) const {
     return state_.secret().number(purpose, entry_.log_index);
   }
@@ -170,6 +171,11 @@ class Execution {
   }
   [[nodiscard]] bool exists(const SubjectKey& key) { return find(key) != nullptr; }
   [[nodiscard]] std::uint64_t version(const SubjectKey& key);
+
+  // Runs the guards of the action (guard.h), and returns the error of the first veto.
+  [[nodiscard]] Result<void> permit(Action action, const Target& target, std::string_view field);
+  // The cause of the most recent veto, if its guard gave one.
+  [[nodiscard]] const std::optional<VetoCause>& veto_cause() const { return veto_cause_; }
 
   // One effect on one subject, and the subject's fields after it.
   void change(const SubjectKey& key, std::uint16_t effect_type, const google::protobuf::Message& effect,
@@ -229,6 +235,7 @@ class Execution {
   std::vector<HistoryHead> history_heads_;
   std::vector<Signer> signers_;
   std::vector<Requirement> requirements_;
+  std::optional<VetoCause> veto_cause_;
   bool is_party_ = false;  // a signature that a rule asked for is there
 };
 

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "ledger/state/execution.h"
+#include "ledger/values/feature.h"
 
 namespace circula::ledger {
 
@@ -64,6 +65,7 @@ struct Family {
   std::span<const EffectType> effects;
   std::span<const SubjectFields> subjects;
   std::span<const DueRule> due_rules;
+  std::span<const Guard> guards = {};
 };
 
 // What keeps a block's work within bounds.
@@ -85,9 +87,7 @@ class Rules {
 
   [[nodiscard]] constexpr std::uint16_t number() const { return number_; }
   [[nodiscard]] constexpr const Limits& limits() const { return limits_; }
-  // Whether what is not public is kept from being guessed: nodes have a secret (node_secret.h), effects have
-  // blinds, and due entries name no subject.
-  [[nodiscard]] constexpr bool blinds_effects() const { return number_ > 1; }
+  [[nodiscard]] constexpr bool has(Feature feature) const { return has_feature(number_, feature); }
   [[nodiscard]] constexpr std::span<const Family* const> families() const { return families_; }
   [[nodiscard]] const RecordType* find_record_type(std::uint32_t number, std::uint32_t version) const;
   [[nodiscard]] const EffectType* find_effect_type(std::uint16_t number) const;

@@ -3,10 +3,10 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/cascade_agreements.h"
 #include "ledger/agreements/income.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -87,7 +87,7 @@ proto::ContractState opened(const proto::ContractReport& body) {
 Result<void> report(Execution& execution, const proto::ContractReport& body) {
   if (auto good = check_form(execution.codes(), body); !good) return good;
   if (auto good = check_parties(execution, body); !good) return good;
-  if (auto good = check_sold_not_frozen(execution, body.product(), "report.product"); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kSell, Target::newest(short_id(body.product())), "report.product"));
   if (body.signed_at_s() > execution.time_s())
     return error(Code::E_TERMS, "the signing date must not be later than ledger time", "report.signed_at_s");
   const auto cascade = check_agreement(execution, body);

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/assets/joint_signatures.h"
@@ -59,10 +60,8 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
   if (const auto product = find_certified(execution, contract.product(), "amend.contract"); !product)
     return product.error();
   const auto licence = execution.read<proto::LicenceState>(licence_key(live.id));
-  if (auto clean = check_ancestors(execution, short_id(contract.product()), licence->product_version(),
-                                   "amend.contract");
-      !clean)
-    return clean;
+  CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(contract.product()),
+                              licence->product_version(), "amend.contract"));
   const LedgerAgreements agreements(execution);
   for (int item = 0; item < contract.agreements_size(); ++item) {
     const proto::AgreementState* agreement =
@@ -184,7 +183,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   auto contract = live_contract(execution, body.contract(), "terminate.contract");
   if (!contract) return contract.error();
   if (auto good = check_termination(execution, *contract); !good) return good;
-  if (auto good = check_goes_on(execution, contract->id, "terminate.contract"); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, contract->id, "terminate.contract"));
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD_VOIDED, contract->id);
   proto::ContractTerminated effect;
   for (int item = 0; item < contract->state.milestones_size(); ++item) {

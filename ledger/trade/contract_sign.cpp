@@ -1,6 +1,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/cascade_agreements.h"
 #include "ledger/agreements/income.h"
@@ -66,13 +67,11 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
 Result<void> check_parties(Execution& execution, const proto::OrderState& order) {
   const auto product = find_certified(execution, order.product(), "sign.order");
   if (!product) return product.error();
-  if (auto clean =
-          check_ancestors(execution, short_id(order.product()), order.product_version(), "sign.order");
-      !clean)
-    return clean;
+  CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(order.product()), order.product_version(),
+                              "sign.order"));
   const Sides sides{order.seller(), order.buyer(), order.product(), product->grade()};
   if (auto good = check_sides(execution, sides, "sign"); !good) return good;
-  if (execution.rules().number() > 1) {
+  if (execution.rules().has(Feature::kActiveExchangeSigns)) {
     if (auto active = active_organisation(execution, order.exchange(), "sign.order"); !active)
       return active.error();
   }

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
 #include "ledger/format/data_digest.h"
@@ -144,7 +145,7 @@ Result<void> terminate(Execution& execution, DeliveryOf& about) {
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING)
     return wrong_state("no delivery is in progress");
   const ShortId& id = about.contract.id;
-  if (auto good = check_goes_on(execution, id, "contract"); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, id, "contract"));
   Postings postings(execution, about.contract.venue(), proto::MONEY_CAUSE_HOLD_VOIDED, id);
   if (const auto hold = live_hold(execution, id, about.n))
     end_hold(execution, id, about.n, *hold, proto::HOLD_STATUS_VOIDED, 0, postings);

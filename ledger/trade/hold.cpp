@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/amount_text.h"
@@ -57,7 +58,7 @@ Result<void> place(Execution& execution, const proto::HoldPlace& body) {
   const std::string& buyer = contract->state.buyer();
   if (auto signed_by = require_finance(execution, buyer, body.amount_minor(), "place.contract"); !signed_by)
     return signed_by;
-  if (auto good = check_goes_on(execution, contract->id, "place.contract"); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kPlaceHold, contract->id, "place.contract"));
   if (auto good = check_place(execution, body, *contract, **milestone); !good) return good;
 
   const SubjectKey key = hold_key(contract->id, body.milestone());
@@ -117,7 +118,7 @@ Result<void> release(Execution& execution, const proto::HoldRelease& body) {
   if ((*milestone)->status() != proto::CONTRACT_STATUS_FUNDED)
     return error(Code::E_DELIVERED, "the hold cannot be released because delivery has started",
                  "release.milestone");
-  if (auto good = check_goes_on(execution, contract->id, "release.contract"); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kReleaseHold, contract->id, "release.contract"));
   return free_milestone(execution, *contract, body.milestone(), *hold, proto::HOLD_STATUS_VOIDED,
                         proto::MONEY_CAUSE_HOLD_VOIDED);
 }
@@ -133,7 +134,7 @@ void expire(Execution& execution, const SubjectKey& key) {
   auto contract = live_contract(execution, std::string(crypto::as_text(*id)), {});
   assert(contract && "a hold is for a contract");
   // What is on hold when a regulator stops the deal stays there; its sides free it later.
-  if (!check_goes_on(execution, contract->id, {})) {
+  if (!permit_on_contract(execution, Action::kReleaseHold, contract->id, {})) {
     pin_hold(execution, contract->id, static_cast<std::uint32_t>(*n), *hold);
     return;
   }

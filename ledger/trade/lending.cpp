@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
@@ -211,7 +212,7 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   const auto lending = find_lent(execution, body);
   if (!lending) return lending.error();
   if (auto signed_by = check_signers(execution, body, *lending); !signed_by) return signed_by;
-  if (auto good = check_not_held_up(execution, lending->subject, "grant.subject"); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kLicense, Target::title(lending->subject.id()), "grant.subject"));
   if (!lending->subject.is_in_force(body.terms().to_s() - 1))
     return error(Code::E_TERMS, "the licence must not end after the title expires", "grant.terms.to_s");
   proto::TitleState title = title_of(execution, lending->subject);
@@ -300,7 +301,7 @@ const Family kLendingFamily = {"lending", kLendingRecords, kLendingEffects, kLen
 Result<void> check_nothing_exclusive(Execution& execution, const ShortId& subject,
                                      const std::string& licensee, const proto::LicenceTerms& terms,
                                      const std::string& field) {
-  if (!has_titles(execution)) return {};
+  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
   const auto registered = read_registered(execution, subject);
   if (!registered) return {};
   return check_beside(execution, title_of(execution, *registered), licensee, terms, {}, field);

@@ -3,7 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
-#include "ledger/assets/reg_order.h"
+#include "crypto/try.h"
 #include "ledger/market/listing.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/classification_code.h"
@@ -162,7 +162,7 @@ Result<void> check_not_over(Execution& execution, const ShortId& licence, const 
 Result<void> check_delivery(Execution& execution, const ShortId& licence, proto::DeliveryMode mode,
                             const std::string& field) {
   if (auto good = check_not_over(execution, licence, field); !good) return good;
-  if (auto good = check_goes_on(execution, licence, field); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kDeliver, licence, field));
   const proto::LicenceState state = licence_of(execution, licence);
   if (execution.time_s() < state.terms().from_s()) return inactive(state, field);
   const auto& modes = state.terms().modes();
@@ -170,10 +170,13 @@ Result<void> check_delivery(Execution& execution, const ShortId& licence, proto:
   return error(Code::E_SCOPE_EXCEEDS, "the licence does not allow this delivery mode", field);
 }
 
-Result<void> check_goes_on(Execution& execution, const ShortId& licence, const std::string& field) {
-  if (execution.rules().number() == 1) return {};
-  const proto::LicenceState state = licence_of(execution, licence);
-  return check_version_not_frozen(execution, short_id(state.product()), state.product_version(), field);
+Result<void> permit_on_contract(Execution& execution, Action action, const ShortId& contract,
+                                const std::string& field) {
+  // Earlier rules have no guards, and their read sets must not gain the licence.
+  if (!execution.rules().has(Feature::kFreezes)) return {};
+  const proto::LicenceState state = licence_of(execution, contract);
+  return execution.permit(action, Target::at_version(short_id(state.product()), state.product_version()),
+                          field);
 }
 
 void activate_licence(Execution& execution, const ShortId& licence) {

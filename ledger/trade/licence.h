@@ -32,9 +32,9 @@ void grant_licence(Execution& execution, const ShortId& licence, const proto::Li
 // A delivery may still come: E_LICENCE_INACTIVE when it is terminated or its time is over.
 [[nodiscard]] Result<void> check_not_over(Execution& execution, const ShortId& licence,
                                           const std::string& field);
-// No regulator stops what the contract is about: E_FROZEN.
-[[nodiscard]] Result<void> check_goes_on(Execution& execution, const ShortId& licence,
-                                         const std::string& field);
+// Runs the action's guards on the product version that an exchange contract licenses.
+[[nodiscard]] Result<void> permit_on_contract(Execution& execution, Action action, const ShortId& contract,
+                                              const std::string& field);
 // The first delivery starts.
 void activate_licence(Execution& execution, const ShortId& licence);
 // Nothing will be delivered. A licence that was active runs on until its end.

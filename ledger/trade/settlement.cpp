@@ -2,10 +2,10 @@
 
 #include <fmt/core.h>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
-#include "ledger/assets/reg_order.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/settlement_exchange.h"
@@ -103,7 +103,7 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
                                     Code::E_POLICY);
       !signed_by)
     return signed_by;
-  if (auto good = check_sold_not_frozen(execution, contract->product(), "contract"); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kSettle, Target::newest(short_id(contract->product())), "contract"));
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(body.milestone()) - 1);
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
     return error(Code::E_SETTLED, "the milestone is already settled", "milestone");

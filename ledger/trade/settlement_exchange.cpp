@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/members/identity.h"
 #include "ledger/state/parameters.h"
@@ -76,7 +77,7 @@ MoneyByPayee credit_payees(Postings& postings, const std::map<std::string, std::
 
 // Rules 1 counted up, and whoever tried all numbers saw what was sold, by whom and when.
 std::string mark_of(const Execution& execution) {
-  if (!execution.rules().blinds_effects()) return {};
+  if (!execution.rules().has(Feature::kUnpredictableCertificates)) return {};
   return certificate_mark(execution.unguessable("certificate"));
 }
 
@@ -104,7 +105,7 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   proto::MilestoneState& milestone = **found;
   if (auto good = check_signature(execution, contract->state, milestone); !good) return good;
   if (auto good = check_state(execution, body, contract->state, milestone); !good) return good;
-  if (auto good = check_goes_on(execution, contract->id, "contract"); !good) return good;
+  CIRCULA_TRY(permit_on_contract(execution, Action::kSettle, contract->id, "contract"));
   const auto hold = live_hold(execution, contract->id, body.milestone());
   assert(hold && "what was delivered keeps its money until it is settled");
 

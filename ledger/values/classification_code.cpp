@@ -7,6 +7,8 @@
 #include <span>
 #include <string>
 
+#include "ledger/values/feature.h"
+
 namespace circula::ledger {
 namespace {
 
@@ -79,22 +81,24 @@ Result<void> check_region(std::uint32_t rules, std::string_view code, std::strin
     return error(Code::E_FORMAT, "expected a GB/T 2260 region code of 2, 4, 6, 9 or 12 digits",
                  std::string(field));
   }
-  if (rules == 1 || !code.starts_with("00")) return {};
+  if (!has_feature(rules, Feature::kStandardScopes) || !code.starts_with("00")) return {};
   return error(Code::E_FORMAT, "GB/T 2260 has no province 00; omit the region to cover the whole country",
                std::string(field));
 }
 
 Result<void> check_industry(std::uint32_t rules, std::string_view code, std::string_view field) {
   if (code.empty()) return {};
-  return rules == 1 ? check_industry_1(code, field) : check_industry_2(code, field);
+  return has_feature(rules, Feature::kStandardScopes) ? check_industry_2(code, field)
+                                                      : check_industry_1(code, field);
 }
 
 bool region_lies_within(std::uint32_t rules, std::string_view code, std::string_view scope) {
-  return code.starts_with(rules == 1 ? scope : without_filling(scope, kRegionSizes));
+  return code.starts_with(has_feature(rules, Feature::kStandardScopes) ? without_filling(scope, kRegionSizes)
+                                                                       : scope);
 }
 
 bool industry_lies_within(std::uint32_t rules, std::string_view code, std::string_view scope) {
-  if (rules == 1) return code.starts_with(scope);
+  if (!has_feature(rules, Feature::kStandardScopes)) return code.starts_with(scope);
   const std::string whole_scope = with_section(scope);
   return with_section(code).starts_with(without_filling(whole_scope, kIndustrySizes));
 }

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "ledger/values/feature.h"
 #include "ledger/values/outcome.h"
 
 namespace circula::ledger {
@@ -33,7 +34,8 @@ inline constexpr std::size_t kReasonBytesMax = 200;  // of who refuses, suspends
 // Rules 1 take any text for the name of an organisation and the title of what is traded.
 [[nodiscard]] inline Result<void> check_name(std::uint32_t rules, std::string_view text,
                                              std::size_t bytes_max, std::string_view field) {
-  return rules == 1 ? check_text(text, bytes_max, field) : check_name(text, bytes_max, field);
+  return has_feature(rules, Feature::kStrictNames) ? check_name(text, bytes_max, field)
+                                                   : check_text(text, bytes_max, field);
 }
 
 // The text with a question mark for every refused code point and every byte that is no UTF-8: for messages

@@ -44,13 +44,11 @@ boost::json::object restriction_view(const Backend& backend, const ledger::Restr
   boost::json::object view = subject_reference(backend, restriction.subject);
   view["code"] = ledger::name(restriction.refusal.code);
   view["detail"] = restriction.refusal.detail;
-  if (const auto& freeze = restriction.freeze) {
-    view["freeze"] = boost::json::object{
-        {"target", freeze->target},
-        {"reg_order",
-         ledger::object_text(ledger::ObjectKind::kRegOrder, ledger::short_id(freeze->reg_order))},
-        {"regulator", freeze->regulator},
-        {"inherited", freeze->inherited}};
+  if (const auto& cause = restriction.cause; cause && restriction.refusal.code == Code::E_FROZEN) {
+    view["freeze"] = boost::json::object{{"target", cause->restricted},
+                                         {"reg_order", cause->object},
+                                         {"regulator", cause->imposed_by},
+                                         {"inherited", cause->inherited}};
   }
   return view;
 }

@@ -9,6 +9,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "ledger/storage/durable_file.h"
+#include "ledger/values/feature.h"
 #include "node/runtime/event_log.h"
 
 namespace circula::node {
@@ -263,7 +264,7 @@ ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string director
   options.directory = std::move(directory);
   options.disk = &disk;
   options.notes_corruption = instance == ledger::Instance::kState || instance == ledger::Instance::kIndex;
-  options.wants_runs = rules > 1;
+  options.wants_runs = has_feature(rules, ledger::Feature::kLsmStore);
   return options;
 }
 

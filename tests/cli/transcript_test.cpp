@@ -14,7 +14,7 @@
 #include <sstream>
 
 #include "tests/cli/command_run.h"
-#include "tests/cli/kept_text.h"
+#include "tests/ledger/kept_text.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/paths.h"
 
@@ -63,7 +63,7 @@ TEST_P(Transcripts, reads_as_written) {
     if (line.starts_with("# ")) real += line + "\n";
     if (line.starts_with("$ ")) real += line + "\n" + transcript_of(line.substr(2), scratch.path().string());
   }
-  expect_kept_text(path, real);
+  ledger::test::expect_kept_text(path, real);
 }
 
 INSTANTIATE_TEST_SUITE_P(Files, Transcripts, ::testing::ValuesIn(transcript_names()),

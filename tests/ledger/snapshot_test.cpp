@@ -265,7 +265,7 @@ TEST_P(LyingDonor, cannot_give_another_head) {
 
 TEST_P(LyingDonor, cannot_give_another_secret) {
   const StateSnapshot taken = snapshot();
-  ASSERT_EQ(taken.secret.has_value(), chain().ledger().rules().blinds_effects());
+  ASSERT_EQ(taken.secret.has_value(), chain().ledger().rules().has(Feature::kBlinding));
   const auto refused = [&](const std::optional<NodeSecret>& secret) {
     const auto begun = SnapshotImport::begin(state_, taken.head, secret);
     return !begun && begun.error().code == Code::E_PROOF;

@@ -1,6 +1,7 @@
 // Inherited restrictions, from the ledger's checks through the API to the commands.
 #include <gtest/gtest.h>
 
+#include "ledger/assets/reg_order.pb.h"
 #include "ledger/restrictions.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"

@@ -1,0 +1,77 @@
+// Guards let one family restrict the records of others. A rule calls Execution::permit() with an action and its
+// target. The guards registered for that action run in the order of their families, until one vetoes it.
+//
+// Invariants
+//  1. a guard changes nothing and does not depend on the signers, because it also runs without a record: for
+//     deadlines, and for an object's effective status (restrictions.h);
+//  2. the guards' order, actions and reads are part of consensus, as is the position of each permit() in its rule.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+
+#include "ledger/values/object_id.h"
+#include "ledger/values/outcome.h"
+
+namespace circula::ledger {
+
+class Execution;
+
+enum class Action : std::uint8_t {
+  kAdopt,        // take over an external certificate for the data
+  kCertify,      // issue the title's certificate
+  kGroup,        // group the title with others to the same data
+  kChange,       // change or deregister the title
+  kTransfer,     // transfer or surrender shares of a right
+  kLicense,      // grant a standalone licence
+  kDerive,       // use as an asset's source or a product's input
+  kList,         // create or resume a listing
+  kSell,         // place or accept a purchase order; sign, enlarge or report a contract
+  kPlaceHold,    // reserve money for a milestone
+  kReleaseHold,  // release a hold, or let it expire
+  kDeliver,      // start or complete a delivery
+  kTerminate,    // terminate a delivery or a contract
+  kSettle,       // settle a milestone
+};
+
+// The object of an action. Constructing a target reads no subject.
+struct Target {
+  enum class Kind : std::uint8_t { kTitle, kVersion, kNewest, kData };
+
+  // An asset or product, without its lineage.
+  static Target title(const ObjectId& id) { return {Kind::kTitle, id}; }
+  // A product version with its lineage, or an asset as version 0.
+  static Target at_version(const ObjectId& id, std::uint32_t version) {
+    return {Kind::kVersion, id, version};
+  }
+  // A product's newest version with its lineage, or an asset.
+  static Target newest(const ObjectId& id) { return {Kind::kNewest, id}; }
+  // All titles to the data with this digest.
+  static Target data(std::string digest) { return {.kind = Kind::kData, .digest = std::move(digest)}; }
+
+  Kind kind;
+  ObjectId id = {};
+  std::uint32_t version = 0;
+  std::string digest = {};
+};
+
+// The origin of a restriction, for display.
+struct VetoCause {
+  std::string object;      // the object that imposes it, such as a regulatory order
+  std::string imposed_by;  // an organisation
+  std::string restricted;  // the restricted title: "as-…" or "pd-…"
+  bool inherited = false;  // that title is in the target's lineage
+};
+
+struct Veto {
+  Error refusal;  // permit() sets the field
+  std::optional<VetoCause> cause = {};
+};
+
+struct Guard {
+  std::span<const Action> actions;
+  std::optional<Veto> (*check)(Execution&, const Target&);
+};
+
+}  // namespace circula::ledger

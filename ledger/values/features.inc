@@ -1,0 +1,57 @@
+// CIRCULA_FEATURE(name, first rules version, topic, earlier behaviour, new behaviour)
+//
+// A released feature's version never changes. The texts are Markdown, from which tests/ledger/feature_test.cpp
+// generates the table in docs/reference/records/README.md, "Rules versions".
+CIRCULA_FEATURE(kStandardScopes, 2, "[Regions](common.md#regions) and [industries](common.md#industries)",
+                "Compared by prefix: `350000` does not cover `350203`",
+                "Compared as the standards define them: `350000` is Fujian and covers `350203`; `I` covers `64`")
+CIRCULA_FEATURE(kCurrencies2026, 2, "[Currencies](common.md#currencies)",
+                "List of 2024", "List of September 2026")
+CIRCULA_FEATURE(kTitles, 2, "[Titles](assets.md#titles)",
+                "One per content digest, with all three rights and any term",
+                "Several per digest; the rights depend on the data's origin; a term of up to 5 years, renewable")
+CIRCULA_FEATURE(kRegisteredTransfers, 2, "[Transfers](rights.md#rights)",
+                "Take effect immediately", "Require the registrar's signature")
+CIRCULA_FEATURE(kObjections, 2, "[Objections](assets.md#objection)",
+                "None", "Block a title until they are decided")
+CIRCULA_FEATURE(kStandaloneLicences, 2, "[Standalone licences](rights.md#licence)",
+                "None", "Can be exclusive, sublicensed and used to make products")
+CIRCULA_FEATURE(kFreezes, 2, "[Regulatory orders](rights.md#reg_order)",
+                "None", "Freeze titles and money")
+CIRCULA_FEATURE(kUnpredictableCertificates, 2, "[Trade certificate numbers](trade.md#trade-certificates)",
+                "Sequential", "Include 6 unpredictable characters")
+CIRCULA_FEATURE(kBlinding, 2, "Effects on private subjects; deadline entries",
+                "Hashes can confirm a guess of a small value", "[Blinded](../formats.md#blinds)")
+CIRCULA_FEATURE(kResolutions, 2, "[Institutions, settlement banks, parameters and codes](governance.md#resolutions)",
+                "Fixed at genesis", "Changed by resolution")
+CIRCULA_FEATURE(kUpgradeByResolution, 2, "Upgrade of the rules",
+                "Officers sign the upgrade block", "Decided by [resolution](governance.md#resolutions)")
+CIRCULA_FEATURE(kDepositCorrections, 2, "[Incorrect deposits](money.md#funds_in)",
+                "Cannot be corrected", "Corrected by the bank")
+CIRCULA_FEATURE(kDailyPayoutThreshold, 2, "Threshold for a second finance key on [payouts](money.md#payout)",
+                "Applies per payout", "Applies to a day's total")
+CIRCULA_FEATURE(kPayoutRequests, 2, "[Payout](money.md#payout) references and accounts",
+                "None", "Payouts can have references and go to registered accounts")
+CIRCULA_FEATURE(kActiveExchangeSigns, 2, "Signing a [contract](trade.md#contract)",
+                "No separate check of the exchange's status", "The exchange must be active")
+CIRCULA_FEATURE(kStrictNames, 2, "[Names](common.md#field-types)",
+                "Any non-empty text", "No invisible characters or irregular spaces")
+CIRCULA_FEATURE(kReadOnlyAuditKeys, 2, "[Audit keys](common.md#order-of-checks)",
+                "Can be among a record's signers", "Cannot sign records")
+CIRCULA_FEATURE(kFixedInstitutionScopes, 2, "[Changing an organisation's own region or industry](members.md#org-update)",
+                "Forbidden for regulators", "Forbidden for all institutions")
+CIRCULA_FEATURE(kStrictSuspensions, 2, "[Suspensions](members.md#org-suspend-and-reinstate)",
+                "A regulator can suspend itself",
+                "No organisation can suspend itself; an exchange can lift only its own or a predecessor's suspension")
+CIRCULA_FEATURE(kFounderExit, 2, "[Exit](members.md#org-exit) of ordinary members from genesis",
+                "Not possible", "Requires any active exchange's signature")
+CIRCULA_FEATURE(kVoterConflicts, 2, "[Concurrent changes](governance.md#concurrent-changes) to the number of voters",
+                "Not detected", "Conflict")
+CIRCULA_FEATURE(kAutomaticActivation, 2, "Active [record types](#record-types)",
+                "Listed in genesis", "Also all types and versions added after rules 1")
+CIRCULA_FEATURE(kLargeReadSets, 2, "[Subjects that a record can touch](common.md#order-of-checks)",
+                "2,048", "4,096")
+CIRCULA_FEATURE(kExplicitRules, 2, "Rules version in configurations and block entries",
+                "Omitted", "Included")
+CIRCULA_FEATURE(kLsmStore, 2, "[Storage](../../internals/design-decisions.md#lsm-store) of `state/` and `index/`",
+                "LevelDB", "LSM store")
