@@ -57,7 +57,7 @@ TEST_F(Guards, block_a_rule_and_show_in_the_status) {
   const Error refused = place_order();
   EXPECT_EQ(refused.code, Code::E_SCOPE);
   EXPECT_EQ(refused.detail, "under embargo");
-  EXPECT_EQ(refused.field, "place.listing");
+  EXPECT_EQ(refused.field, "body.place.listing");
   EXPECT_EQ(status().size(), 2U);
   for (const Restriction& shown : status()) {
     EXPECT_EQ(shown.refusal.detail, "under embargo");
