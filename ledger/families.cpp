@@ -46,14 +46,11 @@ constexpr const Family* kFamilies1[] = {
     &kFundsFamily,      &kGovernFamily,
 };
 
-// Each later family, with the feature that activates it. Guards run in this order, so append new families.
+// Each later family, with the feature that activates it. The order determines that of the guards, so append.
 constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
-    {&kResolutionFamily, Feature::kResolutions},
-    {&kDepositFamily, Feature::kDepositCorrections},
-    {&kPayoutRequestFamily, Feature::kPayoutRequests},
-    {&kTitleFamily, Feature::kTitles},
-    {&kRegOrderFamily, Feature::kFreezes},
-    {&kObjectionFamily, Feature::kObjections},
+    {&kResolutionFamily, Feature::kResolutions},       {&kDepositFamily, Feature::kDepositCorrections},
+    {&kPayoutRequestFamily, Feature::kPayoutRequests}, {&kTitleFamily, Feature::kTitles},
+    {&kObjectionFamily, Feature::kObjections},         {&kRegOrderFamily, Feature::kFreezes},
     {&kLendingFamily, Feature::kStandaloneLicences},
 };
 

@@ -39,10 +39,6 @@ struct WordsOfKind {
 // What a node says of a title since rules 2, for whoever signs something about it or looks at it: who holds it and until when,
 // who else has a title to the same data, and what stops it. Sentences without the last full stop, or nothing.
 [[nodiscard]] std::string title_told(const WordedBody& body, const std::string& title);
-// The same as a line of its own, in rows that end before `width`; empty when there is nothing to say.
-[[nodiscard]] std::string title_rows(Names& names, const std::string& title, std::size_t width);
-// The same of the orders that stop an organisation's money.
-[[nodiscard]] std::string frozen_rows(Names& names, const std::string& oid, std::size_t width);
 // Of the data alone: who else has a title to them.
 [[nodiscard]] std::string others_told(const WordedBody& body, const std::string& asset);
 // The same of the data that a version of a product is made of directly.

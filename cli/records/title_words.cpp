@@ -234,28 +234,4 @@ std::string title_told(const WordedBody& body, const std::string& title) {
   return text;
 }
 
-std::string title_rows(Names& names, const std::string& title, std::size_t width) {
-  const Telling telling = telling_of(names);
-  const std::string told = title_told(WordedBody({}, telling), title);
-  return told.empty() ? "" : sentence_rows("The node says: " + told + ".", {0, 2, width}) + "\n";
-}
-
-std::string frozen_rows(Names& names, const std::string& oid, std::size_t width) {
-  const auto frozen = names.fields("frozen/" + oid);
-  if (!frozen) return {};
-  std::string rows;
-  for (const boost::json::value& one : array_at(*frozen, "accounts")) {
-    const boost::json::object& accounts = object_in(one);
-    const std::string exchange = text_at(accounts, "exchange"), currency = text_at(accounts, "currency");
-    const std::string where = (exchange.empty() ? "" : " at " + names.described(exchange)) +
-                              (currency.empty() ? "" : " in " + code_text(currency));
-    rows += sentence_rows("The node says: the money of " + names.described(oid) + where +
-                              " is STOPPED by the order " + code_text(text_at(accounts, "reg_order")) +
-                              " of " + names.described(text_at(accounts, "regulator")) + ".",
-                          {0, 2, width}) +
-            "\n";
-  }
-  return rows;
-}
-
 }  // namespace circula::cli

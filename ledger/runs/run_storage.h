@@ -1,5 +1,6 @@
 // The store of state/, index/ and views/: each write becomes a sorted file, a run, and a thread merges runs of like
-// size. It is made for few large writes of rows that can be made again. docs/operations/performance.md compares it with LevelDB.
+// size. It is made for few large writes of rows that can be made again.
+// docs/internals/design-decisions.md, "LSM store", gives the reasons.
 //
 // To read: page.h and run_format.h (the file), run_writer.h, run.h, merged_rows.h (reading several), run_list.h (which
 // there are, also after a crash), merges.h.

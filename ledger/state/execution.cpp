@@ -80,8 +80,9 @@ std::uint64_t Execution::version(const SubjectKey& key) {
 }
 
 Result<void> Execution::permit(Action action, const Target& target, std::string_view field) {
-  for (const Family* family : rules().families()) {
-    for (const Guard& guard : family->guards) {
+  const auto families = rules().families();
+  for (std::size_t left = families.size(); left > 0; --left) {
+    for (const Guard& guard : families[left - 1]->guards) {
       if (std::ranges::find(guard.actions, action) == guard.actions.end()) continue;
       if (auto veto = guard.check(*this, target)) {
         veto_cause_ = std::move(veto->cause);

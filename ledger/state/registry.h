@@ -19,7 +19,7 @@
 namespace circula::ledger {
 
 struct RecordType {
-  std::uint16_t number;  // of its section in docs/reference/records
+  std::uint16_t number;  // as listed in docs/reference/records/README.md
   std::uint16_t version;
   std::string_view name;  // "RIGHTS"
   const google::protobuf::Descriptor* (*body)();

@@ -67,7 +67,7 @@ Error other_version(const std::string& directory, const std::string& found, Vers
   return error(
       Code::E_FORMAT_VERSION,
       fmt::format("{} has {}; this version reads {} and older rules. Run the version that wrote the "
-                  "directory, and do not move any files: see docs/operations/monitoring.md, \"Disk space\"",
+                  "directory, and do not move any files: see docs/operations/monitoring.md, \"Disk faults\"",
                   directory, found, in_words(ours)));
 }
 

@@ -15,7 +15,7 @@
 namespace circula::ledger {
 
 // The error of the system call that just failed, by errno: E_DISK_FULL when the disk has no room,
-// E_UNAVAILABLE when file descriptors ran out, else E_STORAGE_FAILED.
+// E_UNAVAILABLE when file descriptors ran out, else E_STORAGE_FAILED. `action` is a format for the path: "cannot open {}".
 [[nodiscard]] Error disk_error(const std::string& action, const std::string& path);
 
 [[nodiscard]] std::string parent_directory(const std::string& path);

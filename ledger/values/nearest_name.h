@@ -13,7 +13,7 @@ namespace circula::ledger {
 [[nodiscard]] std::optional<std::string> nearest_name(std::string_view name,
                                                       std::span<const std::string> candidates);
 
-// ", did you mean \"x\"?" or nothing: the end of an error's sentence.
+// "; did you mean \"x\"?" or nothing: the end of an error's sentence.
 [[nodiscard]] std::string nearest_name_hint(std::string_view name, std::span<const std::string> candidates);
 
 }  // namespace circula::ledger

@@ -487,7 +487,7 @@ CIRCULA_CODE(9014, E_EXPECTED_HOST, kNode, 421, false, 2,
              "Wrong host", "主机名不符")
 CIRCULA_CODE(9101, E_STORAGE_CORRUPT, kNode, 500, false, 20,
              "Stored data is missing, is malformed or fails its integrity check.",
-             "Keep the directory unchanged, and see docs/operations/install.md, \"Storage damage\".",
+             "Keep the directory unchanged, and see docs/operations/monitoring.md, \"Storage damage\".",
              "Corrupt storage", "存储损坏")
 CIRCULA_CODE(9102, E_STORAGE_FAILED, kNode, 500, false, 21,
              "A disk operation failed. The node stops because retrying a failed write or sync is unsafe.",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The drill of docs/operations/runbook.md: every voter's disk is lost, and only the learner's copy of the chain is left."""
+"""The drill of docs/operations/runbook.md: every voter's disk is lost, and only the learner's copy is left."""
 import contextlib
 import hashlib
 import json
