@@ -70,7 +70,15 @@ TEST(Help, fits_one_screen_in_both_languages) {
 
 TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
   // Extend this list when a new command needs another verb.
-  const std::regex summary("(VERBS),? [^0-9]*[^0-9.]");
+  const std::regex summary(
+      "(Abandon|Accept|Acknowledge|Add|Admit|Advance|Agree|Apply|Approve|Assemble|Back|Calculate|"
+      "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Create|Decide|Double|Download|Draft|"
+      "Enact|End|Explain|Export|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Measure|"
+      "Merge|Move|Object|Place|Plan|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|Refund|"
+      "Refuse|Register|Reinstate|Reject|Release|Replace|Reply|Report|Request|Reserve|Restart|Resume|"
+      "Retire|Review|Revoke|Run|Search|Select|Set|Settle|Show|Sign|Start|Stop|Submit|Summarise|"
+      "Surrender|Suspend|Transfer|Update|Verify|Veto|Withdraw|Write)"
+      ",? [^0-9]*[^0-9.]");
   std::set<std::string> summaries;
   for (const Command& command : all_commands()) summaries.emplace(command.summary);
   for (const HelpTopic& topic : help_topics()) {

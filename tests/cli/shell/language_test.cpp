@@ -20,9 +20,10 @@ bool help_is_chinese(std::string_view line, const Variables& variables = {}) {
   return help.out.find("用法") != std::string::npos;
 }
 
-// Whether the translation is Chinese and has no two English words in a row, outside quotes and commands.
+// Whether the translation is Chinese and has no two English words in a row, outside quotes, commands and
+// the reason for a veto, which is user text.
 ::testing::AssertionResult translates_fully(std::string_view english) {
-  static const std::regex literal(R"(`[^`]*`|"[^"]*"|circula[ -~]*|--[a-z-]+)");
+  static const std::regex literal(R"(`[^`]*`|"[^"]*"|“.*?”|否决该决议：.*|circula[ -~]*|--[a-z-]+)");
   static const std::regex prose("\\b[A-Za-z][a-z]+ [a-z]{2,}\\b");
   const LanguageScope chinese(Language::kChinese);
   const std::string text = translated(english);
