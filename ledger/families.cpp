@@ -46,11 +46,15 @@ constexpr const Family* kFamilies1[] = {
     &kFundsFamily,      &kGovernFamily,
 };
 
-// Each later family, with the feature that activates it. The order determines that of the guards, so append.
+// Each later family, with the feature that activates it. Guards run in this order, so append new families.
 constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
-    {&kResolutionFamily, Feature::kResolutions},       {&kDepositFamily, Feature::kDepositCorrections},
-    {&kPayoutRequestFamily, Feature::kPayoutRequests}, {&kTitleFamily, Feature::kTitles},
-    {&kObjectionFamily, Feature::kObjections},         {&kRegOrderFamily, Feature::kFreezes},
+    {&kFreezeGuardFamily, Feature::kFreezes},
+    {&kResolutionFamily, Feature::kResolutions},
+    {&kDepositFamily, Feature::kDepositCorrections},
+    {&kPayoutRequestFamily, Feature::kPayoutRequests},
+    {&kTitleFamily, Feature::kTitles},
+    {&kObjectionFamily, Feature::kObjections},
+    {&kRegOrderFamily, Feature::kFreezes},
     {&kLendingFamily, Feature::kStandaloneLicences},
 };
 

@@ -259,6 +259,7 @@ constexpr Guard kRegOrderGuards[] = {{kFrozenActions, freeze_guard}};
 }  // namespace
 
 const Family kRegOrderFamily = {
-    "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}, kRegOrderGuards};
+    "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}};
+const Family kFreezeGuardFamily = {"freeze guard", {}, {}, {}, {}, kRegOrderGuards};
 
 }  // namespace circula::ledger

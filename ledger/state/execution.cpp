@@ -80,9 +80,8 @@ std::uint64_t Execution::version(const SubjectKey& key) {
 }
 
 Result<void> Execution::permit(Action action, const Target& target, std::string_view field) {
-  const auto families = rules().families();
-  for (std::size_t left = families.size(); left > 0; --left) {
-    for (const Guard& guard : families[left - 1]->guards) {
+  for (const Family* family : rules().families()) {
+    for (const Guard& guard : family->guards) {
       if (std::ranges::find(guard.actions, action) == guard.actions.end()) continue;
       if (auto veto = guard.check(*this, target)) {
         veto_cause_ = std::move(veto->cause);

@@ -1,5 +1,5 @@
 // Guards let one family restrict the records of others. A rule calls Execution::permit() with an action and its
-// target. The guards registered for that action run, newest family first, until one vetoes it.
+// target. The guards registered for that action run in the order of their families, until one vetoes it.
 //
 // Invariants
 //  1. a guard changes nothing and does not depend on the signers, because it also runs without a record: for
