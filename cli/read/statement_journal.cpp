@@ -110,7 +110,8 @@ std::string line_transaction(const StatementSheet& sheet, const SheetLine& line,
                               ? journal_posting(receivable_account(line.exchange), money(line.amount_minor))
                               : journal_posting(book_account(sheet),
                                                 money(line.amount_minor) + " = " + money(line.balance_minor));
-  return transaction_header(line.posted_ms, journal_description(sheet, line, called), line.reference, line.entry) +
+  return transaction_header(line.posted_ms, journal_description(sheet, line, called), line.reference,
+                            line.entry) +
          own + journal_posting(other_account(sheet, line, has_holds), money(-line.amount_minor));
 }
 

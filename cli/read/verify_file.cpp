@@ -11,6 +11,7 @@
 #include "cli/read/known_genesis.h"
 #include "cli/read/proven_content.h"
 #include "cli/read/terms.h"
+#include "cli/shell/catalogue.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -44,11 +45,18 @@ boost::json::array steps_json(const ledger::Verdict& verdict) {
   return steps;
 }
 
+// Proof files and JSON keep their released sentences. The terminal prints clearer ones.
+std::string proof_sentence(std::string_view released) {
+  if (output_language() != Language::kEnglish) return translated_with_times(released);
+  static const Catalogue english = load_catalogue("en/");
+  return english.translate(released);
+}
+
 std::string steps_text(Terminal& terminal, const ledger::Verdict& verdict) {
   std::string text;
   for (const ledger::VerifyStep& step : verdict.steps) {
     text += (step.ok ? terminal.good() : terminal.bad()) + " " + align_left(translated(step.name), 12) + " " +
-            translated(step.text) + "\n";
+            proof_sentence(step.text) + "\n";
   }
   return text;
 }
@@ -82,8 +90,8 @@ Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding findi
                                                         : tr("VERIFIED offline with {}", finding.policy),
                                  Colour::kGreen) +
            "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
-           tr("\nProven: {}\n", translated_with_times(finding.shows)) +
-           tr("Not proven: {}\n", finding.does_not_show);
+           tr("\nProven: {}\n", proof_sentence(finding.shows)) +
+           tr("Not proven: {}\n", proof_sentence(finding.does_not_show));
   } else {
     text = steps_text(terminal, verdict) +
            with_label(terminal.coloured_out(tr("NOT VERIFIED"), Colour::kRed), reason(verdict, finding)) +

@@ -208,7 +208,7 @@ constexpr RecordKind kMoneyKinds[] = {
      &register_account,
      "The ledger stores the bank's name, the last four digits and a salted digest. Send the account details "
      "and FILE.salt to the settlement bank. The account becomes usable one day after the bank confirms it "
-     "(immediately on a rehearsal chain). Requires rules 2."},
+     "(immediately on a chain made by `circula up`). Requires rules 2."},
     {"payout-account confirm", "Confirm a payout account (settlement bank)", 29, "confirm", kFinanceFirst,
      kAccountConfirmFields, "'ICBC 4711' --payee @vendor-b --details icbc.txt", &confirm_account,
      "Requires rules 2."},

@@ -153,7 +153,7 @@ Result<void> register_account(Making& making) {
   if (!making.shell.json())
     making.shell.terminal().note(
         tr("Send {} and the account details to your settlement bank. The account becomes usable one day "
-           "after the bank confirms it (immediately on a rehearsal chain).",
+           "after the bank confirms it (immediately on a chain made by `circula up`).",
            salt_path));
   return {};
 }

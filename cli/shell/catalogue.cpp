@@ -1,7 +1,10 @@
 #include "cli/shell/catalogue.h"
 
 #include <algorithm>
+#include <boost/json.hpp>
 #include <optional>
+
+#include "cli/shell/web_files.h"
 
 namespace circula::cli {
 namespace {
@@ -163,6 +166,16 @@ std::string Catalogue::format(std::string_view key, const std::vector<std::strin
 std::string Catalogue::translate(std::string_view text) const {
   constexpr std::size_t kLongestMessage = 8192;
   return text.size() > kLongestMessage ? std::string(text) : MessageMatcher(entries_).best(text).text;
+}
+
+Catalogue load_catalogue(std::string_view directory) {
+  Catalogue::Entries entries;
+  for (const std::string_view file : web_files_in(directory)) {
+    const boost::json::value messages = boost::json::parse(file);
+    for (const auto& message : messages.as_object())
+      entries.emplace(std::string(message.key()), std::string(message.value().as_string()));
+  }
+  return Catalogue(std::move(entries));
 }
 
 }  // namespace circula::cli

@@ -33,4 +33,7 @@ class Catalogue {
   Entries entries_;
 };
 
+// The catalogue built in from a directory of cli/locale, such as "zh/".
+[[nodiscard]] Catalogue load_catalogue(std::string_view directory);
+
 }  // namespace circula::cli

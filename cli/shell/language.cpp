@@ -1,11 +1,9 @@
 #include "cli/shell/language.h"
 
 #include <fmt/core.h>
-#include <boost/json.hpp>
 #include <utility>
 
 #include "cli/shell/catalogue.h"
-#include "cli/shell/web_files.h"
 
 namespace circula::cli {
 namespace {
@@ -13,16 +11,6 @@ namespace {
 Language& thread_language() {
   thread_local Language language = Language::kEnglish;
   return language;
-}
-
-Catalogue load_catalogue(std::string_view directory) {
-  Catalogue::Entries entries;
-  for (const std::string_view file : web_files_in(directory)) {
-    const boost::json::value messages = boost::json::parse(file);
-    for (const auto& message : messages.as_object())
-      entries.emplace(std::string(message.key()), std::string(message.value().as_string()));
-  }
-  return Catalogue(std::move(entries));
 }
 
 }  // namespace

@@ -422,8 +422,7 @@ CIRCULA_CODE(3702, E_VETOED, kExecution, 409, false, 4,
              "Vetoed", "已被监管机构否决")
 CIRCULA_CODE(3703, E_TOO_SOON, kExecution, 409, false, 4,
              "A required waiting period has not ended.",
-             "Wait until the reported time, or choose a later start. A veto period ends early if every "
-             "regulator with a veto approves.",
+             "Wait until the reported time and try again. If you specified a start date, choose a later one.",
              "Too soon", "等待期未满")
 CIRCULA_CODE(3704, E_STOPPED, kExecution, 409, false, 4,
              "The members have temporarily stopped records of this type.",

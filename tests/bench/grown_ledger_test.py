@@ -41,7 +41,7 @@ with tempfile.TemporaryDirectory() as place:
     assert circula.grow(home, 2 * RECORDS) == rows, "a ledger that is there is not made again"
     for folder in grown.folders():
         audit = subprocess.run([circula.CIRCULA, "audit", "--dir", folder], stdout=subprocess.PIPE, text=True, check=True)
-        records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("records "))
+        records = next(int(line.split()[1]) for line in audit.stdout.splitlines() if line.strip().startswith("Records "))
         assert records >= RECORDS + 2 * FED + answer["acknowledged"], audit.stdout
 
 with tempfile.TemporaryDirectory() as place:

@@ -89,6 +89,8 @@ TEST_F(VerifiedFiles, say_who_signed_what_and_what_it_changed) {
   EXPECT_PRED2(has, told.out, "org update\n");
   EXPECT_PRED2(has, told.out, "The ledger accepted the record.\nIt was final by ");
   const auto answer = boost::json::parse(verify(file, {"--json"}).out);
+  EXPECT_PRED2(has, told.out, "Not proven: Later changes, or that a list of records is complete.");
+  EXPECT_TRUE(answer.at("does_not_show").as_string().starts_with("It does not show what later records did"));
   EXPECT_EQ(answer.at_pointer("/proven/author").as_string(), chain.oid("buyer"));
   EXPECT_EQ(answer.at_pointer("/proven/fields/update/profile/name").as_string(), "Bus Company");
 

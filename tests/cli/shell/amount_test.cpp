@@ -56,7 +56,8 @@ TEST(Amount, isRefusedWhenItCanBeReadInTwoWays) {
   }
   const auto either = parse_amount("1,234", "CNY");
   ASSERT_FALSE(either);
-  EXPECT_TRUE(either.error().detail.ends_with("write it as 1234.00 or 1,234.00 CNY")) << either.error().detail;
+  EXPECT_TRUE(either.error().detail.ends_with("write it as 1234.00 or 1,234.00 CNY"))
+      << either.error().detail;
 }
 
 }  // namespace
