@@ -96,7 +96,7 @@ std::string audit_text(const Terminal& terminal, const ledger::AuditReport& repo
     if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
     ++shown;
     text += terminal.attention() + " " +
-            sentence_rows(with_label(one.rule, with_names(translated(one.text), report)),
+            sentence_rows(tr("Observation ({}): {}", one.rule, with_names(translated(one.text), report)),
                           {2, 4, terminal.width()}) +
             "\n";
   }

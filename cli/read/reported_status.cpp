@@ -8,6 +8,7 @@
 #include "cli/shell/end_text.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -60,7 +61,8 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
       if (asset.is_string()) listed.emplace(asset.get_string());
     }
   }
-  listed.erase(id);
+  CIRCULA_TRY(const std::string whole_id, names.object(id));
+  listed.erase(whole_id);
   const auto now_s = static_cast<std::int64_t>(names.time_ms() / 1000);
   std::vector<OtherTitle> others;
   for (const std::string& other : listed) {

@@ -67,6 +67,7 @@ std::string with_remark(const std::string& text, const std::string& remark) {
 }
 
 std::string as_sentence(std::string text) {
+  if (prints_chinese()) return text;  // a leading Latin letter belongs to an id
   if (text.front() >= 'a' && text.front() <= 'z') text.front() = static_cast<char>(text.front() - 'a' + 'A');
   return text;
 }

@@ -61,6 +61,18 @@ class Restrictions : public node::testing::ApiServer {
   ledger::ShortId source_{};
 };
 
+TEST_F(Restrictions, do_not_list_a_title_as_its_own_duplicate_under_a_short_id) {
+  freeze_source(false);
+  backend.finalise();
+  const ledger::test::ScratchDirectory scratch;
+  const std::string prefix = ledger::object_text(ledger::ObjectKind::kAsset, source_).substr(0, 9);
+  for (const char* command : {"show", "history"}) {
+    const CommandRun shown = run({command, prefix, "--home", scratch / "home", "--url", server->origin()});
+    EXPECT_NE(shown.out.find("This title is FROZEN"), std::string::npos) << shown.out << shown.err;
+    EXPECT_EQ(shown.out.find("Another title"), std::string::npos) << shown.out;
+  }
+}
+
 TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   EXPECT_EQ(reported(), "");
   freeze_source(false);
