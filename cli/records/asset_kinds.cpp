@@ -10,6 +10,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -19,14 +20,13 @@ Result<boost::json::object> content_digest(Making& making, const std::string& pa
   const std::string personal = making.arguments.text("personal");
   const bool salted = personal != "none" && personal != "anonymised";
   const std::string salt = path + ".salt";
-  auto digest = !salted        ? plain_digest(path)
-                : exists(salt) ? salted_digest(path, salt)
-                               : make_salted_digest(path, salt);
-  if (!digest) return digest.error();
+  CIRCULA_TRY(const auto digest, !salted        ? plain_digest(path)
+                                 : exists(salt) ? salted_digest(path, salt)
+                                                : make_salted_digest(path, salt));
   if (salted)
     making.shell.terminal().note(
         tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt));
-  return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest->view())}};
+  return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest.view())}};
 }
 
 // Of "derived:as-…" or "collected".
@@ -36,9 +36,8 @@ Result<boost::json::array> sources(Making& making) {
     const auto colon = text.find(':');
     boost::json::object source{{"how", text.substr(0, colon)}};
     if (colon != std::string::npos) {
-      auto asset = making.names.object(text.substr(colon + 1));
-      if (!asset) return asset.error();
-      source["asset"] = *asset;
+      CIRCULA_TRY(const auto asset, making.names.object(text.substr(colon + 1)));
+      source["asset"] = asset;
     }
     list.push_back(std::move(source));
   }
@@ -51,15 +50,12 @@ Result<void> describe_data(Making& making) {
   if (!making.arguments.has("title") || !making.arguments.has("content"))
     return error(Code::E_USAGE, "an asset requires --title and --content, or --from-file with all fields");
   const std::string path = making.arguments.text("content");
-  auto content = content_digest(making, path);
-  if (!content) return content.error();
-  auto from = sources(making);
-  if (!from) return from.error();
-  auto size_bytes = file_bytes(path);
-  if (!size_bytes) return size_bytes.error();
-  making.body["content"] = std::move(*content);
-  making.body["sources"] = std::move(*from);
-  making.body["size_bytes"] = *size_bytes;
+  CIRCULA_TRY(auto content, content_digest(making, path));
+  CIRCULA_TRY(auto from, sources(making));
+  CIRCULA_TRY(const auto size_bytes, file_bytes(path));
+  making.body["content"] = std::move(content);
+  making.body["sources"] = std::move(from);
+  making.body["size_bytes"] = size_bytes;
   return {};
 }
 
@@ -98,15 +94,14 @@ Result<void> open_tables(Making& making) {
   for (const char* right : {"holding", "use", "operation"}) {
     if (making.body.contains(right)) continue;
     if (!has_right(making, right)) continue;
-    auto shares = shares_of(making.names, right, making.arguments.list("holders"));
-    if (!shares) return shares.error();
-    if (shares->empty()) {
+    CIRCULA_TRY(auto shares, shares_of(making.names, right, making.arguments.list("holders")));
+    if (shares.empty()) {
       return error(
           Code::E_USAGE,
           fmt::format("the {} right has no holders; use --{} @org=1000000, or --holders for all three rights",
                       right, right));
     }
-    making.body[right] = std::move(*shares);
+    making.body[right] = std::move(shares);
   }
   add_words_of_issue(making);
   return {};
@@ -115,20 +110,18 @@ Result<void> open_tables(Making& making) {
 // --to @a --ppm N, or --to @a=N,@b=M.
 Result<void> move_shares(Making& making) {
   const Arguments& arguments = making.arguments;
-  auto ppm = arguments.number("ppm");
-  if (!ppm) return ppm.error();
+  CIRCULA_TRY(const auto ppm, arguments.number("ppm"));
   std::vector<std::string> texts = arguments.list("to");
   if (texts.size() == 1 && texts.front().find('=') == std::string::npos) {
-    if (*ppm == 0) return error(Code::E_USAGE, "the share is missing; use --ppm N (1000000 is 100%)");
-    texts.front() += "=" + std::to_string(*ppm);
+    if (ppm == 0) return error(Code::E_USAGE, "the share is missing; use --ppm N (1000000 is 100%)");
+    texts.front() += "=" + std::to_string(ppm);
   }
-  auto to = shares_of(making.names, "to", texts);
-  if (!to) return to.error();
+  CIRCULA_TRY(auto to, shares_of(making.names, "to", texts));
   std::uint64_t sum = 0;
-  for (const boost::json::value& share : *to) sum += number_at(object_in(share), "ppm");
-  if (*ppm != 0 && *ppm != sum)
-    return error(Code::E_USAGE, fmt::format("--ppm is {}, but the shares in --to total {}", *ppm, sum));
-  making.body["to"] = std::move(*to);
+  for (const boost::json::value& share : to) sum += number_at(object_in(share), "ppm");
+  if (ppm != 0 && ppm != sum)
+    return error(Code::E_USAGE, fmt::format("--ppm is {}, but the shares in --to total {}", ppm, sum));
+  making.body["to"] = std::move(to);
   making.body["ppm"] = sum;
   if (making.body.contains("price_minor")) making.body["currency"] = arguments.text("currency", "CNY");
   return {};
@@ -147,8 +140,9 @@ constexpr Field kAsset = {"ASSET", "", "Asset id (as-…)", "subject", Form::kAn
 constexpr Field kNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "note"};
 
 constexpr Field kAssetFields[] = {
-    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "title", Form::kName},
-    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest"},
+    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "title", Form::kName, kChecked},
+    custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "content",
+            Form::kFile, kChecked}),
     {"--summary", "TEXT", "Describe the data (at most 2,000 bytes)", "summary"},
     {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
      Form::kText, "enterprise"},
@@ -169,9 +163,10 @@ constexpr Field kAssetFields[] = {
      Form::kText, "once"},
     {"--rights", "RIGHTS", "Claim the rights to hold (H), use (U) or operate (O) (default: H,U,O)",
      "rights_claimed", Form::kRights, "H,U,O"},
-    {"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…", "",
-     Form::kTexts},
+    custom({"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…",
+            "sources", Form::kTexts}),
     {"--from-file", "FILE", "Read the record body from a JSON file instead of the options", "", Form::kBody},
+    derived("size_bytes"),
 };
 constexpr Field kNoticeFields[] = {kAsset};
 constexpr Field kIssueFields[] = {
@@ -203,11 +198,11 @@ constexpr Field kRevokeFields[] = {
     {"--document", "FILE", "Ruling, order or evidence; the ledger stores only its digest", "document",
      Form::kFile},
 };
-constexpr Field kTakers = {"--to", "@ORG",       "Recipient, or several as @a=PPM,@b=PPM",
-                           "",     Form::kTexts, kNeeded};
+constexpr Field kTakers =
+    custom({"--to", "@ORG", "Recipient, or several as @a=PPM,@b=PPM", "to", Form::kShares, kNeeded});
 constexpr Field kRight = {"--right", "RIGHT",      "Right to hold (H), use (U) or operate (O)",
                           "right",   Form::kRight, kNeeded};
-constexpr Field kPart = {"--ppm", "N", "Share in parts per million: 250000 is 25%"};
+constexpr Field kPart = custom({"--ppm", "N", "Share in parts per million: 250000 is 25%", "ppm"});
 constexpr Field kGiver = {
     "--from",        "@ORG", "Current holder (default: your organisation)", "from", Form::kOrganisation,
     kOwnOrganisation};
@@ -230,7 +225,7 @@ constexpr Field kTransferFields[] = {
     kGiver,
     {"--contract", "CT", "Contract that the transfer fulfils", "contract", Form::kAnyObject},
     {"--price-minor", "N", "Price in minor units", "price_minor", Form::kNumber},
-    {"--currency", "CCY", "Currency of the price (default: CNY)"},
+    custom({"--currency", "CCY", "Currency of the price (default: CNY)", "currency"}),
 };
 
 constexpr RecordKind kAssetKinds[] = {

@@ -11,6 +11,7 @@
 #include "cli/shell/time_option.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/json_field.h"
 #include "ledger/values/nearest_name.h"
 
@@ -61,9 +62,8 @@ Result<Value> share_value(Names& names, std::string_view option, const std::stri
     return error(Code::E_USAGE,
                  fmt::format("--{} must have the form @org=PPM (1000000 is 100%), not \"{}\"", option, text));
   }
-  auto oid = names.oid(text.substr(0, equals));
-  if (!oid) return oid.error();
-  return Value{{"oid", *oid}, {"ppm", *ppm}};
+  CIRCULA_TRY(const auto oid, names.oid(text.substr(0, equals)));
+  return Value{{"oid", oid}, {"ppm", *ppm}};
 }
 
 // "order" of "sign.order".
@@ -86,9 +86,10 @@ Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Ar
       return arguments.number(option);
     case Form::kFlag:
       return Value(true);
-    case Form::kTime:
-      if (auto good = check_time_options(arguments, {option}); !good) return good.error();
+    case Form::kTime: {
+      CIRCULA_TRY(check_time_options(arguments, {option}));
       return Value(text);
+    }
     case Form::kSeconds:
       return time_option(arguments, option);
     case Form::kEnums:
@@ -97,6 +98,7 @@ Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Ar
     case Form::kRights:
       return text_value(right_name(text));
     case Form::kOrganisation:
+    case Form::kOrganisations:
       return text_value(names.oid(text));
     case Form::kObject:
       return text_value(names.object(text, last_part(field.fills)));
@@ -126,7 +128,8 @@ boost::json::array in_order_of(const EnumDescriptor& type, const boost::json::ar
 }
 
 void put_in_order(boost::json::array& list, Form form, const EnumDescriptor* type) {
-  if (form == Form::kCodes) std::ranges::sort(list, {}, [](const Value& code) { return code.get_string(); });
+  if (form == Form::kCodes || form == Form::kOrganisations)
+    std::ranges::sort(list, {}, [](const Value& code) { return code.get_string(); });
   if (form == Form::kShares)
     std::ranges::sort(list, {}, [](const Value& share) { return share.at("oid").get_string(); });
   if (form == Form::kEnums || form == Form::kRights) list = in_order_of(*type, list);
@@ -138,6 +141,8 @@ Take take_of(Form form) {
 }
 
 }  // namespace
+
+bool is_required(const Field& field) { return field.otherwise == kNeeded || field.otherwise == kChecked; }
 
 Option option_of(const Field& field) {
   return {field.name, field.value, field.help, take_of(field.form), field.otherwise == kNeeded};
@@ -154,9 +159,8 @@ Result<Value> field_value(const Field& field, const EnumDescriptor* type, const 
   for (const std::string& text : arguments.list(argument_name(field))) {
     Arguments alone;
     alone.set(std::string(argument_name(field)), {text});
-    auto value = one_value(field, type, alone, names);
-    if (!value) return value.error();
-    list.push_back(std::move(*value));
+    CIRCULA_TRY(auto value, one_value(field, type, alone, names));
+    list.push_back(std::move(value));
   }
   put_in_order(list, field.form, type);
   return Value(std::move(list));
@@ -166,9 +170,8 @@ Result<boost::json::array> shares_of(Names& names, std::string_view option,
                                      const std::vector<std::string>& texts) {
   boost::json::array shares;
   for (const std::string& text : texts) {
-    auto share = share_value(names, option, text);
-    if (!share) return share.error();
-    shares.push_back(std::move(*share));
+    CIRCULA_TRY(auto share, share_value(names, option, text));
+    shares.push_back(std::move(share));
   }
   put_in_order(shares, Form::kShares, nullptr);
   return shares;

@@ -1,4 +1,4 @@
-// Options that fill fields of a record's body: a row says which field, and what its text stands for.
+// The fields of a record's body. Each row defines a command-line option and a field of the SDK's forms.
 #pragma once
 
 #include <boost/json/fwd.hpp>
@@ -36,10 +36,11 @@ enum class Form : std::uint8_t {
   // the others are put in that of the ledger.
   kTexts,
   kNumbers,
-  kCodes,   // ascending
-  kEnums,   // values of the field's enum, each checked and named in the error
-  kRights,  // H, U and O
-  kShares,  // @org=PPM, ascending by oid
+  kCodes,          // ascending
+  kOrganisations,  // ascending by oid
+  kEnums,          // values of the field's enum, each checked and named in the error
+  kRights,         // H, U and O
+  kShares,         // @org=PPM, ascending by oid
 };
 
 // An option, and the field that it fills.
@@ -47,17 +48,29 @@ struct Field {
   std::string_view name;   // "--title"; without dashes a positional: "ASSET"
   std::string_view value;  // how its value is called in the help; empty for a flag and a positional
   std::string_view help;
-  // In the operation's object, "licence.acts", or from the root of the body, "/contract". Empty: the kind's
-  // own function reads the option.
+  // In the operation's object, "licence.acts", or from the root of the body, "/contract". Empty if the
+  // option has no single field: the kind's function reads it, and forms omit it.
   std::string_view fills = {};
   Form form = Form::kText;
   std::string_view otherwise = {};  // what counts as typed when it was not given; of a list with commas
+  bool custom = false;  // the kind's function fills the field; `fills` and `form` describe it for forms
 };
 
-// Two more things that `otherwise` may say.
-inline constexpr std::string_view kNeeded = "needed";        // there is no record without this option
-inline constexpr std::string_view kOwnOrganisation = "own";  // the organisation whose home it is
+constexpr Field custom(Field field) {
+  field.custom = true;
+  return field;
+}
+// A field without an option, which the kind's function computes. Users of a form must supply it.
+constexpr Field derived(std::string_view fills, Form form = Form::kText, std::string_view otherwise = {}) {
+  return custom({"", "", "", fills, form, otherwise});
+}
 
+// Special values of `otherwise`.
+inline constexpr std::string_view kChecked = "checked";    // required, but checked by the kind's function
+inline constexpr std::string_view kNeeded = "needed";      // there is no record without this option
+inline constexpr std::string_view kOwnOrganisation = "@";  // the organisation whose home it is
+
+[[nodiscard]] bool is_required(const Field& field);
 [[nodiscard]] Option option_of(const Field& field);
 // "title" of --title, as the arguments call it.
 [[nodiscard]] std::string_view argument_name(const Field& field);

@@ -4,6 +4,7 @@
 
 #include "cli/records/record_kind.h"
 #include "cli/shell/local_file.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "node/chain/invite.h"
 
@@ -13,9 +14,8 @@ namespace {
 // The member that an invite names, in the role that it is to have.
 Result<void> put_invited(Making& making, ledger::proto::MemberRole role) {
   const std::string path = making.arguments.text("INVITE");
-  auto text = read_text(path);
-  if (!text) return text.error();
-  auto file = node::read_invite(*text);
+  CIRCULA_TRY(const auto text, read_text(path));
+  auto file = node::read_invite(text);
   if (!file) return error(file.error().code, path + ": " + file.error().detail, file.error().field);
   ledger::proto::Member member = file->invite.guest();
   member.set_role(role);
@@ -30,16 +30,14 @@ Result<void> add_node(Making& making) {
 
 // The newcomer has the role of who leaves.
 Result<void> replace_node(Making& making) {
-  auto node = making.arguments.number("NODE");
-  if (!node) return node.error();
-  auto configuration = making.names.fields("config/voters");
-  if (!configuration) return configuration.error();
-  const auto& present = array_at(*configuration, "members");
+  CIRCULA_TRY(const auto node, making.arguments.number("NODE"));
+  CIRCULA_TRY(const auto configuration, making.names.fields("config/voters"));
+  const auto& present = array_at(configuration, "members");
   const auto leaves = std::ranges::find_if(present, [&](const boost::json::value& member) {
-    return number_at(object_in(member), "node_id") == *node;
+    return number_at(object_in(member), "node_id") == node;
   });
   const bool learns = leaves != present.end() && text_at(object_in(*leaves), "role") == "learner";
-  making.body["remove"] = boost::json::array{*node};
+  making.body["remove"] = boost::json::array{node};
   return put_invited(making, learns ? ledger::proto::MEMBER_ROLE_LEARNER : ledger::proto::MEMBER_ROLE_VOTER);
 }
 
@@ -61,20 +59,24 @@ Result<void> name_decision(Making& making) {
 constexpr Field kAddFields[] = {
     {"INVITE", "", "Invite file of the new node", "", Form::kText, kNeeded},
     {"--vote", "", "Add the node as a voter instead of a learner", "", Form::kFlag},
+    derived("add"),
 };
 constexpr Field kReplaceFields[] = {
-    {"NODE", "", "Id of the voter to replace", "", Form::kText, kNeeded},
+    custom({"NODE", "", "Id of the voter to replace", "remove", Form::kNumber, kNeeded}),
     {"INVITE", "", "Invite file of the new node", "", Form::kText, kNeeded},
     {"--silent", "", "Attest, by signing, that the voter has not responded for 24 hours", "silent",
      Form::kFlag},
+    derived("add"),
 };
 constexpr Field kPromoteFields[] = {{"NODE", "", "One or more node ids", "promote", Form::kNumbers, kNeeded}};
 constexpr Field kRemoveFields[] = {{"NODE", "", "One or more node ids", "remove", Form::kNumbers, kNeeded}};
 constexpr Field kDecision = {"DECISION", "",          "Id of the record that proposed the decision",
                              "",         Form::kText, kNeeded};
-constexpr Field kDecisionFields[] = {kDecision};
+constexpr Field kDecisionFields[] = {kDecision, derived("decision")};
 constexpr Field kVetoFields[] = {
-    kDecision, {"--reason", "TEXT", "Give the reason, which is public", "reason", Form::kText, kNeeded}};
+    kDecision,
+    {"--reason", "TEXT", "Give the reason, which is public", "reason", Form::kText, kNeeded},
+    derived("decision")};
 
 constexpr std::string_view kWhoDecides =
     "Two thirds of the voters must agree, either by signing this record (--signer @org) or later with "

@@ -2,6 +2,7 @@
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -10,9 +11,8 @@ namespace {
 // A title is lent; a licence is passed on.
 Result<void> name_lent(Making& making) {
   const std::string what = making.arguments.text("WHAT");
-  auto id = making.names.object(what);
-  if (!id) return id.error();
-  making.body[what.starts_with("gr-") ? "grant" : "subject"] = *id;
+  CIRCULA_TRY(const auto id, making.names.object(what));
+  making.body[what.starts_with("gr-") ? "grant" : "subject"] = id;
   boost::json::object& terms = making.body["terms"].as_object();
   if (!terms.contains("from"))
     terms["from"] = ledger::format_time(static_cast<ledger::Seconds>(making.names.time_ms() / 1000));
@@ -52,6 +52,8 @@ constexpr Field kGrantFields[] = {
      Form::kNumber},
     {"--royalty-ppm", "N", "Royalty on the gross income of derived products, in ppm", "royalty_ppm",
      Form::kNumber},
+    derived("subject"),
+    derived("grant"),
 };
 constexpr Field kTakeBackFields[] = {
     {"LICENCE", "", "Licence id (gr-…)", "grant", Form::kObject, kNeeded},

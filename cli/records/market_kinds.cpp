@@ -8,6 +8,7 @@
 #include "cli/records/record_kind.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -37,12 +38,10 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
                        std::uint64_t weight_otherwise) {
   const auto colon = text.find(':');
   const auto at = text.substr(0, colon).find('@');
-  auto id = names.object(text.substr(0, std::min(at, colon)));
-  if (!id) return id.error();
-  auto kind = subject_kind(*id);
-  if (!kind) return kind.error();
+  CIRCULA_TRY(const auto id, names.object(text.substr(0, std::min(at, colon))));
+  CIRCULA_TRY(const auto kind, subject_kind(id));
   boost::json::object row{
-      {"subject", *id}, {"basis", basis_of(names, own, *id)}, {"weight_ppm", weight_otherwise}};
+      {"subject", id}, {"basis", basis_of(names, own, id)}, {"weight_ppm", weight_otherwise}};
   if (colon != std::string::npos) {
     const auto weight = crypto::u64_from_decimal(std::string_view(text).substr(colon + 1));
     if (!weight || *weight > kWholePpm)
@@ -52,22 +51,21 @@ Result<Input> input_of(Names& names, const std::string& own, const std::string& 
                       text));
     row["weight_ppm"] = *weight;
   }
-  if (*kind == "asset" && at == std::string::npos) return Input{*id, std::move(row)};
+  if (kind == "asset" && at == std::string::npos) return Input{id, std::move(row)};
   std::uint64_t version = 0;  // versions count from 1
   if (at != std::string::npos) {
     const auto given = crypto::u64_from_decimal(std::string_view(text).substr(at + 1, colon - at - 1));
     if (given) version = *given;
   }
-  if (*kind != "product" || version == 0)
+  if (kind != "product" || version == 0)
     return error(
         Code::E_USAGE,
         fmt::format("--input must be an asset (as-…) or a product with its version (pd-…@1), not \"{}\"",
                     text));
   row["version"] = version;
-  auto product = names.fields("product/" + *id);
-  if (!product) return product.error();
-  if (text_at(*product, "maker") == own) row["basis"] = "own";
-  return Input{*id, std::move(row)};
+  CIRCULA_TRY(const auto product, names.fields("product/" + id));
+  if (text_at(product, "maker") == own) row["basis"] = "own";
+  return Input{id, std::move(row)};
 }
 
 // Ascending by id, which its text orders as its bytes do.
@@ -75,9 +73,8 @@ Result<boost::json::array> inputs_of(Names& names, const std::string& own,
                                      const std::vector<std::string>& texts) {
   std::vector<Input> inputs;
   for (const std::string& text : texts) {
-    auto input = input_of(names, own, text, kWholePpm / texts.size());
-    if (!input) return input.error();
-    inputs.push_back(std::move(*input));
+    CIRCULA_TRY(auto input, input_of(names, own, text, kWholePpm / texts.size()));
+    inputs.push_back(std::move(input));
   }
   std::ranges::sort(inputs, {}, [](const Input& input) { return input.id.substr(input.id.find('-')); });
   boost::json::array list;
@@ -91,55 +88,50 @@ Result<void> describe_product(Making& making) {
     if (!arguments.has(needed))
       return error(Code::E_USAGE, fmt::format("a product requires --{}, or FILE with all fields", needed));
   }
-  auto home = making.shell.home();
-  if (!home) return home.error();
-  auto inputs = inputs_of(making.names, home->settings.oid, arguments.list("input"));
-  if (!inputs) return inputs.error();
-  making.body["description"].as_object()["inputs"] = std::move(*inputs);
+  CIRCULA_TRY(const auto home, making.shell.home());
+  CIRCULA_TRY(auto inputs, inputs_of(making.names, home.settings.oid, arguments.list("input")));
+  making.body["description"].as_object()["inputs"] = std::move(inputs);
   return {};
 }
 
 Result<void> describe_next_version(Making& making) {
-  auto product = making.names.fields("product/" + text_at(making.body, "product"));
-  if (!product) return product.error();
-  making.body["version"] = number_at(*product, "versions") + 1;
+  CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
+  making.body["version"] = number_at(product, "versions") + 1;
   return describe_product(making);
 }
 
 // The newest version, unless --version says another; what has no price is free.
 Result<void> complete_offer(Making& making) {
-  auto product = making.names.fields("product/" + text_at(making.body, "product"));
-  if (!product) return product.error();
+  CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
   if (!making.body.contains("product_version"))
-    making.body["product_version"] = number_at(*product, "versions");
+    making.body["product_version"] = number_at(product, "versions");
   making.body["model"] = number_at(making.body, "price_minor") == 0 ? "free" : "fixed";
   return {};
 }
 
 // What the order is placed at: the present price, or what the buyer says that it saw.
 Result<void> put_price(Making& making) {
-  auto listing = making.names.fields("listing/" + text_at(making.body, "listing"));
-  if (!listing) return listing.error();
+  CIRCULA_TRY(const auto listing, making.names.fields("listing/" + text_at(making.body, "listing")));
   std::uint64_t total = 0;
-  if (__builtin_mul_overflow(number_at(*listing, "price_minor"), number_at(making.body, "quantity"),
-                             &total) ||
+  if (__builtin_mul_overflow(number_at(listing, "price_minor"), number_at(making.body, "quantity"), &total) ||
       total > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()))
     return error(Code::E_USAGE, "--quantity is too large: the total overflows 64 bits");
   if (!making.body.contains("price_version"))
-    making.body["price_version"] = number_at(*listing, "price_version");
+    making.body["price_version"] = number_at(listing, "price_version");
   if (!making.body.contains("total_minor")) making.body["total_minor"] = total;
   return {};
 }
 
 constexpr Field kProductFields[] = {
     {"FILE", "", "Read the record body from a JSON file instead of the options", "", Form::kBody},
-    {"--title", "TEXT", "Name the product (at most 200 bytes)", "description.title", Form::kName},
+    {"--title", "TEXT", "Name the product (at most 200 bytes)", "description.title", Form::kName, kChecked},
     {"--kind", "KIND", "Product type: dataset, api, report, index, model, tool, service or privacy_compute",
-     "description.kind"},
-    {"--input", "AS[:WEIGHT]",
-     "Input and its weight in ppm: as-…:400000 or pd-…@1:400000 (default: equal weights)", "", Form::kTexts},
+     "description.kind", Form::kText, kChecked},
+    custom({"--input", "AS[:WEIGHT]",
+            "Input and its weight in ppm: as-…:400000 or pd-…@1:400000 (default: equal weights)",
+            "description.inputs", Form::kCodes, kChecked}),
     {"--process", "FILE", "Description of the processing; the ledger stores only its digest",
-     "description.process", Form::kFile},
+     "description.process", Form::kFile, kChecked},
     {"--schema", "FILE", "Data schema; the ledger stores only its digest", "description.schema", Form::kFile},
     {"--grade", "N", "Security grade, 1 to 5 and no lower than any input's (default: 1)", "description.grade",
      Form::kNumber, "1"},
@@ -153,7 +145,9 @@ constexpr Field kProductFields[] = {
 };
 constexpr Field kProduct = {"PRODUCT", "", "Product id (pd-…)", "product", Form::kObject, kNeeded};
 constexpr auto kVersionFields = [] {
-  auto fields = std::to_array(kProductFields);
+  std::array<Field, std::size(kProductFields) + 1> fields{};
+  std::ranges::copy(kProductFields, fields.begin());
+  fields.back() = derived("version");
   fields.front() = kProduct;
   return fields;
 }();
@@ -174,6 +168,7 @@ constexpr Field kListFields[] = {
      "purposes", Form::kCodes},
     {"--from", "TIME", "Accept orders from TIME (default: now)", "from", Form::kTime},
     {"--to", "TIME", "Stop accepting orders at TIME (default: never)", "to", Form::kTime},
+    derived("model"),
 };
 constexpr Field kListing = {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded};
 constexpr Field kReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};

@@ -6,6 +6,7 @@
 #include "cli/shell/key_store.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/signing.h"
 
 namespace circula::cli {
@@ -13,13 +14,11 @@ namespace {
 
 // The record has the whole profile: what the options do not name stays as it is.
 Result<void> keep_profile(Making& making) {
-  auto home = making.shell.home();
-  if (!home) return home.error();
-  auto organisation = making.names.fields("org/" + home->settings.oid);
-  if (!organisation) return organisation.error();
-  boost::json::object profile = object_at(*organisation, "profile");
+  CIRCULA_TRY(const auto home, making.shell.home());
+  CIRCULA_TRY(const auto organisation, making.names.fields("org/" + home.settings.oid));
+  boost::json::object profile = object_at(organisation, "profile");
   for (const auto& [name, value] : object_at(making.body, "profile")) profile[name] = value;
-  making.body["oid"] = home->settings.oid;
+  making.body["oid"] = home.settings.oid;
   making.body["profile"] = std::move(profile);
   return {};
 }
@@ -27,20 +26,17 @@ Result<void> keep_profile(Making& making) {
 // A key of the home, with its proof that its holder wants it in this organisation; its usage.
 Result<std::string> put_new_key(Making& making) {
   const std::string name = making.arguments.text("NAME");
-  auto home = making.shell.home();
-  if (!home) return home.error();
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(home->settings.chain_id, "chain id");
+  CIRCULA_TRY(const auto home, making.shell.home());
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(home.settings.chain_id, "chain id");
   if (!chain)
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
-  auto keys = list_keys(*home);
-  if (!keys) return keys.error();
-  for (const StoredKey& stored : *keys) {
+  CIRCULA_TRY(const auto keys, list_keys(home));
+  for (const StoredKey& stored : keys) {
     if (stored.name != name) continue;
-    auto key = open_key_file(making.shell, stored.path);
-    if (!key) return key.error();
-    const auto statement = ledger::possession_statement(*chain, home->settings.oid);
+    CIRCULA_TRY(const auto key, open_key_file(making.shell, stored.path));
+    const auto statement = ledger::possession_statement(*chain, home.settings.oid);
     making.body["public_key"] = crypto::to_hex(stored.key.view());
-    making.body["possession"] = crypto::to_hex(key->sign(statement).view());
+    making.body["possession"] = crypto::to_hex(key.sign(statement).view());
     return stored.usage;
   }
   return error(Code::E_KEY_FILE,
@@ -48,21 +44,19 @@ Result<std::string> put_new_key(Making& making) {
 }
 
 Result<void> add_key(Making& making) {
-  auto usage = put_new_key(making);
-  if (!usage) return usage.error();
-  making.body["usage"] = *usage;
+  CIRCULA_TRY(const auto usage, put_new_key(making));
+  making.body["usage"] = usage;
   return {};
 }
 
 // The new key has the usage of the old one.
 Result<void> replace_key(Making& making) {
-  auto usage = put_new_key(making);
-  if (!usage) return usage.error();
+  CIRCULA_TRY(put_new_key(making));
   return {};
 }
 
 constexpr Field kMember = {"ORG", "", "Organisation (@alias or oid)", "oid", Form::kOrganisation, kNeeded};
-constexpr Field kWhy = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
+constexpr Field kOptionalReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
 constexpr Field kRegion = {"--region", "CODE", "Region code (GB/T 2260)", "profile.region"};
 constexpr Field kIndustry = {"--industry", "CODE", "Industry code (GB/T 4754)", "profile.industry"};
 
@@ -79,23 +73,35 @@ constexpr Field kRegisterFields[] = {
     kIndustry,
 };
 constexpr Field kUpdateFields[] = {
-    {"--name", "NAME", "Name of the organisation", "profile.name", Form::kName}, kRegion, kIndustry};
-constexpr Field kSuspendFields[] = {kMember, kWhy};
+    {"--name", "NAME", "Name of the organisation", "profile.name", Form::kName},
+    kRegion,
+    kIndustry,
+    derived("oid"),
+    derived("profile.level"),
+    derived("profile.parent"),
+    derived("profile.licence"),
+    derived("profile.contact")};
+constexpr Field kSuspendFields[] = {kMember, kOptionalReason};
 constexpr Field kMemberFields[] = {kMember};
 constexpr Field kKeyAddFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--not-before", "TIME", "Start of validity", "not_before_s", Form::kSeconds},
     {"--not-after", "TIME", "End of validity, exclusive: with 2031-01-01, the last valid day is 2030-12-31",
      "not_after_s", Form::kSeconds},
+    derived("public_key"),
+    derived("possession"),
+    derived("usage"),
 };
 constexpr Field kRotateFields[] = {
     {"NAME", "", "Name of the new key in this home", "", Form::kText, kNeeded},
     {"--replaces", "HEX", "Public key to replace", "replaces", Form::kText, kNeeded},
     {"--overlap-until", "TIME", "Keep the old key valid until TIME", "overlap_until_s", Form::kSeconds},
+    derived("public_key"),
+    derived("possession"),
 };
 constexpr Field kKeyRevokeFields[] = {
     {"HEX", "", "Public key to revoke", "public_key", Form::kText, kNeeded},
-    kWhy,
+    kOptionalReason,
     {"--compromised-since", "TIME", "Earliest time at which the key may have been compromised",
      "compromised_since_s", Form::kSeconds},
 };

@@ -13,23 +13,13 @@
 namespace circula::cli {
 namespace {
 
-// Without --exchange, the one that admitted whose account it is.
-Result<void> find_exchange(Making& making) {
-  const std::string member = text_at(making.body, making.body.contains("payee") ? "payee" : "oid");
-  auto exchange = making.names.exchange_of(making.arguments.text("exchange"), member);
-  if (!exchange) return exchange.error();
-  making.body["exchange"] = *exchange;
-  return {};
-}
-
 // The milestone's whole amount, unless the buyer says what it expects.
 Result<void> hold_all(Making& making) {
   if (making.body.contains("amount_minor")) return {};
   const std::string contract = text_at(making.body, "contract");
-  auto state = making.names.fields("contract/" + contract);
-  if (!state) return state.error();
+  CIRCULA_TRY(const auto state, making.names.fields("contract/" + contract));
   const std::uint64_t milestone = number_at(making.body, "milestone");
-  const auto& milestones = array_at(*state, "milestones");
+  const auto& milestones = array_at(state, "milestones");
   if (milestone < 1 || milestone > milestones.size())
     return error(Code::E_NOT_FOUND, fmt::format("{} has no milestone {}", contract, milestone));
   making.body["amount_minor"] = number_at(object_in(milestones[milestone - 1]), "amount_minor");
@@ -37,7 +27,7 @@ Result<void> hold_all(Making& making) {
 }
 
 Result<void> order_payout(Making& making) {
-  if (auto found = find_exchange(making); !found) return found;
+  CIRCULA_TRY(find_exchange(making));
   const std::string reference = making.arguments.text("reference");
   CIRCULA_TRY(const auto voters, making.names.fields("config/voters"));  // has the rules of the next block
   if (!has_feature(number_at(object_at(voters, "rules"), "number"), ledger::Feature::kPayoutRequests)) {
@@ -47,9 +37,8 @@ Result<void> order_payout(Making& making) {
                                      "it, and check `circula statement --account` before repeating a payout");
   }
   if (auto chosen = choose_payout_account(making); !chosen || reference.empty()) return chosen;
-  auto digest = reference_digest(reference);
-  if (!digest) return digest.error();
-  making.body["reference"] = {{"suite", 1}, {"digest", crypto::to_hex(digest->view())}};
+  CIRCULA_TRY(const auto digest, reference_digest(reference));
+  making.body["reference"] = {{"suite", 1}, {"digest", crypto::to_hex(digest.view())}};
   making.record.version = 2;
   return {};
 }
@@ -65,43 +54,30 @@ Result<std::string> find_deposit(Names& names, const std::string& text) {
 // What no option says stays as it is.
 Result<void> correct_deposit(Making& making) {
   const Arguments& arguments = making.arguments;
-  if (auto one = at_most_one(arguments, {"--never-came", "--owner"}); !one) return one;
-  if (auto one = at_most_one(arguments, {"--never-came", "--amount"}); !one) return one;
-  auto id = find_deposit(making.names, arguments.text("DEPOSIT"));
-  if (!id) return id.error();
-  auto deposit = making.names.fields("deposit/" + *id);
-  if (!deposit) return deposit.error();
-  making.record.version = 2;
-  making.body["deposit"] = *id;
-  making.body["reason"] = arguments.text("reason");
-  const std::string currency = text_at(*deposit, "currency");
-  if (!arguments.has("never-came")) {
-    std::string owner = text_at(*deposit, "oid");
-    std::int64_t amount_minor = signed_at(*deposit, "amount_minor");
-    if (arguments.has("owner")) {
-      auto oid = making.names.oid(arguments.text("owner"));
-      if (!oid) return oid.error();
-      owner = *oid;
-    }
-    if (arguments.has("amount")) {
-      auto amount = parse_amount(arguments.text("amount"), currency);
-      if (!amount) return amount.error();
-      amount_minor = *amount;
-    }
-    making.body["oid"] = owner;
-    making.body["amount_minor"] = amount_minor;
-    const auto* fund = deposit->if_contains("guarantee_fund");
-    const bool was_for_fund = fund != nullptr && *fund == boost::json::value(true);
-    making.body["guarantee_fund"] =
-        arguments.has("guarantee-fund") || (was_for_fund && !arguments.has("owner"));
+  CIRCULA_TRY(at_most_one(arguments, {"--never-came", "--owner"}));
+  CIRCULA_TRY(at_most_one(arguments, {"--never-came", "--amount"}));
+  CIRCULA_TRY(const auto id, find_deposit(making.names, arguments.text("DEPOSIT")));
+  CIRCULA_TRY(const auto deposit, making.names.fields("deposit/" + id));
+  making.body["deposit"] = id;
+  if (arguments.has("never-came")) return {};
+  if (!arguments.has("owner")) making.body["oid"] = text_at(deposit, "oid");
+  making.body["amount_minor"] = signed_at(deposit, "amount_minor");
+  if (arguments.has("amount")) {
+    CIRCULA_TRY(making.body["amount_minor"],
+                parse_amount(arguments.text("amount"), text_at(deposit, "currency")));
   }
+  const auto* fund = deposit.if_contains("guarantee_fund");
+  const bool was_for_fund = fund != nullptr && *fund == boost::json::value(true);
+  making.body["guarantee_fund"] =
+      arguments.has("guarantee-fund") || (was_for_fund && !arguments.has("owner"));
   return {};
 }
 
 constexpr Field kAmount = {"--amount-minor", "N",           "Amount in minor units",
                            "amount_minor",   Form::kNumber, kNeeded};
-constexpr Field kExchange = {"--exchange", "@ORG",
-                             "Exchange that keeps the account (default: the one that admitted the member)"};
+constexpr Field kExchange = custom(
+    {"--exchange", "@ORG", "Exchange that keeps the account (default: the one that admitted the member)",
+     "exchange", Form::kOrganisation});
 constexpr Field kCurrency = {"--currency", "CCY", "Currency (default: CNY)", "currency", Form::kText, "CNY"};
 constexpr Field kBankReference = {"--reference",
                                   "TEXT",
@@ -133,6 +109,8 @@ constexpr Field kHoldFields[] = {
      Form::kNumber},
 };
 constexpr Field kReleaseFields[] = {kHeldContract, kHeldMilestone};
+constexpr Field kOwnPayee = {
+    "--payee", "@ORG", "Payee (default: your organisation)", "payee", Form::kOrganisation, kOwnOrganisation};
 constexpr Field kPayoutFields[] = {
     kAmount,
     {"--account", "TEXT",
@@ -140,56 +118,54 @@ constexpr Field kPayoutFields[] = {
      "account", Form::kReference, kNeeded},
     kExchange,
     kCurrency,
-    {"--payee", "@ORG", "Payee (default: your organisation)", "payee", Form::kOrganisation, kOwnOrganisation},
+    kOwnPayee,
     {"--reference", "TEXT", "Your own unique reference, as text or file:PATH, to prevent a duplicate payout",
      "", Form::kReference},
 };
 constexpr Field kEndedFields[] = {{"PAYOUT", "", "Payout id (po-…)", "payout", Form::kObject, kNeeded},
                                   kBankReference};
 
-// Of records since rules 2, whose functions read all options.
 constexpr Field kDepositCorrectFields[] = {
-    {"DEPOSIT", "", "Id of the deposit (de-…) or of its record", "", Form::kText, kNeeded},
-    {"--owner", "@ORG", "Correct owner (default: unchanged)"},
-    {"--amount", "AMOUNT", "Correct amount, such as 9000.00 (default: unchanged)"},
-    {"--guarantee-fund", "", "Credit the exchange's guarantee fund", "", Form::kFlag},
+    custom({"DEPOSIT", "", "Id of the deposit (de-…) or of its record", "deposit", Form::kObject, kNeeded}),
+    {"--owner", "@ORG", "Correct owner (default: unchanged)", "oid", Form::kOrganisation},
+    custom({"--amount", "AMOUNT", "Correct amount, such as 9000.00 (default: unchanged)", "amount_minor"}),
+    custom({"--guarantee-fund", "", "Credit the exchange's guarantee fund", "guarantee_fund", Form::kFlag}),
     {"--never-came", "", "Reverse the deposit because the money never arrived", "", Form::kFlag},
-    {"--reason", "TEXT", "Explain the correction to the exchange and its regulator", "", Form::kText,
+    {"--reason", "TEXT", "Explain the correction to the exchange and its regulator", "reason", Form::kText,
      kNeeded},
 };
 constexpr Field kAccountName = {
     "ACCOUNT", "", "Bank name and last four digits, such as \"ICBC 4711\"", "", Form::kText, kNeeded};
-constexpr Field kAccountDetails = {
-    "--details",
-    "FILE",
-    "Text file with the account details, which are not uploaded; the salt is in FILE.salt",
-    "",
-    Form::kText,
-    kNeeded};
-constexpr Field kPlaceCurrency = {"--currency", "CCY", "Currency (default: CNY)", "", Form::kText, "CNY"};
-constexpr Field kOwnPayee = {"--payee", "@ORG",      "Payee (default: your organisation)",
-                             "",        Form::kText, kOwnOrganisation};
+constexpr Field kAccountDetails =
+    custom({"--details", "FILE",
+            "Text file with the account details, which are not uploaded; the salt is in FILE.salt", "account",
+            Form::kFile, kNeeded});
 constexpr Field kAccountRegisterFields[] = {
     kAccountDetails,
-    {"--bank", "NAME", "Name of the account's bank", "", Form::kText, kNeeded},
-    {"--last-four", "DIGITS", "Last four digits of the account number", "", Form::kText, kNeeded},
+    {"--bank", "NAME", "Name of the account's bank", "bank_name", Form::kText, kNeeded},
+    {"--last-four", "DIGITS", "Last four digits of the account number", "last_four", Form::kText, kNeeded},
     kExchange,
-    kPlaceCurrency,
+    kCurrency,
     kOwnPayee,
 };
 constexpr Field kAccountConfirmFields[] = {
-    kAccountName,    {"--payee", "@ORG", "Account owner (@alias or oid)", "", Form::kText, kNeeded},
-    kAccountDetails, kExchange,
-    kPlaceCurrency,
+    kAccountName,
+    {"--payee", "@ORG", "Account owner (@alias or oid)", "payee", Form::kOrganisation, kNeeded},
+    kAccountDetails,
+    kExchange,
+    kCurrency,
 };
-constexpr Field kAccountWithdrawFields[] = {kAccountName, kExchange, kPlaceCurrency, kOwnPayee};
+constexpr Field kAccountWithdrawFields[] = {kAccountName, kExchange, kCurrency, kOwnPayee,
+                                            derived("account")};
+
+constexpr VersionedType kDepositV2{18, 2}, kPayoutV2{29, 2};
 
 constexpr RecordKind kMoneyKinds[] = {
     {"funds-in", "Record a deposit (settlement bank)", 18, "", kFinanceFirst, kFundsFields,
      "@buyer --exchange @exchange-a --amount 10000.00 --reference T-20230502-17 --value-date "
      "2023-05-02",
      &find_exchange},
-    {"deposit correct", "Correct a deposit (settlement bank)", 18, "correct", kFinanceFirst,
+    {"deposit correct", "Correct a deposit (settlement bank)", kDepositV2, "correct", kFinanceFirst,
      kDepositCorrectFields, "de-7k2m4x --owner @vendor-b --reason 'account number misread'", &correct_deposit,
      "Reverses the incorrect credit. If the recipient has spent part of it, the bank covers that part and "
      "the recipient owes it to the bank. Requires rules 2."},
@@ -203,17 +179,17 @@ constexpr RecordKind kMoneyKinds[] = {
      "po-8m3q6z --reference T-20230620-4"},
     {"payout returned", "Record a returned payout (settlement bank)", 29, "returned", kFinanceFirst,
      kEndedFields, "po-8m3q6z --reference T-20230621-9"},
-    {"payout-account register", "Register a bank account for payouts (officer)", 29, "register",
+    {"payout-account register", "Register a bank account for payouts (officer)", kPayoutV2, "register",
      kOfficerFirst, kAccountRegisterFields, "--details icbc.txt --bank ICBC --last-four 4711",
      &register_account,
      "The ledger stores the bank's name, the last four digits and a salted digest. Send the account details "
      "and FILE.salt to the settlement bank. The account becomes usable one day after the bank confirms it "
      "(immediately on a rehearsal chain). Requires rules 2."},
-    {"payout-account confirm", "Confirm a payout account (settlement bank)", 29, "confirm", kFinanceFirst,
-     kAccountConfirmFields, "'ICBC 4711' --payee @vendor-b --details icbc.txt", &confirm_account,
-     "Requires rules 2."},
-    {"payout-account withdraw", "Withdraw a payout account (payee or bank)", 29, "withdraw", kFinanceFirst,
-     kAccountWithdrawFields, "'ICBC 4711'", &withdraw_account, "Requires rules 2."},
+    {"payout-account confirm", "Confirm a payout account (settlement bank)", kPayoutV2, "confirm",
+     kFinanceFirst, kAccountConfirmFields, "'ICBC 4711' --payee @vendor-b --details icbc.txt",
+     &confirm_account, "Requires rules 2."},
+    {"payout-account withdraw", "Withdraw a payout account (payee or bank)", kPayoutV2, "withdraw",
+     kFinanceFirst, kAccountWithdrawFields, "'ICBC 4711'", &withdraw_account, "Requires rules 2."},
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include "cli/records/record_kind.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -10,19 +11,17 @@ namespace {
 Result<void> take_body(Making& making) {
   const Arguments& arguments = making.arguments;
   const auto type = crypto::u64_from_decimal(arguments.text("TYPE"));
-  const auto version = arguments.number("type-version");
-  if (!version) return version.error();
+  CIRCULA_TRY(const auto version, arguments.number("type-version"));
   constexpr std::uint64_t kNumberMax = 65'535;  // both are u16 in the log
-  if (!type || *type > kNumberMax || *version > kNumberMax)
+  if (!type || *type > kNumberMax || version > kNumberMax)
     return error(
         Code::E_USAGE,
         "TYPE and --type-version must be numbers up to 65535; `circula version` lists the record types");
-  auto body = body_from_file(arguments.text("FILE"), making.names);
-  if (!body) return body.error();
+  CIRCULA_TRY(auto body, body_from_file(arguments.text("FILE"), making.names));
   making.record.type = static_cast<std::uint32_t>(*type);
-  making.record.version = static_cast<std::uint32_t>(*version);
+  making.record.version = static_cast<std::uint32_t>(version);
   making.record.author_usages = arguments.list("author-usage");
-  making.body = std::move(*body);
+  making.body = std::move(body);
   return {};
 }
 

@@ -12,6 +12,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/private_file.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -70,30 +71,16 @@ Error several_named(const std::string& words, const std::vector<PayoutAccount>& 
 
 // The only one that they name.
 Result<PayoutAccount> only_account_named(Making& making, const std::string& words) {
-  auto accounts = accounts_of_payee(making);
-  if (!accounts) return accounts.error();
-  const std::vector<PayoutAccount> found = accounts_named(accounts->registered, words);
+  CIRCULA_TRY(const auto accounts, accounts_of_payee(making));
+  const std::vector<PayoutAccount> found = accounts_named(accounts.registered, words);
   if (found.size() == 1) return found.front();
   if (found.size() > 1) return several_named(words, found);
   const std::string payee = making.names.described(text_at(making.body, "payee"));
   return error(Code::E_USAGE,
                fmt::format("{} has no registered account {}", payee, quoted_text(words)) +
-                   (accounts->registered.empty()
+                   (accounts.registered.empty()
                         ? ""
-                        : "; " + fmt::format("registered accounts: {}", account_list(accounts->registered))));
-}
-
-// Payee, exchange and currency, as all records about accounts have them.
-Result<void> put_place(Making& making) {
-  making.record.version = 2;
-  auto payee = making.names.oid(making.arguments.text("payee"));
-  if (!payee) return payee.error();
-  auto exchange = making.names.exchange_of(making.arguments.text("exchange"), *payee);
-  if (!exchange) return exchange.error();
-  making.body["payee"] = *payee;
-  making.body["exchange"] = *exchange;
-  making.body["currency"] = making.arguments.text("currency");
-  return {};
+                        : "; " + fmt::format("registered accounts: {}", account_list(accounts.registered))));
 }
 
 struct AccountDetails {
@@ -103,22 +90,20 @@ struct AccountDetails {
 };
 
 Result<AccountDetails> read_account_details(const std::string& path) {
-  auto form = reference_in_file(path);
-  if (!form) return form.error();
-  AccountDetails details{*form, path + ".salt", {}};
+  CIRCULA_TRY(const auto form, reference_in_file(path));
+  AccountDetails details{form, path + ".salt", {}};
   if (!exists(details.salt_path)) {
     return error(
         Code::E_FILE,
         fmt::format("{} is missing; ask the payee for this file, which `payout-account register` created",
                     details.salt_path));
   }
-  auto text = read_text(details.salt_path);
-  if (!text) return text.error();
-  while (!text->empty() && std::string_view("\r\n ").find(text->back()) != std::string_view::npos)
-    text->pop_back();
-  auto salt = crypto::fixed_from_hex<crypto::Digest>(*text, "salt");
+  CIRCULA_TRY(auto text, read_text(details.salt_path));
+  while (!text.empty() && std::string_view("\r\n ").find(text.back()) != std::string_view::npos)
+    text.pop_back();
+  auto salt = crypto::fixed_from_hex<crypto::Digest>(text, "salt");
   if (!salt) return error(Code::E_FORMAT, details.salt_path + ": " + salt.error().detail);
-  const crypto::Digest digest = crypto::hmac_sha256(salt->view(), crypto::as_bytes(*form));
+  const crypto::Digest digest = crypto::hmac_sha256(salt->view(), crypto::as_bytes(form));
   details.digest = {{"suite", 1}, {"salted", true}, {"digest", crypto::to_hex(digest.view())}};
   return details;
 }
@@ -133,23 +118,27 @@ Result<void> check_last_four(const AccountDetails& details, const std::string& l
 
 }  // namespace
 
+Result<void> find_exchange(Making& making) {
+  const std::string member = text_at(making.body, making.body.contains("payee") ? "payee" : "oid");
+  CIRCULA_TRY(const auto exchange, making.names.exchange_of(making.arguments.text("exchange"), member));
+  making.body["exchange"] = exchange;
+  return {};
+}
+
 Result<void> register_account(Making& making) {
-  if (auto put = put_place(making); !put) return put;
+  CIRCULA_TRY(find_exchange(making));
   const std::string path = making.arguments.text("details");
-  if (auto form = reference_in_file(path); !form) return form.error();
+  CIRCULA_TRY(reference_in_file(path));
   const std::string salt_path = path + ".salt";
   if (!exists(salt_path)) {
     const auto salt = crypto::random_fixed<crypto::Digest>();
     auto written = crypto::write_private_file(salt_path, crypto::to_hex(salt.view()) + "\n");
     if (!written) return error(Code::E_FILE, written.error().detail);
   }
-  auto details = read_account_details(path);
-  if (!details) return details.error();
+  CIRCULA_TRY(const auto details, read_account_details(path));
   const std::string last_four = making.arguments.text("last-four");
-  if (auto same = check_last_four(*details, last_four, path); !same) return same;
-  making.body["account"] = details->digest;
-  making.body["bank_name"] = making.arguments.text("bank");
-  making.body["last_four"] = last_four;
+  CIRCULA_TRY(check_last_four(details, last_four, path));
+  making.body["account"] = details.digest;
   if (!making.shell.json())
     making.shell.terminal().note(
         tr("Send {} and the account details to your settlement bank. The account becomes usable one day "
@@ -159,54 +148,49 @@ Result<void> register_account(Making& making) {
 }
 
 Result<void> confirm_account(Making& making) {
-  if (auto put = put_place(making); !put) return put;
-  auto account = only_account_named(making, making.arguments.text("ACCOUNT"));
-  if (!account) return account.error();
+  CIRCULA_TRY(find_exchange(making));
+  CIRCULA_TRY(const auto account, only_account_named(making, making.arguments.text("ACCOUNT")));
   const std::string path = making.arguments.text("details");
-  auto details = read_account_details(path);
-  if (!details) return details.error();
+  CIRCULA_TRY(const auto details, read_account_details(path));
   const std::string payee = making.names.described(text_at(making.body, "payee"));
-  if (text_at(object_at(*account, "account"), "digest") != text_at(details->digest, "digest")) {
+  if (text_at(object_at(account, "account"), "digest") != text_at(details.digest, "digest")) {
     return error(Code::E_USAGE, fmt::format("the details in {} differ from those that {} registered as {}; "
                                             "contact the payee through a trusted channel before confirming",
-                                            path, payee, quoted_text(account_name(*account))));
+                                            path, payee, quoted_text(account_name(account))));
   }
-  if (auto same = check_last_four(*details, text_at(*account, "last_four"), path); !same) return same;
-  making.body["account"] = details->digest;
+  CIRCULA_TRY(check_last_four(details, text_at(account, "last_four"), path));
+  making.body["account"] = details.digest;
   if (!making.shell.json())
     making.shell.terminal().note(tr("The details in {} match those that {} registered as {}.", path, payee,
-                                    quoted_text(account_name(*account))));
+                                    quoted_text(account_name(account))));
   return {};
 }
 
 Result<void> withdraw_account(Making& making) {
-  if (auto put = put_place(making); !put) return put;
-  auto account = only_account_named(making, making.arguments.text("ACCOUNT"));
-  if (!account) return account.error();
-  making.body["account"] = object_at(*account, "account");
+  CIRCULA_TRY(find_exchange(making));
+  CIRCULA_TRY(const auto account, only_account_named(making, making.arguments.text("ACCOUNT")));
+  making.body["account"] = object_at(account, "account");
   return {};
 }
 
 Result<void> choose_payout_account(Making& making) {
   const std::string words = making.arguments.text("account");
-  auto accounts = accounts_of_payee(making);
-  if (!accounts) return accounts.error();
-  const std::vector<PayoutAccount> found = accounts_named(accounts->registered, words);
+  CIRCULA_TRY(const auto accounts, accounts_of_payee(making));
+  const std::vector<PayoutAccount> found = accounts_named(accounts.registered, words);
   if (found.size() > 1) return several_named(words, found);
   if (found.size() == 1) {
     making.body["account"] = object_at(found.front(), "account");
     return {};
   }
   // As a text of its own it could reach the account that nothing is to be paid to.
-  if (!accounts_named(accounts->withdrawn, words).empty()) {
+  if (!accounts_named(accounts.withdrawn, words).empty()) {
     return error(Code::E_USAGE, fmt::format("{} has been withdrawn; choose another account, or register it "
                                             "again with `circula submit payout-account register`",
                                             quoted_text(words)));
   }
   if (making.shell.json()) return {};  // stderr is read by programs then, and paid_to says it
-  const std::string others = accounts->registered.empty()
-                                 ? ""
-                                 : tr("  Registered accounts: {}\n", account_list(accounts->registered));
+  const std::string others =
+      accounts.registered.empty() ? "" : tr("  Registered accounts: {}\n", account_list(accounts.registered));
   making.shell.terminal().complain(tr("{} {} is not a registered account. The bank will be warned, and must "
                                       "identify the account from this text.\n",
                                       making.shell.terminal().attention(), quoted_text(words)) +

@@ -13,6 +13,9 @@
 
 namespace circula::cli {
 
+// Fills `exchange` from --exchange, or with the exchange that admitted the account's owner.
+[[nodiscard]] Result<void> find_exchange(Making& making);
+
 // The functions of `payout-account register`, `confirm` and `withdraw`.
 [[nodiscard]] Result<void> register_account(Making& making);
 [[nodiscard]] Result<void> confirm_account(Making& making);

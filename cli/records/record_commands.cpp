@@ -14,6 +14,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -62,10 +63,9 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
     return error(Code::E_USAGE,
                  fmt::format("--wait must be final, ordered or pending, not \"{}\"", options.wait));
   }
-  auto seconds = arguments.number("timeout", 30);
-  if (!seconds) return seconds.error();
+  CIRCULA_TRY(const auto seconds, arguments.number("timeout", 30));
   constexpr std::uint64_t kSecondsMax = 86'400;
-  options.timeout = std::chrono::seconds(std::min(*seconds, kSecondsMax));
+  options.timeout = std::chrono::seconds(std::min(seconds, kSecondsMax));
   options.again = arguments.has("again");
   options.anyway = arguments.has("anyway") || arguments.has("no-dry-run");
   return options;
@@ -73,16 +73,13 @@ Result<SubmitOptions> submit_options(const Arguments& arguments) {
 
 Result<Drafted> draft_of(Shell& shell, const RecordKind& kind, const Arguments& arguments,
                          NodeClient& client) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  Names names(client, *home);
-  auto input = make_record(shell, names, kind, arguments);
-  if (!input) return input.error();
+  CIRCULA_TRY(const auto home, shell.home());
+  Names names(client, home);
+  CIRCULA_TRY(const auto input, make_record(shell, names, kind, arguments));
   auto options = drafting_options(arguments);
-  auto lifetime = parse_duration_ms(arguments.text("expires-in"));
-  if (!lifetime) return lifetime.error();
-  options.lifetime_ms = *lifetime;
-  return draft_record(shell, client, names, *input, options);
+  CIRCULA_TRY(const auto lifetime, parse_duration_ms(arguments.text("expires-in")));
+  options.lifetime_ms = lifetime;
+  return draft_record(shell, client, names, input, options);
 }
 
 // What stands in the record as a digest alone, for those who are shown what they typed.
@@ -97,66 +94,53 @@ std::map<std::string, std::string> typed_texts(const RecordKind& kind, const Arg
 }
 
 Result<int> begin_draft(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
-  if (auto once = check_amounts(kind, arguments); !once) return once.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto drafted = draft_of(shell, kind, arguments, *client);
-  if (!drafted) return drafted.error();
-  auto home = shell.home();
-  auto records = drafted->draft.decode();
-  if (!home) return home.error();
-  if (!records) return records.error();
-  Names names(*client, *home);
+  CIRCULA_TRY(check_amounts(kind, arguments));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client));
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto records, drafted.draft.decode());
+  Names names(client, home);
   Telling telling = telling_of(names);
   telling.texts = typed_texts(kind, arguments);
-  DraftIntro intro{rows_of(*records, telling, shell.terminal().width()), {}};
-  if (const std::string says = words_of(records->front(), telling).says; !says.empty())
+  DraftIntro intro{rows_of(records, telling, shell.terminal().width()), {}};
+  if (const std::string says = words_of(records.front(), telling).says; !says.empty())
     intro.more["says"] = says;
   std::string usual = std::string(kind.path) + ".draft.json";
   std::ranges::replace(usual, ' ', '-');
-  auto path = place_for_draft(arguments.text("output"), std::move(usual));
-  if (!path) return path.error();
-  return answer_draft(shell, *drafted, *path, std::move(intro));
+  CIRCULA_TRY(const auto path, place_for_draft(arguments.text("output"), std::move(usual)));
+  return answer_draft(shell, drafted, path, std::move(intro));
 }
 
 Result<int> submit_kind(Shell& shell, const RecordKind& kind, const Arguments& arguments) {
-  if (auto once = check_amounts(kind, arguments); !once) return once.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto drafted = draft_of(shell, kind, arguments, *client);
-  if (!drafted) return drafted.error();
-  auto options = submit_options(arguments);
-  if (!options) return options.error();
-  options->typed = typed_texts(kind, arguments);
-  Names names(*client, *home);
+  CIRCULA_TRY(check_amounts(kind, arguments));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto drafted, draft_of(shell, kind, arguments, client));
+  CIRCULA_TRY(auto options, submit_options(arguments));
+  options.typed = typed_texts(kind, arguments);
+  Names names(client, home);
   Telling telling = telling_of(names);
-  telling.texts = options->typed;
-  if (auto own = check_own_keys(*home, drafted->draft, telling); !own) return own.error();
-  if (auto good = check_before_sending(*client, drafted->draft, *options); !good) {
-    note_words(shell, telling, drafted->draft);  // what was refused, with amounts and balances
+  telling.texts = options.typed;
+  CIRCULA_TRY(check_own_keys(home, drafted.draft, telling));
+  if (auto good = check_before_sending(client, drafted.draft, options); !good) {
+    note_words(shell, telling, drafted.draft);  // what was refused, with amounts and balances
     return with_names(good.error(), telling);
   }
-  if (auto shown = show_decisions(shell, *client, *home, drafted->draft); !shown) return shown.error();
-  if (auto agreed = confirm_words(shell, telling, drafted->draft, send_this(*home)); !agreed)
-    return agreed.error();
-  if (auto done = sign_with_own_keys(shell, *home, drafted->draft); !done) return done.error();
-  return submit_draft(shell, *client, drafted->draft, *options);
+  CIRCULA_TRY(show_decisions(shell, client, home, drafted.draft));
+  CIRCULA_TRY(confirm_words(shell, telling, drafted.draft, send_this(home)));
+  CIRCULA_TRY(sign_with_own_keys(shell, home, drafted.draft));
+  return submit_draft(shell, client, drafted.draft, options);
 }
 
 Result<int> resume(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto chain = crypto::fixed_from_hex<Digest>(home->settings.chain_id, "chain id");
+  CIRCULA_TRY(const auto home, shell.home());
+  auto chain = crypto::fixed_from_hex<Digest>(home.settings.chain_id, "chain id");
   if (!chain)
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
-  const OutboxContent outbox = read_outbox(*home, *chain);
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto options = submit_options(arguments);
-  if (!options) return options.error();
-  Names names(*client, *home);
+  const OutboxContent outbox = read_outbox(home, *chain);
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto options, submit_options(arguments));
+  Names names(client, home);
   const Telling telling = telling_of(names);
   boost::json::array answers;
   boost::json::array failed;
@@ -172,7 +156,7 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
   for (const Error& damaged : outbox.damaged) fails("", damaged);
   std::vector<std::pair<const OutboxEntry*, Sent>> all_sent;
   for (const OutboxEntry& entry : outbox.entries) {
-    auto sent = send_entry(shell, *client, *home, entry, *options);
+    auto sent = send_entry(shell, client, home, entry, options);
     if (!sent) {
       const std::string id = crypto::to_hex(entry.envelope->id().view());
       fails(id + "  ", sent.error());
@@ -180,7 +164,7 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
       continue;
     }
     add_words(*entry.envelope, telling, sent->answer);
-    text += submission_text(shell.terminal(), *home, sent->answer);
+    text += submission_text(shell.terminal(), home, sent->answer);
     if (auto outcome = outcome_of(sent->answer); !outcome) result = outcome.error();
     answers.push_back(sent->answer);
     all_sent.emplace_back(&entry, std::move(*sent));
@@ -193,7 +177,7 @@ Result<int> resume(Shell& shell, const Arguments& arguments) {
 }
 
 Result<int> submit(Shell& shell, const Arguments& arguments) {
-  if (auto one = at_most_one(arguments, {"DRAFT", "--resume"}); !one) return one.error();
+  CIRCULA_TRY(at_most_one(arguments, {"DRAFT", "--resume"}));
   if (arguments.has("resume")) return resume(shell, arguments);
   if (!arguments.has("DRAFT")) {
     return error(Code::E_USAGE,
@@ -208,27 +192,23 @@ Result<int> submit(Shell& shell, const Arguments& arguments) {
     return error(Code::E_USAGE, fmt::format("\"{}\" is neither a draft file nor a kind of record", path) +
                                     ledger::nearest_name_hint(path, kinds));
   }
-  auto text = read_text(path);
-  if (!text) return text.error();
-  if (looks_like_rules_plan(*text)) {
-    auto plan = read_rules_plan(*text);
+  CIRCULA_TRY(const auto text, read_text(path));
+  if (looks_like_rules_plan(text)) {
+    auto plan = read_rules_plan(text);
     return plan ? submit_rules_plan(shell, *plan) : plan.error();
   }
-  auto draft = read_draft(*text);
+  auto draft = read_draft(text);
   if (!draft) return error(draft.error().code, path + ": " + draft.error().detail, draft.error().field);
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  auto options = submit_options(arguments);
-  if (!options) return options.error();
-  if (auto complete = draft->seal(); !complete) return complete.error();
-  auto home = shell.home();
-  if (!home) return home.error();
-  Names names(*client, *home);
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(const auto options, submit_options(arguments));
+  CIRCULA_TRY(draft->seal());
+  CIRCULA_TRY(const auto home, shell.home());
+  Names names(client, home);
   const Telling telling = telling_of(names);
-  if (auto good = check_before_sending(*client, *draft, *options); !good)
+  if (auto good = check_before_sending(client, *draft, options); !good)
     return with_names(good.error(), telling);
-  if (auto agreed = confirm_words(shell, telling, *draft, send_this(*home)); !agreed) return agreed.error();
-  return submit_draft(shell, *client, *draft, *options);
+  CIRCULA_TRY(confirm_words(shell, telling, *draft, send_this(home)));
+  return submit_draft(shell, client, *draft, options);
 }
 
 constexpr Option kSubmitOptions[] = {

@@ -11,6 +11,7 @@
 #include "cli/records/deal_amount.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/local_file.h"
+#include "crypto/try.h"
 #include "ledger/families.h"
 
 namespace circula::cli {
@@ -19,12 +20,6 @@ namespace {
 using google::protobuf::Descriptor;
 using google::protobuf::EnumDescriptor;
 using google::protobuf::FieldDescriptor;
-
-// "sign.licence.acts" of "licence.acts" in the operation "sign"; "contract" of "/contract".
-std::string path_of(const RecordKind& kind, std::string_view fills) {
-  if (fills.starts_with('/')) return std::string(fills.substr(1));
-  return std::string(kind.operation) + (kind.operation.empty() ? "" : ".") + std::string(fills);
-}
 
 // The object at a dotted path, made where there is none.
 boost::json::object& object_below(boost::json::object& body, std::string_view path) {
@@ -51,7 +46,7 @@ std::vector<std::string> apart_by_commas(std::string_view text) {
 Arguments with_defaults(const RecordKind& kind, Arguments arguments, const std::string& own_oid) {
   for (const Field& field : kind.fields) {
     const std::string name(argument_name(field));
-    if (field.otherwise.empty() || field.otherwise == kNeeded || arguments.has(name)) continue;
+    if (name.empty() || field.otherwise.empty() || is_required(field) || arguments.has(name)) continue;
     const bool is_own = field.otherwise == kOwnOrganisation;
     arguments.set(name, is_own ? std::vector{own_oid} : apart_by_commas(field.otherwise));
   }
@@ -79,22 +74,19 @@ Result<std::uint64_t> amount_value(const Field& field, const RecordKind& kind, N
   const std::string text = arguments.text(readable_name(field).substr(2));
   const bool has_currency = std::ranges::find(kind.fields, "--currency", &Field::name) != kind.fields.end();
   if (has_currency) {
-    auto minor = parse_amount(text, arguments.text("currency", "CNY"));
-    if (!minor) return minor.error();
-    return static_cast<std::uint64_t>(*minor);
+    CIRCULA_TRY(const auto minor, parse_amount(text, arguments.text("currency", "CNY")));
+    return static_cast<std::uint64_t>(minor);
   }
-  auto deal = names.object(arguments.text(argument_name(kind.fields.front())));
-  if (!deal) return deal.error();
-  return amount_of_deal(names, *deal, text);
+  CIRCULA_TRY(const auto deal, names.object(arguments.text(argument_name(kind.fields.front()))));
+  return amount_of_deal(names, deal, text);
 }
 
 Result<void> fill_amounts(const RecordKind& kind, Names& names, const Arguments& arguments,
                           boost::json::object& body) {
   for (const Field& field : kind.fields) {
     if (!is_amount(field) || !arguments.has(readable_name(field).substr(2))) continue;
-    auto value = amount_value(field, kind, names, arguments);
-    if (!value) return value.error();
-    put(body, path_of(kind, field.fills), *value);
+    CIRCULA_TRY(const auto value, amount_value(field, kind, names, arguments));
+    put(body, body_path(kind, field.fills), value);
   }
   return {};
 }
@@ -102,12 +94,11 @@ Result<void> fill_amounts(const RecordKind& kind, Names& names, const Arguments&
 Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& arguments,
                        boost::json::object& body) {
   for (const Field& field : kind.fields) {
-    if (field.fills.empty() || !arguments.has(argument_name(field))) continue;
+    if (field.custom || field.fills.empty() || !arguments.has(argument_name(field))) continue;
     const FieldDescriptor* filled = find_field(kind, field.fills);
     const EnumDescriptor* type = filled == nullptr ? nullptr : filled->enum_type();
-    auto value = field_value(field, type, arguments, names);
-    if (!value) return value.error();
-    put(body, path_of(kind, field.fills), std::move(*value));
+    CIRCULA_TRY(auto value, field_value(field, type, arguments, names));
+    put(body, body_path(kind, field.fills), std::move(value));
   }
   return fill_amounts(kind, names, arguments, body);
 }
@@ -125,6 +116,7 @@ std::span<const KindGroup> record_kinds() {
 std::vector<Option> options_of(const RecordKind& kind) {
   std::vector<Option> options;
   for (const Field& field : kind.fields) {
+    if (field.name.empty()) continue;
     Option option = option_of(field);
     if (is_amount(field)) {
       options.push_back({readable_name(field), "AMOUNT",
@@ -142,7 +134,7 @@ Result<void> check_amounts(const RecordKind& kind, const Arguments& arguments) {
   for (const Field& field : kind.fields) {
     if (!is_amount(field)) continue;
     const std::string_view readable = readable_name(field);
-    if (auto one = at_most_one(arguments, {readable, field.name}); !one) return one;
+    CIRCULA_TRY(at_most_one(arguments, {readable, field.name}));
     if (field.otherwise != kNeeded || arguments.has(argument_name(field)) ||
         arguments.has(readable.substr(2)))
       continue;
@@ -153,29 +145,33 @@ Result<void> check_amounts(const RecordKind& kind, const Arguments& arguments) {
 }
 
 Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& kind, const Arguments& given) {
-  RecordInput record{kind.type, kind.version, {}, kind.signing.author, kind.signing.others};
+  RecordInput record{kind.type.number, kind.type.version, {}, kind.signing.author, kind.signing.others};
   if (const Field* file = whole_body(kind, given)) {
-    if (auto alone = stands_alone(given, file->name, options_of(kind)); !alone) return alone.error();
-    auto body = body_from_file(given.text(argument_name(*file)), names);
-    if (!body) return body.error();
-    record.body = std::move(*body);
+    CIRCULA_TRY(stands_alone(given, file->name, options_of(kind)));
+    CIRCULA_TRY(auto body, body_from_file(given.text(argument_name(*file)), names));
+    record.body = std::move(body);
     return record;
   }
-  auto home = shell.home();
-  if (!home) return home.error();
-  const Arguments arguments = with_defaults(kind, given, home->settings.oid);
-  if (auto filled = fill_body(kind, names, arguments, record.body); !filled) return filled.error();
+  CIRCULA_TRY(const auto home, shell.home());
+  const Arguments arguments = with_defaults(kind, given, home.settings.oid);
+  CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
   Making making{shell, names, arguments, record, object_below(record.body, kind.operation)};
   if (kind.complete == nullptr) return record;
-  if (auto done = kind.complete(making); !done) return done.error();
+  CIRCULA_TRY(kind.complete(making));
   return record;
 }
 
+std::string body_path(const RecordKind& kind, std::string_view fills) {
+  if (fills.starts_with('/')) return std::string(fills.substr(1));
+  return std::string(kind.operation) + (kind.operation.empty() ? "" : ".") + std::string(fills);
+}
+
 const FieldDescriptor* find_field(const RecordKind& kind, std::string_view fills) {
-  const ledger::RecordType* record = ledger::rule_book().find_record_type(kind.type, kind.version);
+  const ledger::RecordType* record =
+      ledger::rule_book().find_record_type(kind.type.number, kind.type.version);
   const Descriptor* message = record == nullptr ? nullptr : record->body();
   const FieldDescriptor* field = nullptr;
-  std::istringstream path(path_of(kind, fills));
+  std::istringstream path(body_path(kind, fills));
   for (std::string name; std::getline(path, name, '.');) {
     field = message == nullptr ? nullptr : message->FindFieldByName(name);
     if (message != nullptr && field == nullptr) field = message->FindFieldByName(name + "_s");
@@ -185,12 +181,11 @@ const FieldDescriptor* find_field(const RecordKind& kind, std::string_view fills
 }
 
 Result<boost::json::object> body_from_file(const std::string& path, Names& names) {
-  auto value = read_json(path);
-  if (!value) return value.error();
-  if (!value->is_object())
+  CIRCULA_TRY(auto value, read_json(path));
+  if (!value.is_object())
     return error(Code::E_FORMAT, fmt::format("{}: the record body must be a JSON object", path));
-  if (auto resolved = names.resolve_aliases(*value); !resolved) return resolved.error();
-  return std::move(value->get_object());
+  CIRCULA_TRY(names.resolve_aliases(value));
+  return std::move(value.get_object());
 }
 
 }  // namespace circula::cli

@@ -1,5 +1,5 @@
 // Kinds of records that the command line can make: each is a row with the options that fill its body. `draft
-// KIND` and `submit KIND` are made from these rows (record_commands.cpp).
+// KIND` and `submit KIND` are made from these rows (record_commands.cpp), as is sdk/js/record_forms.json.
 //
 // A new kind is a row in the file of its room, and looks like its neighbours. Only what no option says alone
 // needs a function: what follows from several, or comes from the node or the home.
@@ -43,17 +43,23 @@ struct Making {
   boost::json::object& body;  // the operation's object in it
 };
 
+// 8, or {8, 2} for version 2.
+struct VersionedType {
+  constexpr VersionedType(std::uint32_t type, std::uint32_t type_version = 1)
+      : number(type), version(type_version) {}
+  std::uint32_t number, version;
+};
+
 struct RecordKind {
   std::string_view path;  // "asset", "certify issue"
   std::string_view summary;
-  std::uint32_t type;          // of the record
+  VersionedType type;
   std::string_view operation;  // the object in its body that the options fill; empty: the body itself
   const Signing& signing;
   std::span<const Field> fields;
   std::string_view example;  // what may stand after the path
   Result<void> (*complete)(Making&) = nullptr;
   std::string_view details = {};
-  std::uint32_t version = 1;  // of the record
 };
 
 // Related kinds, and their heading in the help of `draft` and `submit`. Adjacent groups may share a heading.
@@ -85,6 +91,8 @@ struct KindGroup {
 [[nodiscard]] Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& kind,
                                               const Arguments& arguments);
 
+// "sign.licence.acts" for "licence.acts" in the operation "sign"; "contract" for "/contract".
+[[nodiscard]] std::string body_path(const RecordKind& kind, std::string_view fills);
 // The field of the record's body that a row fills; a time may lack the unit in its name. Null: there is none.
 [[nodiscard]] const google::protobuf::FieldDescriptor* find_field(const RecordKind& kind,
                                                                   std::string_view fills);

@@ -4,40 +4,16 @@
 
 #include "cli/records/asset_description.h"
 #include "cli/records/record_kind.h"
+#include "crypto/try.h"
 #include "ledger/values/currency.h"
 
 namespace circula::cli {
 namespace {
 
-// Organisations that no option of one field takes, ascending.
-Result<boost::json::array> organisations(Making& making, std::string_view option) {
-  std::vector<std::string> oids;
-  for (const std::string& text : making.arguments.list(option)) {
-    auto oid = making.names.oid(text);
-    if (!oid) return oid.error();
-    oids.push_back(std::move(*oid));
-  }
-  std::ranges::sort(oids);
-  return boost::json::array(oids.begin(), oids.end());
-}
-
-Result<void> apply_together(Making& making) {
-  if (auto described = describe_data(making); !described) return described;
-  auto applicants = organisations(making, "applicants");
-  if (!applicants) return applicants.error();
-  auto partners = organisations(making, "partners");
-  if (!partners) return partners.error();
-  if (!making.arguments.has("basis")) making.record.body["basis"] = "own";
-  making.record.body["applicants"] = std::move(*applicants);
-  making.record.body["partners"] = std::move(*partners);
-  return {};
-}
-
 // What no option says stays.
 Result<void> describe_anew(Making& making) {
-  auto asset = making.names.fields("asset/" + text_at(making.body, "subject"));
-  if (!asset) return asset.error();
-  boost::json::object description = object_at(*asset, "description");
+  CIRCULA_TRY(const auto asset, making.names.fields("asset/" + text_at(making.body, "subject")));
+  boost::json::object description = object_at(asset, "description");
   for (const char* name : {"title", "summary", "region", "industry", "update"}) {
     if (making.arguments.has(name)) description[name] = making.arguments.text(name);
   }
@@ -47,16 +23,14 @@ Result<void> describe_anew(Making& making) {
 
 Result<void> answer(Making& making) {
   making.body["refused"] = making.arguments.has("refuse");
-  if (making.arguments.has("refuse")) making.body["reason"] = making.arguments.text("refuse");
   return {};
 }
 
 // The digest under which a title is listed with others.
 Result<void> name_data(Making& making, const std::string& title) {
-  auto state = making.names.fields("title/" + title);
-  if (!state) return state.error();
-  const std::string grouped = text_at(*state, "grouped");
-  const std::string data = grouped.empty() ? text_at(*state, "data") : grouped;
+  CIRCULA_TRY(const auto state, making.names.fields("title/" + title));
+  const std::string grouped = text_at(state, "grouped");
+  const std::string data = grouped.empty() ? text_at(state, "data") : grouped;
   if (data.empty())
     return error(Code::E_USAGE, "a product cannot be grouped with other titles; specify an asset (as-…)");
   making.body["data"] = data;
@@ -68,16 +42,7 @@ Result<void> list_with(Making& making) {
   return other ? name_data(making, *other) : other.error();
 }
 
-Result<void> adopt(Making& making) {
-  if (auto described = describe_data_in(making, "description"); !described) return described;
-  for (const char* right : {"holding", "use", "operation"}) {
-    if (!making.arguments.has(right)) continue;
-    auto shares = shares_of(making.names, right, making.arguments.list(right));
-    if (!shares) return shares.error();
-    making.body[right] = std::move(*shares);
-  }
-  return {};
-}
+Result<void> adopt(Making& making) { return describe_data_in(making, "description"); }
 
 // What no option says stays: a new number takes no remark away.
 Result<void> note_title(Making& making) {
@@ -105,26 +70,23 @@ Result<void> name_target(Making& making) {
   const Arguments& arguments = making.arguments;
   const std::string target = arguments.text("TARGET");
   const bool is_title = target.starts_with("as-") || target.starts_with("pd-");
-  if (auto good = check_fits(arguments, is_title); !good) return good;
+  CIRCULA_TRY(check_fits(arguments, is_title));
   if (is_title) {
-    auto id = making.names.object(target);
-    if (!id) return id.error();
+    CIRCULA_TRY(const auto id, making.names.object(target));
     if (!arguments.has("all-titles")) {
-      making.body["subject"] = *id;
+      making.body["subject"] = id;
       return {};
     }
-    return name_data(making, *id);
+    return name_data(making, id);
   }
-  auto oid = making.names.organisation(target);
-  if (!oid) return oid.error();
+  CIRCULA_TRY(const auto oid, making.names.organisation(target));
   if (!arguments.has("exchange")) {
-    making.body["organisation"] = *oid;
+    making.body["organisation"] = oid;
     return {};
   }
-  auto exchange = making.names.oid(arguments.text("exchange"));
-  if (!exchange) return exchange.error();
+  CIRCULA_TRY(const auto exchange, making.names.oid(arguments.text("exchange")));
   making.body["account"] = {
-      {"oid", *oid}, {"exchange", *exchange}, {"currency", arguments.text("currency", "CNY")}};
+      {"oid", oid}, {"exchange", exchange}, {"currency", arguments.text("currency", "CNY")}};
   return {};
 }
 
@@ -139,17 +101,18 @@ constexpr Field kEvidence = {"--evidence", "FILE", "Supporting evidence; the led
                              "evidence", Form::kFile};
 
 constexpr Field kApplyFields[] = {
-    {"--title", "TEXT", "Name the asset (at most 40 characters)", "title", Form::kName},
-    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest"},
+    {"--title", "TEXT", "Name the asset (at most 40 characters)", "title", Form::kName, kChecked},
+    custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "content",
+            Form::kFile, kChecked}),
     {"--summary", "TEXT", "Describe the data (at most 400 characters)", "summary"},
-    {"--applicants", "@ORGS", "All applicants, including your organisation; each must sign", "", Form::kTexts,
-     kOwnOrganisation},
+    {"--applicants", "@ORGS", "All applicants, including your organisation; each must sign", "/applicants",
+     Form::kOrganisations, kOwnOrganisation},
     {"--basis", "BASIS", "Legal basis: own (default), agreement, derived, published, fused or entrusted",
-     "/basis"},
+     "/basis", Form::kText, "own"},
     {"--replaces-nothing", "",
      "Declare that products of this published data do not substitute for the source's products",
      "/replaces_nothing", Form::kFlag},
-    {"--partners", "@ORGS", "Other contributors to fused data", "", Form::kTexts},
+    {"--partners", "@ORGS", "Other contributors to fused data", "/partners", Form::kOrganisations},
     {"--restrictions", "TEXT", "Restrict users, environment, region, resale or export", "/restrictions"},
     {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
      Form::kText, "enterprise"},
@@ -165,8 +128,9 @@ constexpr Field kApplyFields[] = {
      Form::kText, "once"},
     {"--rights", "RIGHTS", "Claim the rights to hold (H), use (U) or operate (O) (default: H,U,O)",
      "rights_claimed", Form::kRights, "H,U,O"},
-    {"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…", "",
-     Form::kTexts},
+    custom({"--source", "SOURCE", "Source of the data: collected, public, bought, authorised or derived:as-…",
+            "sources", Form::kTexts}),
+    derived("size_bytes"),
 };
 constexpr Field kChangeFields[] = {
     kAssetTitle,
@@ -175,6 +139,7 @@ constexpr Field kChangeFields[] = {
     {"--region", "CODE", "Region code (GB/T 2260)"},
     {"--industry", "CODE", "Industry code (GB/T 4754)"},
     {"--update", "RHYTHM", "Update frequency: once, day, week, month or stream"},
+    derived("description"),
 };
 constexpr Field kRenewFields[] = {
     kTitle,
@@ -193,10 +158,12 @@ constexpr Field kNoteFields[] = {
     {"--remark", "TEXT", "Replace all remarks, such as conditions, seizures or temporary control", "remarks",
      Form::kTexts},
 };
-constexpr Field kAnswerFields[] = {kRequest,
-                                   {"--refuse", "REASON", "Refuse the request instead of approving it"}};
-constexpr Field kGroupFields[] = {kAssetTitle,
-                                  {"--with", "ASSET", "Another title to the same data", "", {}, kNeeded}};
+constexpr Field kAnswerFields[] = {
+    kRequest,
+    {"--refuse", "REASON", "Refuse the request instead of approving it", "reason"},
+    derived("refused")};
+constexpr Field kGroupFields[] = {
+    kAssetTitle, {"--with", "ASSET", "Another title to the same data", "", {}, kNeeded}, derived("data")};
 constexpr Field kAdoptFields[] = {
     {"--applicant", "@ORG", "Owner of the external certificate", "applicant", Form::kOrganisation, kNeeded},
     {"--national-no", "NUMBER", "National registration number", "national_no", Form::kText, kNeeded},
@@ -204,11 +171,12 @@ constexpr Field kAdoptFields[] = {
      "valid_to", Form::kTime, kNeeded},
     {"--extract", "FILE", "Extract from the external register; the ledger stores only its digest", "extract",
      Form::kFile, kNeeded},
-    {"--holding", "@ORG=PPM", "Holders of the right to hold (H)"},
-    {"--use", "@ORG=PPM", "Holders of the right to use (U)"},
-    {"--operation", "@ORG=PPM", "Holders of the right to operate (O)"},
+    {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},
+    {"--use", "@ORG=PPM", "Holders of the right to use (U)", "use", Form::kShares},
+    {"--operation", "@ORG=PPM", "Holders of the right to operate (O)", "operation", Form::kShares},
     {"--title", "TEXT", "Name the asset (at most 200 bytes)", "description.title", Form::kName, kNeeded},
-    {"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "", {}, kNeeded},
+    custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest",
+            "description.content", Form::kFile, kNeeded}),
     {"--class", "CLASS", "Class of data: enterprise (default), public or mixed", "description.asset_class",
      Form::kText, "enterprise"},
     {"--form", "FORM", "Form of the data: dataset (default), resource, model, index or report",
@@ -221,6 +189,7 @@ constexpr Field kAdoptFields[] = {
      "description.update", Form::kText, "once"},
     {"--rights", "RIGHTS", "Rights in the external certificate (default: H,U,O)",
      "description.rights_claimed", Form::kRights, "H,U,O"},
+    derived("description.size_bytes"),
 };
 
 constexpr Field kObjectFields[] = {
@@ -240,12 +209,8 @@ constexpr Field kResolveFields[] = {
     {"--document", "FILE", "Ruling or case file; required with --uphold", "document", Form::kFile},
 };
 constexpr Field kFreezeFields[] = {
-    {"TARGET",
-     "",
-     "Title to freeze (as-… or pd-…), or @org to freeze an organisation's money",
-     "",
-     {},
-     kNeeded},
+    {"TARGET", "", "Title to freeze (as-… or pd-…), or @org to freeze an organisation's money", "",
+     Form::kText, kNeeded},
     {"--all-titles", "", "Freeze all titles to the same data", "", Form::kFlag},
     {"--with-products", "", "Also freeze products made from the data", "with_products", Form::kFlag},
     {"--exchange", "@ORG", "Freeze only the account at this exchange"},
@@ -253,21 +218,20 @@ constexpr Field kFreezeFields[] = {
     kWhy,
     {"--document", "FILE", "Written order; the ledger stores only its digest", "document", Form::kFile,
      kNeeded},
+    derived("subject"),
+    derived("data"),
+    derived("organisation", Form::kOrganisation),
+    derived("account"),
 };
 constexpr Field kUnfreezeFields[] = {
     {"ORDER", "", "Regulatory order id (ro-…)", "reg_order", Form::kObject, kNeeded}, kWhy};
 
+constexpr VersionedType kApplicationV2{6, 2}, kCertifyV2{8, 2};
+
 constexpr RecordKind kTitleKinds[] = {
-    {"title apply",
-     "Apply for a title jointly or with a legal basis",
-     6,
-     "description",
-     kCdoFirst,
-     kApplyFields,
-     "--title \"Bus GPS\" --content gps.csv --applicants @provider,@vendor-b",
-     &apply_together,
-     {},
-     2},
+    {"title apply", "Apply for a title jointly or with a legal basis", kApplicationV2, "description",
+     kCdoFirst, kApplyFields, "--title \"Bus GPS\" --content gps.csv --applicants @provider,@vendor-b",
+     &describe_data},
     {"title change", "Request a change to an asset's description", 7, "change", kCdoFirst, kChangeFields,
      "as-7k2m4q --title \"Bus positions\"", &describe_anew},
     {"title renew", "Request renewal in a title's last six months", 7, "renew", kCdoFirst, kRenewFields,
@@ -278,78 +242,24 @@ constexpr RecordKind kTitleKinds[] = {
 };
 
 constexpr RecordKind kRegistrarKinds[] = {
-    {"certify accept",
-     "Accept an application for examination",
-     8,
-     "accept",
-     kOfficerFirst,
-     kAcceptFields,
-     "as-7k2m4q",
-     nullptr,
-     {},
-     2},
-    {"certify extend",
-     "Double the examination period",
-     8,
-     "extend",
-     kOfficerFirst,
-     kExtendFields,
-     "as-7k2m4q --reason \"documents missing\"",
-     nullptr,
-     {},
-     2},
-    {"certify waive",
-     "Publish an application without a notice period",
-     8,
-     "notice",
-     kOfficerFirst,
-     kWaiveFields,
-     "as-7k2m4q --reason \"published before\"",
-     nullptr,
-     {},
-     2},
-    {"certify note",
-     "Set a title's national number and remarks",
-     8,
-     "note",
-     kOfficerFirst,
-     kNoteFields,
-     "as-7k2m4q --national-no SJ3512026070042 --remark \"seized by a court\"",
-     &note_title,
-     {},
-     2},
-    {"certify answer",
-     "Approve or refuse a request, such as a transfer",
-     8,
-     "answer",
-     kOfficerFirst,
-     kAnswerFields,
-     "tr-5w1x8c",
-     &answer,
-     {},
-     2},
-    {"certify group",
-     "Group titles that cover the same data",
-     8,
-     "group",
-     kOfficerFirst,
-     kGroupFields,
-     "as-7k2m4q --with as-2m9q4d",
-     &list_with,
-     {},
-     2},
-    {"certify adopt",
-     "Import an external certificate (registrar or exchange)",
-     8,
-     "adopt",
-     kOfficerFirst,
-     kAdoptFields,
+    {"certify accept", "Accept an application for examination", kCertifyV2, "accept", kOfficerFirst,
+     kAcceptFields, "as-7k2m4q"},
+    {"certify extend", "Double the examination period", kCertifyV2, "extend", kOfficerFirst, kExtendFields,
+     "as-7k2m4q --reason \"documents missing\""},
+    {"certify waive", "Publish an application without a notice period", kCertifyV2, "notice", kOfficerFirst,
+     kWaiveFields, "as-7k2m4q --reason \"published before\""},
+    {"certify note", "Set a title's national number and remarks", kCertifyV2, "note", kOfficerFirst,
+     kNoteFields, "as-7k2m4q --national-no SJ3512026070042 --remark \"seized by a court\"", &note_title},
+    {"certify answer", "Approve or refuse a request, such as a transfer", kCertifyV2, "answer", kOfficerFirst,
+     kAnswerFields, "tr-5w1x8c", &answer},
+    {"certify group", "Group titles that cover the same data", kCertifyV2, "group", kOfficerFirst,
+     kGroupFields, "as-7k2m4q --with as-2m9q4d", &list_with},
+    {"certify adopt", "Import an external certificate (registrar or exchange)", kCertifyV2, "adopt",
+     kOfficerFirst, kAdoptFields,
      "--applicant @provider --national-no SJ3512026070042 --valid-to 2030-06-30 --extract register.pdf "
      "--title Roads "
      "--content roads.csv --holding @provider=1000000",
-     &adopt,
-     {},
-     2},
+     &adopt},
 };
 
 constexpr RecordKind kRegulationKinds[] = {

@@ -6,6 +6,7 @@
 #include "cli/records/record_kind.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::cli {
@@ -35,11 +36,10 @@ Result<void> put_schedule(Making& making, const std::string& deal) {
     const auto at = text.find('@');
     const std::string due = at == std::string::npos ? std::string{} : text.substr(at + 1);
     if (!ledger::parse_time(due)) return no_milestone(text);
-    const auto amount = milestone_amount(making.names, deal, text);
-    if (!amount) return amount.error();
-    if (__builtin_add_overflow(total, *amount, &total)) return no_milestone(text);
+    CIRCULA_TRY(const auto amount, milestone_amount(making.names, deal, text));
+    if (__builtin_add_overflow(total, amount, &total)) return no_milestone(text);
     milestones.push_back(boost::json::object{
-        {"n", milestones.size() + 1}, {"amount_minor", *amount}, {"trigger", "delivery"}, {"due", due}});
+        {"n", milestones.size() + 1}, {"amount_minor", amount}, {"trigger", "delivery"}, {"due", due}});
   }
   making.body["milestones"] = std::move(milestones);
   making.body["total_minor"] = total;
@@ -51,9 +51,8 @@ Result<void> put_terms(Making& making) {
   boost::json::object& licence = making.body["licence"].as_object();
   licence["exclusivity"] = "none";
   if (!licence.contains("purposes")) {
-    auto order = making.names.fields("order/" + text_at(making.body, "order"));
-    if (!order) return order.error();
-    licence["purposes"] = boost::json::array{text_at(*order, "purpose")};
+    CIRCULA_TRY(const auto order, making.names.fields("order/" + text_at(making.body, "order")));
+    licence["purposes"] = boost::json::array{text_at(order, "purpose")};
   }
   return put_schedule(making, text_at(making.body, "order"));
 }
@@ -65,20 +64,17 @@ Result<void> say_what_was_delivered(Making& making) {
   if (arguments.has("content") == arguments.has("endpoint"))
     return error(Code::E_USAGE, "specify exactly one of --content FILE and --endpoint TEXT");
   if (arguments.has("endpoint")) return {};
-  auto size_bytes = file_bytes(arguments.text("content"));
-  if (!size_bytes) return size_bytes.error();
-  making.body["size_bytes"] = *size_bytes;
+  CIRCULA_TRY(const auto size_bytes, file_bytes(arguments.text("content")));
+  making.body["size_bytes"] = size_bytes;
   return {};
 }
 
 constexpr Field kContract = {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kObject, kNeeded};
-constexpr Field kSchedule = {"--milestone",
-                             "AMOUNT@DATE",
-                             "Amount (6000.00, or 600000 in minor units) and exclusive delivery deadline; "
-                             "repeat for each milestone, in order",
-                             "",
-                             Form::kTexts,
-                             kNeeded};
+constexpr Field kSchedule =
+    custom({"--milestone", "AMOUNT@DATE",
+            "Amount (6000.00, or 600000 in minor units) and exclusive delivery deadline; "
+            "repeat for each milestone, in order",
+            "milestones", Form::kTexts, kNeeded});
 // Deliveries and acceptances name them beside their operation.
 constexpr Field kTheContract = {"CONTRACT", "", "Contract id (ct-…)", "/contract", Form::kObject, kNeeded};
 constexpr Field kTheMilestone = {"--milestone", "N",           "Milestone number (default: 1)",
@@ -112,8 +108,10 @@ constexpr Field kSignFields[] = {
      "licence.retention_days", Form::kNumber},
     {"--cure-days", "N", "Allow N days to deliver again after a rejection (default: 10)", "cure_days",
      Form::kNumber},
+    derived("total_minor"),
+    derived("licence.exclusivity", Form::kText, "none"),
 };
-constexpr Field kAmendFields[] = {kContract, kSchedule};
+constexpr Field kAmendFields[] = {kContract, kSchedule, derived("total_minor")};
 constexpr Field kTerminateFields[] = {kContract};
 constexpr Field kStartFields[] = {
     kTheContract,
@@ -136,6 +134,7 @@ constexpr Field kCompleteFields[] = {
      "Access address instead of a file, as text or file:PATH; the ledger stores only its digest", "endpoint",
      Form::kAddress},
     {"--rows", "N", "Number of rows", "rows", Form::kNumber},
+    derived("size_bytes"),
 };
 constexpr Field kJudgeFields[] = {
     kTheContract,

@@ -1,44 +1,16 @@
-import type { Shape } from "circula";
-
-type Body =
-  | "Acceptance"
-  | "Agreement"
-  | "Certify"
-  | "Contract"
-  | "Delivery"
-  | "DepositChange"
-  | "FundsIn"
-  | "Govern"
-  | "Hold"
-  | "Key"
-  | "Licence"
-  | "Listing"
-  | "Objection"
-  | "Order"
-  | "Payout"
-  | "PayoutRequest"
-  | "PeriodClose"
-  | "Product"
-  | "Refund"
-  | "RegOrder"
-  | "Resolution"
-  | "Rights"
-  | "Settle"
-  | "TitleApplication"
-  | "TitleDecision"
-  | "TitleUpdate";
+import type { RecordBodyName, Shape } from "circula";
 
 /**
  * What somebody wants to have recorded, with the fields of its body as docs/reference/api.md has them:
  * `{ body: "Order", fields: { accept: { order: "or-…" } } }`.
  */
 export type NewRecord = {
-  [Name in Body]: {
+  [Name in RecordBodyName]: {
     readonly body: Name;
     /** A record may name what those before it in the same draft create, by their ids. */
     readonly fields: Shape<Name> | ((created: readonly string[]) => Shape<Name>);
   };
-}[Body];
+}[RecordBodyName];
 
 export interface Wish {
   readonly records: readonly NewRecord[];

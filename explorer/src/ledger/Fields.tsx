@@ -1,11 +1,10 @@
 import {
-  fieldWord,
-  isExclusiveEnd,
+  type FieldDefinition,
+  fieldsOf,
   isOrganisationCode,
   type JsonObject,
   type MessageType,
   parseObjectId,
-  termWord,
   toHex,
   toView,
 } from "circula";
@@ -16,7 +15,7 @@ import { Quoted } from "../components/Quoted.tsx";
 import { language } from "../language.ts";
 import { endInstant, moment } from "../time.ts";
 import { type KnownNames, Named } from "./Named.tsx";
-import { words } from "./words.ts";
+import { choiceWord, words } from "./words.ts";
 
 interface Props {
   readonly type: MessageType<object>;
@@ -25,8 +24,6 @@ interface Props {
   /** Of the amounts; the message's own, where it names one. */
   readonly currency?: string | undefined;
 }
-
-type Field = MessageType<object>["fields"][number];
 
 /**
  * Every field of a message, decoded from its bytes: amounts with their currency, names before ids, and what somebody
@@ -37,34 +34,32 @@ export function Fields({ type, fields, names, currency: outer }: Props) {
   const view = toView(type, fields);
   const { currency: own } = values;
   const currency = typeof own === "string" && own ? own : outer;
-  const shown = type.fields.filter(({ name }) => Object.hasOwn(view, name));
+  const shown = fieldsOf(type).filter(({ path }) => Object.hasOwn(view, path));
   return (
     <dl class="facts">
       {shown.map((field) => (
-        <div key={field.name}>
-          <dt>{labelOf(field, view)}</dt>
-          <dd>{contentOf(field, view, values[field.name], { names, currency })}</dd>
+        <div key={field.path}>
+          <dt>{field.label[language()]}</dt>
+          <dd>{contentOf(field, view, values[field.path], { names, currency })}</dd>
         </div>
       ))}
     </dl>
   );
 }
 
-const labelOf = ({ name }: Field, view: JsonObject) =>
-  fieldWord(language(), isTime(name, view) ? bare(name) : name.replace(/_(minor|ppm)$/, ""));
-
-/** A point in time stands beside its number, without the unit in its name. */
-const bare = (name: string) => name.replace(/_m?s$/, "");
-const isTime = (name: string, view: JsonObject) => bare(name) !== name && Object.hasOwn(view, bare(name));
-
 interface Context {
   readonly names: KnownNames;
   readonly currency: string | undefined;
 }
 
-function contentOf(field: Field, view: JsonObject, value: unknown, context: Context): ComponentChildren {
-  if (!field.repeated) return oneOf(field, view, view[field.name], value, context);
-  const texts = view[field.name] as unknown[];
+function contentOf(
+  field: FieldDefinition,
+  view: JsonObject,
+  value: unknown,
+  context: Context,
+): ComponentChildren {
+  if (!field.repeated) return oneOf(field, view, view[field.path], value, context);
+  const texts = view[field.path] as unknown[];
   return (
     <ol>
       {(value as unknown[]).map((element, at) => (
@@ -75,7 +70,7 @@ function contentOf(field: Field, view: JsonObject, value: unknown, context: Cont
 }
 
 function oneOf(
-  field: Field,
+  field: FieldDefinition,
   view: JsonObject,
   shown: unknown,
   value: unknown,
@@ -83,24 +78,30 @@ function oneOf(
 ): ComponentChildren {
   const { names, currency } = context;
   const text = String(shown);
-  switch (field.type) {
-    case "message":
-      return <Fields type={field.of()} fields={value as object} names={names} currency={currency} />;
-    case "bool":
+  switch (field.kind) {
+    case "group":
+    case "digest":
+      return <Fields type={field.type} fields={value as object} names={names} currency={currency} />;
+    case "flag":
       return value ? words().yes : words().no;
-    case "enum":
-      return termWord(language(), text);
-    case "string":
-      if (field.name === "currency" && /^[A-Z]{3}$/.test(text)) return text;
-      return isOrganisationCode(text) ? <Named id={text} names={names} /> : <Quoted text={text} />;
-    case "bytes":
+    case "choice":
+      return choiceWord(text);
+    case "object":
+    case "hex":
       return <Bytes text={text} names={names} />;
+    case "number":
+      return text;
+    case "ppm":
+      return share(text);
+    case "amount":
+      return currency ? money(text, currency) : text;
+    case "time": {
+      const time = view[field.path.replace(/_m?s$/, "")]; // absent if out of range
+      return typeof time === "string" ? (field.exclusive ? endInstant : moment)(Date.parse(time)) : text;
+    }
     default:
-      if (field.name.endsWith("ppm")) return share(text);
-      if (field.name.endsWith("_minor") && currency) return money(text, currency);
-      if (field.repeated || !isTime(field.name, view)) return text;
-      if (field.name.endsWith("_ms")) return moment(text);
-      return (isExclusiveEnd(bare(field.name)) ? endInstant : moment)(Number(text) * 1000);
+      if (field.kind === "currency" && /^[A-Z]{3}$/.test(text)) return text;
+      return isOrganisationCode(text) ? <Named id={text} names={names} /> : <Quoted text={text} />;
   }
 }
 

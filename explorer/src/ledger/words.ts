@@ -1,7 +1,7 @@
 // The ledger's own terms, in the official words of each language, for all pages.
 
-import { ledgerTerms } from "circula";
-import { inBothLanguages } from "../language.ts";
+import { choiceLabel, ledgerTerms } from "circula";
+import { inBothLanguages, language } from "../language.ts";
 
 const { en, zh } = ledgerTerms;
 
@@ -79,3 +79,5 @@ export function wordFor(list: Readonly<Record<string, string>>, name: string | u
   if (!name) return "—";
   return Object.hasOwn(list, name) ? (list[name] as string) : name.replaceAll("_", " ");
 }
+
+export const choiceWord = (value: string | undefined) => (value ? choiceLabel(language(), value) : "—");

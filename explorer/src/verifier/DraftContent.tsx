@@ -1,21 +1,23 @@
 import {
   type Draft,
   fingerprint,
+  fromHex,
   Names,
   readKeyFile,
+  recordLabel,
   recordSentence,
   signDraft,
   signersOf,
+  toHex,
+  verifyDraftProofs,
   writeDraft,
 } from "circula";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { Id } from "../components/Id.tsx";
 import { downloadText } from "../download.ts";
 import { language } from "../language.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { Named } from "../ledger/Named.tsx";
-import { wordNames } from "../ledger/word_names.ts";
-import { wordFor } from "../ledger/words.ts";
 import { isLocked } from "../locked_key.ts";
 import { moment } from "../time.ts";
 import type { Given } from "./given.ts";
@@ -31,12 +33,21 @@ export function DraftContent({ draft: first, given }: Props) {
   const [draft, setDraft] = useState(first);
   const say = words();
   const names = new Names();
-  if (given.founding) names.addGenesis(given.founding.genesis);
+  // The chain id is the hash of the genesis, so a matching genesis proves the founders' original names.
+  if (given.founding && toHex(given.founding.chainId) === toHex(draft.chainId))
+    names.addGenesis(given.founding.genesis);
+  const policy = given.policy?.text;
+  const proofs = useMemo(() => verifyDraftProofs(first, policy, language()), [first, policy, language()]);
+  for (const facts of proofs.subjects.values()) names.add(facts);
+  const state = (subject: string) => {
+    const founder = subject.startsWith("org/") && names.nameOf(subject.slice("org/".length));
+    return proofs.state(subject) ?? (founder ? { fields: { profile: { name: founder } } } : undefined);
+  };
   const { records, edited } = draft;
   const [record] = records;
   const what =
     records.length === 1 && record?.name
-      ? wordFor(say.records, record.name)
+      ? recordLabel(language(), record.name)
       : say.manyRecords(records.length);
   return (
     <article class="verdict">
@@ -48,12 +59,13 @@ export function DraftContent({ draft: first, given }: Props) {
         </p>
       )}
       <p>{say.draftHow}</p>
+      {proofs.notice && <p>{proofs.notice}</p>}
       {records.map((record) => {
         const { name, bodyType, body, fields } = record;
-        const sentence = recordSentence(record, { names: wordNames(names), language: language() });
+        const sentence = recordSentence(record, { state, language: language() });
         return (
           <section>
-            {records.length > 1 && name && <h2>{wordFor(say.records, name)}</h2>}
+            {records.length > 1 && name && <h2>{recordLabel(language(), name)}</h2>}
             {sentence && <p class="problem-sentence">{sentence}</p>}
             {bodyType && body && <Fields type={bodyType} fields={body} names={names} />}
             <p>{say.validUntil(moment(fields.expires_at_ms))}</p>
@@ -79,12 +91,14 @@ function Signatures({ draft, names }: { draft: Draft; names: Names }) {
       <h2>{say.signatures}</h2>
       <dl class="facts">
         {signersOf(draft).map((key) => {
-          const oid = draft.oids.get(key);
+          const owner = names.ownerOf(fromHex(key) ?? new Uint8Array());
+          const oid = owner ?? draft.oids.get(key);
           return (
             <div key={key}>
               <dt>{draft.signatures.has(key) ? `✓ ${say.signed}` : say.missing}</dt>
               <dd>
-                {oid && <Named id={oid} names={names} />} <Id value={key} />
+                {oid && <Named id={oid} names={names} />} <Id value={key} />{" "}
+                {oid && !owner && say.ownerUnverified}
               </dd>
             </div>
           );

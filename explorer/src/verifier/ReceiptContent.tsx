@@ -1,10 +1,9 @@
-import { outcomes, type ReceiptFacts, recordTypes } from "circula";
+import { outcomes, type ReceiptFacts, recordLabel, recordTypes } from "circula";
 import type { ComponentChildren } from "preact";
 import { Id } from "../components/Id.tsx";
 import { language } from "../language.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { Named } from "../ledger/Named.tsx";
-import { wordFor } from "../ledger/words.ts";
 import { moment } from "../time.ts";
 import type { Beside } from "./beside.ts";
 import { words } from "./words.ts";
@@ -19,7 +18,7 @@ export function ReceiptContent({ facts, beside }: Props) {
   const say = words();
   const { record, body, outcome, checkpoint } = facts;
   const name = recordTypes.find(({ type }) => type === record.type)?.name;
-  const what = name ? wordFor(say.records, name) : String(record.type);
+  const what = name ? recordLabel(language(), name) : String(record.type);
   const who = <Signers keys={[record.author, ...record.signers]} beside={beside} />;
   const shown = facts.effects.filter(({ subject }) => subject !== undefined && !isBookkeeping(subject));
   const withheld = facts.effects.filter(({ subject }) => subject === undefined).length;

@@ -119,14 +119,16 @@ ${rows.join("\n")}
 // "| 6 ASSET_REGISTER | [`AssetRegister`](…); version 2: [`TitleApplication`](…) | 601 `AssetRegistered`; … |"
 const formats = readFileSync(join(root, "docs/reference/formats.md"), "utf8");
 const records = [];
+const bodyNames = [];
 const effects = [...formats.matchAll(/^\| built-in \|\s*\| (.+) \|$/gm)].flatMap(effectsOf);
 for (const row of formats.matchAll(/^\| (\d+) ([A-Z_]+) \| (.+?) \| (.+?) \|$/gm)) {
   const [, number, name, bodies = "", told = ""] = row;
   for (const part of bodies.split("; ")) {
     const body = /\[`(\w+)`\]/.exec(part)?.[1];
     const version = /version (\d+)/.exec(part)?.[1] ?? "1";
-    if (body)
-      records.push(`  { type: ${number}, version: ${version}, name: "${name}", body: ${known(body)} },`);
+    if (!body) continue;
+    bodyNames.push(`"${body}"`);
+    records.push(`  { type: ${number}, version: ${version}, name: "${name}", body: ${known(body)} },`);
   }
   effects.push(...effectsOf([told, told]));
 }
@@ -184,6 +186,7 @@ ${[...enums, ...bodies].join("\n")}
 export const recordTypes = [
 ${records.join("\n")}
 ] as const;
+export type RecordBodyName = ${bodyNames.join(" | ")};
 
 /** What an effect of each type says. */
 export const effectTypes: { readonly [type: number]: MessageType<object> } = {

@@ -1,5 +1,5 @@
 // Writes src/generated/values.ts: the prefixes of ids, the decimals of currencies and the outcome codes, out of the
-// program's own tables.
+// program's own tables. Also writes src/generated/forms.ts, a typed copy of record_forms.json.
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -61,3 +61,6 @@ ${outcomes}
 } as const;
 `,
 );
+
+const forms = readFileSync(join(root, "sdk/js/record_forms.json"), "utf8").trim();
+writeFileSync(join(dirname(output), "forms.ts"), `export const formRows = ${forms} as const;\n`);

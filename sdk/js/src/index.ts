@@ -1,7 +1,10 @@
 export type * from "./client/answers.ts";
+export { fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
+export { marketReport, taxReport } from "./client/reports.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
+export { listTasks } from "./client/tasks.ts";
 export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders } from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";
 export {
@@ -37,6 +40,10 @@ export {
 } from "./finality/genesis.ts";
 export { type AcceptedRecovery, readRecovery } from "./finality/recovery.ts";
 export { type RenewedPolicy, readVoters, renewPolicy, type Voters } from "./finality/voters.ts";
+export { bodyFromForm, type FormContext } from "./forms/body.ts";
+export { choiceLabel, choicesOf } from "./forms/choices.ts";
+export { type FieldDefinition, fieldsOf } from "./forms/fields.ts";
+export { type FormField, type RecordForm, type RecordKind, recordForm, recordKinds } from "./forms/form.ts";
 export * from "./generated/messages.ts";
 export { ledgerTerms } from "./generated/terms.ts";
 export { currencyDecimals, objectKinds, outcomes } from "./generated/values.ts";
@@ -88,9 +95,8 @@ export {
 export { isEncryptedKey, readKeyFile } from "./records/key_file.ts";
 export { provePossession } from "./records/possession.ts";
 export { buildRecord, type LedgerRecord, type RecordHead, readRecord } from "./records/record.ts";
-export type { WordNames } from "./records/words/body.ts";
-export type { Language } from "./records/words/language.ts";
 export { quotedText, shownText } from "./records/words/quoted.ts";
+export type { Language, SummaryOptions, WordNames } from "./records/words/renderer.ts";
 export { recordSentence } from "./records/words/sentence.ts";
 export { amountText, parseAmount, plainAmount } from "./values/amount.ts";
 export {
@@ -103,8 +109,9 @@ export { checkOrganisationCode, isOrganisationCode } from "./values/organisation
 export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
-export { fieldWord, isExclusiveEnd, termWord } from "./values/words.ts";
+export { fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
+export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";
 export { makeDocument } from "./verify/make_document.ts";
 export type { DocumentFacts, Finding, Verification } from "./verify/verification.ts";
 export { type VerifyOptions, verify } from "./verify/verify.ts";

@@ -95,6 +95,9 @@ TEST_F(BodyFields, have_the_form_that_their_rows_say) {
            Row{Form::kTexts, {"b", "a"}, R"(["b","a"])"},
            Row{Form::kNumbers, {"7", "5"}, "[7,5]"},
            Row{Form::kCodes, {"b", "a"}, R"(["a","b"])"},
+           Row{Form::kOrganisations,
+               {"@b", "@a"},
+               "[" + quoted(test_oid(2)) + "," + quoted(test_oid(3)) + "]"},
            Row{Form::kShares, {"@b=1", "@a=2"}, "[" + share(2, "2") + "," + share(3, "1") + "]"},
        }) {
     EXPECT_EQ(made({"--x", "X", "", "contract", form}, typed), R"({"sign":{"contract":)" + value + "}}")

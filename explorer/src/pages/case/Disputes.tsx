@@ -1,7 +1,7 @@
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { wordFor } from "../../ledger/words.ts";
+import { choiceWord, wordFor } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
 import type { CaseRecord, Objection, Order } from "./load.ts";
 import { words } from "./words.ts";
@@ -45,7 +45,7 @@ function objectionColumns(nameOf: CaseRecord["nameOf"]): Column<Objection>[] {
       title: say.ground,
       show: ({ fields: { ground, note } }) => (
         <span>
-          {wordFor(say.grounds, ground)} {note && <Quoted text={note} />}
+          {choiceWord(ground)} {note && <Quoted text={note} />}
         </span>
       ),
       csv: ({ fields: { ground, note } }) => `${ground}: ${note}`,

@@ -1,7 +1,7 @@
 import type { Shape } from "circula";
 import { Facts } from "../../components/Facts.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
-import { wordFor } from "../../ledger/words.ts";
+import { choiceWord, wordFor } from "../../ledger/words.ts";
 import { lastMoment } from "../../time.ts";
 import { words } from "./words.ts";
 
@@ -16,10 +16,10 @@ export function Licence({ fields: { terms = {}, status } }: { fields: Shape<"Lic
       <Facts
         rows={[
           [say.state, wordFor(say.licenceStates, status)],
-          [say.mayDo, acts.map((act) => wordFor(say.licenceActs, act)).join(" · ")],
+          [say.mayDo, acts.map(choiceWord).join(" · ")],
           [say.purposes, purposes.length > 0 && quoted(purposes)],
           [say.territory, territory.length > 0 ? territory.join(" · ") : say.wholeCountry],
-          [say.delivery, modes.map((mode) => wordFor(say.modes, mode)).join(" · ")],
+          [say.delivery, modes.map(choiceWord).join(" · ")],
           [say.until, to_s && lastMoment(Number(to_s) * 1000)],
           [say.deleted, retention_days ? say.daysLater(retention_days) : undefined],
         ]}

@@ -1,7 +1,7 @@
-import type { Shape } from "circula";
+import { choicesOf, DeliveryMode, LicenceAct, RefusalReason, type Shape } from "circula";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words as dealWords } from "../deal/words.ts";
 import type { Ask } from "./choice.ts";
 import { words } from "./words.ts";
 
@@ -21,9 +21,9 @@ export function AskedField({ ask: { name, kind, initial } }: { ask: Ask }) {
     case "number":
       return <input type="number" name={name} min="1" max="90" required defaultValue={initial} />;
     case "mode":
-      return <Options name={name} texts={dealWords().modes} />;
+      return <Options name={name} values={choicesOf(DeliveryMode)} />;
     case "refusal":
-      return <Options name={name} texts={words().refusals} />;
+      return <Options name={name} values={choicesOf(RefusalReason)} />;
     case "arbitrator":
       return <Arbitrators name={name} />;
     default:
@@ -31,12 +31,12 @@ export function AskedField({ ask: { name, kind, initial } }: { ask: Ask }) {
   }
 }
 
-function Options({ name, texts }: { name: string; texts: Readonly<Record<string, string>> }) {
+function Options({ name, values }: { name: string; values: readonly string[] }) {
   return (
     <select name={name}>
-      {Object.entries(texts).map(([value, text]) => (
+      {values.map((value) => (
         <option key={value} value={value}>
-          {text}
+          {choiceWord(value)}
         </option>
       ))}
     </select>
@@ -65,9 +65,10 @@ export function ActsField({ ask: { name, initial = "" } }: { ask: Ask }) {
   return (
     <fieldset>
       <legend>{words().asks[name]}</legend>
-      {Object.entries(dealWords().licenceActs).map(([act, text]) => (
+      {choicesOf(LicenceAct).map((act) => (
         <label key={act} class="choice">
-          <input type="checkbox" name={name} value={act} defaultChecked={chosen.includes(act)} /> {text}
+          <input type="checkbox" name={name} value={act} defaultChecked={chosen.includes(act)} />{" "}
+          {choiceWord(act)}
         </label>
       ))}
     </fieldset>

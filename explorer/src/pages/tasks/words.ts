@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { inBothLanguages } from "../../language.ts";
-import type { Act } from "../../ledger/deal/next.ts";
-import { words as actWords } from "../../ledger/deal/words.ts";
+import { actionLabel } from "../../ledger/deal/words.ts";
 
 type Part = ComponentChildren;
 
@@ -110,14 +109,6 @@ export const words = inBothLanguages(
       validUntil: "Valid until",
       refusal: "Because of",
     },
-    refusals: {
-      description: "the description",
-      source: "the source",
-      rights: "the rights",
-      privacy: "privacy",
-      objection: "an objection",
-      withdrawn: "the applicant, who has withdrawn it",
-    },
   },
   {
     title: "我的待办",
@@ -219,19 +210,11 @@ export const words = inBothLanguages(
       validUntil: "有效期至",
       refusal: "原因",
     },
-    refusals: {
-      description: "说明",
-      source: "来源",
-      rights: "权利",
-      privacy: "隐私",
-      objection: "异议",
-      withdrawn: "申请人撤回",
-    },
   },
 );
 
 /** "Deliver", where it begins a line. */
-export function actName(act: Act): string {
-  const name = actWords().acts[act];
+export function actName(act: string): string {
+  const name = actionLabel(act);
   return name.slice(0, 1).toUpperCase() + name.slice(1);
 }

@@ -7,7 +7,7 @@ import { Id } from "../../components/Id.tsx";
 import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { wordFor } from "../../ledger/words.ts";
+import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
 import type { TitleEntries } from "./events.ts";
@@ -111,7 +111,7 @@ async function readEntries(entries: TitleEntries, signal: AbortSignal): Promise<
     ...each<Objection>(say.objection, "objection", entries.objections, (objection) => [
       say.objectionSays(
         <Organisation oid={objection.objector} />,
-        wordFor(say.grounds, objection.ground),
+        choiceWord(objection.ground),
         lastValid(objection.decide_by_s),
       ),
       " ",

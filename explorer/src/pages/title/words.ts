@@ -117,13 +117,6 @@ export const words = inBothLanguages(
       ".",
     ],
     exclusive: "Nobody else gets a licence for the same.",
-    grounds: {
-      ownership: "ownership",
-      source: "source",
-      privacy: "privacy",
-      content: "content",
-      public_interest: "public interest",
-    },
 
     madeFrom: "What it was made from",
     noSource: "The applicant has named no source.",
@@ -245,13 +238,6 @@ export const words = inBothLanguages(
       "。",
     ],
     exclusive: "不再就相同内容许可他方。",
-    grounds: {
-      ownership: "权属",
-      source: "来源",
-      privacy: "隐私",
-      content: "内容",
-      public_interest: "公共利益",
-    },
 
     madeFrom: "数据来源",
     noSource: "申请人未注明来源。",

@@ -9,7 +9,11 @@ import { LedgerError } from "./problem.ts";
 /** "T-17" of " ｔ – 17" */
 export function referenceForm(text: string): string {
   const capitals = text.normalize("NFKC").toLowerCase().toUpperCase().normalize("NFKC");
-  const form = capitals.replaceAll(/[\p{Pd}\u2212]/gu, "-").replaceAll(/[\p{Z}\p{Cc}\p{Cf}]/gu, "");
+  return withoutSpaces(capitals.replaceAll(/[\p{Pd}\u2212]/gu, "-"));
+}
+
+function withoutSpaces(text: string): string {
+  const form = text.replaceAll(/[\p{Z}\p{Cc}\p{Cf}]/gu, "");
   if (form === "") throw new LedgerError("E_USAGE", "a reference is empty: name what it is about");
   return form;
 }
@@ -17,9 +21,9 @@ export function referenceForm(text: string): string {
 /** Letters that gained a capital after Unicode 15.0, and unassigned code points outside the ideographic planes. */
 const versionDependent = /[\u019b\u0264\ua7d3\ua7d5\u{10791}]|(?![\u{20000}-\u{3ffff}])\p{Cn}/u;
 
-function stableForm(text: string): Uint8Array {
+function stableForm(text: string, normalise = referenceForm): Uint8Array {
   const found = versionDependent.exec(text)?.[0].codePointAt(0);
-  if (found === undefined) return bytesOf(referenceForm(text));
+  if (found === undefined) return bytesOf(normalise(text));
   const name = `U+${found.toString(16).toUpperCase().padStart(4, "0")}`;
   throw new LedgerError(
     "E_USAGE",
@@ -29,6 +33,11 @@ function stableForm(text: string): Uint8Array {
 
 export function referenceDigest(text: string): DataDigest {
   return { suite: 1, salted: false, digest: sha256(stableForm(text)) };
+}
+
+/** A network address is case-sensitive, so only its spaces are removed. */
+export function addressDigest(text: string): DataDigest {
+  return { suite: 1, salted: false, digest: sha256(stableForm(text, withoutSpaces)) };
 }
 
 /** Of the details of a bank account, under the 32 bytes that payee and settlement bank share. */

@@ -24,6 +24,9 @@ export function termWord(language: DocumentLanguage, name: string): string {
   return wordOr(language, "terms", name, name.replaceAll("_", " "));
 }
 
+/** "a deposit" for "FUNDS_IN" */
+export const recordLabel = (language: DocumentLanguage, name: string) => word(language, "records", name);
+
 /** Whether a time field of this name, such as "valid_to", is the first instant after a validity period or deadline. */
 export function isExclusiveEnd(name: string): boolean {
   return words.ends.some((end) => end === name);

@@ -1,0 +1,24 @@
+// Labels of enum values. Separate from fields.ts, so that a page can use them without loading all field labels.
+import { ledgerTerms } from "../generated/terms.ts";
+import type { DocumentLanguage } from "../values/words.ts";
+import type { EnumType } from "../wire/message.ts";
+
+/** The additions cannot go into words.json, because released documents must not change. */
+const labels: Record<DocumentLanguage, Readonly<Record<string, string>>> = {
+  en: {
+    api: "API",
+    tee: "trusted execution environment",
+    mpc: "secure multi-party computation",
+    federated: "federated learning",
+  },
+  zh: { ...ledgerTerms.zh.terms, description: "说明", rights: "权利", objection: "异议", year: "年" },
+};
+
+export function choiceLabel(language: DocumentLanguage, value: string): string {
+  return (Object.hasOwn(labels[language], value) && labels[language][value]) || value.replaceAll("_", " ");
+}
+
+/** The selectable values of an enum, in the ledger's order. */
+export function choicesOf(type: EnumType): string[] {
+  return Object.values(type).filter((value) => value !== "unspecified");
+}

@@ -1,0 +1,288 @@
+// For every record kind, bodyFromForm() and `circula draft` produce the same bytes. Inputs are generated from the form,
+// so a new kind needs an entry in specialCases() only if its command computes fields.
+import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import {
+  accountDigest,
+  bodyFromForm,
+  DataDigest,
+  encode,
+  type FormField,
+  type Json,
+  type JsonObject,
+  type ObjectKind,
+  objectText,
+  provePossession,
+  type RecordKind,
+  readDraft,
+  recordForm,
+  recordKinds,
+  toHex,
+  toView,
+} from "../../src/index.ts";
+import { program, type Rehearsal, rehearse } from "../client/rehearsal.ts";
+
+const id = (kind: ObjectKind, byte = 7) => objectText(kind, new Uint8Array(16).fill(byte));
+const data = "account 4711";
+const hex = createHash("sha256").update(data).digest("hex");
+const digest = { suite: 1, digest: hex };
+const account = toView(DataDigest, accountDigest(data, Buffer.from(hex, "hex")));
+
+/** Keys are paths below the operation. */
+interface SpecialCase {
+  /** Options whose syntax differs from the form's values. */
+  args?: string;
+  /** Values that the command computes. No option is generated for these fields. */
+  values?: JsonObject;
+  /** Values that the command computes if the option is omitted. */
+  defaults?: JsonObject;
+}
+
+describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", () => {
+  let market: Rehearsal;
+  let special: Partial<Record<RecordKind, SpecialCase>>;
+  let low: string;
+  let high: string;
+  const file = (name: string) => join(market.directory, name);
+
+  // The commands read subjects in many states, so a stub serves them. The rehearsal supplies homes and an invite.
+  const node = createServer(({ url = "" }, response) => {
+    const currency = "CNY";
+    const subjects: Record<string, JsonObject> = {
+      asset: { description: { title: "Old", grade: 2 } },
+      title: { rights: ["holding", "use", "operation"], data: hex },
+      product: { versions: 4 },
+      listing: { currency, price_minor: "500", price_version: 2 },
+      order: { currency, purpose: "research" },
+      contract: { currency, milestones: [{ amount_minor: "500" }] },
+      event: { currency },
+      deposit: { currency, oid: low, amount_minor: "500" },
+      org: { admitted_by: low, profile: { name: "Old", level: 2 } },
+      "config/voters": { rules: { number: 2 } },
+      payout_accounts: { accounts: [{ bank_name: "ICBC", last_four: "4711", account }] },
+    };
+    const fields = subjects[/^\/v1\/subjects\/(config\/\w+|\w+)/.exec(url)?.[1] ?? ""];
+    const clock = { clock: "scripted", ledger_time_ms: String(Date.parse("2026-01-01T00:00:00+08:00")) };
+    const body = url === "/v1/clock" ? clock : fields && { fields };
+    response.writeHead(body ? 200 : 404, { "content-type": "application/json" });
+    response.end(JSON.stringify(body ?? { code: "E_NOT_FOUND" }));
+  });
+
+  beforeAll(async () => {
+    market = rehearse();
+    [low = "", high = ""] = [market.oid("vendor-b"), market.oid("buyer")].sort();
+    writeFileSync(file("data.txt"), data);
+    writeFileSync(file("data.txt.salt"), hex);
+    special = await specialCases();
+    await once(node.listen(0, "127.0.0.1"), "listening");
+  });
+  afterAll(() => {
+    node.close();
+    market?.end();
+  });
+
+  function invitedMember(): JsonObject {
+    const home = ["--home", file("homes/exchange-a")];
+    market.run("node", "init", "--dir", "guest", "--address", new URL(market.url).host, ...home);
+    market.run(
+      "node",
+      "invite",
+      "guest/member.json",
+      "--config",
+      "1/node.toml",
+      "-o",
+      "invite.json",
+      ...home,
+    );
+    return JSON.parse(readFileSync(file("invite.json"), "utf8")).view.guest;
+  }
+
+  function wholeBody(name: string, body: (amount: string) => JsonObject): SpecialCase {
+    writeFileSync(file(name), JSON.stringify(body("500")));
+    return { args: name, values: body("5.00") };
+  }
+
+  async function specialCases(): Promise<typeof special> {
+    const author = market.oid("provider");
+    const { key, seed } = await market.signer("provider");
+    const newKey = {
+      public_key: toHex(key),
+      possession: toHex(provePossession(market.chainId, author, seed)),
+    };
+    const member = invitedMember();
+    const [asset, other] = [id("asset"), id("asset", 1)];
+    const application = {
+      args: `--source derived:${asset}`,
+      values: { sources: [{ how: "derived", asset }], size_bytes: data.length },
+    };
+    const inputs = `--input ${asset},${other}`;
+    const product = {
+      "description.inputs": [asset, other].map((subject) => ({
+        subject,
+        basis: "right",
+        weight_ppm: "500000",
+      })),
+    };
+    const milestone = "--milestone 5.00@2030-01-01";
+    const schedule = {
+      milestones: [{ n: "1", amount_minor: "5.00", trigger: "delivery", due_s: "2030-01-01" }],
+      total_minor: "5.00",
+    };
+    const holders = [{ oid: low, ppm: "1000000" }];
+    const decision = { args: hex, values: { decision: hex.slice(0, 32) } };
+    const exchange = { exchange: low };
+    return {
+      asset: application,
+      transfer: { defaults: { ppm: "3" } },
+      surrender: { defaults: { ppm: "3" } },
+      "title apply": application,
+      "title change": { args: "--title New", values: { description: { title: "New", grade: "2" } } },
+      "certify issue": {
+        args: `--holders ${low}=1000000`,
+        defaults: { holding: holders, use: holders, operation: holders },
+      },
+      "certify answer": { args: "--refuse late", values: { refused: true, reason: "late" } },
+      "certify group": { args: `--with ${other}`, values: { data: hex } },
+      "certify adopt": { values: { "description.size_bytes": data.length } },
+      "licence grant": {
+        args: asset,
+        values: { subject: asset },
+        defaults: { "terms.from_s": "2026-01-01" },
+      },
+      product: { args: inputs, values: product },
+      "product version": { args: inputs, values: { ...product, version: "5" } },
+      "listing list": {
+        args: "--price 5.00",
+        values: { model: "fixed", price_minor: "5.00" },
+        defaults: { product_version: "4" },
+      },
+      "order place": { defaults: { price_version: "2", total_minor: "5.00" } },
+      contract: wholeBody("contract.json", (amount_minor) => ({
+        report: { seller: low, currency: "CNY", milestones: [{ n: 1, amount_minor }], text: digest },
+      })),
+      "contract sign": { args: milestone, values: schedule, defaults: { "licence.purposes": ["research"] } },
+      "contract amend": { args: milestone, values: schedule },
+      "delivery complete": { args: "--endpoint Feed\u00a0A", values: { endpoint: "Feed A", content: "" } },
+      "funds-in": { defaults: exchange },
+      "deposit correct": { defaults: { oid: low, amount_minor: "5.00" } },
+      "hold place": { defaults: { amount_minor: "5.00" } },
+      "payout order": { defaults: exchange },
+      "payout-account register": {
+        args: "--details data.txt --last-four 4711",
+        values: { account, last_four: "4711" },
+        defaults: exchange,
+      },
+      "payout-account confirm": { args: "4711 --details data.txt", values: { account }, defaults: exchange },
+      "payout-account withdraw": { args: "4711", values: { account }, defaults: exchange },
+      agreement: wholeBody("agreement.json", () => ({
+        register: {
+          product: asset,
+          terms: { steps: [{ split: { payees: [{ party: low, share_ppm: 1 }] } }] },
+        },
+      })),
+      "org register": { args: "--kind provider,buyer", values: { kinds: ["buyer", "provider"] } },
+      "org update": { values: { oid: author, "profile.level": "2" }, defaults: { "profile.name": "Old" } },
+      "key add": { args: "officer", values: { ...newKey, usage: "officer" } },
+      "key rotate": { args: "officer", values: newKey },
+      freeze: { args: asset, values: { subject: asset } },
+      "node add": { args: "invite.json", values: { add: [{ ...member, role: "learner" }] } },
+      "node replace": {
+        args: "4 invite.json",
+        values: { remove: ["4"], add: [{ ...member, role: "voter" }] },
+      },
+      "decision agree": decision,
+      "decision veto": decision,
+      "decision enact": decision,
+    };
+  }
+
+  /** A form value, and its spelling on the command line if that differs. Lists are deliberately unsorted. */
+  function sample(field: FormField): [value: Json, typed?: string] {
+    const some = (...values: string[]): [Json] => [field.repeated ? values : (values.at(-1) ?? "")];
+    switch (field.kind) {
+      case "flag":
+        return [true];
+      case "number":
+      case "ppm":
+        return some("9", "3");
+      case "amount":
+        return ["1,200.50"];
+      case "currency":
+        return ["USD"];
+      case "time":
+        return [field.exclusive ? "2031-01-01" : "2030-01-01T08:00:00Z"];
+      case "choice":
+        return some(...(field.repeated ? field.choices.toReversed() : field.choices.slice(0, 2)));
+      case "organisation":
+        return some(high, low);
+      case "object":
+        return [id(field.objects.at(-1) ?? "asset")];
+      case "hex":
+        return [hex];
+      case "digest":
+        return [digest, "data.txt"];
+      case "group":
+        return [
+          [
+            { oid: high, ppm: "1" },
+            { oid: low, ppm: "2" },
+          ],
+          `${high}=1,${low}=2`,
+        ];
+      default:
+        return field.repeated ? some("b", "a") : [` ${field.path}\u3000 数据`];
+    }
+  }
+
+  const cases = recordKinds().flatMap(
+    (kind) =>
+      [
+        [kind, "required"],
+        [kind, "all"],
+      ] as const,
+  );
+  it.each(cases)("agree on %s with %s options", async (kind, options) => {
+    const form = recordForm(kind);
+    const { args, values: computed = {}, defaults = {} } = special[kind] ?? {};
+    const below = (values: JsonObject): JsonObject =>
+      Object.fromEntries(
+        Object.entries(values).map(([path, value]) => [
+          form.operation ? `${form.operation}.${path}` : path,
+          value,
+        ]),
+      );
+    const values = below(computed);
+    const words = ["draft", ...kind.split(" ")];
+    for (const field of form.fields) {
+      if (!field.option || field.path in values || (options === "required" && !field.required)) continue;
+      const [value, typed] = sample(field);
+      values[field.path] = value;
+      if (!field.option.startsWith("--")) words.push(...[value].flat().map(String));
+      else if (value === true) words.push(field.option);
+      else words.push(field.option.replace(/-minor$/, ""), typed ?? String(value));
+    }
+    const output = file(`${kind} ${options}.json`);
+    const url = `http://127.0.0.1:${(node.address() as AddressInfo).port}`;
+    words.push(...(args?.split(" ") ?? []), "--no-dry-run", "-o", output, "--url", url);
+    await promisify(execFile)(program, [...words, "--home", file("homes/provider")], {
+      cwd: market.directory,
+    });
+
+    const [record] = readDraft(readFileSync(output, "utf8")).records;
+    const body = bodyFromForm(
+      form,
+      { ...below(defaults), ...values },
+      { author: market.oid("provider"), currency: "CNY" },
+    );
+    expect(form.body).toBe(record?.bodyType);
+    expect(body).toEqual(record?.body);
+    expect(encode(form.body, body)).toEqual(record?.fields.body);
+  });
+});
