@@ -1,5 +1,8 @@
 #include "ledger/chain_context.h"
 
+#include "crypto/try.h"
+#include "ledger/format/membership.h"
+
 namespace circula::ledger {
 namespace {
 
@@ -27,6 +30,17 @@ Result<ChainContext> read_chain_context(BlockState& state, const Genesis& genesi
                       .genesis = genesis.message(),
                       .codes = CodeBook(rules.number(), std::move(*codes)),
                       .stops = std::move(*stops)};
+}
+
+Result<ChainContext> read_current_context(BlockState& state, const Genesis& genesis, const RuleBook& book,
+                                          std::uint64_t time_ms) {
+  CIRCULA_TRY(const auto voters, read_config<proto::Configuration>(state, "voters"));
+  const Rules* rules = book.find(rules_of(voters));
+  if (rules == nullptr)
+    return error(Code::E_FORMAT_VERSION, fmt::format("unknown rules version {}", rules_of(voters)));
+  CIRCULA_TRY(auto chain, read_chain_context(state, genesis, *rules));
+  chain.time_ms = time_ms;
+  return chain;
 }
 
 }  // namespace circula::ledger

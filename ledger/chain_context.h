@@ -1,4 +1,4 @@
-// Reads the chain's configuration from the config/ subjects. Both functions can throw StorageFault.
+// Reads the chain's configuration from the config/ subjects. All functions can throw StorageFault.
 #pragma once
 
 #include <fmt/core.h>
@@ -20,5 +20,9 @@ template <class Fields>
 
 [[nodiscard]] Result<ChainContext> read_chain_context(BlockState& state, const Genesis& genesis,
                                                       const Rules& rules);
+
+// For queries outside a block: uses the rules in force.
+[[nodiscard]] Result<ChainContext> read_current_context(BlockState& state, const Genesis& genesis,
+                                                        const RuleBook& book, std::uint64_t time_ms);
 
 }  // namespace circula::ledger

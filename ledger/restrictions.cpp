@@ -6,7 +6,6 @@
 #include "crypto/try.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/chain_context.h"
-#include "ledger/format/membership.h"
 #include "ledger/market/listing.h"
 
 namespace circula::ledger {
@@ -36,12 +35,7 @@ Result<std::vector<Restriction>> find_restrictions(const Genesis& genesis, Subje
                                                    std::span<const SubjectKey> subjects,
                                                    const RuleBook& book) try {
   BlockState state(std::move(read));
-  CIRCULA_TRY(const auto voters, read_config<proto::Configuration>(state, "voters"));
-  const Rules* rules = book.find(rules_of(voters));
-  if (rules == nullptr)
-    return error(Code::E_FORMAT_VERSION, fmt::format("unknown rules version {}", rules_of(voters)));
-  CIRCULA_TRY(auto chain, read_chain_context(state, genesis, *rules));
-  chain.time_ms = time_ms;
+  CIRCULA_TRY(const auto chain, read_current_context(state, genesis, book, time_ms));
   std::vector<Restriction> found;
   for (const SubjectKey& key : subjects) {
     Execution execution(state, chain, {.time_ms = time_ms});

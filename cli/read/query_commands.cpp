@@ -16,15 +16,17 @@
 #include "cli/read/proof_details.h"
 #include "cli/read/reported_status.h"
 #include "cli/read/statement_command.h"
+#include "cli/read/tasks_command.h"
 #include "cli/read/title_restriction.h"
-#include "cli/records/payout_freeze.h"
-#include "cli/records/record_words.h"
+#include "cli/records/state_notes.h"
+#include "cli/records/telling.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/proof/receipt.h"
 
 namespace circula::cli {
@@ -82,7 +84,7 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (!restriction) return restriction.error();
   text += *restriction;
   if (text_at(*object, "kind") == "payout") {
-    const std::string warning = payout_freeze_warning({object_at(*object, "fields"), telling_of(names)});
+    const std::string warning = payout_freeze_warning(object_at(*object, "fields"), telling_of(names));
     if (!warning.empty())
       text += sentence_rows(tr("Warning: {}.", warning), {0, 2, shell.terminal().width()}) + "\n";
   }
@@ -151,12 +153,10 @@ Result<int> proof(Shell& shell, const Arguments& arguments) {
 }
 
 Result<int> market(Shell& shell, const Arguments&) {
-  auto reading = begin(shell);
-  if (!reading) return reading.error();
-  Names names(reading->client, reading->home, NamesFrom::kLedgerToo);
-  auto figures = market_figures(reading->client);
-  if (!figures) return figures.error();
-  shell.answer("market", market_json(names, *figures), market_text(names, *figures));
+  CIRCULA_TRY(auto reading, begin(shell));
+  Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(const auto report, reading.client.get("/v1/reports/market"));
+  shell.answer("market", market_json(names, report), market_text(names, report));
   return 0;
 }
 
@@ -166,6 +166,11 @@ constexpr Option kShowOptions[] = {
      "or kind/id",
      Take::kValue, true},
     {"--right", "RIGHT", "Show the holders of right H, U or O of an asset or product"},
+};
+constexpr Option kTasksOptions[] = {
+    {"OBJECT", "", "List the tasks of all parties on this object"},
+    {"--for", "ORG", "List this organisation's tasks instead of your own"},
+    {"--all", "", "List all tasks that you can access", Take::kFlag},
 };
 constexpr Option kFindOptions[] = {
     {"WORDS", "", "All or part of a name or id, a certificate number or a national registration number",
@@ -219,6 +224,7 @@ const Command kQueryCommands[] = {
     {"show", "Show an object, organisation or record", kShowOptions, &show, "as-7k2m4q --right O",
      "-o FILE.html writes a printable document that contains its proof. To print a certificate, use its "
      "number as the ID."},
+    {"tasks", "List pending actions and their deadlines", kTasksOptions, &show_tasks, "ct-7k2m4q"},
     {"find", "Search for titles, organisations and certificates", kFindOptions, &find, "weather 2023"},
     {"history", "Show an object's history or a chain of title", kHistoryOptions, &history,
      "as-7k2m4q --right O --as-of 2023-05-01",

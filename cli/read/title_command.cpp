@@ -10,6 +10,7 @@
 #include "cli/read/held_rights.h"
 #include "cli/read/reported_status.h"
 #include "cli/read/subject_words.h"
+#include "cli/read/tasks_command.h"
 #include "cli/read/terms.h"
 #include "cli/read/title_restriction.h"
 #include "cli/shell/amount.h"
@@ -200,9 +201,6 @@ std::string licence_words(const Asked& asked, const boost::json::object& grant) 
 // What waits for somebody, or stops the title.
 std::string open_words(const Asked& asked, const ledger::proto::TitleState& title) {
   std::string text;
-  const auto is_late = [&](const boost::json::object& state, std::string_view due_s) {
-    return asked.at >= signed_at(state, due_s);
-  };
   const auto each = [&](const auto& ids, ObjectKind kind, const std::string& subject, const auto& say) {
     for (const std::string& id : ids) {
       const std::string name = ledger::object_text(kind, ledger::short_id(id));
@@ -215,17 +213,15 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
               quoted_text(text_at(object_at(order, "freeze"), "reason")));
   });
   each(title.objections(), ObjectKind::kObjection, "objection", [&](const boost::json::object& objection) {
-    const std::string row =
-        tr("Objection by {} ({}); decision due by {}", asked.names.described(text_at(objection, "objector")),
-           term_text(text_at(objection, "ground")), last_day_text(signed_at(objection, "decide_by_s")));
-    return is_late(objection, "decide_by_s") ? with_remark(row, tr("OVERDUE: a regulator now decides")) : row;
+    return tr("Objection by {} ({}); decision due by {}",
+              asked.names.described(text_at(objection, "objector")), term_text(text_at(objection, "ground")),
+              last_day_text(signed_at(objection, "decide_by_s")));
   });
   each(title.title_requests(), ObjectKind::kTitleRequest, "title_request",
        [&](const boost::json::object& request) {
-         const std::string row = tr("Request awaiting {}; response due by {}",
-                                    asked.names.described(text_at(request, "registrar")),
-                                    last_day_text(signed_at(request, "answer_by_s")));
-         return is_late(request, "answer_by_s") ? with_remark(row, tr("OVERDUE")) : row;
+         return tr("Request awaiting {}; response due by {}",
+                   asked.names.described(text_at(request, "registrar")),
+                   last_day_text(signed_at(request, "answer_by_s")));
        });
   for (const ledger::proto::LentRight& lent : title.lent()) {
     if (lent.to_s() <= asked.at) continue;
@@ -241,14 +237,13 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
   return text;
 }
 
-// The registrar's clocks of an application.
-std::string clocks_words(const Asked& asked, const ledger::proto::TitleState& title) {
-  const bool is_accepted = title.accepted_at_s() != 0 || asked.at >= title.accept_by_s();
-  const ledger::Seconds due = is_accepted ? title.examine_by_s() : title.accept_by_s();
-  const std::string day =
-      asked.at >= due ? with_remark(last_day_text(due), tr("OVERDUE")) : last_day_text(due);
-  return is_accepted ? tr("The registrar's examination is due by {}.\n", day)
-                     : tr("The registrar's acceptance is due by {}.\n", day);
+// The title is still shown if the node cannot list tasks, for example while it builds its index.
+std::string registration_tasks(const Asked& asked, const std::string& path) {
+  if (asked.arguments.has("as-of") || asked.shell.json()) return {};
+  const auto subjects =
+      asked.client.get_all("/v1/tasks?kind=asset,product,objection,title_request&of=" + path, "subjects");
+  return subjects ? tasks_text(asked.names, *subjects)
+                  : tr("Pending tasks are unavailable ({}).\n", ledger::name(subjects.error().code));
 }
 
 Result<std::string> whole_id(Names& names, const std::string& typed) {
@@ -291,8 +286,6 @@ Result<int> show_title(const Asked& asked) {
     auto others = others_words(asked, *subject, **title, answer);
     if (!others) return others.error();
     text += *others;
-    const std::string status = text_at(*subject, "status");
-    if (status == "applied") text += clocks_words(asked, **title);
     text += open_words(asked, **title);
     answer["state"] = ledger::json_view(**title);
   } else if (const auto data = crypto::from_hex(
@@ -304,6 +297,7 @@ Result<int> show_title(const Asked& asked) {
     if (!others) return others.error();
     text += *others;
   }
+  text += registration_tasks(asked, path);
   if (*certificate) {
     text += (*certificate)->text(name_of) + "\n";
     answer["certificate"] = (*certificate)->json();

@@ -48,7 +48,7 @@ std::vector<std::string_view> HelpTopic::words() const {
 std::span<const HelpTopic> help_topics() {
   static const HelpTopic topics[] = {
       {"Try Circula", {"demo", "up", "page"}, {"down", "clock"}},
-      {"Register and trade data", {"submit", "draft", "sign"}, {"digest", "revenue"}},
+      {"Register and trade data", {"submit", "draft", "sign"}, {"tasks", "digest", "revenue"}},
       {"Read the ledger", {"find", "title", "statement"}, {"show", "history", "market", "tax-report"}},
       {"Check without trusting a node", {"verify", "audit"}, {"proof", "reconcile", "export", "policy"}},
       {"Manage keys and homes", {}, {"org", "key", "context"}},

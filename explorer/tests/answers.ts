@@ -22,15 +22,6 @@ export const status = {
   ready: true,
 } satisfies Partial<Status>;
 
-/** The status while an exchange's recovery key for `institution` is pending. */
-export function statusWithRecovery(institution: string, untilMs: number) {
-  const recovery = { institution, exchange: "91990000000000006P", public_key: "ab".repeat(32) };
-  return {
-    ...status,
-    findings: [{ finding: "key_recovery", node_id: 1, until_ms: String(untilMs), recovery }],
-  };
-}
-
 export const nodes: NodesAnswer = {
   summary: {
     state: "running",
@@ -99,3 +90,15 @@ export function subject<Fields>(key: string, fields: Fields): Subject<Fields> {
   const bytes = { history_root: "00".repeat(32), value: "" };
   return { subject: key, kind, id, version: "1", fields, last, final: true, ...bytes, ...paths };
 }
+
+/** A task of GET /v1/tasks. `due` is a time at UTC+8. */
+export function task(action: string, actors: string[], due?: string, more: object = {}) {
+  const deadline = due ? { due_ms: String(Date.parse(`${due}+08:00`)) } : {};
+  return { action, actors, optional: false, overdue: false, ...deadline, ...more };
+}
+
+export const recoveryTask = (institution: string) => ({
+  ...subject(`key/${"ab".repeat(32)}`, {}),
+  recovery: { institution, exchange: "919900000000000018", public_key: "ab".repeat(32) },
+  tasks: [task("review_recovery", [institution], "2026-05-05T00:00", { otherwise: "key_valid" })],
+});

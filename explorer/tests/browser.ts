@@ -85,7 +85,7 @@ interface ServedPages extends Pages {
   close(): Promise<void>;
 }
 
-const defaults: Answers = { "/v1/restrictions": { restrictions: [] } };
+const defaults: Answers = { "/v1/restrictions": { restrictions: [] }, "/v1/tasks": { subjects: [] } };
 
 async function servePages(folder: string): Promise<ServedPages> {
   let answers: Answers = {};

@@ -1,28 +1,37 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { nodes, status } from "./answers.ts";
+import { stepsOf } from "../src/ledger/deal/steps.ts";
+import { nodes, status, task } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";
 
 /** What a node has answered the buyer of a deal in two parts, of which the first was settled. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/deal.json", import.meta.url), "utf8"));
 const id = "ct-73y92sn9xhshpq800rm2tznc8r";
 const subject = `/v1/subjects/contract/${id}`;
-const answers = { ...recorded, "/v1/status": status, "/v1/nodes": nodes };
+const { buyer, seller, exchange } = recorded[subject].fields;
+const answers = withTask(task("deliver", [seller], "2026-07-01T00:00", { otherwise: "buyer_may_terminate" }));
 
 /** Names come after the rest of a sentence. */
 const says = (page: Page, sentence: string) => page.locator("h1", { hasText: sentence }).waitFor();
 
-/** The same deal when its second part is further. */
-function laterBy(milestone: object, nowS: string) {
-  const { fields, ...contract } = recorded[subject];
+/** The same deal with this task on its second milestone. */
+function withTask(next: object, milestone: object = {}) {
+  const { fields } = recorded[subject];
   const milestones = [fields.milestones[0], { ...fields.milestones[1], ...milestone }];
-  return {
-    ...answers,
-    [subject]: { ...contract, fields: { ...fields, milestones } },
-    "/v1/clock": { ledger_time_ms: `${nowS}000` },
+  const current = {
+    ...recorded[subject],
+    fields: { ...fields, milestones },
+    tasks: [{ ...next, milestone: 2 }],
   };
+  return { ...recorded, "/v1/status": status, "/v1/nodes": nodes, "/v1/tasks": { subjects: [current] } };
 }
+
+test("a deemed acceptance is dated by its deadline, not by its log entry", () => {
+  const rows = [{ seq: "0", index: "9", type: 2203, time_ms: "9000", fields: { milestones: [1] } }];
+  const contract = { ...recorded[subject].fields, milestones: [{ accepted_at_s: "5" }] };
+  expect(stepsOf(rows, contract)).toEqual([{ name: "deemed", ms: 5000, milestone: 1 }]);
+});
 
 describePages("a deal", (pages) => {
   test("says who acts next and until when, and proves its amounts and steps", async () => {
@@ -30,7 +39,7 @@ describePages("a deal", (pages) => {
     await page.getByText("Matches its proof").nth(5).waitFor();
     await says(
       page,
-      "Part 2 of 2: The money of buyer is on hold; provider is to deliver by 30 June 2026, or the buyer may end the contract.",
+      "Part 2 of 2: The money of buyer is on hold; provider is to deliver by 30 June 2026, or the buyer may terminate the contract.",
     );
     expect(await page.getByText("Does not match").count()).toBe(0);
     const settled = page.getByRole("row", { name: /^Settled, part 1/ });
@@ -40,27 +49,23 @@ describePages("a deal", (pages) => {
   });
 
   test("says when silence accepts, and what follows when somebody is late", async () => {
-    const look = async (milestone: object, nowS: string, sentence: string) => {
-      const page = await pages.open(`#/deal/${id}`, laterBy(milestone, nowS));
+    const look = async (next: object, milestone: object, sentence: string) => {
+      const page = await pages.open(`#/deal/${id}`, withTask(next, milestone));
       await says(page, sentence);
       await page.context().close();
     };
-    // 6 May 2026, 12:00 at UTC+8
-    const delivered = { status: "delivered", accept_until_s: "1778040000" };
     await look(
-      delivered,
-      "1778039999",
-      "provider has delivered; buyer is to accept or reject the delivery by 6 May 2026, 12:00, or it counts as accepted.",
+      task("accept", [buyer], "2026-05-06T12:00", { otherwise: "delivery_accepted" }),
+      { status: "delivered" },
+      "provider has delivered; buyer is to accept or reject the delivery by 6 May 2026, 12:00, or the delivery is deemed accepted.",
     );
+    const settle = task("settle", [exchange], "2026-05-12T00:00", { otherwise: "seller_may_settle" });
+    const deemed = { status: "accepted", deemed: true };
+    await look(settle, deemed, "exchange-a is to settle the sale by 11 May 2026, or the seller may settle.");
     await look(
-      delivered,
-      "1778040000",
-      "exchange-a is to settle the sale by 11 May 2026, or the seller may do it.",
-    );
-    await look(
-      delivered,
-      "1779000000",
-      "exchange-a was to settle the sale by 11 May 2026; now the seller may do it.",
+      { ...settle, overdue: true },
+      deemed,
+      "exchange-a was to settle the sale by 11 May 2026; now the seller may settle.",
     );
   });
 

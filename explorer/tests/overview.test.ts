@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { nodes, nodesWithOneAway, statusWithRecovery, subject } from "./answers.ts";
+import { nodes, nodesWithOneAway, recoveryTask, subject, task } from "./answers.ts";
 import { type Answers, barriers, describePages } from "./browser.ts";
 
 // What a node of the demo's market answers to vendor-b, for whom nothing waits.
@@ -9,7 +9,6 @@ const recorded: Answers = JSON.parse(
   readFileSync(new URL("recorded/overview.json", import.meta.url), "utf8"),
 );
 const vendor = recorded["/v1/whoami"] as object;
-const secondsFrom = (day: string) => String(Date.parse(`${day}T00:00:00+08:00`) / 1000);
 
 describePages("what each sees first", (pages) => {
   async function signedIn(who: object, answers: Answers = {}, width = 1440): Promise<Page> {
@@ -45,7 +44,8 @@ describePages("what each sees first", (pages) => {
     const page = await signedIn(
       { kinds: ["regulator"], reads: "supervised", oid: "3" },
       {
-        "/v1/status": statusWithRecovery("91990000000000007T", Date.parse("2023-08-04")),
+        "/v1/tasks": (query: URLSearchParams) =>
+          query.get("for") === "3" ? { subjects: [recoveryTask("91990000000000007T")] } : { subjects: [] },
         "/v1/subjects": { subjects: [] },
         "/v1/related": { subjects: [] },
       },
@@ -55,30 +55,32 @@ describePages("what each sees first", (pages) => {
   });
 
   test("a regulator: cases by their deadline, and what the last audit found", async () => {
-    const until = (day: string) => ({ decide_by_s: secondsFrom(day), status: "open", subject: "as-7k2m" });
-    const late = subject("objection/late", { ...until("2023-07-20"), objector: "1" });
-    const open = subject("objection/open", { ...until("2023-08-04"), objector: "1" });
-    const request = {
-      ...{ status: "agreed", answer_by_s: secondsFrom("2023-07-12") },
-      ...{ subject: "as-7k2m", by: "1", registrar: "2" },
-    };
-    const application = { ...{ status: "applied", registrar: "", notice_ends_s: "0" }, applicant: "1" };
-    const clocks = { accept_by_s: secondsFrom("2023-08-01"), accepted_at_s: "0", applicants: ["1"] };
+    const fields = { subject: "as-7k2m", objector: "1" };
+    const late = { overdue: true };
+    const subjects = [
+      {
+        ...subject("objection/open", fields),
+        tasks: [
+          task("decide_objection", ["2"], "2023-08-04T00:00"),
+          task("reply_objection", ["4"], "2023-08-04T00:00"),
+        ],
+      },
+      {
+        ...subject("asset/as-new", { applicant: "1" }),
+        tasks: [task("accept_application", [], "2023-08-01T00:00", { role: "registrar" })],
+      },
+      {
+        ...subject("title_request/tr-1", { subject: "as-7k2m", by: "1" }),
+        tasks: [task("answer_request", ["2"], "2023-07-12T00:00", late)],
+      },
+      {
+        ...subject("objection/late", fields),
+        tasks: [task("decide_instead", ["3"], "2023-07-20T00:00", late)],
+      },
+    ];
     const page = await signedIn(
       { kinds: ["regulator"], reads: "supervised", oid: "3" },
-      {
-        "/v1/subjects": { subjects: [] },
-        "/v1/subjects/asset/as-7k2m": subject("asset/as-7k2m", { registrar: "2" }),
-        "/v1/subjects?prefix=title/as-new&view=1&limit=1000": { subjects: [subject("title/as-new", clocks)] },
-        "/v1/related?to=org%2F3&kind=asset%2Cproduct%2Ctitle_request%2Cobjection&limit=1000&open=1": {
-          subjects: [
-            open,
-            subject("asset/as-new", application),
-            subject("title_request/tr-1", request),
-            late,
-          ],
-        },
-      },
+      { "/v1/subjects": { subjects: [] }, "/v1/tasks": { subjects } },
     );
     await page
       .getByRole("heading", {
@@ -90,10 +92,10 @@ describePages("what each sees first", (pages) => {
     const rows = (await table.locator("tbody tr").allInnerTexts()).map((row) => row.replaceAll(/\s+/g, " "));
     // What the registrar has not decided is the regulator's, and comes before what has waited longer for others.
     expect(rows).toEqual([
-      "as-7k2m an objection on which the registrar is late 1 yours 19 Jul 2023 ⚠\ufe0e late",
-      "as-7k2m a request to answer 1 2 11 Jul 2023 ⚠\ufe0e late",
-      "as-new an application to accept 1 a registrar 31 Jul 2023",
-      "as-7k2m an objection to decide 1 2 3 Aug 2023",
+      "as-7k2m decide on the overdue objection 1 yours 19 Jul 2023 ⚠\ufe0e late",
+      "as-7k2m answer the request 1 2 11 Jul 2023 ⚠\ufe0e late",
+      "as-new accept the application 1 a registrar 31 Jul 2023",
+      "as-7k2m decide on the objection 1 2 3 Aug 2023",
     ]);
 
     const audit = { schema: "circula.audit/1", height: 460, time_ms: 1_690_000_000_000, findings: 0 };

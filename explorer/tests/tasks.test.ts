@@ -2,19 +2,21 @@ import { readFileSync } from "node:fs";
 import { fromView, type Json, type MessageType, recordTypes } from "circula";
 import { expect, test } from "vitest";
 import type { Contract } from "../src/ledger/deal/contract.ts";
-import type { Next } from "../src/ledger/deal/next.ts";
 import type { Choice, Given } from "../src/pages/tasks/choice.ts";
 import { choicesOf } from "../src/pages/tasks/choices.ts";
 import type { About, Task } from "../src/pages/tasks/task.ts";
-import { nodes, status, statusWithRecovery, subject } from "./answers.ts";
+import { nodes, recoveryTask, status, subject, task } from "./answers.ts";
 import { type Answers, barriers, describePages, type View } from "./browser.ts";
 
-/** What a node has answered a buyer with deals in every state, on 4 May 2026 at 9:00. */
+/** Responses for a buyer with deals in every state, on 4 May 2026 at 9:00. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/tasks.json", import.meta.url), "utf8"));
 const answers = { ...recorded, "/v1/status": status, "/v1/nodes": nodes };
 const nowMs = Number(recorded["/v1/clock"].ledger_time_ms);
-const titlesThatWait =
-  "/v1/related?to=org%2F91990000000000008X&kind=asset%2Cproduct%2Ctitle_request%2Cobjection&limit=1000&open=1";
+const reader: string = recorded["/v1/whoami"].oid;
+const withSubjects = (...more: object[]) => ({
+  ...answers,
+  "/v1/tasks": { subjects: [...recorded["/v1/tasks"].subjects, ...more] },
+});
 const seconds = (time: string) => String(Date.parse(`${time}+08:00`) / 1000);
 
 const id = `ct-${"0".repeat(26)}`;
@@ -49,8 +51,8 @@ const filled: Given = {
   refusal: "source",
 };
 
-const choicesFor = (act: Next["act"], about: About, of = id) =>
-  choicesOf({ id: of, next: { act, who: [] }, about } satisfies Task, nowMs);
+const choicesFor = (act: string, about: About, of = id) =>
+  choicesOf({ id: of, next: task(act, []), about } satisfies Task, nowMs);
 
 /** The fields that the ledger gets; fails where a record has no such field. */
 function recordOf(choice: Choice | undefined) {
@@ -133,8 +135,8 @@ describePages("tasks", (pages) => {
     await page.locator("h1", { hasText: sentence }).waitFor();
     const rows = await page.getByRole("table").first().getByRole("row").allInnerTexts();
     const [late, next] = rows.slice(1).map((row) => row.replaceAll(/\s+/g, " "));
-    expect(late).toMatch(/^Put the money on hold .* 26 April 2026 ⚠\ufe0e late either side may end/);
-    expect(next).toMatch(/^Accept or reject the delivery .* it counts as accepted$/);
+    expect(late).toMatch(/^Put the money on hold .* 26 April 2026 ⚠\ufe0e late either party may terminate/);
+    expect(next).toMatch(/^Accept or reject the delivery .* the delivery is deemed accepted$/);
     expect(await barriers(page)).toEqual([]);
   });
 
@@ -148,34 +150,29 @@ describePages("tasks", (pages) => {
   });
 
   test("a regulator decides on an objection when the registrar is late", async () => {
-    const late = subject("objection/ob-1", {
-      subject: asset,
-      objector: "91990000000000007T",
-      status: "open",
-      decide_by_s: seconds("2026-05-01T00:00:00"),
-    });
-    const page = await open(
-      {},
-      {
-        ...answers,
-        "/v1/whoami": { ...answers["/v1/whoami"], kinds: ["regulator"] },
-        [`/v1/subjects/asset/${asset}`]: subject(`asset/${asset}`, { registrar: "91990000000000008X" }),
-        [titlesThatWait]: { subjects: [late] },
-      },
-    );
+    const late = subject("objection/ob-1", { subject: asset, objector: "91990000000000007T" });
+    const tasks = [
+      task("decide_instead", [reader], "2026-05-01T00:00", { role: "regulator", overdue: true }),
+    ];
+    const page = await open({}, withSubjects({ ...late, tasks }));
     await page.locator("h1", { hasText: "5 tasks wait for you, 2 of them late" }).waitFor();
-    await page.getByRole("link", { name: "Decide on the objection, as the registrar was to do" }).click();
-    const sentence = "You are to decide on the objection, as the registrar was to do by 30 April 2026.";
+    await page.getByRole("link", { name: "Decide on the overdue objection" }).click();
+    const sentence = "You are to decide on the overdue objection.";
     await page.locator("h1", { hasText: sentence }).waitFor();
     await page.getByRole("radio", { name: "Reject the objection" }).waitFor();
   });
 
-  test("a pending recovery key is a task for its institution, and not for other members", async () => {
-    const pendingFor = (oid: string) =>
-      open({}, { ...answers, "/v1/status": statusWithRecovery(oid, nowMs + 1000) });
-    const other = await pendingFor("91990000000000007T");
-    await other.locator("h1", { hasText: "4 tasks wait" }).waitFor();
-    const page = await pendingFor(answers["/v1/whoami"].oid);
+  test.each(["pledge/pl-1", "payout/po-1"])("shows an unknown action on %s without a form", async (key) => {
+    const more = { otherwise: "lender_may_enforce", blocked: { code: "E_FROZEN", detail: "" } };
+    const tasks = [task("repay_loan", [reader], "2026-06-01T00:00", more)];
+    const page = await open({}, withSubjects({ ...subject(key, {}), tasks }));
+    await page.getByRole("link", { name: "Repay loan (currently blocked: E_FROZEN)" }).click();
+    await page.locator("h1", { hasText: "repay loan by 31 May 2026, or lender may enforce" }).waitFor();
+    await page.getByText("circula draft").waitFor();
+  });
+
+  test("offers to revoke a pending recovery key", async () => {
+    const page = await open({}, withSubjects(recoveryTask(reader)));
     await page.getByRole("link", { name: "Review a recovery key" }).click();
     await page.getByRole("alert").getByText("registered a new officer key").waitFor();
     await page.getByRole("button", { name: "Revoke the key" }).waitFor();
@@ -185,16 +182,8 @@ describePages("tasks", (pages) => {
   test("warns the bank about a payout from a frozen account", async () => {
     const fields = { status: "ordered", payee: "91990000000000006P", amount_minor: "50000", currency: "CNY" };
     const frozen_by = { reg_order: `ro-${"0".repeat(26)}`, regulator: "91990000000000007T" };
-    const page = await open(
-      {},
-      {
-        ...answers,
-        "/v1/whoami": { ...answers["/v1/whoami"], kinds: ["bank"] },
-        "/v1/related?to=org%2F91990000000000008X&kind=payout&limit=1000&open=1": {
-          subjects: [subject("payout/po-1", fields), { ...subject("payout/po-2", fields), frozen_by }],
-        },
-      },
-    );
+    const payout = (key: string) => ({ ...subject(key, fields), tasks: [task("pay", [reader])] });
+    const page = await open({}, withSubjects(payout("payout/po-1"), { ...payout("payout/po-2"), frozen_by }));
     await page.getByRole("link", { name: "Pay out the money", exact: true }).waitFor();
     await page.getByRole("link", { name: "Pay out the money (account FROZEN)" }).click();
     await page.getByRole("alert").getByText("Consult the regulator").waitFor();

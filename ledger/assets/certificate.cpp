@@ -11,8 +11,10 @@
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/state/parameters.h"
+#include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/text.h"
@@ -39,6 +41,16 @@ bool is_parent(Execution& execution, const std::string& parent, const std::strin
 
 bool is_related(Execution& execution, const std::string& registrar, const std::string& oid) {
   return oid == registrar || is_parent(execution, oid, registrar) || is_parent(execution, registrar, oid);
+}
+
+bool is_independent(Execution& execution, const std::string& registrar, const Registered& subject) {
+  bool related = is_related(execution, registrar, subject.applicant());
+  if (execution.rules().has(Feature::kTitles)) {
+    const proto::TitleState title = title_of(execution, subject);
+    for (const std::string& applicant : title.applicants())
+      related = related || is_related(execution, registrar, applicant);
+  }
+  return !related;
 }
 
 }  // namespace
@@ -76,15 +88,8 @@ Result<proto::OrgState> require_registrar(Execution& execution, const Registered
 }
 
 Result<proto::OrgState> require_independent_registrar(Execution& execution, const Registered& subject) {
-  auto registrar = require_registrar(execution, subject);
-  if (!registrar) return registrar;
-  bool is_one_of_them = is_related(execution, execution.author_oid(), subject.applicant());
-  if (execution.rules().has(Feature::kTitles)) {
-    const proto::TitleState title = title_of(execution, subject);
-    for (const std::string& applicant : title.applicants())
-      is_one_of_them = is_one_of_them || is_related(execution, execution.author_oid(), applicant);
-  }
-  if (!is_one_of_them) return registrar;
+  CIRCULA_TRY(auto registrar, require_registrar(execution, subject));
+  if (is_independent(execution, execution.author_oid(), subject)) return registrar;
   return error(Code::E_RELATED, "the registrar is not independent of the applicant", "author");
 }
 
@@ -474,6 +479,41 @@ Result<void> apply_certify(Execution& execution, const proto::Certify& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+template <class State>
+bool is_undecided(const State& state) {
+  if constexpr (std::is_same_v<State, proto::ProductState>) {
+    if (state.retired()) return false;
+  }
+  return state.status() == proto::ASSET_STATUS_APPLIED || state.status() == proto::ASSET_STATUS_NOTICE;
+}
+
+template <class State>
+void application_tasks(Execution& execution, const State& state, TaskList& list) {
+  const Registered subject(list.id(), state);
+  if (check_notice_over(subject, execution.time_s()))
+    list.add({.action = "issue",
+              .actors = {registrar_in_charge(execution, subject)},
+              .permitted = execution.permit(Action::kCertify, Target::title(subject.id()), {})});
+  if (subject.status() != proto::ASSET_STATUS_APPLIED) return;
+  const proto::TitleState title = title_of(execution, subject);
+  Task task{.action = "examine", .due_ms = ledger_ms(title.examine_by_s())};
+  if (awaits_acceptance(title, execution.time_s()))
+    task = {.action = "accept_application",
+            .due_ms = ledger_ms(title.accept_by_s()),
+            .otherwise = "application_accepted"};
+  task.role = "registrar";
+  if (!list.candidate.empty() && is_active_kind(execution, list.candidate, {proto::ORG_KIND_REGISTRAR}) &&
+      is_independent(execution, list.candidate, subject))
+    task.actors = {list.candidate};
+  list.add(std::move(task));
+}
+
+void certificate_tasks(TaskList& list) {
+  using proto::AssetState, proto::ProductState;
+  task_rule<AssetState, is_undecided<AssetState>, application_tasks<AssetState>>(list);
+  task_rule<ProductState, is_undecided<ProductState>, application_tasks<ProductState>>(list);
+}
+
 constexpr RecordType kCertificateRecords[] = {record_type<proto::Certify, apply_certify>(8, 1, "CERTIFY")};
 constexpr EffectType kCertificateEffects[] = {
     effect_type<proto::AssetNoticeOpened>(kEffectNoticeOpened, "notice opened"),
@@ -495,8 +535,9 @@ constexpr DueRule kCertificateDueRules[] = {{kDueNoticeOver, "notice over", end_
 
 }  // namespace
 
-const Family kCertificateFamily = {"certificate", kCertificateRecords, kCertificateEffects,
-                                   kCertificateSubjects, kCertificateDueRules};
+const Family kCertificateFamily = {"certificate",        kCertificateRecords,  kCertificateEffects,
+                                   kCertificateSubjects, kCertificateDueRules, {},
+                                   certificate_tasks};
 
 Result<std::string> next_certificate_number(Execution& execution, const std::string& code,
                                             const std::string& mark) {

@@ -8,6 +8,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -236,6 +237,47 @@ std::optional<Veto> objection_guard(Execution& execution, const Target& target) 
                     fmt::format("the title has open objections ({})", title->objections_size()))};
 }
 
+bool is_open_objection(const proto::ObjectionState& objection) {
+  return objection.status() == proto::OBJECTION_STATUS_OPEN;
+}
+
+void judge_task(Execution& execution, const proto::ObjectionState& objection, TaskList& list) {
+  const auto subject = read_registered(execution, short_id(objection.subject()));
+  if (!subject) return;
+  const std::uint64_t due_ms = ledger_ms(objection.decide_by_s());
+  if (execution.time_ms() < due_ms) {
+    const std::string registrar = registrar_in_charge(execution, *subject);
+    return list.add({.action = "decide_objection",
+                     .actors = {registrar},
+                     .due_ms = due_ms,
+                     .otherwise = "regulator_decides",
+                     .permitted = check_unrelated(execution, registrar, objection.objector(), {})});
+  }
+  list.add({.action = "decide_instead", .role = "regulator", .due_ms = due_ms});
+  if (list.candidate.empty() || !check_unrelated(execution, list.candidate, objection.objector(), {})) return;
+  const auto regulator = active_organisation(execution, list.candidate, {});
+  const SupervisedPlace place = supervised_place(execution, *subject);
+  if (regulator && supervises(execution.codes(), *regulator, place.region, place.industry))
+    list.tasks.back().actors = {list.candidate};
+}
+
+void reply_task(Execution& execution, const proto::ObjectionState& objection, TaskList& list) {
+  const auto subject = read_registered(execution, short_id(objection.subject()));
+  if (!subject || objection.answers_size() >= kAnswersMax) return;
+  const proto::TitleState title = title_of(execution, *subject);
+  std::set<std::string> parties(title.applicants().begin(), title.applicants().end());
+  for (const proto::RightKind right : kRightKinds) {
+    const proto::RightState table = right_table(execution, subject->id(), right);
+    for (const proto::Holder& holder : table.holders()) parties.insert(holder.oid());
+  }
+  for (const proto::ObjectionAnswer& answer : objection.answers()) parties.erase(answer.by());
+  if (parties.empty()) return;
+  list.add({.action = "reply_objection",
+            .actors = {parties.begin(), parties.end()},
+            .due_ms = ledger_ms(objection.decide_by_s()),
+            .otherwise = "decided_without_reply"});
+}
+
 constexpr RecordType kObjectionRecords[] = {
     record_type<proto::Objection, apply_objection>(9, 1, "OBJECTION")};
 constexpr EffectType kObjectionEffects[] = {
@@ -248,8 +290,13 @@ constexpr Guard kObjectionGuards[] = {{kObjectedActions, objection_guard}};
 
 }  // namespace
 
-const Family kObjectionFamily = {"objection", kObjectionRecords, kObjectionEffects, kObjectionSubjects,
-                                 {},          kObjectionGuards};
+const Family kObjectionFamily = {"objection",
+                                 kObjectionRecords,
+                                 kObjectionEffects,
+                                 kObjectionSubjects,
+                                 {},
+                                 kObjectionGuards,
+                                 task_rule<proto::ObjectionState, is_open_objection, judge_task, reply_task>};
 
 void end_objections(Execution& execution, const proto::TitleState& title, std::string_view decided) {
   for (const std::string& objection : title.objections()) {

@@ -7,6 +7,7 @@
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/frozen.h"
+#include "ledger/state/task.h"
 #include "ledger/values/text.h"
 
 namespace circula::ledger {
@@ -241,6 +242,8 @@ Result<void> apply_order(Execution& execution, const proto::RegOrder& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+bool is_unlifted(const proto::RegOrderState& order) { return order.lifted_at_s() == 0; }
+
 constexpr RecordType kRegOrderRecords[] = {record_type<proto::RegOrder, apply_order>(33, 1, "REG_ORDER")};
 constexpr EffectType kRegOrderEffects[] = {
     effect_type<proto::RegOrderState>(kEffectRegOrder, "order of a regulator"),
@@ -258,7 +261,12 @@ constexpr Guard kRegOrderGuards[] = {{kFrozenActions, freeze_guard}};
 
 }  // namespace
 
-const Family kRegOrderFamily = {
-    "regulator's order", kRegOrderRecords, kRegOrderEffects, kRegOrderSubjects, {}, kRegOrderGuards};
+const Family kRegOrderFamily = {"regulator's order",
+                                kRegOrderRecords,
+                                kRegOrderEffects,
+                                kRegOrderSubjects,
+                                {},
+                                kRegOrderGuards,
+                                task_rule<proto::RegOrderState, is_unlifted>};
 
 }  // namespace circula::ledger

@@ -12,6 +12,7 @@
 #include "ledger/assets/title_request.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/state/parameters.h"
+#include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -67,6 +68,26 @@ DueTimes end(const proto::TitleState& title) {
   return {ledger_ms(title.ends_s())};
 }
 
+bool is_unanswered(const proto::TitleRequestState& request) {
+  return request.status() == proto::TITLE_REQUEST_STATUS_AGREED;
+}
+
+void request_tasks(Execution& execution, const proto::TitleRequestState& request, TaskList& list) {
+  const auto subject = read_registered(execution, short_id(request.subject()));
+  if (!subject) return;
+  Task task{.action = "answer_request",
+            .actors = {registrar_in_charge(execution, *subject)},
+            .due_ms = ledger_ms(request.answer_by_s())};
+  const std::int64_t ends_s = title_of(execution, *subject).ends_s();
+  if (request.has_renew() && request.answer_by_s() <= ends_s) {
+    task.otherwise = "title_renewed";
+  } else if (request.has_renew()) {
+    task.due_ms = ledger_ms(ends_s);
+    task.otherwise = "title_expires";
+  }
+  list.add(std::move(task));
+}
+
 constexpr RecordType kTitleRecords[] = {
     record_type<proto::TitleApplication, apply_for_title>(6, 2, "ASSET_REGISTER"),
     record_type<proto::TitleUpdate, update_title>(7, 1, "ASSET_UPDATE"),
@@ -101,7 +122,13 @@ constexpr DueRule kTitleDueRules[] = {{kDueTitleLapses, "title lapses", lapse, k
 
 }  // namespace
 
-const Family kTitleFamily = {"title", kTitleRecords, kTitleEffects, kTitleSubjects, kTitleDueRules};
+const Family kTitleFamily = {"title",
+                             kTitleRecords,
+                             kTitleEffects,
+                             kTitleSubjects,
+                             kTitleDueRules,
+                             {},
+                             task_rule<proto::TitleRequestState, is_unanswered, request_tasks>};
 
 proto::TitleTerms title_terms(Execution& execution) {
   auto set = execution.read<proto::TitleTerms>(config_key("title_terms"));

@@ -81,4 +81,9 @@ void name_voucher(Execution& execution, const std::string& number, const ShortId
 [[nodiscard]] Result<void> check_remarks(const google::protobuf::RepeatedPtrField<std::string>& remarks,
                                          const std::string& field);
 
+// False once the application is accepted or deemed accepted.
+[[nodiscard]] inline bool awaits_acceptance(const proto::TitleState& title, std::int64_t time_s) {
+  return title.accepted_at_s() == 0 && time_s < title.accept_by_s();
+}
+
 }  // namespace circula::ledger

@@ -36,15 +36,14 @@ Result<Examined> find_examined(Execution& execution, const std::string& id, cons
 }
 
 Result<void> accept(Execution& execution, const proto::TitleAcceptance& body) {
-  auto examined = find_examined(execution, body.subject(), "accept.subject");
-  if (!examined) return examined.error();
-  proto::TitleState& title = examined->title;
-  if (title.accepted_at_s() != 0 || execution.time_s() >= title.accept_by_s())
+  CIRCULA_TRY(auto examined, find_examined(execution, body.subject(), "accept.subject"));
+  proto::TitleState& title = examined.title;
+  if (!awaits_acceptance(title, execution.time_s()))
     return error(Code::E_STATE, "the application has already been accepted", "accept.subject");
   title.set_accepted_at_s(execution.time_s());
   title.set_examine_by_s(
       working_days_later(execution, execution.time_s(), title_terms(execution).examine_working_days()));
-  write_title(execution, examined->subject.id(), kEffectTitleClock, title);
+  write_title(execution, examined.subject.id(), kEffectTitleClock, title);
   return {};
 }
 

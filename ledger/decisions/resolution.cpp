@@ -8,6 +8,7 @@
 #include "crypto/encoding.h"
 #include "ledger/decisions/matter.h"
 #include "ledger/format/membership.h"
+#include "ledger/members/decision_tasks.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
@@ -233,8 +234,13 @@ constexpr DueRule kResolutionDueRules[] = {
 
 }  // namespace
 
-const Family kResolutionFamily = {"resolutions", kResolutionRecords, kResolutionEffects, kResolutionSubjects,
-                                  kResolutionDueRules};
+const Family kResolutionFamily = {"resolutions",
+                                  kResolutionRecords,
+                                  kResolutionEffects,
+                                  kResolutionSubjects,
+                                  kResolutionDueRules,
+                                  {},
+                                  decision_tasks<proto::ResolutionState, is_decided>};
 
 Result<void> check_room(const google::protobuf::Message& fields, const std::string& field) {
   constexpr std::size_t kBytesMax = 15'000;  // kSubjectValueBytesMax, but for one row and what stands beside

@@ -20,6 +20,7 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
+#include "ledger/state/task.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/currency.h"
@@ -349,6 +350,10 @@ Result<void> apply_listing(Execution& execution, const proto::Listing& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+bool is_open_listing(const proto::ListingState& listing) {
+  return listing.status() == proto::LISTING_STATUS_LISTED;
+}
+
 constexpr RecordType kListingRecords[] = {record_type<proto::Listing, apply_listing>(15, 1, "LISTING")};
 constexpr EffectType kListingEffects[] = {
     effect_type<proto::ListingOpened>(kEffectOpened, "listed"),
@@ -363,8 +368,13 @@ constexpr DueRule kListingDueRules[] = {{kDueListingOver, "listing over", expire
 
 }  // namespace
 
-const Family kListingFamily = {"listing", kListingRecords, kListingEffects, kListingSubjects,
-                               kListingDueRules};
+const Family kListingFamily = {"listing",
+                               kListingRecords,
+                               kListingEffects,
+                               kListingSubjects,
+                               kListingDueRules,
+                               {},
+                               task_rule<proto::ListingState, is_open_listing>};
 
 Result<void> check_purpose(const std::string& code, const std::string& field) {
   const bool plain = std::ranges::all_of(code, [](char c) {

@@ -12,6 +12,7 @@
 #include "ledger/market/listing.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
+#include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
@@ -239,6 +240,22 @@ Result<void> apply_order(Execution& execution, const proto::Order& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+void order_tasks(Execution& execution, const proto::OrderState& order, TaskList& list) {
+  Task task{
+      .action = "answer_order", .due_ms = ledger_ms(order.open_until_s()), .otherwise = "order_expires"};
+  if (can_be_contracted(order, execution.time_s())) {
+    task.action = "sign_contract";
+    task.actors = {order.seller(), order.buyer(), order.exchange()};
+    task.permitted = execution.permit(
+        Action::kSell, Target::at_version(short_id(order.product()), order.product_version()), {});
+  } else {
+    if (!check_open(execution, order, {})) return;
+    const auto sellers = right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
+    for (const proto::Holder& holder : sellers.holders()) task.actors.push_back(holder.oid());
+  }
+  list.add(std::move(task));
+}
+
 constexpr RecordType kOrderRecords[] = {record_type<proto::Order, apply_order>(16, 1, "ORDER")};
 constexpr EffectType kOrderEffects[] = {
     effect_type<proto::OrderPlaced>(kEffectPlaced, "placed"),
@@ -254,7 +271,13 @@ constexpr DueRule kOrderDueRules[] = {{kDueOrderOver, "order over", expire_order
 
 }  // namespace
 
-const Family kOrderFamily = {"order", kOrderRecords, kOrderEffects, kOrderSubjects, kOrderDueRules};
+const Family kOrderFamily = {"order",
+                             kOrderRecords,
+                             kOrderEffects,
+                             kOrderSubjects,
+                             kOrderDueRules,
+                             {},
+                             task_rule<proto::OrderState, waits, order_tasks>};
 
 bool can_be_contracted(const proto::OrderState& order, std::int64_t time_s) {
   return order.status() == proto::ORDER_STATUS_ACCEPTED && time_s < order.open_until_s();

@@ -9,6 +9,7 @@
 #include "ledger/format/decided.pb.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/decision_tasks.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/object_id.h"
@@ -340,7 +341,13 @@ constexpr DueRule kGovernDueRules[] = {
 
 }  // namespace
 
-const Family kGovernFamily = {"governance", kGovernRecords, kGovernEffects, kGovernSubjects, kGovernDueRules};
+const Family kGovernFamily = {"governance",
+                              kGovernRecords,
+                              kGovernEffects,
+                              kGovernSubjects,
+                              kGovernDueRules,
+                              {},
+                              decision_tasks<proto::DecisionState, outcome_of>};
 
 void follow_configuration(Execution& execution, const proto::Configuration& configured) {
   proto::NextVoters next = execution.read<proto::NextVoters>(kNextKey).value_or(proto::NextVoters());

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
@@ -88,13 +89,17 @@ Result<void> require_finance(Execution& execution, std::string_view oid, std::in
   return execution.require(oid, kFinance, field, Code::E_POLICY, finance_signatures(execution, amount_minor));
 }
 
+Result<std::string> responsible_bank(Execution& execution, const Venue& venue, std::int64_t since_s,
+                                     std::string_view field) {
+  CIRCULA_TRY(const auto present, settlement_bank(execution, venue.exchange, venue.currency, field));
+  const std::string bank =
+      since_s == 0 ? present.bank() : bank_at(bank_appointments(execution), venue, present.bank(), since_s);
+  return bank != present.bank() && has_left(execution, bank) ? present.bank() : bank;
+}
+
 Result<void> require_settlement_bank(Execution& execution, const Venue& venue, std::int64_t amount_minor,
                                      std::string_view field, std::int64_t since_s) {
-  const auto present = settlement_bank(execution, venue.exchange, venue.currency, field);
-  if (!present) return present.error();
-  std::string bank =
-      since_s == 0 ? present->bank() : bank_at(bank_appointments(execution), venue, present->bank(), since_s);
-  if (bank != present->bank() && has_left(execution, bank)) bank = present->bank();
+  CIRCULA_TRY(const std::string bank, responsible_bank(execution, venue, since_s, field));
   if (bank != execution.author_oid())
     return error(Code::E_BANK,
                  fmt::format("the record must come from {}, the settlement bank of {}", bank, venue.exchange),

@@ -41,6 +41,9 @@ struct Venue {
 [[nodiscard]] Result<void> require_settlement_bank(Execution& execution, const Venue& venue,
                                                    std::int64_t amount_minor, std::string_view field,
                                                    std::int64_t since_s = 0);
+// The bank whose signature require_settlement_bank() requires.
+[[nodiscard]] Result<std::string> responsible_bank(Execution& execution, const Venue& venue,
+                                                   std::int64_t since_s, std::string_view field);
 // The organisation's finance keys, two of them above the parameter two_finance_above_minor: E_POLICY.
 [[nodiscard]] Result<void> require_finance(Execution& execution, std::string_view oid,
                                            std::int64_t amount_minor, std::string_view field);

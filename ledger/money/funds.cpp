@@ -9,6 +9,7 @@
 #include "ledger/money/payout_accounts.h"
 #include "ledger/money/payout_limit.h"
 #include "ledger/money/posting.h"
+#include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
 
@@ -125,6 +126,14 @@ Result<void> apply_payout(Execution& execution, const proto::Payout& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+bool is_unpaid(const proto::PayoutState& payout) { return payout.status() == proto::PAYOUT_STATUS_ORDERED; }
+
+void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskList& list) {
+  if (const auto bank =
+          responsible_bank(execution, {payout.exchange(), payout.currency()}, payout.ordered_at_s(), {}))
+    list.add({.action = "pay", .actors = {*bank}});
+}
+
 constexpr RecordType kFundsRecords[] = {
     record_type<proto::FundsIn, receive>(18, 1, "FUNDS_IN"),
     record_type<proto::Payout, apply_payout>(29, 1, "PAYOUT"),
@@ -139,7 +148,13 @@ constexpr SubjectFields kFundsSubjects[] = {
 
 }  // namespace
 
-const Family kFundsFamily = {"funds", kFundsRecords, kFundsEffects, kFundsSubjects, {}};
+const Family kFundsFamily = {"funds",
+                             kFundsRecords,
+                             kFundsEffects,
+                             kFundsSubjects,
+                             {},
+                             {},
+                             task_rule<proto::PayoutState, is_unpaid, payout_tasks>};
 
 Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, const SubjectKey& reference) {
   const Venue venue{body.exchange(), body.currency()};

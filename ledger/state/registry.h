@@ -59,6 +59,8 @@ struct DueRule {
   std::span<const DueTime> times = {};
 };
 
+class TaskList;  // task.h
+
 struct Family {
   std::string_view name;
   std::span<const RecordType> records;
@@ -66,6 +68,8 @@ struct Family {
   std::span<const SubjectFields> subjects;
   std::span<const DueRule> due_rules;
   std::span<const Guard> guards = {};
+  // Adds the pending actions on the list's subject. Not part of consensus.
+  void (*tasks)(TaskList&) = nullptr;
 };
 
 // What keeps a block's work within bounds.

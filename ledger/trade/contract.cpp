@@ -11,6 +11,7 @@
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/contract_exchange.h"
+#include "ledger/trade/contract_tasks.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/values/currency.h"
 
@@ -138,7 +139,8 @@ constexpr SubjectFields kContractSubjects[] = {
 
 }  // namespace
 
-const Family kContractFamily = {"contract", kContractRecords, kContractEffects, kContractSubjects, {}};
+const Family kContractFamily = {"contract", kContractRecords, kContractEffects, kContractSubjects, {},
+                                {},         contract_tasks};
 
 void settle_milestone(Execution& execution, const ShortId& contract, proto::ContractState state,
                       const proto::MilestoneSettled& settled) {

@@ -75,19 +75,6 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
   return {};
 }
 
-// Whether the other side has failed `oid`, so that it may terminate alone.
-bool was_failed(const proto::MilestoneState& milestone, const proto::ContractState& contract,
-                const std::string& oid, std::int64_t time_s) {
-  const bool delivering = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
-  if (delivering && milestone.cure_until_s() != 0)
-    return time_s >= milestone.cure_until_s() && (milestone.rejected() || oid == contract.buyer());
-  if (time_s < milestone.due_s()) return false;
-  if (delivering) return oid == contract.buyer();
-  // Nobody has paid for what is free: either side may leave it.
-  if (milestone.status() == proto::CONTRACT_STATUS_FUNDED) return oid == contract.buyer();
-  return is_untouched(milestone);
-}
-
 bool both_signed(const Execution& execution, const proto::ContractState& state) {
   return execution.has_signed(state.seller(), kExecutive) && execution.has_signed(state.buyer(), kExecutive);
 }
@@ -136,6 +123,18 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone,
 }
 
 }  // namespace
+
+bool was_failed(const proto::MilestoneState& milestone, const proto::ContractState& contract,
+                const std::string& oid, std::int64_t time_s) {
+  const bool delivering = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
+  if (delivering && milestone.cure_until_s() != 0)
+    return time_s >= milestone.cure_until_s() && (milestone.rejected() || oid == contract.buyer());
+  if (time_s < milestone.due_s()) return false;
+  if (delivering) return oid == contract.buyer();
+  // Nobody has paid for what is free: either side may leave it.
+  if (milestone.status() == proto::CONTRACT_STATUS_FUNDED) return oid == contract.buyer();
+  return is_untouched(milestone);
+}
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {
   if (auto good = check_schedule(body.milestones(), body.total_minor(), true, "amend"); !good) return good;

@@ -22,4 +22,8 @@ inline constexpr std::uint16_t kEffectContractTerminated = 1705;
 [[nodiscard]] Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body);
 [[nodiscard]] Result<void> terminate_contract(Execution& execution, const proto::ContractTerminate& body);
 
+// Whether a default on this milestone lets `oid` terminate the contract alone.
+[[nodiscard]] bool was_failed(const proto::MilestoneState& milestone, const proto::ContractState& contract,
+                              const std::string& oid, std::int64_t time_s);
+
 }  // namespace circula::ledger

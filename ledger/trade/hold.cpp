@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/state/task.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
@@ -161,6 +162,8 @@ Result<void> apply_hold(Execution& execution, const proto::Hold& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+bool is_open_hold(const proto::HoldState& hold) { return hold.status() == proto::HOLD_STATUS_LIVE; }
+
 constexpr RecordType kHoldRecords[] = {record_type<proto::Hold, apply_hold>(19, 1, "HOLD")};
 constexpr EffectType kHoldEffects[] = {
     effect_type<proto::HoldPlaced>(kEffectHoldPlaced, "held"),
@@ -173,7 +176,13 @@ constexpr DueRule kHoldDueRules[] = {{kDueHoldExpires, "hold expires", expire, k
 
 }  // namespace
 
-const Family kHoldFamily = {"hold", kHoldRecords, kHoldEffects, kHoldSubjects, kHoldDueRules};
+const Family kHoldFamily = {"hold",
+                            kHoldRecords,
+                            kHoldEffects,
+                            kHoldSubjects,
+                            kHoldDueRules,
+                            {},
+                            task_rule<proto::HoldState, is_open_hold>};
 
 std::optional<proto::HoldState> live_hold(Execution& execution, const ShortId& contract,
                                           std::uint32_t milestone) {

@@ -25,11 +25,9 @@ Result<void> check_signature(Execution& execution, const proto::ContractState& c
   const bool by_seller =
       execution.author_oid() == contract.seller() && !execution.has_signed(exchange, kFinance);
   if (!by_seller) return execution.require(exchange, kFinance, "contract");
-  if (auto signed_by = execution.require(contract.seller(), kBusiness, "contract"); !signed_by)
-    return signed_by;
+  CIRCULA_TRY(execution.require(contract.seller(), kBusiness, "contract"));
   if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};  // said below, as to everybody
-  const std::int64_t from_s =
-      work_calendar(execution.parameters()).deadline(milestone.accepted_at_s(), kExchangeWorkingDays);
+  const std::int64_t from_s = settlement_deadline(execution, milestone.accepted_at_s());
   if (execution.time_s() >= from_s) return {};
   return error(Code::E_POLICY,
                fmt::format("only exchange {} can settle now; the seller can settle from {}", exchange,
@@ -139,6 +137,10 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   if (auto written = postings.write(open_items); !written) return written;
   adjust_open_items(execution, open_items);
   return {};
+}
+
+std::int64_t settlement_deadline(const Execution& execution, std::int64_t accepted_at_s) {
+  return work_calendar(execution.parameters()).deadline(accepted_at_s, kExchangeWorkingDays);
 }
 
 }  // namespace circula::ledger

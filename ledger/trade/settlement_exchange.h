@@ -15,4 +15,7 @@ namespace circula::ledger {
 // REQUIRES: the contract that the body names exists and is one of the exchange.
 [[nodiscard]] Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body);
 
+// The time from which the seller can settle without the exchange.
+[[nodiscard]] std::int64_t settlement_deadline(const Execution& execution, std::int64_t accepted_at_s);
+
 }  // namespace circula::ledger

@@ -8,6 +8,7 @@
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
+#include "node/views/related_view.h"
 
 namespace circula::node::api {
 namespace {
@@ -278,6 +279,20 @@ Result<std::uint64_t> time_parameter(const Request& request, const std::string& 
                  fmt::format("{} must be a month, a date or a time (2023-05-01T08:00:00+08:00)", name), name);
   }
   return time_ms;
+}
+
+ledger::Result<std::vector<ledger::SubjectKind>> wanted_kinds(std::string_view text) {
+  std::vector<ledger::SubjectKind> kinds;
+  while (!text.empty()) {
+    const std::string_view name = text.substr(0, text.find(','));
+    text.remove_prefix(std::min(name.size() + 1, text.size()));
+    const auto kind = std::ranges::find(views::RelatedView::kinds(), name,
+                                        [](ledger::SubjectKind one) { return ledger::row_of(one).prefix; });
+    if (kind == views::RelatedView::kinds().end())
+      return error(Code::E_REQUEST, "kind must be a subject kind such as order, contract or listing", "kind");
+    if (std::ranges::count(kinds, *kind) == 0) kinds.push_back(*kind);
+  }
+  return kinds.empty() ? views::RelatedView::kinds() : kinds;
 }
 
 }  // namespace circula::node::api

@@ -53,6 +53,9 @@ struct KeyPrefix {
 };
 [[nodiscard]] KeyPrefix key_prefix(std::string_view text);
 
+// Parses comma-separated names of indexed subject kinds. Empty text selects all of them.
+[[nodiscard]] ledger::Result<std::vector<ledger::SubjectKind>> wanted_kinds(std::string_view text);
+
 // A point of the log: "589" (its size), "height:74", a date, a month or a time.
 enum class PointSense : std::uint8_t {
   kBound,  // of a period: what lies before it

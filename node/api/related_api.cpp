@@ -55,21 +55,6 @@ struct TypedQuestion {
   std::string target;  // of the request, without its cursor
 };
 
-// Names of kinds with commas between them; all when none is named.
-ledger::Result<std::vector<SubjectKind>> wanted_kinds(std::string_view text) {
-  std::vector<SubjectKind> kinds;
-  while (!text.empty()) {
-    const std::string_view name = text.substr(0, text.find(','));
-    text.remove_prefix(std::min(name.size() + 1, text.size()));
-    const auto kind = std::ranges::find(views::RelatedView::kinds(), name,
-                                        [](SubjectKind one) { return ledger::row_of(one).prefix; });
-    if (kind == views::RelatedView::kinds().end())
-      return error(Code::E_REQUEST, "kind must be a subject kind such as order, contract or listing", "kind");
-    if (std::ranges::count(kinds, *kind) == 0) kinds.push_back(*kind);
-  }
-  return kinds.empty() ? views::RelatedView::kinds() : kinds;
-}
-
 // A cursor fits the question that it was made for.
 Bytes mark_of(const TypedQuestion& question) {
   constexpr std::size_t kMarkBytes = 8;

@@ -1,5 +1,5 @@
 // Lists of the subjects that name an organisation or an object, the newest change first: a list for each name
-// and kind, and one with those alone that still wait for something (waiting.h). A subject has one row for each name,
+// and kind, and one with those alone that are open (ledger/state/task.h). A subject has one row for each name,
 // so the whole list is read from two places.
 //
 // Rows, after 'r'
@@ -26,8 +26,13 @@ using Name = std::string;
 // The one that a part of a key is: a code, or 16 or 32 bytes in hexadecimal digits. Empty: none.
 [[nodiscard]] Name name_in_key(std::string_view part);
 
-// In place of a name, of all that waits for a registrar (waiting.h). No code and no id is as long.
-inline constexpr std::string_view kForRegistrars = "registrars";
+// The name under which all subjects that can have tasks are listed. No code or id has this length.
+inline constexpr std::string_view kWithTasks = "tasks";
+
+[[nodiscard]] constexpr bool is_for_registrars(ledger::SubjectKind kind) {
+  using enum ledger::SubjectKind;
+  return kind == kAsset || kind == kProduct || kind == kTitleRequest || kind == kObjection;
+}
 
 struct RelatedList {
   Name name;

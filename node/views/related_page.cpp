@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "node/views/waiting.h"
-
 namespace circula::node::views {
 namespace {
 
@@ -58,7 +56,7 @@ class Lists {
       return shared_with_reader(kind, after, limit);
     auto named = related_places(rows_, {name_, kind, question_.waits}, after, limit);
     if (!named || !is_about_own_work(kind)) return named;
-    auto waiting = related_places(rows_, {Name(kForRegistrars), kind, true}, after, limit);
+    auto waiting = related_places(rows_, {Name(kWithTasks), kind, true}, after, limit);
     if (waiting) std::ranges::move(*named, std::back_inserter(*waiting));
     return waiting;
   }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "ledger/members/identity.pb.h"
-#include "node/views/waiting.h"
+#include "ledger/tasks.h"
 
 namespace circula::node::views {
 namespace {
@@ -68,9 +68,9 @@ ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind
 
 ledger::Result<void> RelatedView::put(const SubjectKey& key, const ledger::Subject& subject, bool is_new,
                                       ledger::WriteBehind& rows) const {
-  RelatedSubject now{subject.newest_entry, waits_for_something(key, subject.fields),
-                     seams_.names(key, subject)};
-  if (now.waits && is_for_registrars(ledger::kind_of(key))) now.names.emplace(kForRegistrars);
+  const ledger::Openness openness = ledger::openness_of(key, subject.fields);
+  RelatedSubject now{subject.newest_entry, openness.is_open, seams_.names(key, subject)};
+  if (openness.can_have_tasks) now.names.emplace(kWithTasks);
   if (!is_new) return put_related(rows, key, now);
   put_new_related(rows, key, now);
   return {};

@@ -2,7 +2,7 @@
 //
 // Invariants: 1. a subject is in the lists of every organisation that may read it as a party; 2. so is an
 // open order in those of all who could accept it, and a payout in that of the bank that pays it, also when
-// these change; 3. what waits for a registrar is in a list of its own. Thread rule: the views' thread.
+// these change; 3. subjects that can have tasks are in kWithTasks. Thread rule: the views' thread.
 #pragma once
 
 #include <functional>
@@ -26,7 +26,7 @@ class RelatedView final : public View {
   // The kinds that are listed.
   [[nodiscard]] static const std::vector<ledger::SubjectKind>& kinds();
 
-  [[nodiscard]] std::string_view version() const override { return "related 3"; }
+  [[nodiscard]] std::string_view version() const override { return "related 4"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 

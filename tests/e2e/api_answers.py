@@ -120,7 +120,10 @@ def search(caller):
         caller.call("search", "?q=" + quote(words))
     caller.call("listRelated", f"?to={found['subject']}&limit=1")
     caller.call("listRelated", f"?to={found['subject']}&open=1")
+    caller.call("listTasks", "?limit=1000", client="regulator")
     caller.call("listRestrictions", f"?of={found['subject']}")
+    for organisation in ids_of(caller, "org"):
+        caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
     for figure in "institutions&limit=1", "certified&of=35", "sales":
         caller.call("listMarketLines", f"?figure={figure}", client="regulator")
 

@@ -309,7 +309,7 @@ describe.skipIf(!program || !chromiumPath)(
       ["buyer", "Accept or reject the delivery", noInput],
       ["registrar", "Issue the certificate", enter("Valid until", "2025-07-31")],
       ["bank", "Pay out the money", enter(/reference/, "T-1")],
-      ["regulator", "Decide on the objection, as the registrar was to do", enter("Reason", "No evidence")],
+      ["regulator", "Decide on the overdue objection", enter("Reason", "No evidence")],
     ])("%s completes a task with the printed link and key: %s", async (member, task, fill) => {
       const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
       expect(link).toMatch(/^http:/);

@@ -88,6 +88,23 @@ TEST_F(ChineseOutput, titles_and_histories_are_translated) {
   expect_chinese({"show", product_}, {"状态：已登记"});
 }
 
+TEST_F(ChineseOutput, tasks_are_filtered_and_translated) {
+  const auto sale = chain.put_on_sale("provider", "roads", 100, ledger::testing::all_to(provider_));
+  const std::string contract = ledger::object_text(ledger::ObjectKind::kContract,
+                                                   chain.signed_contract(sale, "provider", "buyer", {100}));
+  const std::string asset =
+      ledger::object_text(ledger::ObjectKind::kAsset, chain.made_by(chain.asset_spec("provider", "rivers")));
+  backend.finalise();
+  expect_chinese({"tasks"}, {"没有待办事项"});
+  expect_chinese({"tasks", contract}, {"预留款项", "\"buyer\"", "截止时间", "任何一方均可终止合同"});
+  expect_chinese({"tasks", "--for", chain.oid("buyer")}, {"预留款项"});
+  expect_chinese({"tasks", "--all"}, {"预留款项", "办理方：登记机构"});
+  expect_chinese({"title", asset}, {"办理方：登记机构"});
+  EXPECT_EQ(boost::json::parse(output("en", {"tasks", contract, "--json"}))
+                .at_pointer("/subjects/0/tasks/0/action"),
+            "hold");
+}
+
 TEST_F(ChineseOutput, statements_are_translated_and_aligned) {
   expect_chinese(income_, {name_, "（2023年）：12,345.67 CNY", "2023年1月1日至2023年12月31日"});
   expect_chinese(account_, {"  期初余额       0.00 CNY\n"

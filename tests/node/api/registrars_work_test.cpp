@@ -67,6 +67,7 @@ TEST_F(RegistrarsWork, in_its_region_is_found_by_a_regulator) {
   const std::string objection = objected("vendor-b", in_force("provider", "disputed", "35"));
   (void)objected("vendor-b", in_force("provider", "far away", "11"));
   EXPECT_EQ(work_of("regulator"), (Keys{here, request, objection}));
+  EXPECT_EQ(get("/v1/tasks", "regulator").json().at("subjects").as_array().size(), 3U);
   EXPECT_EQ(work_of("regulator", ""), Keys{}) << "it is named nowhere";
   EXPECT_EQ(found("regulator", "provider"), Keys{}) << "only who asks for itself is told";
   EXPECT_TRUE(work_of("auditor").contains(there));

@@ -1,74 +1,54 @@
-// Who acts next on something that is under way, by when, and what comes of it if nobody does (docs/reference/records).
+// Pending actions, as reported by GET /v1/tasks.
+import type { Query, Shape } from "circula";
+import { allPages } from "../all_pages.ts";
 
-/** What is to be done; `words.ts` has a text for each. */
-export type Act =
-  | "answer_order"
-  | "sign_contract"
-  | "hold"
-  | "deliver"
-  | "finish"
-  | "resume"
-  | "deliver_again"
-  | "end"
-  | "accept"
-  | "settle"
-  | "settle_instead"
-  | "report"
-  | "pay"
-  | "decide_objection"
-  | "decide_instead"
-  | "reply_objection"
-  | "answer_request"
-  | "accept_application"
-  | "examine"
-  | "issue"
-  | "review_recovery"
-  | "agree"
-  | "object";
+export type Next = Shape<"Task">;
 
-/** What happens at the deadline when nobody has acted. */
-export type Otherwise =
-  | "expires"
-  | "counts_as_accepted"
-  | "counts_as_taken"
-  | "either_may_end"
-  | "buyer_may_end"
-  | "seller_may_settle"
-  | "regulator_decides"
-  | "decided_without"
-  | "renewal_counts"
-  | "key_valid"
-  | "counts"
-  | "lapses";
-
-export interface Next {
-  readonly act: Act;
-  /** Codes of organisations. None: whoever is a registrar, may sell it, or is a regulator there, by what is to be done. */
-  readonly who: readonly string[];
-  /** The first moment that is too late. */
-  readonly untilMs?: number;
-  readonly otherwise?: Otherwise;
+export interface TaskSubject<Fields> extends Pick<Shape<"PayoutSubject">, "frozen_by"> {
+  readonly subject: string;
+  readonly kind: string;
+  readonly id: string;
+  /** As of ledger time, so a deemed acceptance is included. */
+  readonly fields: Fields;
+  readonly tasks: readonly Next[];
+  readonly recovery?: Shape<"PendingRecovery">;
 }
 
-/** What nobody has to do. */
-export function isPossible({ act }: Next): boolean {
-  return act === "end" || act === "object" || act === "settle_instead";
+const partyFields = [
+  "buyer",
+  "seller",
+  "payee",
+  "objector",
+  "by",
+  "applicant",
+  "maker",
+  "proposed_by",
+] as const;
+
+/** Fields with the same meaning in every kind of subject. */
+export type CommonFields = Partial<
+  Record<
+    (typeof partyFields)[number] | "product" | "subject" | "amount_minor" | "total_minor" | "currency",
+    string
+  >
+>;
+
+export function loadTasks<Fields = CommonFields>(
+  filter: Pick<Query<"listTasks">, "for" | "of" | "kind">,
+  signal: AbortSignal,
+): Promise<TaskSubject<Fields>[]> {
+  return allPages(`/v1/tasks?${new URLSearchParams(filter)}&limit=1000`, signal);
 }
 
-export function isLate({ untilMs }: Next, nowMs: number): boolean {
-  return untilMs !== undefined && untilMs <= nowMs;
+export function titleOf({ kind, id, fields }: TaskSubject<CommonFields>): string | undefined {
+  return kind === "asset" || kind === "product" ? id : (fields.product ?? fields.subject);
 }
 
-/** For `sort`: the nearest deadline first, what has none last. */
+export function counterparty({ fields, recovery }: TaskSubject<CommonFields>, reader?: string) {
+  return recovery?.exchange ?? partyFields.map((name) => fields[name]).find((oid) => oid && oid !== reader);
+}
+
+/** Sorts the earliest deadline first, and tasks without one last. */
 export function byDeadline(one: Next, other: Next): number {
-  const [first, second] = [one, other].map(({ untilMs = Number.MAX_SAFE_INTEGER }) => untilMs) as [
-    number,
-    number,
-  ];
-  return first - second;
-}
-
-/** Times of the API are decimal seconds, and "0" where there is none. */
-export function msOf(seconds: string | undefined): number | undefined {
-  return Number(seconds ?? 0) > 0 ? Number(seconds) * 1000 : undefined;
+  return Number(one.due_ms ?? Number.MAX_SAFE_INTEGER) - Number(other.due_ms ?? Number.MAX_SAFE_INTEGER);
 }

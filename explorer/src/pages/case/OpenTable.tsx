@@ -2,10 +2,9 @@ import { Id } from "../../components/Id.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Actors } from "../../ledger/deal/NextStep.tsx";
-import { isLate } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { actionLabel } from "../../ledger/deal/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { wordFor } from "../../ledger/words.ts";
 import { isoMoment, shortDay } from "../../time.ts";
 import type { OpenCase, OpenCases } from "./open.ts";
 import { words } from "./words.ts";
@@ -16,10 +15,10 @@ interface Props {
 }
 
 /** What has a deadline: whose turn it is, and until when. */
-export function OpenTable({ of: { cases, nowMs }, ...rest }: Props) {
+export function OpenTable({ of: { cases }, ...rest }: Props) {
   const say = words();
-  const lastDay = ({ next: { untilMs = 0 } }: OpenCase) => shortDay(untilMs - 1);
-  const what = ({ next }: OpenCase) => wordFor(say.waitingActs, next.act);
+  const lastDay = ({ next: { due_ms } }: OpenCase) => shortDay(Number(due_ms) - 1);
+  const what = ({ next }: OpenCase) => actionLabel(next.action);
   const columns: Column<OpenCase>[] = [
     {
       title: say.title,
@@ -32,16 +31,16 @@ export function OpenTable({ of: { cases, nowMs }, ...rest }: Props) {
       title: say.turn,
       show: ({ id, next, isForReader }) =>
         isForReader ? (
-          <a href={taskAddress(id, next.act)}>{say.you}</a>
+          <a href={taskAddress(id, next.action)}>{say.you}</a>
         ) : (
           <Actors of={next} reader={undefined} />
         ),
-      csv: ({ next }) => next.who.join(" "),
+      csv: ({ next }) => next.actors.join(" "),
     },
     {
       title: say.deadline,
-      show: (one) => (isLate(one.next, nowMs) ? <Late until={lastDay(one)} /> : lastDay(one)),
-      csv: ({ next: { untilMs } }) => (untilMs ? isoMoment(untilMs) : ""),
+      show: (one) => (one.next.overdue ? <Late until={lastDay(one)} /> : lastDay(one)),
+      csv: ({ next: { due_ms } }) => isoMoment(Number(due_ms)),
     },
   ];
   if (cases.length === 0) return null;

@@ -2,9 +2,8 @@
 
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
-import type { RelatedSubject, Subject, Who } from "../../api_types.ts";
-import { openObjections, waitingWith } from "../../ledger/deal/for_registrars.ts";
-import { byDeadline, isLate, isPossible, type Next } from "../../ledger/deal/next.ts";
+import type { RelatedSubject, Who } from "../../api_types.ts";
+import { byDeadline, counterparty, loadTasks, type Next, titleOf } from "../../ledger/deal/next.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 
 export interface OpenCase {
@@ -27,28 +26,29 @@ export interface OpenCases {
   readonly nowMs: number;
 }
 
+/** Omitted, so that each case has one row. */
+const membersActions = ["reply_objection", "agree", "enact"];
+
 export async function openCases(who: Who | undefined, signal: AbortSignal): Promise<OpenCases> {
   const clock = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal });
   const nowMs = Number(clock.ledger_time_ms);
   const isWhole = who?.kinds.some((kind) => kind === "regulator" || kind === "auditor") ?? false;
-  const [titles, decisions, orders] = await Promise.all([
-    who && isWhole ? waitingWith(who, nowMs, signal) : openObjections(nowMs, signal),
-    openDecisions(nowMs, signal),
+  const kind = `objection,decision,resolution${isWhole ? ",asset,product,title_request" : ""}`;
+  const [subjects, orders] = await Promise.all([
+    loadTasks({ kind }, signal),
     publicSubjects<Shape<"RegOrderState">>("reg_order/", signal),
   ]);
-  const found = [
-    ...titles.map(({ title, party, ...one }) => ({ ...one, about: title, by: party })),
-    ...decisions,
-  ];
-  const cases = found
-    .filter(({ next }) => next.untilMs !== undefined)
-    .map(({ id, about, by, next }) => ({
-      id,
-      about,
-      by,
-      next,
-      isForReader: next.who.includes(who?.oid ?? ""),
-    }))
+  const cases = subjects
+    .flatMap((subject) =>
+      subject.tasks.map((next) => ({
+        id: subject.id,
+        about: titleOf(subject) ?? "",
+        by: counterparty(subject) ?? "",
+        next,
+        isForReader: next.actors.includes(who?.oid ?? ""),
+      })),
+    )
+    .filter(({ next }) => next.due_ms && !membersActions.includes(next.action))
     .sort((one, other) => byDeadline(one.next, other.next));
   return {
     cases: [...cases.filter(isOwn), ...cases.filter((one) => !isOwn(one))],
@@ -58,22 +58,6 @@ export async function openCases(who: Who | undefined, signal: AbortSignal): Prom
   };
 }
 
-export const isOwn = ({ isForReader, next }: OpenCase) => isForReader && !isPossible(next);
+export const isOwn = ({ isForReader, next }: OpenCase) => isForReader && !next.optional;
 
-export const overdue = ({ cases, nowMs }: OpenCases) =>
-  cases.filter(({ next }) => isLate(next, nowMs)).length;
-
-/** To which the regulators of the chain may object for some time. */
-async function openDecisions(nowMs: number, signal: AbortSignal): Promise<Omit<OpenCase, "isForReader">[]> {
-  const [chain, ...lists] = await Promise.all([
-    ask<Subject<{ regulators: readonly string[] }>>("/v1/subjects/config/chain", { signal }),
-    publicSubjects<Shape<"DecisionState">>("decision/", signal),
-    publicSubjects<Shape<"ResolutionState">>("resolution/", signal),
-  ]);
-  return lists.flat().flatMap(({ id, fields }) => {
-    const untilMs = Number(fields.window_ends_ms);
-    if (fields.status !== "open" || untilMs <= nowMs) return [];
-    const next = { act: "object", who: chain.fields.regulators, untilMs } as const;
-    return [{ id, about: "", by: fields.proposed_by ?? "", next }];
-  });
-}
+export const overdue = ({ cases }: OpenCases) => cases.filter(({ next }) => next.overdue).length;

@@ -7,7 +7,6 @@ import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { HistoryProof, SubjectProof } from "../../proof/Proof.tsx";
-import { firstStep } from "./first_step.ts";
 import { Headline } from "./Headline.tsx";
 import { Licence } from "./Licence.tsx";
 import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
@@ -26,18 +25,18 @@ export default function Deal({ path: [id = ""], who }: PageProps) {
 
 function Shown({ deal, reader }: { deal: LoadedDeal; reader: string }) {
   const say = words();
-  const first = firstStep(deal);
+  const [first] = deal.tasks;
   const { order, contract, licence, histories } = deal;
   const { product = "", buyer = "", seller = "", exchange = "" } = contract?.fields ?? order?.fields ?? {};
   const party = (oid: string | undefined) => oid && <Organisation oid={oid} />;
   return (
     <>
       <Sentence title={say.title} at={String(deal.nowMs)}>
-        <Headline deal={deal} first={first} reader={reader} />
+        <Headline deal={deal} reader={reader} />
       </Sentence>
-      {first?.next.who.includes(reader) && (
+      {first?.actors.includes(reader) && (
         <p>
-          <a href={taskAddress(first.id, first.next.act, first.n)}>{say.doIt}</a>
+          <a href={taskAddress((contract ?? order)?.id ?? "", first.action, first.milestone)}>{say.doIt}</a>
         </p>
       )}
       <Facts
@@ -57,7 +56,11 @@ function Shown({ deal, reader }: { deal: LoadedDeal; reader: string }) {
         </button>
       </p>
       {contract && (
-        <Milestones contract={contract.fields} nowMs={deal.nowMs} calendar={deal.calendar} reader={reader} />
+        <Milestones
+          contract={{ ...contract.fields, milestones: deal.milestones }}
+          tasks={deal.tasks}
+          reader={reader}
+        />
       )}
       <Steps deal={deal} />
       {licence && <Licence fields={licence.fields} />}

@@ -1,27 +1,25 @@
 import type { ComponentChildren } from "preact";
 import { money } from "../../amount.ts";
-import { milestoneAt } from "../../ledger/deal/contract.ts";
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
+import type { Next } from "../../ledger/deal/next.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { day } from "../../time.ts";
-import type { DealStep } from "./first_step.ts";
 import type { Deal } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly deal: Deal;
-  /** Of several parts the one with the nearest deadline. */
-  readonly first: DealStep | undefined;
   /** Who is signed in. */
   readonly reader: string;
 }
 
 /** How far the deal is, and who acts next. */
-export function Headline({ deal, first, reader }: Props) {
-  const { contract, order, nowMs } = deal;
+export function Headline({ deal, reader }: Props) {
+  const { contract, order } = deal;
+  const [first] = deal.tasks;
   const say = words();
   if (!first) return <>{endOf(deal)}</>;
-  const next = <NextStep next={first.next} nowMs={nowMs} reader={reader} />;
+  const next = <NextStep next={first} reader={reader} />;
   if (!contract) {
     const { status, buyer = "", seller = "" } = order?.fields ?? {};
     const since = status === "open" ? say.ordered(name(buyer)) : say.orderAccepted(name(seller));
@@ -30,7 +28,7 @@ export function Headline({ deal, first, reader }: Props) {
   const parts = contract.fields.milestones.length;
   return (
     <>
-      {parts > 1 && say.part(first.n ?? 1, parts)}
+      {parts > 1 && say.part(first.milestone ?? 1, parts)}
       {say.sentence(sinceOf(first, deal), next)}
     </>
   );
@@ -39,10 +37,11 @@ export function Headline({ deal, first, reader }: Props) {
 const name = (oid: string) => <Organisation oid={oid} />;
 
 /** What has brought the milestone to where it is. */
-function sinceOf({ milestone, next }: DealStep, { contract, nowMs }: Deal): ComponentChildren {
+function sinceOf(next: Next, { contract, milestones }: Deal): ComponentChildren {
   const say = words();
-  const { seller = "", buyer = "", total_minor = "0" } = contract?.fields ?? {};
-  switch (next.act) {
+  const { seller = "", buyer = "" } = contract?.fields ?? {};
+  const milestone = milestones[(next.milestone ?? 0) - 1];
+  switch (next.action) {
     case "deliver":
       return milestone?.status === "funded" ? say.funded(name(buyer)) : say.signed;
     case "finish":
@@ -56,9 +55,7 @@ function sinceOf({ milestone, next }: DealStep, { contract, nowMs }: Deal): Comp
     case "accept":
       return say.delivered(name(seller));
     case "settle":
-      return milestone && milestoneAt(milestone, BigInt(total_minor) === 0n, nowMs).deemed
-        ? say.deemed
-        : say.accepted(name(buyer));
+      return milestone?.deemed ? say.deemed : say.accepted(name(buyer));
     case "report":
       return say.reported;
     default:

@@ -3,17 +3,16 @@ import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { type Contract, type Milestone, milestoneAt, nextOfMilestone } from "../../ledger/deal/contract.ts";
+import type { Contract, Milestone } from "../../ledger/deal/contract.ts";
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
-import type { Calendar } from "../../ledger/deal/working_days.ts";
+import type { Next } from "../../ledger/deal/next.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { isoMoment, lastMoment } from "../../time.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly contract: Contract;
-  readonly nowMs: number;
-  readonly calendar: Calendar;
+  readonly tasks: readonly Next[];
   /** Who is signed in. */
   readonly reader: string;
 }
@@ -24,14 +23,10 @@ interface Row {
 }
 
 /** The parts of a contract, each with its amount and what is next. */
-export function Milestones({ contract, nowMs, calendar, reader }: Props) {
+export function Milestones({ contract, tasks, reader }: Props) {
   const say = words();
   const { currency, total_minor } = contract;
-  const isFree = BigInt(total_minor) === 0n;
-  const rows = contract.milestones.map((milestone, at) => ({
-    n: at + 1,
-    milestone: milestoneAt(milestone, isFree, nowMs),
-  }));
+  const rows = contract.milestones.map((milestone, at) => ({ n: at + 1, milestone }));
   const dueOf = ({ milestone: { due_s } }: Row) => (due_s === "0" ? "—" : lastMoment(Number(due_s) * 1000));
   const columns: Column<Row>[] = [
     { title: say.number, show: ({ n }) => say.nth(n), csv: ({ n }) => String(n) },
@@ -47,11 +42,11 @@ export function Milestones({ contract, nowMs, calendar, reader }: Props) {
     },
     {
       title: say.next,
-      show: ({ milestone }) => {
-        const next = nextOfMilestone(contract, milestone, nowMs, calendar);
+      show: ({ n }) => {
+        const next = tasks.find(({ milestone }) => milestone === n);
         return next ? (
           <div>
-            <NextStep next={next} nowMs={nowMs} reader={reader} isFirst />
+            <NextStep next={next} reader={reader} isFirst />
           </div>
         ) : (
           "—"

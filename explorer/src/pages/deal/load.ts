@@ -2,8 +2,8 @@ import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
+import { byDeadline, loadTasks, type Next } from "../../ledger/deal/next.ts";
 import type { StepFields } from "../../ledger/deal/steps.ts";
-import type { Calendar } from "../../ledger/deal/working_days.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
 
@@ -20,9 +20,10 @@ export interface Deal {
   readonly histories: readonly History<StepFields>[];
   /** The first that the seller has ordered since the last settlement, as far as the reader may see it. */
   readonly payout: RelatedSubject<Payout> | undefined;
-  /** Who holds the right to operate the product, while an order waits for them. */
-  readonly sellers: readonly string[];
-  readonly calendar: Calendar;
+  /** Earliest deadline first. */
+  readonly tasks: readonly Next[];
+  /** As of ledger time, whereas `contract` is the stored state. */
+  readonly milestones: Contract["milestones"];
   readonly nowMs: number;
 }
 
@@ -35,37 +36,31 @@ export async function loadDeal(id: string, signal: AbortSignal): Promise<Deal> {
     ? await read<Contract>(`contract/${encodeURIComponent(contractId)}`)
     : undefined;
   const orderId = contract?.fields.order;
-  const [order, licence, payout, clock, parameters] = await Promise.all([
+  const key = (contract ?? named)?.subject ?? "";
+  const [order, licence, payout, clock, pending] = await Promise.all([
     named ?? (orderId ? read<Order>(`order/${orderId}`) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
     contract && payoutAfter(contract.fields, signal),
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-    read<Calendar>("config/parameters"),
+    loadTasks<Partial<Contract>>({ of: key }, signal),
   ]);
   const subjects = [
     order && `listing/${order.fields.listing}`,
     order && `order/${order.id}`,
     contract && `contract/${contract.id}`,
   ].filter((subject) => subject !== undefined);
-  const [histories, sellers] = await Promise.all([
-    Promise.all(subjects.map((subject) => historyOf<StepFields>(subject, signal))),
-    order?.fields.status === "open" ? holders(order.fields.product) : [],
-  ]);
+  const histories = await Promise.all(subjects.map((subject) => historyOf<StepFields>(subject, signal)));
+  const current = pending.find(({ subject }) => subject === key);
   return {
     order,
     contract,
     licence,
     payout,
-    sellers,
     histories: histories.filter((history) => history !== undefined),
-    calendar: parameters.fields,
+    tasks: pending.flatMap(({ tasks }) => tasks).sort(byDeadline),
+    milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs: Number(clock.ledger_time_ms),
   };
-
-  async function holders(product: string): Promise<string[]> {
-    const right = await read<{ holders: { oid: string }[] }>(`right/${product}/O`);
-    return right.fields.holders.map(({ oid }) => oid);
-  }
 }
 
 /** Money leaves an account as a whole, not deal by deal; so this is the first payout that could have had it. */

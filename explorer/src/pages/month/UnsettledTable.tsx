@@ -3,8 +3,6 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { nextOfMilestone } from "../../ledger/deal/contract.ts";
-import { isLate } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoDay, lastMoment, shortDay } from "../../time.ts";
@@ -15,16 +13,16 @@ import { words } from "./words.ts";
 /** Deliveries that were accepted by the end of the month, and not settled then. */
 export function UnsettledTable({ books }: { books: Books }) {
   const say = words();
-  const { unsettled, currency, month, nowMs, calendar } = books;
+  const { unsettled, currency, month, pending } = books;
   const acceptedMs = ({ milestone }: Unsettled) => Number(milestone.accepted_at_s) * 1000;
-  const settleBy = ({ id, contract, n, milestone, settledMs }: Unsettled) => {
+  const settleBy = ({ id, n, settledMs }: Unsettled) => {
     if (settledMs) return say.settledOn(shortDay(settledMs));
-    const next = nextOfMilestone(contract, milestone, nowMs, calendar);
-    if (!next?.untilMs) return undefined;
-    const until = lastMoment(next.untilMs);
+    const next = pending.get(id)?.tasks.find(({ milestone }) => milestone === n);
+    if (!next?.due_ms) return undefined;
+    const until = lastMoment(Number(next.due_ms));
     return (
-      <a href={taskAddress(id, next.act, n)}>
-        {isLate(next, nowMs) ? <Late until={until} /> : say.settleBy(until)}
+      <a href={taskAddress(id, next.action, n)}>
+        {next.overdue ? <Late until={until} /> : say.settleBy(until)}
       </a>
     );
   };

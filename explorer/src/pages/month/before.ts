@@ -2,7 +2,7 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
-import { type Contract, type Milestone, milestoneAt } from "../../ledger/deal/contract.ts";
+import type { Contract, Milestone } from "../../ledger/deal/contract.ts";
 import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 
 export interface Unsettled {
@@ -54,11 +54,9 @@ const effects = { holdPlaced: 1901, holdEnded: 1903, settled: 1702 };
 export async function unsettledBefore(
   { id, fields: contract, last }: RelatedSubject<Contract>,
   endMs: number,
-  nowMs: number,
   signal: AbortSignal,
 ): Promise<Unsettled[]> {
-  const accepted = contract.milestones.flatMap((given, at) => {
-    const milestone = milestoneAt(given, BigInt(contract.total_minor) === 0n, nowMs);
+  const accepted = contract.milestones.flatMap((milestone, at) => {
     const isAccepted = milestone.status === "accepted" || milestone.status === "settled";
     const wasAccepted = isAccepted && Number(milestone.accepted_at_s) * 1000 < endMs;
     return wasAccepted ? [{ id, contract, n: at + 1, milestone }] : [];

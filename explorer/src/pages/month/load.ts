@@ -1,10 +1,10 @@
 // The books of an exchange as they stood at the end of a month, and what was open then.
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
-import type { RelatedSubject, Subject } from "../../api_types.ts";
+import type { RelatedSubject } from "../../api_types.ts";
 import { allPages } from "../../ledger/all_pages.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import type { Calendar } from "../../ledger/deal/working_days.ts";
+import { loadTasks, type TaskSubject } from "../../ledger/deal/next.ts";
 import { wasCutShort } from "../../loaded.ts";
 import { boundsOf, monthAfter, monthOf } from "../income/periods.ts";
 import {
@@ -35,7 +35,7 @@ export interface Books {
   /** Not in the month any more; for the present month the present. */
   readonly endMs: number;
   readonly nowMs: number;
-  readonly calendar: Calendar;
+  readonly pending: ReadonlyMap<string, TaskSubject<Contract>>;
   readonly unsettled: readonly Unsettled[];
   readonly payouts: readonly OpenPayout[];
   readonly held: readonly Held[];
@@ -63,10 +63,11 @@ interface Asked {
 
 export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Books> {
   const { exchange, currency } = asked;
-  const [clock, parameters] = await Promise.all([
+  const [clock, subjects] = await Promise.all([
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-    ask<Subject<Calendar>>("/v1/subjects/config/parameters", { signal }),
+    loadTasks<Contract>({ of: `org/${exchange}`, kind: "contract" }, signal),
   ]);
+  const pending = new Map(subjects.map((one) => [one.id, one]));
   const nowMs = Number(clock.ledger_time_ms);
   const month = asked.month ?? closingMonth(nowMs);
   const dayAfter = boundsOf(month).to;
@@ -111,7 +112,7 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     Promise.all(
       contracts
         .filter(({ fields }) => isHere(fields))
-        .map((contract) => unsettledBefore(contract, endMs, nowMs, signal)),
+        .map((contract) => unsettledBefore({ ...contract, ...pending.get(contract.id) }, endMs, signal)),
     ),
   ]);
   const transit = sum(open.map(({ fields }) => BigInt(fields.amount_minor)));
@@ -123,7 +124,7 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     currency,
     endMs,
     nowMs,
-    calendar: parameters.fields,
+    pending,
     unsettled: unsettled.flat(),
     payouts: open,
     held: held.filter(({ amountMinor }) => amountMinor > 0n),

@@ -35,7 +35,7 @@ export function OneTask({ task, nowMs, by }: Props) {
   return (
     <>
       <Sentence title={say.title} at={String(nowMs)}>
-        <NextStep next={next} nowMs={nowMs} reader={by} isFirst />
+        <NextStep next={next} reader={by} isFirst />
         {say.stop}
       </Sentence>
       <TaskWarning about={about} />
@@ -54,7 +54,7 @@ export function OneTask({ task, nowMs, by }: Props) {
       ) : (
         <Choices choices={choicesOf(task, nowMs)} take={setRecord} />
       )}
-      {about.kind === "order" && next.act === "sign_contract" && !record && (
+      {about.kind === "order" && next.action === "sign_contract" && !record && (
         <p class="quiet">{say.severalParts}</p>
       )}
       <p>

@@ -2,8 +2,7 @@ import { plainAmount } from "circula";
 import { money } from "../../amount.ts";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { isLate } from "../../ledger/deal/next.ts";
-import { words as actWords } from "../../ledger/deal/words.ts";
+import { words as actWords, outcomeLabel } from "../../ledger/deal/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoMoment, lastMoment } from "../../time.ts";
 import { addressOf, type Task } from "./task.ts";
@@ -12,18 +11,17 @@ import { actName, words } from "./words.ts";
 interface Props {
   readonly caption: string;
   readonly tasks: readonly Task[];
-  readonly nowMs: number;
   readonly file: string;
 }
 
 /** A bank may pay from this list or its CSV file without opening the task, so the name carries the warning. */
 function taskName({ next, about }: Task): string {
-  const name = actName(next.act);
+  const name = actName(next.action) + (next.blocked ? actWords().blocked(next.blocked.code) : "");
   return about.kind === "payout" && about.frozenBy ? words().frozen(name) : name;
 }
 
 /** Each task with its deadline; its name opens the draft. */
-export function TaskTable({ caption, tasks, nowMs, file }: Props) {
+export function TaskTable({ caption, tasks, file }: Props) {
   const say = words();
   const columns: Column<Task>[] = [
     {
@@ -51,15 +49,15 @@ export function TaskTable({ caption, tasks, nowMs, file }: Props) {
     {
       title: say.by,
       show: ({ next }) => {
-        if (next.untilMs === undefined) return undefined;
-        const until = lastMoment(next.untilMs);
-        return isLate(next, nowMs) ? <Late until={until} /> : until;
+        if (next.due_ms === undefined) return undefined;
+        const until = lastMoment(Number(next.due_ms));
+        return next.overdue ? <Late until={until} /> : until;
       },
-      csv: ({ next }) => (next.untilMs === undefined ? "" : isoMoment(next.untilMs)),
+      csv: ({ next }) => (next.due_ms === undefined ? "" : isoMoment(Number(next.due_ms))),
     },
     {
       title: say.otherwise,
-      show: ({ next: { otherwise } }) => otherwise && actWords().otherwise[otherwise],
+      show: ({ next: { otherwise } }) => otherwise && outcomeLabel(otherwise),
     },
   ];
   return <Table caption={caption} columns={columns} rows={tasks} file={file} />;

@@ -36,12 +36,10 @@ function List({ of: { own, possible, nowMs }, who }: { of: Gathered; who: Who })
   return (
     <>
       <Sentence title={say.title} at={String(nowMs)}>
-        <Waiting of={{ own, nowMs }} />
+        <Waiting of={{ own }} />
       </Sentence>
-      {own.length > 0 && <TaskTable caption={say.own} tasks={own} nowMs={nowMs} file="tasks" />}
-      {possible.length > 0 && (
-        <TaskTable caption={say.possible} tasks={possible} nowMs={nowMs} file="possible-tasks" />
-      )}
+      {own.length > 0 && <TaskTable caption={say.own} tasks={own} file="tasks" />}
+      {possible.length > 0 && <TaskTable caption={say.possible} tasks={possible} file="possible-tasks" />}
       <section>
         <h2>{say.draft}</h2>
         <p>{say.draftHow}</p>

@@ -13,10 +13,12 @@ export function choicesOf(task: Task, nowMs: number): readonly Choice[] {
   const { id, about } = task;
   switch (about.kind) {
     case "order":
-      return task.next.act === "answer_order" ? orderChoices(id) : [signChoice(id, about.fields)];
+      if (task.next.action === "sign_contract") return [signChoice(id, about.fields)];
+      return task.next.action === "answer_order" ? orderChoices(id) : [];
     case "contract":
       return contractChoices(task, about.fields, about.n, nowMs);
     case "payout":
+      if (task.next.action !== "pay") return [];
       return [
         {
           name: "paid",
@@ -53,7 +55,8 @@ export function choicesOf(task: Task, nowMs: number): readonly Choice[] {
         asks: [{ name: "reason", kind: "text" }],
         record: ({ reason = "" }) => ({ body, fields: { veto: { decision, reason } } }),
       };
-      return task.next.act === "object" ? [object, agree] : [agree];
+      if (task.next.action === "object") return [object, agree];
+      return task.next.action === "agree" ? [agree] : [];
     }
     default:
       return titleChoices(task);
@@ -130,7 +133,7 @@ function contractChoices({ id, next }: Task, contract: Contract, milestone: numb
     name: "end",
     record: () => ({ body: "Contract", fields: { terminate: { contract: id } } }),
   };
-  switch (next.act) {
+  switch (next.action) {
     case "hold": {
       const lastDueS = Math.max(...contract.milestones.map(({ due_s }) => Number(due_s)), nowMs / 1000);
       const expires_s = String(Math.ceil(lastDueS) + (contract.acceptance_days + holdDays) * dayS);
@@ -219,7 +222,9 @@ function contractChoices({ id, next }: Task, contract: Contract, milestone: numb
           },
         },
       ];
-    default:
+    case "end":
       return [end];
+    default:
+      return [];
   }
 }

@@ -1,11 +1,9 @@
 import type { Shape } from "circula";
-import type { Who } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import type { ForRegistrars } from "../../ledger/deal/for_registrars.ts";
 import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 
-/** With the fields of what it is about, by its kind. */
+/** The subject kinds that have a form. Tasks of other kinds are displayed without one. */
 export type About =
   | { readonly kind: "order"; readonly fields: Shape<"OrderState"> }
   | { readonly kind: "contract"; readonly fields: Contract; readonly n: number }
@@ -15,7 +13,9 @@ export type About =
       readonly frozenBy?: Shape<"FrozenBy"> | undefined;
     }
   | { readonly kind: "recovery"; readonly fields: Shape<"PendingRecovery"> }
-  | ForRegistrars["about"]
+  | { readonly kind: "title_request"; readonly fields: Shape<"TitleRequestState"> }
+  | { readonly kind: "objection"; readonly fields: Shape<"ObjectionState"> }
+  | { readonly kind: "title"; readonly applicants: readonly string[]; readonly rights: readonly string[] }
   | { readonly kind: "decision" | "resolution"; readonly hex: string };
 
 export interface Task {
@@ -27,17 +27,11 @@ export interface Task {
   readonly title?: string | undefined;
   /** The other side. */
   readonly party?: string | undefined;
-  readonly amountMinor?: string;
-  readonly currency?: string;
+  readonly amountMinor?: string | undefined;
+  readonly currency?: string | undefined;
 }
 
 /** Two tasks can be about one part of a deal: to deliver, and to end it because somebody is late. */
-export function addressOf({ id, next: { act }, about }: Task): string {
-  return taskAddress(id, act, about.kind === "contract" ? about.n : undefined);
-}
-
-export interface Asker {
-  readonly who: Who;
-  readonly nowMs: number;
-  readonly signal: AbortSignal;
+export function addressOf({ id, next }: Task): string {
+  return taskAddress(id, next.action, next.milestone);
 }

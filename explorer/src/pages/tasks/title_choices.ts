@@ -5,9 +5,9 @@ import type { Task } from "./task.ts";
 const wholePpm = 1_000_000;
 
 /** What registrars, applicants and holders answer. */
-export function titleChoices({ id, next: { act }, about }: Task): Choice[] {
+export function titleChoices({ id, next: { action }, about }: Task): Choice[] {
   const reason = { name: "reason", kind: "text" } as const;
-  switch (act) {
+  switch (action) {
     case "answer_request":
       return [
         {

@@ -1,0 +1,84 @@
+#include "cli/read/tasks_command.h"
+
+#include <boost/json.hpp>
+#include <map>
+
+#include "cli/client/subject_path.h"
+#include "cli/read/documents/document_text.h"
+#include "cli/read/terms.h"
+#include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/shell/shell.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+std::string task_rows(Names& names, const std::string& id, const boost::json::object& task) {
+  const auto label = [&](std::string_view list, std::string_view field) {
+    return word_or(output_language(), list, text_at(task, field), code_text(text_at(task, field)));
+  };
+  std::string action = label("task_actions", "action");
+  if (task.contains("milestone")) action = tr("{} (milestone {})", action, number_at(task, "milestone"));
+  if (flag_at(task, "optional")) action = tr("{} (optional)", action);
+  std::vector<std::string> actors;
+  for (const boost::json::value& oid : array_at(task, "actors")) {
+    if (oid.is_string()) actors.push_back(names.described(code_text(oid.get_string())));
+  }
+  if (actors.empty()) actors.push_back(term_text(text_at(task, "role")));
+  std::string text =
+      "  " + code_text(short_id(id)) + "  " + action + "\n" + tr("    Action by: {}\n", enumerated(actors));
+  if (task.contains("due_ms")) {
+    const std::string due = last_valid_text(signed_at(task, "due_ms") / 1000);
+    text += tr("    Due by: {}\n", flag_at(task, "overdue") ? with_remark(due, tr("OVERDUE")) : due);
+  }
+  if (task.contains("otherwise"))
+    text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
+  if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
+    text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
+                        quoted_text(translated(text_at(blocked, "detail"))));
+  return text;
+}
+
+}  // namespace
+
+std::string tasks_text(Names& names, const boost::json::array& subjects) {
+  std::multimap<std::uint64_t, std::string> by_deadline;
+  for (const boost::json::value& subject : subjects) {
+    for (const boost::json::value& item : array_at(object_in(subject), "tasks")) {
+      const boost::json::object& task = object_in(item);
+      by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
+                          task_rows(names, text_at(object_in(subject), "id"), task));
+    }
+  }
+  std::string text;
+  for (const auto& row : by_deadline) text += row.second;
+  return text.empty() ? text : tr("Pending tasks (reported by the node, unverified):\n") + text;
+}
+
+Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(at_most_one(arguments, {"--for", "--all"}));
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  // Opens a session, without which the node would silently omit private subjects.
+  CIRCULA_TRY(const auto caller, client.get("/v1/whoami"));
+  std::string target = "/v1/tasks?limit=1000";
+  if (arguments.has("OBJECT")) {
+    CIRCULA_TRY(const auto path, subject_path(names, arguments.id("OBJECT"), {}));
+    target += "&of=" + percent_encoded(path);
+  }
+  if (arguments.has("for")) {
+    CIRCULA_TRY(const auto oid, names.organisation(arguments.text("for")));
+    target += "&for=" + percent_encoded(oid);
+  } else if (!arguments.has("OBJECT") && !arguments.has("all")) {
+    target += "&for=" + percent_encoded(text_at(caller, "oid"));
+  }
+  CIRCULA_TRY(const auto subjects, client.get_all(target, "subjects"));
+  const std::string text = shell.json() ? std::string() : tasks_text(names, subjects);
+  shell.answer("tasks", {{"subjects", subjects}}, text.empty() ? tr("No pending tasks.\n") : text);
+  return 0;
+}
+
+}  // namespace circula::cli

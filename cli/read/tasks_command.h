@@ -1,0 +1,14 @@
+// `circula tasks`: displays the pending actions that a node reports.
+#pragma once
+
+#include "cli/client/names.h"
+#include "cli/shell/command.h"
+
+namespace circula::cli {
+
+[[nodiscard]] Result<int> show_tasks(Shell& shell, const Arguments& arguments);
+
+// Formats the subjects returned by GET /v1/tasks, earliest deadline first. Empty if they have no tasks.
+[[nodiscard]] std::string tasks_text(Names& names, const boost::json::array& subjects);
+
+}  // namespace circula::cli

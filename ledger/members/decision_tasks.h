@@ -1,0 +1,69 @@
+// The tasks of a governance proposal. Missing approvals are found by running the rule's own quorum check, `decide`,
+// with hypothetical ones.
+#pragma once
+
+#include "ledger/format/membership.h"
+#include "ledger/members/quorum.h"
+#include "ledger/state/task.h"
+
+namespace circula::ledger {
+
+template <class State>
+bool is_open_decision(const State& decision) {
+  return decision.status() == proto::DECISION_STATUS_OPEN;
+}
+
+template <class State, auto decide>
+void add_decision_tasks(Execution& execution, const State& decision, TaskList& list) {
+  if (!check_open(execution, decision, {})) return;
+  const auto lacks_quorum_with = [&](std::set<std::string> agreed) {
+    agreed.insert(decision.agreed().begin(), decision.agreed().end());
+    State trial = decision;
+    trial.mutable_agreed()->Assign(agreed.begin(), agreed.end());
+    const auto outcome = decide(execution, trial);
+    return !outcome && outcome.error().code == Code::E_QUORUM;
+  };
+  const auto can_vote = [&](const std::string& oid, std::initializer_list<proto::OrgKind> kinds) {
+    return !std::ranges::binary_search(decision.agreed(), oid) && is_active_kind(execution, oid, kinds);
+  };
+  std::set<std::string> voters, regulators;
+  const auto nodes =
+      execution.read<proto::Configuration>(config_key("voters")).value_or(proto::Configuration());
+  for (const proto::Member& node : nodes.members()) {
+    if (votes(node) && can_vote(node.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}))
+      voters.insert(node.oid());
+  }
+  for (const std::string& oid : execution.chain().chain.regulators()) {
+    if (can_vote(oid, {proto::ORG_KIND_REGULATOR})) regulators.insert(oid);
+  }
+
+  const auto outcome = decide(execution, decision);
+  const Code code = outcome ? Code::E_OK : outcome.error().code;
+  Task task{.action = "agree",
+            .due_ms = decision.proposed_at_ms() + execution.parameters().record_lifetime_max_ms(),
+            .otherwise = "proposal_expires"};
+  if (code == Code::E_QUORUM) {
+    std::set<std::string> needed;
+    if (lacks_quorum_with(voters)) needed = regulators;
+    if (lacks_quorum_with(needed)) needed.merge(voters);
+    task.actors.assign(needed.begin(), needed.end());
+  } else if (code != Code::E_TOO_SOON) {
+    task.action = "enact";
+    task.actors = {decision.proposed_by()};
+    if (!outcome) task.permitted = outcome.error();
+  }
+  if (!task.actors.empty()) list.add(std::move(task));
+  if (regulators.empty() || execution.time_ms() >= decision.window_ends_ms()) return;
+  list.add({.action = "object",
+            .actors = {regulators.begin(), regulators.end()},
+            .due_ms = decision.window_ends_ms(),
+            .otherwise = code == Code::E_TOO_SOON ? "proposal_enacted" : "",
+            .optional = true});
+}
+
+template <class State, auto decide>
+void decision_tasks(TaskList& list) {
+  task_rule<State, is_open_decision<State>, add_decision_tasks<State, decide>>(list);
+}
+
+}  // namespace circula::ledger

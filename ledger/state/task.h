@@ -1,0 +1,59 @@
+// Tasks are the pending actions on a subject. Each family derives them from the state and ledger time, using the
+// checks of its rules. They are not stored and are not part of consensus.
+//
+// Invariants
+//  1. a task function changes nothing and does not depend on signers;
+//  2. only open subjects have tasks. Whether a subject is open depends on its fields alone, so nodes can index it;
+//  3. the actors of a private subject's tasks are its parties or their successors.
+#pragma once
+
+#include "crypto/encoding.h"
+#include "ledger/state/execution.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::ledger {
+
+struct Task {
+  std::string_view action;  // labelled in sdk/documents/words.json, as is `otherwise`
+  std::vector<std::string> actors = {};
+  std::string_view role = {};  // set if any eligible organisation of this kind can act
+  std::uint64_t due_ms = 0;    // exclusive; 0: no deadline
+  std::string_view otherwise = {};
+  bool optional = false;  // a right rather than a duty
+  std::uint32_t milestone = 0;
+  Result<void> permitted = {};  // an error while the action is blocked, for example by a guard
+};
+
+// The input and output of Family::tasks.
+class TaskList {
+ public:
+  const SubjectKey& key;
+  const google::protobuf::Descriptor* type;
+  std::string fields;              // a task function applies any deadline that has passed but is unprocessed
+  Execution* execution = nullptr;  // null: only determine the two flags
+  std::string candidate = {};      // an organisation to list as an actor of the roles that it is eligible for
+
+  bool is_open = false;
+  bool can_have_tasks = false;
+  std::vector<Task> tasks = {};
+
+  // REQUIRES: the key is <kind>/<id>.
+  [[nodiscard]] ShortId id() const {
+    return crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)).value();
+  }
+  void add(Task task) { tasks.push_back(std::move(task)); }
+};
+
+// A Family::tasks for subjects with these fields. `is_open` takes the fields; each of `add` takes the execution, the
+// fields and the list.
+template <class Fields, auto is_open, auto... add>
+void task_rule(TaskList& list) {
+  if (list.type != Fields::descriptor()) return;
+  Fields fields;
+  if (!fields.ParseFromString(list.fields) || !is_open(fields)) return;
+  list.is_open = true;
+  list.can_have_tasks |= sizeof...(add) != 0;
+  if (list.execution != nullptr) (add(*list.execution, fields, list), ...);
+}
+
+}  // namespace circula::ledger

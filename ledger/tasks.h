@@ -1,0 +1,28 @@
+// Runs the families' task functions (state/task.h). Thread rule: any thread.
+#pragma once
+
+#include "ledger/families.h"
+#include "ledger/format/genesis.h"
+#include "ledger/state/task.h"
+
+namespace circula::ledger {
+
+struct Openness {
+  bool is_open = false;
+  bool can_have_tasks = false;
+};
+[[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields);
+
+struct SubjectTasks {
+  Subject subject;  // with its fields as of the requested time
+  std::vector<Task> tasks;
+};
+
+// One result for each key. `candidate` is described in TaskList, and may be empty. E_NOT_FOUND.
+[[nodiscard]] Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectReader read,
+                                                           std::uint64_t time_ms,
+                                                           std::span<const SubjectKey> keys,
+                                                           const std::string& candidate,
+                                                           const RuleBook& book = rule_book());
+
+}  // namespace circula::ledger

@@ -1,0 +1,95 @@
+#include "ledger/trade/contract_tasks.h"
+
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/trade/contract_exchange.h"
+#include "ledger/trade/licence.h"
+#include "ledger/trade/settlement_exchange.h"
+
+namespace circula::ledger {
+namespace {
+
+Result<void> permit_under_licence(Execution& execution, Action action, const ShortId& contract) {
+  CIRCULA_TRY(check_not_over(execution, contract, {}));
+  return permit_on_contract(execution, action, contract, {});
+}
+
+void add_performance_tasks(Execution& execution, const LiveContract& contract,
+                           const proto::MilestoneState& milestone, TaskList& list) {
+  const proto::ContractState& state = contract.state;
+  const std::int64_t due_s = milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s();
+  const bool needs_hold = is_untouched(milestone) && !contract.is_free();
+  Task task{.action = needs_hold ? "hold" : "deliver",
+            .actors = {needs_hold ? state.buyer() : state.seller()},
+            .due_ms = ledger_ms(due_s),
+            .otherwise = was_failed(milestone, state, state.seller(), due_s) ? "either_may_terminate"
+                                                                             : "buyer_may_terminate",
+            .permitted = permit_under_licence(execution, needs_hold ? Action::kPlaceHold : Action::kDeliver,
+                                              contract.id)};
+  if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING)
+    task.action = milestone.rejected() ? "deliver_again" : "finish";
+  if (milestone.suspended()) task.action = "resume";
+  if (!milestone.rejected() || execution.time_s() < due_s) list.add(std::move(task));
+
+  std::vector<std::string> sides{state.seller(), state.buyer()};
+  std::erase_if(sides,
+                [&](const auto& side) { return !was_failed(milestone, state, side, execution.time_s()); });
+  if (sides.empty()) return;
+  list.add({.action = "end",
+            .actors = std::move(sides),
+            .optional = true,
+            .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {})});
+}
+
+void add_milestone_tasks(Execution& execution, const LiveContract& contract,
+                         const proto::MilestoneState& milestone, TaskList& list) {
+  const proto::ContractState& state = contract.state;
+  if (state.exchange().empty()) {
+    list.add({.action = "report",
+              .actors = {state.seller(), state.buyer()},
+              .permitted = execution.permit(Action::kSettle, Target::newest(short_id(state.product())), {})});
+  } else if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED) {
+    list.add({.action = "accept",
+              .actors = {state.buyer()},
+              .due_ms = ledger_ms(milestone.accept_until_s()),
+              .otherwise = "delivery_accepted"});
+  } else if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED) {
+    const std::uint64_t due_ms = ledger_ms(settlement_deadline(execution, milestone.accepted_at_s()));
+    const auto permitted = permit_on_contract(execution, Action::kSettle, contract.id, {});
+    list.add({.action = "settle",
+              .actors = {exchange_of(execution, state)},
+              .due_ms = due_ms,
+              .otherwise = "seller_may_settle",
+              .permitted = permitted});
+    if (execution.time_ms() >= due_ms)
+      list.add(
+          {.action = "settle_instead", .actors = {state.seller()}, .optional = true, .permitted = permitted});
+  } else {
+    add_performance_tasks(execution, contract, milestone, list);
+  }
+}
+
+bool is_open_contract(const proto::ContractState& state) {
+  return !std::ranges::all_of(state.milestones(), has_ended);
+}
+
+void add_contract_tasks(Execution& execution, const proto::ContractState& state, TaskList& list) {
+  LiveContract contract{list.id(), state};
+  if (!deem_accepted(contract, execution.time_s()).empty()) list.fields = contract.state.SerializeAsString();
+  std::uint32_t number = 0;
+  for (const proto::MilestoneState& milestone : contract.state.milestones()) {
+    ++number;
+    const std::size_t first = list.tasks.size();
+    if (!has_ended(milestone)) add_milestone_tasks(execution, contract, milestone, list);
+    for (Task& task : std::span(list.tasks).subspan(first)) task.milestone = number;
+  }
+}
+
+}  // namespace
+
+void contract_tasks(TaskList& list) {
+  task_rule<proto::ContractState, is_open_contract, add_contract_tasks>(list);
+}
+
+}  // namespace circula::ledger

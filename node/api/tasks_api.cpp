@@ -1,0 +1,243 @@
+// GET /v1/tasks: pending actions (docs/reference/api.md, "Subjects"). The index of open subjects supplies the
+// candidates. Their tasks are computed for each request, because they depend on ledger time.
+#include <fmt/core.h>
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <boost/url/encode.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
+
+#include "crypto/try.h"
+#include "ledger/members/identity.h"
+#include "ledger/members/successors.h"
+#include "ledger/tasks.h"
+#include "ledger/values/organisation_code.h"
+#include "node/api/access.h"
+#include "node/api/context.h"
+#include "node/api/health_view.h"
+#include "node/api/parameters.h"
+#include "node/api/registrars_work.h"
+#include "node/api/subject_view.h"
+#include "node/api/views.h"
+#include "node/views/related_lists.h"
+
+namespace circula::node::api {
+namespace {
+
+using ledger::Code;
+using ledger::error;
+using ledger::SubjectKey;
+using ledger::SubjectKind;
+
+struct TaskQuery {
+  std::string actor;
+  SubjectKey object;
+  views::Name object_name;
+  std::vector<SubjectKind> kinds;
+  std::size_t limit = 0;
+  std::optional<views::RelatedPlace> after;
+};
+
+ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller& caller,
+                                           const Request& request) {
+  TaskQuery query;
+  CIRCULA_TRY(query.limit, limit_parameter(request));
+  CIRCULA_TRY(query.kinds, wanted_kinds(request.query_value("kind").value_or("")));
+  if (const auto actor = request.query_value("for")) {
+    if (!ledger::check_oid(*actor))
+      return error(Code::E_REQUEST, "\"for\" must be an organisation code", "for");
+    query.actor = *actor;
+  }
+  if (const auto typed = request.query_value("of")) {
+    if (const std::size_t slash = typed->find('/'); slash != std::string::npos && ledger::find_kind(*typed)) {
+      CIRCULA_TRY(query.object,
+                  subject_key_in_path(backend, typed->substr(0, slash), typed->substr(slash + 1),
+                                      [&](const SubjectKey& key) { return caller.may_read_subject(key); }));
+      query.object_name = views::name_in_key(query.object.substr(query.object.find('/') + 1));
+    }
+    if (query.object_name.empty())
+      return error(Code::E_REQUEST, "\"of\" must be the key of an object, such as contract/ct-…", "of");
+  }
+  if (const auto cursor = request.query_value("cursor")) {
+    const auto entry = crypto::u64_from_decimal(*cursor);
+    if (!entry) return error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
+    query.after = views::RelatedPlace{~*entry, {}};
+  }
+  return query;
+}
+
+bool is_of_kind(const Backend& backend, const std::string& oid, ledger::proto::OrgKind kind) {
+  const auto organisation = read<ledger::proto::OrgState>(backend, ledger::org_key(oid));
+  return organisation && ledger::has_kind(*organisation, kind);
+}
+
+// The narrowest index lists that contain all matches of one kind.
+std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, const TaskQuery& query,
+                                 SubjectKind kind) {
+  namespace proto = ledger::proto;
+  const bool is_public = visibility_of(kind) == Visibility::public_;
+  // A member's pages must not reveal how many private subjects other members have.
+  if (!is_public && !caller.reads_everything() && !caller.is_exchange() && !caller.is_regulator_in_part())
+    return caller.oid().empty() ? std::set<views::Name>() : std::set{caller.oid()};
+  if (!query.object.empty()) return {query.object_name};
+  if (query.actor.empty()) return {views::Name(views::kWithTasks)};
+  const bool is_application = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
+  if (is_application && !is_of_kind(backend, query.actor, proto::ORG_KIND_REGISTRAR)) return {query.actor};
+  if (is_public) return {views::Name(views::kWithTasks)};
+  std::set<views::Name> names{query.actor};
+  const auto all =
+      read<proto::Successors>(backend, ledger::config_key("successors")).value_or(proto::Successors());
+  for (const auto& row : all.successors()) {
+    if (ledger::successor_of(all, row.oid(), row.duty()) == query.actor) names.insert(row.oid());
+  }
+  return names;
+}
+
+struct TaskCandidates {
+  std::vector<SubjectKey> keys;
+  std::optional<std::uint64_t> cursor;
+};
+
+// The cursor is a log index, because a key could identify a subject that the caller cannot read. A page therefore
+// ends between log entries.
+ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Caller& caller,
+                                               const TaskQuery& query, const ledger::WriteBehind& rows) {
+  const std::size_t rows_max = query.limit + ledger::rule_book().newest().limits().subjects_per_entry;
+  std::set<views::RelatedPlace> places;
+  for (const SubjectKind kind : query.kinds) {
+    CIRCULA_TRY(const auto any,
+                views::related_places(rows, {views::Name(views::kWithTasks), kind, true}, {}, 1));
+    if (any.empty()) continue;
+    for (const views::Name& name : task_lists(backend, caller, query, kind)) {
+      CIRCULA_TRY(const auto listed, views::related_places(rows, {name, kind, true}, query.after, rows_max));
+      places.insert(listed.begin(), listed.end());
+    }
+  }
+  const bool is_scoped = caller.is_regulator_in_part() && query.actor.empty() && query.object.empty();
+  TaskCandidates page;
+  // The object itself bypasses the index, which lacks changes that are not final yet.
+  if (!query.object.empty() && !query.after && caller.may_read_subject(query.object) &&
+      std::ranges::count(query.kinds, ledger::kind_of(query.object)) != 0) {
+    CIRCULA_TRY(const auto subject, backend.subject(query.object));
+    if (subject && ledger::openness_of(query.object, subject->fields).is_open)
+      page.keys.push_back(query.object);
+  }
+  std::uint64_t examined = 0, previous = 0;
+  for (const views::RelatedPlace& place : places) {
+    if (examined++ >= query.limit && place.before_end != previous) {
+      page.cursor = ~place.before_end;
+      break;
+    }
+    previous = place.before_end;
+    const SubjectKind kind = ledger::kind_of(place.key);
+    if (!query.object.empty()) {
+      CIRCULA_TRY(const bool matches, views::is_listed(rows, {query.object_name, kind, true}, place));
+      if (!matches || place.key == query.object) continue;
+    }
+    if (is_scoped && views::is_for_registrars(kind) && !looks_after(backend, caller)(place.key)) continue;
+    if (caller.may_read_subject(place.key)) page.keys.push_back(place.key);
+  }
+  return page;
+}
+
+boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
+  boost::json::object view{{"action", task.action},
+                           {"optional", task.optional},
+                           {"overdue", task.due_ms != 0 && task.due_ms <= now_ms}};
+  view["actors"] = boost::json::array(task.actors.begin(), task.actors.end());
+  if (!task.role.empty()) view["role"] = task.role;
+  if (task.milestone != 0) view["milestone"] = task.milestone;
+  if (task.due_ms != 0) put_time(view, "due", task.due_ms);
+  if (!task.otherwise.empty()) view["otherwise"] = task.otherwise;
+  if (!task.permitted)
+    view["blocked"] = boost::json::object{{"code", ledger::name(task.permitted.error().code)},
+                                          {"detail", task.permitted.error().detail}};
+  return view;
+}
+
+// The state does not mark recovery keys, so these tasks come from the node's health findings.
+ledger::Result<boost::json::array> recovery_tasks(const Backend& backend, const TaskQuery& query,
+                                                  std::uint64_t now_ms) {
+  boost::json::array subjects;
+  if (query.after || std::ranges::count(query.kinds, SubjectKind::kKey) == 0) return subjects;
+  for (const Finding& finding : backend.health().findings) {
+    const auto& recovery = finding.recovery;
+    if (!recovery || !recovery->is_pending(now_ms)) continue;
+    const SubjectKey key = "key/" + recovery->public_key;
+    if (!query.object.empty() && query.object != key) continue;
+    ledger::Task task{.action = "review_recovery",
+                      .actors = {recovery->institution},
+                      .due_ms = recovery->valid_from_ms,
+                      .otherwise = "key_valid"};
+    if (!query.actor.empty() && query.actor != recovery->institution) {
+      if (!is_of_kind(backend, query.actor, ledger::proto::ORG_KIND_REGULATOR)) continue;
+      task.actors.push_back(query.actor);
+    }
+    CIRCULA_TRY(const auto subject, backend.subject(key));
+    if (!subject) continue;
+    boost::json::object view = subject_reference(backend, key);
+    put_fields(view, backend, key, *subject);
+    view["id"] = recovery->public_key;
+    view["recovery"] = finding_view(finding)["recovery"];
+    view["tasks"].emplace_array().push_back(task_view(task, now_ms));
+    subjects.push_back(std::move(view));
+  }
+  return subjects;
+}
+
+Answer list_tasks(const Backend& backend, const Request& request, const ledger::WriteBehind& rows) {
+  const Caller caller = Caller::of(backend, request.caller);
+  CIRCULA_TRY(const auto query, parse_task_query(backend, caller, request));
+  CIRCULA_TRY(const auto page, task_candidates(backend, caller, query, rows));
+  const std::uint64_t now_ms = backend.status().ledger_time_ms;
+  const auto reader = [&backend](const SubjectKey& key) { return backend.subject(key); };
+  CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, page.keys,
+                                                   query.actor.empty() ? caller.oid() : query.actor));
+  boost::json::object answer;
+  put_time(answer, "ledger_time", now_ms);
+  CIRCULA_TRY(auto subjects, recovery_tasks(backend, query, now_ms));
+  for (std::size_t at = 0; at < found.size(); ++at) {
+    boost::json::array tasks;
+    for (const ledger::Task& task : found[at].tasks) {
+      if (query.actor.empty() || std::ranges::count(task.actors, query.actor) != 0)
+        tasks.push_back(task_view(task, now_ms));
+    }
+    if (tasks.empty() && page.keys[at] != query.object) continue;
+    boost::json::object view = subject_reference(backend, page.keys[at]);
+    put_fields(view, backend, page.keys[at], found[at].subject);
+    view["tasks"] = std::move(tasks);
+    subjects.push_back(std::move(view));
+  }
+  answer["subjects"] = std::move(subjects);
+  if (page.cursor) {
+    std::string next = fmt::format("/v1/tasks?cursor={}", *page.cursor);
+    for (const char* name : {"for", "of", "kind", "limit"}) {
+      if (const auto value = request.query_value(name))
+        next += fmt::format("&{}={}", name, boost::urls::encode(*value, boost::urls::unreserved_chars));
+    }
+    answer["next"] = next;
+  }
+  return json_answer(answer);
+}
+
+}  // namespace
+
+Routes task_routes(const ContextPtr& context) {
+  return {
+      {Method::get,
+       "/v1/tasks",
+       Visibility::public_,
+       {"listTasks", "List pending actions with their actors and deadlines", "Tasks"},
+       when_followed(context,
+                     [&backend = context->backend](const Request& request, const ledger::WriteBehind& rows) {
+                       return list_tasks(backend, request, rows);
+                     }),
+       {{"for", "the code of the organisation that can act"},
+        {"of", "the key of an object; includes the subjects that refer to it"},
+        {"kind", "comma-separated subject kinds"},
+        {"limit", "the number of open subjects to examine", "Limit"},
+        {"cursor", "of the page before"}},
+       {},
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+}
+
+}  // namespace circula::node::api

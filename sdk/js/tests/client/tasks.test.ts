@@ -1,0 +1,31 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { afterEach, expect, test, vi } from "vitest";
+import { ledgerTerms, listTasks } from "../../src/index.ts";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test("listTasks continues past an empty page", async () => {
+  const pages: Record<string, object> = {
+    "?for=1": { subjects: [], next: "/v1/tasks?cursor=7&for=1" },
+    "?cursor=7&for=1": { subjects: [{ id: "ct-1" }] },
+  };
+  vi.stubGlobal("fetch", async (url: URL) => Response.json(pages[url.search]));
+  const ids = [];
+  for await (const { id } of listTasks({ url: "http://node.invalid" }, { for: "1" })) ids.push(id);
+  expect(ids).toEqual(["ct-1"]);
+});
+
+test.each([
+  ["action", "task_actions"],
+  ["otherwise", "task_outcomes"],
+] as const)("each value of Task::%s has a label in both languages", (field, list) => {
+  const root = new URL("../../../../", import.meta.url);
+  const source = ["ledger/", "node/api/"]
+    .flatMap((folder) => readdirSync(new URL(folder, root), { recursive: true }).map((file) => folder + file))
+    .filter((file) => /\.(h|cpp)$/.test(file))
+    .map((file) => readFileSync(new URL(file, root), "utf8"))
+    .join("");
+  const assignments = source.match(new RegExp(`\\.${field} =(\\([^?;]*\\)|[^,;}])*`, "g"));
+  const codes = new Set(assignments?.join().match(/(?<=")\w+(?=")/g));
+  for (const terms of Object.values(ledgerTerms)) expect(new Set(Object.keys(terms[list]))).toEqual(codes);
+});

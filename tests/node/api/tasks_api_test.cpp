@@ -1,0 +1,95 @@
+// Access, filters and paging of GET /v1/tasks. tests/ledger/tasks_test.cpp checks the tasks themselves.
+#include "ledger/decisions/resolution.pb.h"
+#include "tests/node/api_server.h"
+
+namespace circula::node {
+namespace {
+
+class TasksApi : public testing::ApiServer {
+ protected:
+  TasksApi() : ApiServer({.clock = ledger::proto::CLOCK_SCRIPTED, .rules = 2, .owners = {"exchange-2"}}) {
+    sale_ = chain.put_on_sale("provider", "roads", 1'000, ledger::testing::all_to(chain.oid("provider")));
+    contract_ = ledger::contract_key(chain.signed_contract(sale_, "provider", "buyer", {1'000}));
+    chain.must(chain.order_spec("buyer", sale_.listing, 1'000, 1, 1, 1000));
+    chain.must(chain.asset_spec("provider", "rivers"));
+    chain.fund("buyer", 100);
+    (void)chain.order_payout("buyer", 100);
+    backend.finalise();
+  }
+  // The actions of all pages, with "| " between pages.
+  std::string actions(const std::string& query, const std::string& as) {
+    std::string all;
+    for (auto page = get("/v1/tasks?" + query, as).json();;
+         page = get(testing::text(page, "next"), as).json()) {
+      for (const auto& subject : page.at("subjects").as_array()) {
+        for (const auto& task : subject.at("tasks").as_array()) all += testing::text(task, "action") + " ";
+      }
+      if (!page.contains("next")) return all;
+      all += "| ";
+    }
+  }
+  std::string own(const std::string& name) { return actions("for=" + chain.oid(name), name); }
+
+  ledger::testing::OnSale sale_;
+  std::string contract_;
+};
+
+TEST_F(TasksApi, filters_by_actor_object_and_kind) {
+  EXPECT_EQ(own("buyer"), "hold ");
+  EXPECT_EQ(own("provider"), "answer_order ");
+  EXPECT_EQ(own("bank"), "pay ");
+  EXPECT_EQ(own("registrar"), "accept_application ");
+  EXPECT_EQ(own("exchange"), "");
+  EXPECT_EQ(actions("of=" + contract_, "provider"), "hold ");
+  EXPECT_EQ(actions("of=" + ledger::product_key(sale_.product), "buyer"), "answer_order hold ");
+  EXPECT_EQ(actions("kind=order,payout&limit=1", "auditor"), "pay | answer_order ");
+}
+
+TEST_F(TasksApi, hides_private_subjects_from_other_organisations) {
+  EXPECT_EQ(actions("limit=2", "auditor"), "pay accept_application | answer_order hold ");
+  for (const char* stranger : {"", "merchant", "exchange-2"}) {
+    EXPECT_EQ(actions("limit=9", stranger), "accept_application ");
+    EXPECT_EQ(actions("for=" + chain.oid("buyer"), stranger), "");
+    EXPECT_EQ(actions("of=" + contract_, stranger), "");
+  }
+  EXPECT_EQ(actions("limit=1", "merchant"), "accept_application ") << "no empty page reveals a subject";
+}
+
+TEST_F(TasksApi, lists_a_recovery_key_for_its_institution_and_regulators) {
+  backend.health_now.findings.emplace_back().recovery =
+      ledger::KeyRecovery{chain.oid("bank"), chain.oid("exchange"),
+                          crypto::to_hex(chain.key("bank").public_key().view()), chain.time_ms() + 1000};
+  EXPECT_EQ(own("bank"), "review_recovery pay ");
+  EXPECT_EQ(own("regulator"), "review_recovery ");
+  EXPECT_EQ(own("buyer"), "hold ");
+}
+
+TEST_F(TasksApi, pass_to_the_successor_of_an_exchange) {
+  using namespace ledger::testing;
+  const auto id = chain.signed_contract(sale_, "provider", "buyer", {1'000});
+  chain.fund("buyer", 1'000);
+  chain.must(chain.hold_spec("buyer", id, 1, 1'000));
+  chain.deliver("provider", id, 1);
+  chain.must(chain.accept_spec("buyer", id, 1));
+  ledger::proto::Listing delist;
+  delist.mutable_delist()->set_listing(id_text(sale_.listing));
+  chain.must(spec("exchange", kListing, delist));
+  ledger::proto::Resolution body;
+  body.mutable_propose()->mutable_release()->set_oid(chain.oid("exchange"));
+  body.mutable_propose()->mutable_release()->set_successor(chain.oid("exchange-2"));
+  RecordSpec release = spec("exchange-2", kGovern, body, {"regulator"});
+  release.version = 2;
+  chain.must(release);
+  backend.finalise();
+  EXPECT_EQ(own("exchange-2"), "settle ");
+}
+
+TEST_F(TasksApi, rejects_invalid_parameters) {
+  for (const std::string query :
+       {"for=nobody", "of=", "of=contract", "of=config/voters", "kind=x", "limit=1001"})
+    EXPECT_EQ(get("/v1/tasks?" + query).code(), "E_REQUEST") << query;
+  EXPECT_EQ(get("/v1/tasks?cursor=x").code(), "E_CURSOR");
+}
+
+}  // namespace
+}  // namespace circula::node
