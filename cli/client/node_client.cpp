@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/text.h"
 #include "node/chain/config.h"
 #include "node/http/session.h"
@@ -208,10 +209,13 @@ Result<node::HttpReply> NodeClient::ask(std::string_view method, const std::stri
 }
 
 Result<std::string> NodeClient::get_text(const std::string& target) {
-  auto reply = read_with_retries([&] { return ask("GET", target, {}); });
-  if (!reply) return reply.error();
-  if (reply->status != 200) return error_of_problem(reply->status, reply->body);
-  return std::move(reply->body);
+  CIRCULA_TRY(auto reply, read_with_retries([&] { return ask("GET", target, {}); }));
+  if (reply.status == 200) return std::move(reply.body);
+  Error problem = error_of_problem(reply.status, reply.body);
+  if (problem.code == Code::E_NO_ROUTE && target.starts_with("/v1/reports/"))
+    problem.detail =
+        "this node does not serve reports; upgrade it, or choose a node of version 0.3.0 or later with --url";
+  return problem;
 }
 
 Result<boost::json::object> NodeClient::get(const std::string& target) {

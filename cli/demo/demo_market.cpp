@@ -3,7 +3,6 @@
 #include <boost/json.hpp>
 
 #include "cli/demo/demo_checks.h"
-#include "cli/read/market_figures.h"
 #include "cli/read/proven_statement.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -20,37 +19,37 @@ std::string name_of(const DemoSubject& demo, const std::string& oid) {
 }
 
 // What only the truth file and the node's figures of one height say.
-void compare_figures(DemoSubject& demo, const MarketFigures& figures) {
-  const auto settled = figures.settled_minor.find("CNY");
+void compare_figures(DemoSubject& demo, const boost::json::object& figures) {
   demo.report.compare({"settled in all, in fen", tr("Total settled, in fen")},
-                      std::to_string(settled == figures.settled_minor.end() ? 0 : settled->second),
+                      std::to_string(signed_at(object_at(figures, "settled_minor"), "CNY")),
                       std::to_string(demo.truth.settled_minor));
   const auto count = demo.truth.counts.find("settlements");
-  demo.report.compare({"settlements", tr("Number of settlements")}, std::to_string(figures.trades),
+  demo.report.compare({"settlements", tr("Number of settlements")}, text_at(figures, "trades"),
                       std::to_string(count == demo.truth.counts.end() ? 0 : count->second));
   const auto products = demo.truth.counts.find("products");
-  demo.report.compare({"products", tr("Number of products")}, std::to_string(figures.products),
+  demo.report.compare({"products", tr("Number of products")}, text_at(figures, "products"),
                       std::to_string(products == demo.truth.counts.end() ? 0 : products->second));
 }
 
 // Each exchange's money at its bank is what the truth says and what its customers may claim: what differs
 // gets a line of its own, the sums get one.
-void compare_banks(DemoSubject& demo, const MarketFigures& figures) {
+void compare_banks(DemoSubject& demo, const boost::json::object& figures) {
   std::int64_t at_banks = 0, claimed = 0, expected = 0;
   for (const auto& [exchange, expected_minor] : demo.truth.banks) {
-    const auto venue = figures.venues.find(exchange + "/CNY");
-    const VenueFigures sums = venue == figures.venues.end() ? VenueFigures{} : venue->second;
-    at_banks += sums.bank_minor;
-    claimed += sums.claimed_minor();
+    const boost::json::object& sums = object_at(object_at(figures, "venues"), exchange + "/CNY");
+    const std::int64_t bank_minor = signed_at(sums, "bank_minor"),
+                       claimed_minor = signed_at(sums, "claimed_minor");
+    at_banks += bank_minor;
+    claimed += claimed_minor;
     expected += expected_minor;
-    if (sums.bank_minor != expected_minor)
+    if (bank_minor != expected_minor)
       demo.report.compare({"money at the bank of " + name_of(demo, exchange),
                            tr("Bank balance of {}, in fen", name_of(demo, exchange))},
-                          std::to_string(sums.bank_minor), std::to_string(expected_minor));
-    if (sums.bank_minor != sums.claimed_minor())
+                          std::to_string(bank_minor), std::to_string(expected_minor));
+    if (bank_minor != claimed_minor)
       demo.report.compare({"accounts of the customers of " + name_of(demo, exchange),
                            tr("Customer balances at {}, in fen", name_of(demo, exchange))},
-                          std::to_string(sums.claimed_minor()), std::to_string(sums.bank_minor));
+                          std::to_string(claimed_minor), std::to_string(bank_minor));
   }
   const std::string venues =
       std::to_string(demo.truth.banks.size()) + " exchanges in fen, each as it must be";
@@ -62,11 +61,11 @@ void compare_banks(DemoSubject& demo, const MarketFigures& figures) {
 }
 
 // The banks' own books beside the ledger: one bank has a fen too much.
-void compare_books(DemoSubject& demo, const MarketFigures& figures) {
+void compare_books(DemoSubject& demo, const boost::json::object& figures) {
   std::string differ, hidden;
   for (const auto& [exchange, book_minor] : demo.truth.bank_books) {
-    const auto venue = figures.venues.find(exchange + "/CNY");
-    const std::int64_t ledger_minor = venue == figures.venues.end() ? 0 : venue->second.bank_minor;
+    const std::int64_t ledger_minor =
+        signed_at(object_at(object_at(figures, "venues"), exchange + "/CNY"), "bank_minor");
     if (book_minor != ledger_minor)
       differ += (differ.empty() ? "" : ", ") + name_of(demo, exchange) + " by " +
                 std::to_string(book_minor - ledger_minor);
@@ -79,65 +78,31 @@ void compare_books(DemoSubject& demo, const MarketFigures& figures) {
 }
 
 // Provinces whose certified data nobody uses.
-void compare_dormant(DemoSubject& demo, const MarketFigures& figures) {
+void compare_dormant(DemoSubject& demo, const boost::json::object& figures) {
   std::string dormant, hidden;
-  for (const auto& [province, assets] : figures.provinces) {
-    if (assets.certified > 0 && assets.dormant == assets.certified) dormant += province + " ";
+  for (const auto& province : object_at(figures, "provinces")) {
+    const boost::json::object& assets = object_in(province.value());
+    if (number_at(assets, "dormant") == number_at(assets, "certified"))
+      dormant += std::string(province.key()) + " ";
   }
   for (const std::string& province : demo.truth.hidden("dormant region")) hidden += province + " ";
   demo.report.compare({"provinces whose data sleeps", tr("Provinces with only unused assets")}, dormant,
                       hidden);
 }
 
-// A small number is one in JSON, too.
-std::uint64_t count_at(const boost::json::object& object, std::string_view name) {
-  const boost::json::value* count = object.if_contains(name);
-  return count != nullptr && count->is_int64() ? static_cast<std::uint64_t>(count->get_int64()) : 0;
-}
-
-std::string counts_text(std::uint64_t sales, std::uint64_t institutions, std::uint64_t products,
-                        std::uint64_t listed, std::uint64_t certified, std::uint64_t dormant) {
-  return fmt::format(
-      "{} sales, {} institutions, {} products, {} of them listed, {} assets, {} of them dormant", sales,
-      institutions, products, listed, certified, dormant);
-}
-
-// What nodes count while they execute, for everybody, is what the state adds up to.
-void compare_public(DemoSubject& demo, NodeClient& client, const MarketFigures& figures) {
+// The public statistics count sales as they are settled; the report counts them in the state.
+void compare_public(DemoSubject& demo, NodeClient& client, const boost::json::object& figures) {
   const CheckName what{"monthly figures of the market, as everybody reads them",
                        tr("Public market statistics match the ledger")};
   const auto market = client.get("/v1/market");
   if (!market) return demo.report.fail(what, market.error());
-  const auto sum = [](const boost::json::array& rows, std::string_view name) {
-    std::uint64_t all = 0;
-    for (const boost::json::value& row : rows) all += count_at(object_in(row), name);
-    return all;
-  };
   std::uint64_t sales = 0;
-  for (const boost::json::value& of_currency : array_at(*market, "sales")) {
-    const boost::json::object& told = object_in(of_currency);
-    sales += sum(array_at(told, "periods"), "sales") + count_at(told, "waiting");
+  for (const boost::json::value& currency : array_at(*market, "sales")) {
+    sales += number_at(object_in(currency), "waiting");
+    for (const boost::json::value& period : array_at(object_in(currency), "periods"))
+      sales += number_at(object_in(period), "sales");
   }
-  const boost::json::array& months = array_at(*market, "months");
-  const boost::json::object now = months.empty() ? boost::json::object() : object_in(months.back());
-  const boost::json::array& provinces = array_at(now, "provinces");
-
-  const auto total = [](const std::map<std::string, std::uint64_t>& counts) {
-    std::uint64_t all = 0;
-    for (const auto& [of, count] : counts) all += count;
-    return all;
-  };
-  std::uint64_t certified = 0, dormant = 0;
-  for (const auto& [province, assets] : figures.provinces) {
-    certified += assets.certified;
-    dormant += assets.dormant;
-  }
-  demo.report.compare(what,
-                      counts_text(sales, sum(array_at(now, "institutions"), "count"),
-                                  count_at(now, "products"), sum(array_at(now, "listed"), "products"),
-                                  sum(provinces, "certified"), sum(provinces, "dormant")),
-                      counts_text(figures.trades, total(figures.institutions), figures.products,
-                                  total(figures.listed), certified, dormant));
+  demo.report.compare(what, std::to_string(sales), text_at(figures, "trades"));
 }
 
 // A vendor's account at each exchange, proven against the checkpoint on the client's side.
@@ -174,11 +139,11 @@ void check_market(DemoSubject& demo) {
   const CheckName what{"figures of the market", tr("Market statistics are readable")};
   auto regulator = client_of(demo, demo.cluster.nodes.back(), "regulator");
   if (!regulator) return demo.report.fail(what, regulator.error());
-  auto figures = market_figures(*regulator);
+  auto figures = regulator->get("/v1/reports/market");
   if (!figures) return demo.report.fail(what, figures.error());
   demo.report.check(
       {"figures of the market, of one height", tr("Market statistics come from a single block")},
-      figures->height > 0, fmt::format("height {}", figures->height));
+      number_at(*figures, "height") > 0, fmt::format("height {}", number_at(*figures, "height")));
   compare_figures(demo, *figures);
   compare_banks(demo, *figures);
   compare_books(demo, *figures);

@@ -36,6 +36,8 @@ struct ApiOptions {
   std::function<void(std::span<std::uint8_t>)> random;
   std::string views_directory = {};  // for what the node keeps for its readers; empty: in memory
   std::function<void(const ledger::Error&)> on_views_damaged = {};
+  std::uint64_t report_subjects_max = 3'000'000;  // scanned for one market report
+  std::uint64_t report_entries_max = 10'000'000;  // scanned for one tax report
 };
 
 class Api {

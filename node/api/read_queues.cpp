@@ -23,10 +23,9 @@ struct ReadQueueRow {
 
 // In the order of ReadQueue. A full queue drains within seconds, and every stream connection has a place.
 constexpr ReadQueueRow kReadQueueRows[] = {
-    {"lookup", 2, 4, 512},
-    {"directory", 1, 1, 128},
-    {"scan", 1, 4, 64},
-    {"events", 1, 1, HttpLimits{}.streams + HttpLimits{}.operator_streams},
+    {"lookup", 2, 4, 512}, {"directory", 1, 1, 128},
+    {"scan", 1, 4, 64},    {"events", 1, 1, HttpLimits{}.streams + HttpLimits{}.operator_streams},
+    {"report", 1, 1, 8},
 };
 
 }  // namespace

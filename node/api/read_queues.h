@@ -16,6 +16,7 @@ enum class ReadQueue : std::uint8_t {
   kDirectory,  // the lists of organisations and keys, which clients need to draft a record
   kScan,       // all other lists, histories and blocks
   kEvents,     // event streams and long polls
+  kReport,     // aggregates over much of the ledger
 };
 
 class ReadQueues {

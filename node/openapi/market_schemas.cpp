@@ -29,6 +29,33 @@ Schema sales_schema() {
                  has("waiting", number())});
 }
 
+Schema keyed_by(const std::string& key, const Schema& value) {
+  return {{"type", "object"}, {"description", "By " + key}, {"additionalProperties", value}};
+}
+
+Schema market_report_schema() {
+  const Schema amounts = keyed_by("currency", decimal());
+  const Schema assets = object({has("certified", number()), has("dormant", number())});
+  Members venue = has("exchange", text());
+  for (const std::string name :
+       {"bank", "claimed", "available", "suspense", "fund", "held", "transit", "owed", "due"})
+    venue.push_back({name + "_minor", decimal()});
+  return object(
+      "Market totals as of one height",
+      {has("height", decimal()), has("institutions", keyed_by("kind", number())), has("products", number()),
+       has("provinces", keyed_by("province", assets)), has("listed", keyed_by("exchange", number())),
+       has("contracts", keyed_by("status", number())), has("trades", number()), has("settled_minor", amounts),
+       has("refunded_minor", amounts), has("income_minor", keyed_by("the payee's first kind", amounts)),
+       has("venues", keyed_by("exchange/currency", object({venue})))});
+}
+
+Schema tax_report_schema() {
+  const Schema seller = object({has("seller", text()), has("sales", number()), has("sold_minor", decimal()),
+                                has("refunded_minor", decimal()), has("currency", text())});
+  return object("An exchange's sales and refunds in a period, as of one height",
+                {has("height", decimal()), has("exchange", text()), has("sellers", list_of(seller))});
+}
+
 }  // namespace
 
 Schemas market_schemas() {
@@ -43,6 +70,8 @@ Schemas market_schemas() {
           {"MarketLines", object("What a figure of the market counts",
                                  {time("ledger_time"), has("from", named("Month")), has("to", named("Month")),
                                   has("subjects", list_of(named("MarketLine"))), may_have("next", text())})},
+          {"MarketReport", market_report_schema()},
+          {"TaxReport", tax_report_schema()},
           {"MarketCounts", counts_schema()},
           {"MarketSales", sales_schema()},
           {"Market", object("The market in monthly figures",

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "ledger/state/subject_page.h"
 #include "ledger/storage/write_behind.h"
 #include "node/views/market.pb.h"
 
@@ -16,6 +17,12 @@ struct MarketMonthsAsked {
 // Counts at the end of each of these months, and what is told of the sales of periods that end in them.
 [[nodiscard]] ledger::Result<proto::Market> read_market(const ledger::WriteBehind& rows,
                                                         const MarketMonthsAsked& asked);
+
+// The counts after applying `changed`. The rows already contain the entries before `followed_to`, and are not modified.
+[[nodiscard]] ledger::Result<proto::MarketCounts> current_counts(const ledger::WriteBehind& rows,
+                                                                 const ledger::LogIndex& index,
+                                                                 const ledger::Subjects& changed,
+                                                                 std::uint64_t followed_to);
 
 // "2024-01" of "2023-12".
 [[nodiscard]] std::string month_after(const std::string& month);

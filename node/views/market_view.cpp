@@ -233,10 +233,12 @@ Result<void> note_sale(const Change& change, WriteBehind& rows) {
 
 }  // namespace
 
-bool MarketView::follows(SubjectKind kind) const {
+bool MarketView::counts(SubjectKind kind) {
   return kind == SubjectKind::kOrg || kind == SubjectKind::kAsset || kind == SubjectKind::kAgreement ||
-         kind == SubjectKind::kEvent || kind == SubjectKind::kProduct || kind == SubjectKind::kListing;
+         kind == SubjectKind::kProduct || kind == SubjectKind::kListing;
 }
+
+bool MarketView::follows(SubjectKind kind) const { return counts(kind) || kind == SubjectKind::kEvent; }
 
 Result<void> MarketView::note(const Change& change, WriteBehind& rows) {
   switch (ledger::kind_of(change.key)) {

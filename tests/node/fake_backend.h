@@ -41,6 +41,8 @@ class FakeBackend final : public Backend {
   mutable std::atomic<bool> state_damaged{false};
   std::atomic<bool> blocks_asset_lists{false};  // notify after clearing it
   mutable std::atomic<unsigned> asset_lists_begun{0};
+  // Called on the reader's thread before each read of a subject.
+  std::atomic<const std::function<void(const ledger::SubjectKey&)>*> before_read{nullptr};
   // Executes a block and makes a final checkpoint over it.
   ledger::ExecutedBlock run(const std::vector<ledger::EnvelopePtr>& bodies);
   void order_pool();
@@ -80,6 +82,7 @@ class FakeBackend final : public Backend {
                std::function<void(ledger::Result<std::vector<ledger::DryRun>>)> done) override;
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override {
+    if (const auto* hook = before_read.load()) (*hook)(key);
     if (!fails_reads) return chain_.ledger().subject(key);
     state_damaged = true;
     return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "/srv/ledger/state/1.run");

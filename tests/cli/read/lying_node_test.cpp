@@ -86,6 +86,31 @@ class LyingNode : public ApiServer {
   std::unique_ptr<node::HttpServer> liar_;
 };
 
+TEST_F(LyingNode, market_works_although_a_block_precedes_every_request) {
+  chain.fund("buyer", 700);
+  unsigned members = 600;
+  ask_instead_ = [&](Request&) {
+    ++members;
+    (void)record(registration("member-" + std::to_string(members), members));
+  };
+  const CommandRun market = ask({"market", "--json"}, false);
+  EXPECT_EQ(market.exit, 0) << market.err;
+  EXPECT_NE(market.out.find(R"("bank_minor":"700")"), std::string::npos) << market.out;
+}
+
+TEST_F(LyingNode, reports_advise_an_upgrade_when_the_node_lacks_their_routes) {
+  alter_ = [](const std::string& path, Response& response) {
+    if (path.starts_with("/v1/reports/"))
+      response = Response::problem(error(Code::E_NO_ROUTE, "there is no such path"), {});
+  };
+  for (const std::string& line :
+       {std::string("market"), "tax-report --quarter this --exchange " + chain.oid("exchange")}) {
+    const CommandRun old = ask(words_of_line(line), false);
+    EXPECT_NE(old.exit, 0);
+    EXPECT_NE(old.err.find("upgrade it"), std::string::npos) << old.err;
+  }
+}
+
 boost::json::array& rows_of(boost::json::object& answer) { return answer.at("rows").as_array(); }
 
 // It was shown as the node gave it, with exit 0: the last transfer of a right could be left out.

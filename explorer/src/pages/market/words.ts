@@ -20,7 +20,7 @@ export const words = inBothLanguages(
     sameMonths: (year: string) => `the same months of ${year}`,
     none: (period: string) => `For ${period} there are no figures of sales yet.`,
     notChecked:
-      "Not checked: this node has added these figures up, and no proof covers sums. Regulators and auditors add them up again with “circula market”.",
+      "Not checked: this node computed these figures, and no proof covers them. To confirm them, compare with another node.",
     whenTold: "A month is published after it ends, once its total no longer reveals individual prices.",
     waiting: (number: number, sales: Part): Part => [
       sales,
@@ -109,8 +109,7 @@ export const words = inBothLanguages(
     same: (than) => `，与${than}持平`,
     sameMonths: (year) => `${year}年同期`,
     none: (period) => `${period}尚无交易数据。`,
-    notChecked:
-      "未核对：以上数字由本节点汇总，合计数没有证明。监管机构和审计机构可用 circula market 重新汇总。",
+    notChecked: "未核对：以上数字由本节点汇总，合计数没有证明。如需确认，请与其他节点比对。",
     whenTold: "月份结束且合计金额不会泄露单笔价格时，公布该月数据。",
     waiting: (_number, sales) => ["另有 ", sales, " 笔交易为保护价格未予公布。"],
     paidAndReported: (paid, reported) => [

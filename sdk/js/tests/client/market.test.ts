@@ -3,6 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RecordOutcome } from "../../src/client/answers.ts";
 import { ask, type LedgerNode } from "../../src/client/node.ts";
+import { marketReport, taxReport } from "../../src/client/reports.ts";
 import { closeSession, openSession } from "../../src/client/session.ts";
 import { dryRun, recordTime, statusOf, submit } from "../../src/client/submission.ts";
 import { bytesOf, toHex } from "../../src/crypto/bytes.ts";
@@ -215,6 +216,17 @@ describe.skipIf(!program)("a market on a real node (CIRCULA_BIN names a program)
       status: "final",
       records: [{ code: outcome.code }],
     });
+  });
+
+  it("reads the market report and the tax report", async () => {
+    const { token } = await openSession(node, (await market.signer("exchange-a")).seed);
+    const session = { ...node, token };
+    expect(await marketReport(session)).toMatchObject({ institutions: { regulator: 1 }, trades: 0 });
+    expect(await taxReport(session, { from: "2023-01-01T00:00:00+08:00" })).toMatchObject({
+      exchange: market.oid("exchange-a"),
+      sellers: [],
+    });
+    await expect(taxReport(session, { to: "spring" })).rejects.toMatchObject({ code: "E_REQUEST" });
   });
 
   it("refuses an envelope for another chain", async () => {
