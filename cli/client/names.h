@@ -25,6 +25,7 @@ class Names {
   Names(NodeClient& client, Home home, NamesFrom from = NamesFrom::kHome)
       : client_(client), home_(std::move(home)), from_(from) {}
 
+  [[nodiscard]] NodeClient& client() const { return client_; }
   [[nodiscard]] Result<std::string> oid(const std::string& typed);
   // The name of an organisation for people: its alias, else its name on the ledger, else the oid.
   [[nodiscard]] std::string display(const std::string& oid);

@@ -36,6 +36,7 @@ class NodeClient {
   [[nodiscard]] static Result<NodeClient> make_for(Shell& shell, const std::string& url);
   // The keys of another home open the sessions.
   void use_keys_of(Home home) { home_ = std::move(home); }
+  [[nodiscard]] Shell& shell() const { return *shell_; }
 
   [[nodiscard]] Result<boost::json::object> get(const std::string& target);
   [[nodiscard]] Result<std::string> get_text(const std::string& target);

@@ -31,8 +31,9 @@ void describe(const proto::MemberChange& change, const Council& council, const N
   decision.text = decision_text(change, name);
   const auto next = ledger::changed_members(council.members, change, council.finality_extra);
   if (next) {
-    decision.text.meaning = "Now " + quorums_text(council.members, council.finality_extra) + "; after it " +
-                            quorums_text(*next, council.finality_extra) + ".";
+    decision.text.meaning =
+        tr("Before: {}. After: {}.", translated(quorums_text(council.members, council.finality_extra)),
+           translated(quorums_text(*next, council.finality_extra)));
     decision.demand = demand_of(council, ledger::difference(council.members, *next), change.silent());
   }
 }

@@ -7,7 +7,7 @@
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
 #include "cli/records/record_kind.h"
-#include "cli/records/record_words.h"
+#include "cli/records/telling.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"

@@ -16,16 +16,13 @@ struct ChainParameter {
   std::string_view name;   // "veto-window"
   std::string_view field;  // of config/parameters, or of config/title_terms
   Unit unit;
-  std::string_view sentence;  // begins it; the value follows
 };
 [[nodiscard]] std::span<const ChainParameter> chain_parameters();
 
 // Whether config/title_terms has it, which is there when one of it was changed.
 [[nodiscard]] bool is_of_titles(const ChainParameter& parameter);
 
-// "7 working days", "72 hours", "more than 2000000.00 CNY"
-[[nodiscard]] std::string value_text(const ChainParameter& parameter, std::int64_t value);
-// The value of such a text, also without its unit where there is only one. E_USAGE with an example.
+// Parses "7 working days", "72h" or an amount, also without its unit where there is only one. E_USAGE with an example.
 [[nodiscard]] ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter,
                                                          const std::string& text);
 // "72 hours", "7 days"

@@ -28,13 +28,10 @@ struct DecisionText {
 [[nodiscard]] DecisionText decision_text(const ledger::proto::Proposal& proposal, const NameOf& name);
 [[nodiscard]] DecisionText decision_text(const ledger::proto::MemberChange& change, const NameOf& name);
 
-// "1 January, 5 to 11 February; work on 20 February"
-[[nodiscard]] std::string working_year_text(const ledger::proto::WorkingYear& year);
-// "registrar, arbitrator"
-[[nodiscard]] std::string kinds_text(const google::protobuf::RepeatedField<int>& kinds);
-
-// Of the records among these that are about decisions, in rows; empty without any.
-[[nodiscard]] std::string decision_rows(const std::vector<ledger::proto::Record>& records, const NameOf& name,
+// The consequences of a proposal, wrapped to `width`. Empty for other records.
+[[nodiscard]] std::string consequence_rows(const ledger::proto::Record& record, std::size_t width);
+// The record's summary, followed by its consequences.
+[[nodiscard]] std::string decision_rows(const ledger::proto::Record& record, const NameOf& name,
                                         std::size_t width);
 
 }  // namespace circula::cli

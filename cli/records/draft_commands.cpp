@@ -14,6 +14,7 @@
 #include "cli/shell/shell.h"
 #include "cli/shell/text_view.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_view.h"
 
@@ -84,38 +85,34 @@ Result<int> show_genesis(Shell& shell, const ledger::GenesisFile& file) {
 }
 
 Result<int> show_draft(Shell& shell, const Arguments& arguments) {
-  auto files = read_files({arguments.text("FILE")});
-  if (!files) return files.error();
-  if (looks_like_rules_plan(files->front().text)) return show_rules_plan(shell, files->front());
-  if (const auto genesis = ledger::read_genesis_file(files->front().text))
+  CIRCULA_TRY(auto files, read_files({arguments.text("FILE")}));
+  if (looks_like_rules_plan(files.front().text)) return show_rules_plan(shell, files.front());
+  if (const auto genesis = ledger::read_genesis_file(files.front().text))
     return show_genesis(shell, *genesis);
-  auto draft = content_of(files->front(), &read_draft);
-  if (!draft) return draft.error();
-  auto records = draft->decode();
-  auto required = draft->required();
-  if (!records) return records.error();
-  if (!required) return required.error();
+  CIRCULA_TRY(auto draft, content_of(files.front(), &read_draft));
+  CIRCULA_TRY(auto records, draft.decode());
+  CIRCULA_TRY(auto required, draft.required());
   boost::json::array shown;
-  Informant informant(shell);
-  std::string text = informant.rows_of(*records);
+  Informant informant(shell, draft);
+  std::string text = informant.rows_of(records);
   if (!text.empty()) text += "\n";
-  text += tr("chain: {}\n", crypto::to_hex(draft->chain_id.view()));
-  const auto ids = draft->record_ids();
-  for (std::size_t at = 0; at < records->size(); ++at) {
-    boost::json::object view = record_view((*records)[at]);
+  text += tr("chain: {}\n", crypto::to_hex(draft.chain_id.view()));
+  const auto ids = draft.record_ids();
+  for (std::size_t at = 0; at < records.size(); ++at) {
+    boost::json::object view = record_view(records[at]);
     text += tr("record: {}\n", crypto::to_hex(ids[at].view())) + text_view(view, shell.terminal().width(), 2);
     view["record"] = crypto::to_hex(ids[at].view());
     shown.push_back(std::move(view));
   }
   boost::json::array signers;
-  for (const PublicKey& key : *required) {
-    const bool has_signed = draft->signatures.contains(key);
-    text += signature_row(shell.terminal(), has_signed, translated(informant.signer(*draft, key)));
+  for (const PublicKey& key : required) {
+    const bool has_signed = draft.signatures.contains(key);
+    text += signature_row(shell.terminal(), has_signed, informant.signer(draft, key));
     signers.push_back(boost::json::object{{"key", crypto::to_hex(key.view())}, {"signed", has_signed}});
   }
   boost::json::object forecast;
   if (auto client = NodeClient::make(shell); client) {
-    auto dry = dry_run(*client, *draft);
+    auto dry = dry_run(*client, draft);
     if (dry) {
       text += forecast_text(*dry, informant.telling(), shell.terminal().width());
       forecast = std::move(*dry);
@@ -124,10 +121,10 @@ Result<int> show_draft(Shell& shell, const Arguments& arguments) {
     }
   }
   shell.answer("draft",
-               {{"chain_id", crypto::to_hex(draft->chain_id.view())},
+               {{"chain_id", crypto::to_hex(draft.chain_id.view())},
                 {"records", std::move(shown)},
                 {"signers", std::move(signers)},
-                {"complete", draft->signatures.size() == required->size()},
+                {"complete", draft.signatures.size() == required.size()},
                 {"dry_run", std::move(forecast)}},
                text);
   return 0;

@@ -8,6 +8,7 @@
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/envelope.h"
 #include "ledger/format/json_text.h"
@@ -70,6 +71,11 @@ Result<void> check_signatures(const DraftFile& draft) {
 }
 
 }  // namespace
+
+void DraftFile::add_proof(std::string_view bundle) {
+  if (bundle.empty() || bundle.size() > kDraftProofBytesMax || proofs.size() >= kDraftProofsMax) return;
+  if (std::find(proofs.begin(), proofs.end(), bundle) == proofs.end()) proofs.emplace_back(bundle);
+}
 
 Result<std::vector<proto::Record>> DraftFile::decode() const {
   std::vector<proto::Record> decoded;
@@ -187,6 +193,7 @@ std::string write_draft(const DraftFile& draft) {
   }
   out["required"] = std::move(required);
   out["signatures"] = write_signatures(draft.signatures);
+  if (!draft.proofs.empty()) out["proofs"] = boost::json::value_from(draft.proofs);
   return pretty(out);
 }
 
@@ -219,9 +226,12 @@ Result<DraftFile> read_draft(std::string_view text) {
     draft.records.push_back(std::move(*bytes));
   }
   read_hints(*object, draft);
-  auto signatures = read_signatures(*object);
-  if (!signatures) return signatures.error();
-  draft.signatures = std::move(*signatures);
+  if (const auto* proofs = object->if_contains("proofs"); proofs != nullptr && proofs->is_array()) {
+    for (const boost::json::value& proof : proofs->get_array()) {
+      if (proof.is_string()) draft.add_proof(proof.get_string());
+    }
+  }
+  CIRCULA_TRY(draft.signatures, read_signatures(*object));
   // An altered record may no longer be canonical; where it was signed, that is an altered signature first.
   if (auto good = check_signatures(draft); !good) {
     if (good.error().code == Code::E_CANONICAL && !draft.signatures.empty()) {
@@ -239,6 +249,7 @@ Result<DraftFile> merge_drafts(const DraftFile& left, const DraftFile& right) {
   DraftFile merged = left;
   merged.signatures.insert(right.signatures.begin(), right.signatures.end());
   merged.oid_hints.insert(right.oid_hints.begin(), right.oid_hints.end());
+  for (const std::string& proof : right.proofs) merged.add_proof(proof);
   return merged;
 }
 

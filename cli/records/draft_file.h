@@ -1,14 +1,16 @@
 // Drafts: records on their way to all who must sign them, as files that travel by mail.
 //
 //   {"format": "circula-draft-1", "chain_id": hex, "records": [base64], "view": [...],
-//    "required": [{"key": hex, "oid", "signed"}], "signatures": [{"key": hex, "signature": base64}]}
+//    "required": [{"key": hex, "oid", "signed"}], "signatures": [{"key": hex, "signature": base64}],
+//    "proofs": [bundle as a string]}
 //
 // Invariants of a draft that was read
 //  1. the records are canonical; who must sign is the union of their authors and signers, out of the bytes;
 //  2. every signature is by one of these keys and verifies for these bytes and this chain: a changed byte is
 //     E_SIG;
 //  3. `view` and `required` are for people and never read, but for the organisations' codes beside the keys,
-//     which are shown as hearsay.
+//     which are shown as unverified;
+//  4. `proofs` is optional, unsigned and not yet verified (name_proofs.h).
 #pragma once
 
 #include <boost/json/fwd.hpp>
@@ -30,11 +32,18 @@ using ledger::Digest;
 using ledger::PublicKey;
 using ledger::Signature;
 
+inline constexpr std::size_t kDraftProofsMax = 256;
+inline constexpr std::size_t kDraftProofBytesMax = 65'536;
+
 struct DraftFile {
   Digest chain_id{};
   std::vector<Bytes> records;
   Signatures signatures;
   std::map<PublicKey, std::string> oid_hints;
+  std::vector<std::string> proofs = {};
+
+  // Ignores duplicates and proofs beyond the limits.
+  void add_proof(std::string_view bundle);
 
   // E_CANONICAL when a record is not one.
   [[nodiscard]] ledger::Result<std::vector<ledger::proto::Record>> decode() const;

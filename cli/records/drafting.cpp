@@ -13,6 +13,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/json_view.h"
@@ -235,18 +236,19 @@ std::string forecast_text(const boost::json::object& dry_run, const Telling& tel
 }
 
 Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string& path, DraftIntro intro) {
+  const Informant informant(shell, drafted.draft);
+  DraftFile file = drafted.draft;
+  file.proofs = informant.telling().proofs->proofs_for(file);
   const bool was_signed = is_signed_draft(path);
-  if (auto written = write_text(path, write_draft(drafted.draft)); !written) return written.error();
+  CIRCULA_TRY(write_text(path, write_draft(file)));
   if (was_signed)
     shell.terminal().note(tr("{} {} replaces a signed draft. All signers must sign again.",
                              shell.terminal().attention(), path));
-  auto required = drafted.draft.required();
-  if (!required) return required.error();
+  CIRCULA_TRY(auto required, drafted.draft.required());
   std::string text =
       intro.text + path + "\n" + tr("  Draft saved. Submit it after every signer has signed.\n");
   boost::json::array signers;
-  const Informant informant(shell);
-  for (const PublicKey& key : *required) {
+  for (const PublicKey& key : required) {
     text += tr("  Required signer: {}\n", informant.signer(drafted.draft, key));
     const auto hint = drafted.draft.oid_hints.find(key);
     signers.push_back(

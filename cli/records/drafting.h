@@ -11,7 +11,7 @@
 
 #include "cli/client/names.h"
 #include "cli/records/draft_file.h"
-#include "cli/records/worded_body.h"
+#include "cli/records/telling.h"
 
 namespace circula::cli {
 

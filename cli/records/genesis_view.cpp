@@ -8,10 +8,14 @@
 
 #include "cli/client/node_client.h"
 #include "cli/records/chain_parameter.h"
-#include "cli/records/decision_view.h"
+#include "cli/records/summary.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "ledger/assets/title.h"
+#include "ledger/decisions/resolution.pb.h"
+#include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
@@ -30,50 +34,47 @@ class Screen {
   }
 
   std::string text() && {
-    row("chain", message_.origin() + ", from " + ledger::format_time_ms(message_.time_ms()) + " on");
+    row(tr("Chain"),
+        tr("{}, starting at {}", message_.origin(), summary_phrase("time_ms", message_.time_ms())));
     if (!ledger::is_production(message_))
       row("", message_.clock() == proto::CLOCK_SCRIPTED
-                  ? "for trying: its time is what records say"
-                  : "for trying: there is no time to object, and no notice before a certificate");
-    if (message_.generated_keys())
-      row("", "for trying: its keys are made from a number, and anybody has them");
+                  ? tr("Rehearsal only: records control the clock")
+                  : tr("Rehearsal only: no veto window or public notice period"));
+    if (message_.generated_keys()) row("", tr("Rehearsal only: anyone can derive the keys from the seed"));
     show_nodes();
-    row("failures", failures());
+    row(tr("Resilience"), failures());
     show_members();
     show_money();
-    row("holidays", holidays());
+    show_holidays();
     show_limits();
-    row("later", !has_feature(message_.rules(), ledger::Feature::kResolutions)
-                     ? "The members decide about nodes from the beginning. About all else they decide once "
-                       "the chain has "
-                       "gone over to rules 2 (`circula rules`); until then it stays as it stands here"
-                     : "The members decide about nodes, institutions, banks, holidays and limits");
-    const std::uint32_t extra = message_.parameters().finality_extra();
-    row("for ever", "The name of the chain, its beginning and its clock" +
-                        (extra == 0 ? std::string()
-                                    : ", and that " + std::to_string(extra) +
-                                          " more must confirm a record than otherwise needed"));
-    row("fingerprint", genesis_.fingerprint());
-    row("", "Every founder must see the same one: compare it by telephone");
+    row(tr("Governance"),
+        has_feature(message_.rules(), ledger::Feature::kResolutions)
+            ? tr("Members can vote to change nodes, institutions, banks, holidays and limits")
+            : tr("Members can vote to change nodes. Other changes require an upgrade to rules 2 (`circula "
+                 "rules`)"));
+    row(tr("Permanent"), tr("The chain's name, start time and clock"));
+    if (const std::uint32_t extra = message_.parameters().finality_extra(); extra != 0)
+      row("", tr("Extra cosignatures required for finality: {}", extra));
+    row(tr("Fingerprint"), genesis_.fingerprint());
+    row("", tr("Confirm by telephone that every founder has this fingerprint"));
     return std::move(text_);
   }
 
  private:
   static constexpr std::size_t kColumn = 13;
 
-  void row(std::string label, const std::string& sentence) {
-    label.resize(kColumn, ' ');
-    text_ += label + sentence_rows(sentence, {kColumn, kColumn, width_}) + "\n";
+  void row(const std::string& label, const std::string& sentence) {
+    text_ += align_left(label, kColumn) + sentence_rows(sentence, {kColumn, kColumn, width_}) + "\n";
   }
 
   void show_nodes() {
     std::map<std::uint32_t, std::string> addresses;
     for (const auto& hint : message_.addresses()) addresses[hint.node_id()] = hint.address();
-    std::string label = "nodes";
+    std::string label = tr("Nodes");
     for (const proto::Member& member : message_.configuration().members()) {
-      row(label, std::to_string(member.node_id()) +
-                     (member.role() == proto::MEMBER_ROLE_VOTER ? " votes: " : " follows: ") +
-                     names_[member.oid()] + " at " + quoted_unless_plain(addresses[member.node_id()]));
+      row(label, tr("{} ({}): {}, address {}", member.node_id(),
+                    summary_phrase("term", member.role() == proto::MEMBER_ROLE_VOTER ? "voter" : "learner"),
+                    names_[member.oid()], quoted_unless_plain(addresses[member.node_id()])));
       label.clear();
     }
   }
@@ -88,10 +89,8 @@ class Screen {
     const std::uint32_t voters = ledger::voter_count(message_.configuration());
     const std::uint32_t needed = ledger::finality_quorum(voters, message_.parameters().finality_extra());
     const std::uint32_t spare = voters - std::max(needed, voters / 2 + 1);
-    const std::string all =
-        std::to_string(needed) + " of " + std::to_string(voters) + " voters make a record final: ";
-    if (spare == 0) return all + "none may fail";
-    return all + std::to_string(spare) + " may fail" + (voters < 4 ? ", and none may lie" : " or lie");
+    return tr("Finality: {} of {} voters. Tolerated faults: {} (Byzantine: {})", needed, voters, spare,
+              voters < 4 ? 0 : spare);
   }
 
   void show_members() {
@@ -100,29 +99,28 @@ class Screen {
     for (const auto& organisation : message_.organisations()) {
       for (const int kind : organisation.kinds()) by_kind[kind].push_back(names_[organisation.oid()]);
     }
-    std::string label = "members";
+    std::string label = tr("Members");
     for (const auto& [kind, names] : by_kind) {
-      google::protobuf::RepeatedField<int> one;
-      one.Add(kind);
-      std::string text = kinds_text(one) + " ";
+      const std::string term = ledger::enum_text(*proto::OrgKind_descriptor()->FindValueByNumber(kind));
+      std::string text = summary_phrase("term", boost::json::string(term)) + " ";
       for (std::size_t at = 0; at < std::min(names.size(), kNamesMax); ++at)
         text += (at == 0 ? "" : ", ") + names[at];
-      if (names.size() > kNamesMax) text += " and " + std::to_string(names.size() - kNamesMax) + " more";
+      if (names.size() > kNamesMax) text = tr("{} and {} more", text, names.size() - kNamesMax);
       row(label, text);
       label.clear();
     }
   }
 
   void show_money() {
-    std::string label = "money";
+    std::string label = tr("Banks");
     for (const proto::SettlementBank& each : message_.settlement_banks()) {
-      row(label, names_[each.bank()] + " keeps the " + each.currency() + " of " + names_[each.exchange()]);
+      row(label, tr("{} settles {} for {}", names_[each.bank()], each.currency(), names_[each.exchange()]));
       label.clear();
     }
-    if (!label.empty()) row(label, "no bank keeps any");
+    if (!label.empty()) row(label, tr("none"));
   }
 
-  [[nodiscard]] std::string holidays() const {
+  void show_holidays() {
     std::map<std::int32_t, proto::WorkingYear> years;
     const auto add = [&](const auto& days, auto&& list) {
       for (const std::uint32_t number : days) {
@@ -136,10 +134,12 @@ class Screen {
     add(
         message_.parameters().workdays(),
         [](proto::WorkingYear & year) -> auto& { return *year.mutable_workdays(); });
-    std::string text;
-    for (const auto& [year, days] : years)
-      text += (text.empty() ? "" : ". ") + std::to_string(year) + ": " + working_year_text(days);
-    return text.empty() ? "none: every day from Monday to Friday is a working day" : text;
+    std::string label = tr("Holidays");
+    if (years.empty()) row(label, tr("None: Monday to Friday are working days"));
+    for (const auto& [year, days] : years) {
+      row(label, summary_phrase("working_year", ledger::json_view(days)));
+      label.clear();
+    }
   }
 
   void show_limits() {
@@ -149,20 +149,21 @@ class Screen {
     // Genesis has no title terms: rules 2 start with the defaults, and rules 1 have none.
     const auto titles = ledger::json_view(ledger::default_title_terms(), all);
     std::set<std::string_view> shown{"holidays", "workdays", "finality_extra"};
-    std::string label = "limits";
+    std::string label = tr("Limits");
     for (const ChainParameter& parameter : chain_parameters()) {
       if (is_of_titles(parameter) && !has_feature(message_.rules(), ledger::Feature::kTitles)) continue;
       const auto& values = is_of_titles(parameter) ? titles : agreed;
-      const auto value = static_cast<std::int64_t>(number_at(values, parameter.field));
-      row(label, std::string(parameter.sentence) + " " + value_text(parameter, value));
+      boost::json::object limit{{"parameter", parameter.field}};
+      if (const std::uint64_t value = number_at(values, parameter.field); value != 0) limit["after"] = value;
+      row(label, summary_phrase("limit", limit));
       label.clear();
       shown.insert(parameter.field);
     }
     // Nobody expects the others to differ from what all chains have.
     for (const auto& [name, value] : agreed) {
       if (!shown.contains(name) && value != usual.at(name))
-        row("", std::string(name) + " is " + boost::json::serialize(value) + ", and usually " +
-                    boost::json::serialize(usual.at(name)));
+        row("", tr("{}: {} (normally {})", std::string(name), boost::json::serialize(value),
+                   boost::json::serialize(usual.at(name))));
     }
   }
 

@@ -49,7 +49,7 @@ Answer answer_of(const proto::Record& record) {
 
 // Without the end of its last row.
 std::string proposal_text(const proto::Record& record, const Home& home, std::size_t width) {
-  std::string rows = decision_rows({record}, names_of(home), width);
+  std::string rows = decision_rows(record, names_of(home), width);
   if (!rows.empty()) rows.pop_back();
   return rows;
 }
@@ -80,11 +80,11 @@ std::string decided_rows(const std::vector<proto::Record>& records, const Home& 
                          std::size_t width) {
   std::string rows;
   for (const proto::Record& record : records) {
-    rows += decision_rows({record}, names_of(home), width);
+    rows += consequence_rows(record, width);
     if (record.type() != kGovernType || proposes(record) || client == nullptr) continue;
     const auto proposal = proposing_record(*client, answer_of(record).decision);
-    rows += proposal ? decision_rows({*proposal}, names_of(home), width)
-                     : sentence_rows(proposal.error().detail, {0, 2, width}) + "\n";
+    rows += proposal ? decision_rows(*proposal, names_of(home), width)
+                     : sentence_rows(translated(proposal.error().detail), {0, 2, width}) + "\n";
   }
   return rows;
 }

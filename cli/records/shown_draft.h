@@ -7,10 +7,14 @@
 
 #include "cli/client/names.h"
 #include "cli/records/draft_file.h"
-#include "cli/records/record_words.h"
+#include "cli/records/telling.h"
 #include "cli/shell/shell.h"
 
 namespace circula::cli {
+
+// The summary and state notes of each record, wrapped to `width`.
+[[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records, const Telling& telling,
+                                  std::size_t width);
 
 // Who has one of the keys that must sign: "@vendor-b, with the key 26e6554ca6133388…".
 [[nodiscard]] std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling);
@@ -18,16 +22,15 @@ namespace circula::cli {
 // The shell's node, to be asked for names and balances; without one, what the home knows.
 class Informant {
  public:
-  explicit Informant(Shell& shell);
+  Informant(Shell& shell, const DraftFile& draft);
   Informant(const Informant&) = delete;  // what it tells with stays where it is
   Informant& operator=(const Informant&) = delete;
 
   [[nodiscard]] const Telling& telling() const { return telling_; }
   // Sentences of all records, in rows.
   [[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records);
-  [[nodiscard]] std::string signer(const DraftFile& draft, const PublicKey& key) const {
-    return signer_text(draft, key, telling_);
-  }
+  // signer_text() in the output language. The owner is marked unless a proof confirms it.
+  [[nodiscard]] std::string signer(const DraftFile& draft, const PublicKey& key) const;
 
  private:
   Shell& shell_;

@@ -18,6 +18,7 @@
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_text.h"
 #include "node/chain/recovery.h"
@@ -226,51 +227,41 @@ Result<void> ask_despite_view(Shell& shell, const std::string& shown, const std:
 }
 
 Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::string& text) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto draft = read_draft(text);
-  if (!draft) return draft.error();
-  if (auto own = check_own_chain(*home, draft->chain_id); !own) return own.error();
-  auto records = draft->decode();
-  auto wanted = draft->required();
-  if (!records) return records.error();
-  if (!wanted) return wanted.error();
-  Informant informant(shell);
-  std::string shown = informant.rows_of(*records);
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto draft, read_draft(text));
+  CIRCULA_TRY(check_own_chain(home, draft.chain_id));
+  CIRCULA_TRY(auto records, draft.decode());
+  CIRCULA_TRY(auto wanted, draft.required());
+  Informant informant(shell, draft);
+  std::string shown = informant.rows_of(records);
   if (!shown.empty()) shown += "\n";
-  for (const auto& record : *records) shown += text_view(record_view(record), shell.terminal().width());
-  auto agreed = reads_otherwise(*draft, text) ? ask_despite_view(shell, shown, arguments.text("FILE"))
-                                              : ask(shell, shown);
-  if (!agreed) return agreed.error();
-  auto keys = keys_to_sign(shell, *home, arguments, *wanted);
-  if (!keys) return keys.error();
+  for (const auto& record : records) shown += text_view(record_view(record), shell.terminal().width());
+  CIRCULA_TRY(reads_otherwise(draft, text) ? ask_despite_view(shell, shown, arguments.text("FILE"))
+                                           : ask(shell, shown));
+  CIRCULA_TRY(auto keys, keys_to_sign(shell, home, arguments, wanted));
   boost::json::array signed_by;
-  for (const crypto::SigningKey& key : *keys) {
-    if (auto done = draft->sign(key); !done) return done.error();
+  for (const crypto::SigningKey& key : keys) {
+    CIRCULA_TRY(draft.sign(key));
     signed_by.emplace_back(crypto::to_hex(key.public_key().view()));
   }
-  auto path = write_signed(arguments, text, write_draft(*draft));
-  if (!path) return path.error();
-  auto missing = draft->missing();
-  if (!missing) return missing.error();
+  CIRCULA_TRY(auto path, write_signed(arguments, text, write_draft(draft)));
+  CIRCULA_TRY(auto missing, draft.missing());
   boost::json::array absent;
   std::string next;
-  for (const PublicKey& key : *missing) {
+  for (const PublicKey& key : missing) {
     absent.emplace_back(crypto::to_hex(key.view()));
-    next += tr("  Still to sign: {}\n", informant.signer(*draft, key));
+    next += tr("  Still to sign: {}\n", informant.signer(draft, key));
   }
-  if (!missing->empty())
-    next += tr("  Pass the file to each remaining signer to sign with `circula sign`.\n");
-  if (missing->empty() && arguments.has("submit")) {
-    auto client = NodeClient::make(shell);
-    if (!client) return client.error();
-    if (auto good = check_before_sending(*client, *draft, {}); !good) return good.error();
-    return submit_draft(shell, *client, *draft, {});
+  if (!missing.empty()) next += tr("  Pass the file to each remaining signer to sign with `circula sign`.\n");
+  if (missing.empty() && arguments.has("submit")) {
+    CIRCULA_TRY(auto client, NodeClient::make(shell));
+    CIRCULA_TRY(check_before_sending(client, draft, {}));
+    return submit_draft(shell, client, draft, {});
   }
-  if (next.empty()) next = tr("  Fully signed. Next: {}\n", shell.next_command({"submit", *path}));
+  if (next.empty()) next = tr("  Fully signed. Next: {}\n", shell.next_command({"submit", path}));
   shell.answer("signed",
-               {{"draft", *path}, {"signed_by", std::move(signed_by)}, {"missing", std::move(absent)}},
-               tr("Signed {}\n", *path) + next);
+               {{"draft", path}, {"signed_by", std::move(signed_by)}, {"missing", std::move(absent)}},
+               tr("Signed {}\n", path) + next);
   return 0;
 }
 

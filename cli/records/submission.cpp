@@ -12,8 +12,8 @@
 
 #include "cli/client/proven_answer.h"
 #include "cli/records/known_outcome.h"
-#include "cli/records/record_words.h"
 #include "cli/records/shown_draft.h"
+#include "cli/records/telling.h"
 #include "cli/shell/catalogue.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/key_store.h"
@@ -391,7 +391,9 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
                text_at(row, "index"), text_at(answer, "height"));
     if (const std::string says = text_at(row, "says"); !says.empty())
       text += "  " +
-              sentence_rows((good ? "" : tr("Not executed: ")) + says + ".", {2, 4, terminal.width()}) + "\n";
+              sentence_rows((good ? "" : tr("Not executed: ")) + says + summary_phrase("stop"),
+                            {2, 4, terminal.width()}) +
+              "\n";
     if (good && status == "final" && flag_at(row, "verified"))
       text += tr("  The record succeeded and is final: a quorum of voters has confirmed it.\n");
     if (status != "final") text += tr("  Not final yet. Run `circula submit --resume` to get the receipt.\n");

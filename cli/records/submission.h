@@ -9,7 +9,7 @@
 #include "cli/client/node_client.h"
 #include "cli/records/draft_file.h"
 #include "cli/records/outbox.h"
-#include "cli/records/worded_body.h"
+#include "cli/records/telling.h"
 
 namespace circula::cli {
 

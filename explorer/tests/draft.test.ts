@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { publicKey, readDraft, signDraft, toHex, writeDraft } from "circula";
+import { parseObjectId, publicKey, readDraft, signDraft, toHex, writeDraft } from "circula";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
@@ -64,6 +64,11 @@ describePages("a draft in a page", (pages) => {
       ...{ exchange, product, product_version: 1, price_minor: "1000000", price_version: 1, currency: "CNY" },
       ...{ purposes: [], from_s: "1782000000", to_s: "0", status: "listed" },
     }),
+    [`/v1/subjects/listing/${toHex(parseObjectId(listing).id)}`]: subject(`listing/${listing}`, {
+      exchange,
+      product,
+      currency: "CNY",
+    }),
     "/v1/related": { subjects: [keyOf(seed, "cdo"), keyOf(otherSeed, "officer")] },
     [`/v1/subjects?prefix=key/${toHex(publicKey(seed))}&view=1&limit=1000`]: {
       subjects: [keyOf(seed, "cdo")],
@@ -93,7 +98,7 @@ describePages("a draft in a page", (pages) => {
   ])("is signed in the page in a rehearsal on this computer, with %s", async (_, owner) => {
     const page = await order(answers);
     await page.setInputFiles("input[accept='.pem']", fileOf(owner));
-    await page.getByText("for 10,000.00 CNY (1000000 minor units) in all").waitFor();
+    await page.getByText("for a total of 10,000.00 CNY.").waitFor();
     expect(await barriers(page)).toEqual([]);
     await page.getByRole("button", { name: "Sign", exact: true }).click();
     await page.getByText("All have signed").waitFor();

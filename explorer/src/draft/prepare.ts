@@ -6,6 +6,7 @@ import {
   type Draft,
   type DryRun,
   dryRun,
+  fetchNameProofs,
   fromHex,
   fromView,
   type Json,
@@ -80,7 +81,14 @@ export async function prepare(
     keys = await keysThatMeet(demands);
     if (isSame(chosen, keysFor(demands, keys, preferred)) || round === mostRounds) {
       const signers = chosen.map((key) => ({ ...key, others: othersFor(key, chosen, demands, keys) }));
-      return { draft, forecast, signers, open: demands.filter((demand) => !isMet(demand, chosen)) };
+      const names = await fetchNameProofs(node, draft.records);
+      const proofs = [...names.values()].flatMap(({ bundle }) => bundle ?? []);
+      return {
+        draft: { ...draft, proofs },
+        forecast,
+        signers,
+        open: demands.filter((demand) => !isMet(demand, chosen)),
+      };
     }
   }
 }

@@ -4,6 +4,7 @@ export const words = inBothLanguages(
   {
     whatIsSigned: "What is signed",
     everyField: "Every field",
+    namesUnverified: "Names and details of related records are reported by the node, unverified.",
     unreadable: (type: string) =>
       `This page cannot read a record of the type ${type}, so do not sign it here. A node with a later program shows it.`,
     validUntil: (moment: string) => `It must be in the ledger before ${moment}.`,
@@ -73,6 +74,7 @@ export const words = inBothLanguages(
   {
     whatIsSigned: "签署内容",
     everyField: "全部字段",
+    namesUnverified: "名称和关联记录的信息由节点提供，未经验证。",
     unreadable: (type) => `本页面无法读取类型为 ${type} 的记录，请勿在此签署。程序较新的节点可以显示。`,
     validUntil: (moment) => `须在${moment}之前进入账本。`,
     accepted: "节点表示，账本目前会接受此内容。",

@@ -132,28 +132,28 @@ class Deciding : public ::testing::Test {
 TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
   for (const auto& [typed, sentence] : std::vector<std::pair<std::string, std::string>>{
            {"holidays 2023 2023-05-01, 2023-09-29/2023-10-06 --workdays 2023-10-07",
-            "Holidays of 2023: 1 May, 29 September to 6 October; work on 7 October\n"},
-           {"holidays 2024 2024-02-09/2024-02-16", "Holidays of 2024: 9 to 16 February\n"},
-           {"parameter veto_window 72h",
-            "Regulators may object to a decision for 72 hours instead of 48 hours\n"},
-           {"parameter notice 7",
-            "The notice before a certificate lasts 7 working days instead of 5 working days\n"},
+            "Set the holidays of 2023: 2023-05-01, 2023-09-29, 2023-10-02, 2023-10-03, 2023-10-04, "
+            "2023-10-05, 2023-10-06; make-up working days: 2023-10-07\n"},
+           {"holidays 2024 2024-02-09/2024-02-16",
+            "Set the holidays of 2024: 2024-02-09, 2024-02-12, 2024-02-13, 2024-02-14, 2024-02-15, "
+            "2024-02-16\n"},
+           {"parameter veto_window 72h", "Regulators' veto window: 72 hours (previously 48 hours)\n"},
+           {"parameter notice 7", "Public notice period: 7 working days (previously 5 working days)\n"},
            {"parameter two-finance-above 2000000.00 CNY",
-            "Two finance keys must sign for more than 2,000,000.00 CNY instead of more than 1,000,000.00 "
-            "CNY\n"},
-           {"parameter two-finance-above 0",
-            "Two finance keys must sign for no amount instead of more than "},
-           {"currency xyz --decimals 2", "XYZ becomes a currency of the chain, with 2 decimals\n"},
-           {"region 370116 --within 3712", "370116 counts as a part of 3712, too\n"},
-           {"stop HOLD --for 12h", "Nobody can write records of type HOLD (19) until 2023-03-29T"},
-           {"stop 19", "Nobody can write records of type HOLD (19) until 2023-03-29T"},
+            "Two finance signatures required: above 2,000,000.00 CNY (previously above 1,000,000.00 CNY)\n"},
+           {"parameter two-finance-above 0", "Two finance signatures required: never (previously above "},
+           {"currency xyz --decimals 2", "Add the currency XYZ with 2 decimal places\n"},
+           {"region 370116 --within 3712", "Treat region 370116 as part of region 3712\n"},
+           {"stop HOLD --for 12h", "Suspend records of type HOLD (19) until 2023-03-29T"},
+           {"stop 19", "Suspend records of type HOLD (19) until 2023-03-29T"},
            {"standing @registrar-2 --kind registrar,arbitrator --region 35",
-            named("registrar-2") +
-                " is registrar, arbitrator instead of registrar, has region 35 instead of none\n"},
-           {"release arbitrator", named("arbitrator") + " leaves the chain\n"},
-           {"release @registrar --successor registrar-2", named("registrar") + " leaves the chain, and " +
-                                                              named("registrar-2") +
-                                                              " takes over what it did\n"},
+            "Change the role of " + named("registrar-2") +
+                " to registrar, arbitrator, region 35, registrar code R2 (previously registrar, registrar "
+                "code R2)\n"},
+           {"release arbitrator", "Remove " + named("arbitrator") + " from the consortium\n"},
+           {"release @registrar --successor registrar-2",
+            "Remove " + named("registrar") + " from the consortium. " + named("registrar-2") +
+                " takes over its members, titles and applications\n"},
        }) {
     const std::string text = flat(told("exchange", "decide " + typed + " --dry-run"));
     EXPECT_TRUE(text.starts_with(sentence)) << typed << ": " << text;
@@ -163,8 +163,8 @@ TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
 
 TEST_F(Deciding, says_the_same_to_who_drafts_signs_and_looks) {
   const std::string draft = scratch_ / "d.json";
-  const std::string sentence = "Regulators may object to a decision for 72 hours instead of 48 hours\n";
-  const std::string meaning = "It holds from the next block on; dates that are fixed already stay.";
+  const std::string sentence = "Regulators' veto window: 72 hours (previously 48 hours)";
+  const std::string meaning = "The change applies from the next block and does not move existing deadlines.";
   const std::string drafted =
       told("exchange", "decide parameter veto-window 72h --signer exchange -o " + draft);
   const CommandRun signing = as("exchange", {"sign", draft, "--yes", "--submit"});
@@ -323,14 +323,15 @@ TEST_F(Deciding, has_those_among_the_signers_who_get_duties) {
   EXPECT_EQ(text.find("cannot issue certificates"), std::string::npos) << "it is no registrar any more";
   EXPECT_NE(told("exchange", "decide standing registrar --registrar-code '' --dry-run").find("cannot issue"),
             std::string::npos);
-  EXPECT_NE(text.find(named("registrar-2") + " takes over its titles and applications"), std::string::npos)
+  EXPECT_NE(text.find(named("registrar-2") + " takes over its members, titles and applications"),
+            std::string::npos)
       << text;
 }
 
 TEST_F(Deciding, lifts_a_stop_that_it_made) {
   decide("stop HOLD --for 12h", {"exchange", "bank", "regulator"});
   const std::string text = flat(told("exchange", "decide resume hold --dry-run"));
-  EXPECT_TRUE(text.starts_with("Records of type HOLD (19) can be written again")) << text;
+  EXPECT_TRUE(text.starts_with("Resume records of type HOLD (19)")) << text;
   EXPECT_NE(text.find("@regulator\nwhen     at once\n"), std::string::npos) << text;
 }
 
@@ -415,15 +416,15 @@ TEST(DecisionView, keeps_the_text_of_others_in_quotes) {
   proposal.mutable_admit()->add_kinds(proto::ORG_KIND_REGISTRAR);
   EXPECT_TRUE(decision_text(proposal, name).meaning.starts_with("It cannot issue certificates"));
   proposal.mutable_admit()->set_registrar_code("FJ: all");
-  EXPECT_TRUE(decision_text(proposal, name).meaning.starts_with("It runs no node"));
+  EXPECT_TRUE(decision_text(proposal, name).meaning.starts_with("No node is added"));
   const std::string admission = decision_text(proposal, name).change;
   EXPECT_TRUE(
-      admission.starts_with(R"("Bank\u{A}agreed\{3 blanks}everybody", "nobody, joins\u{A}", joins as )"))
+      admission.starts_with(R"(Admit "Bank\u{A}agreed\{3 blanks}everybody", "nobody, joins\u{A}", as )"))
       << admission;
-  EXPECT_TRUE(admission.ends_with(R"(with the code "FJ: all")")) << admission;
+  EXPECT_TRUE(admission.ends_with(R"(registrar code "FJ: all")")) << admission;
   proposal.mutable_calendar()->set_year(2027);
   proposal.mutable_calendar()->mutable_after()->add_holidays("none; work on 1 May");
-  EXPECT_EQ(decision_text(proposal, name).change, R"(Holidays of 2027: "none; work on 1 May")");
+  EXPECT_EQ(decision_text(proposal, name).change, R"(Set the holidays of 2027: "none; work on 1 May")");
   proposal.mutable_bank()->set_currency("CNY, in place of nobody");
   EXPECT_NE(decision_text(proposal, name).change.find(R"(for "CNY, in place of nobody")"), std::string::npos);
 }

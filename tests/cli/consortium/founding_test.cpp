@@ -301,8 +301,8 @@ TEST_F(Founding, nobody_signs_without_being_asked) {
   const CommandRun done = run({"sign", draft(), "--home", at("a")});
   EXPECT_EQ(done.exit, 2);  // no terminal and no --yes
   for (const char* said :
-       {"3 of 4 voters make a record final: 1 may fail or lie",
-        "Two finance keys must sign for more than 1,000,000.00 CNY", "compare it by telephone"}) {
+       {"3 of 4 voters. Tolerated faults: 1 (Byzantine: 1)",
+        "Two finance signatures required: above 1,000,000.00 CNY", "Confirm by telephone"}) {
     EXPECT_NE(done.err.find(said), std::string::npos) << said << " in\n" << done.err;
   }
   const CommandRun shown = run({"draft", "show", draft()});
@@ -316,18 +316,18 @@ TEST_F(Founding, is_one_screen_of_sentences) {
   assemble({"--holidays", "2026-10-01/2026-10-07", "--finality-extra", "1"});
   const CommandRun asked = run({"sign", draft(), "--home", at("a")});
   EXPECT_LE(std::ranges::count(asked.err, '\n'), 40) << asked.err;
-  EXPECT_NE(asked.err.find("2026: 1 to 7 October"), std::string::npos) << asked.err;
-  EXPECT_NE(asked.err.find("4 of 4 voters make a record final: none may fail"), std::string::npos)
+  EXPECT_NE(asked.err.find("2026-10-01, 2026-10-02, 2026-10-05, 2026-10-06, 2026-10-07"), std::string::npos)
       << asked.err;
+  EXPECT_NE(asked.err.find("4 of 4 voters. Tolerated faults: 0"), std::string::npos) << asked.err;
 }
 
 TEST_F(Founding, shows_title_terms_only_under_rules_that_have_them) {
   init_members();
   const auto shown = [&] { return run({"sign", draft(), "--home", at("a")}).err; };
   assemble();
-  EXPECT_EQ(shown().find("A title"), std::string::npos) << shown();
+  EXPECT_EQ(shown().find("a title"), std::string::npos) << shown();
   assemble({"--profile", "rehearsal", "--rules", "2"});
-  EXPECT_NE(shown().find("A title ends at the latest after 1827 days"), std::string::npos) << shown();
+  EXPECT_NE(shown().find("Maximum term of a title: 1827 days"), std::string::npos) << shown();
 }
 
 TEST_F(Founding, gives_each_founder_a_node_that_could_start) {

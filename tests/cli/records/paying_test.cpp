@@ -94,7 +94,7 @@ class Paying : public ::testing::Test {
 };
 
 constexpr std::string_view kSentence =
-    "@buyer is paid 9,000.00 CNY out of its account at @exchange, to the bank account \"account 7\"";
+    "Pay out 9,000.00 CNY from the account of @buyer at @exchange. Bank account: \"account 7\"";
 
 TEST_F(Paying, says_who_is_paid_how_much_and_what_remains) {
   const CommandRun paid = as("buyer", order("--amount 9000.00 --json"));
@@ -103,7 +103,8 @@ TEST_F(Paying, says_who_is_paid_how_much_and_what_remains) {
   EXPECT_EQ(paid.err, "") << "a program reads that, too";
   EXPECT_EQ(chain_.available("buyer"), 89'100'000);
   const CommandRun next = as("buyer", order("--amount 1.00"));
-  EXPECT_NE(next.err.find("891,000.00 CNY are available there, 890,999.00 CNY remain"), std::string::npos)
+  EXPECT_NE(next.err.find("891,000.00 CNY is available, and 890,999.00 \n    + CNY will remain"),
+            std::string::npos)
       << next.err;
 }
 

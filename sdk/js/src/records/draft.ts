@@ -2,7 +2,7 @@
 //
 //  1. The records are canonical; who must sign follows from their bytes.
 //  2. Every signature is by one of these keys, and for these bytes and this chain.
-import { fromHex, toHex } from "../crypto/bytes.ts";
+import { bytesOf, fromHex, toHex } from "../crypto/bytes.ts";
 import { isSignature, publicKey, sign } from "../crypto/ed25519.ts";
 import { LedgerError } from "../values/problem.ts";
 import { envelopeStatement, joinEnvelope, keysOf, type SignedEnvelope } from "./envelope.ts";
@@ -17,6 +17,19 @@ export interface Draft {
   readonly oids: ReadonlyMap<string, string>;
   /** Places where the text for people differs from the records, such as "view[0].fields.price_minor". */
   readonly edited: readonly string[];
+  /** Bundles that prove the names in the summaries. They are unsigned: see verifyDraftProofs(). */
+  readonly proofs?: readonly string[];
+}
+
+export const proofsMax = 256;
+const proofBytesMax = 65_536;
+
+/** Ignores duplicates, values that are not strings, and proofs beyond the limits. */
+export function withProofs(draft: Draft, more: readonly unknown[] = []): Draft {
+  const fits = (proof: unknown): proof is string =>
+    typeof proof === "string" && proof !== "" && bytesOf(proof).length <= proofBytesMax;
+  const proofs = [...new Set([...(draft.proofs ?? []), ...more.filter(fits)])].slice(0, proofsMax);
+  return proofs.length > 0 ? { ...draft, proofs } : draft;
 }
 
 /** A draft that nobody has signed. */
@@ -69,7 +82,7 @@ export function mergeDrafts(left: Draft, right: Draft): Draft {
     throw new LedgerError("E_DRAFT", "the drafts are of different chains, or hold different records");
   }
   return {
-    ...left,
+    ...withProofs(left, right.proofs),
     signatures: new Map([...right.signatures, ...left.signatures]),
     oids: new Map([...right.oids, ...left.oids]),
   };

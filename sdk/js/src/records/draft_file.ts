@@ -8,7 +8,7 @@ import { Record as RecordMessage } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
 import { isJsonObject, type Json, type JsonObject, parseJson } from "../wire/json_text.ts";
 import { toView } from "../wire/view.ts";
-import { checkSignatures, type Draft, newDraft, signersOf } from "./draft.ts";
+import { checkSignatures, type Draft, newDraft, signersOf, withProofs } from "./draft.ts";
 import { recordsMax } from "./envelope.ts";
 import type { LedgerRecord } from "./record.ts";
 
@@ -26,6 +26,7 @@ export function writeDraft(draft: Draft): string {
       return { key, ...(oid ? { oid } : {}), signed: draft.signatures.has(key) };
     }),
     signatures: signatures.map(([key, signature]) => ({ key, signature: toBase64(signature) })),
+    ...(draft.proofs?.length ? { proofs: draft.proofs } : {}),
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
@@ -62,7 +63,7 @@ export function readDraft(text: string): Draft {
   }
   const chainId = hexAt(file, "chain_id", 32);
   if (!chainId) throw wrong("64 hex characters are expected", "chain_id");
-  const { records, view, required, signatures: list } = file;
+  const { records, view, required, signatures: list, proofs } = file;
   if (!Array.isArray(records) || records.length === 0 || records.length > recordsMax) {
     throw wrong("a list of 1 to 4,096 records is expected", "records");
   }
@@ -75,7 +76,10 @@ export function readDraft(text: string): Draft {
   const draft = { ...unsignedDraft(chainId, bytes, readOids(required), signatures.size > 0), signatures };
   checkSignatures(draft);
   const written = parseJson(JSON.stringify(draft.records.map(recordView)));
-  return { ...draft, edited: view === undefined ? [] : differences(written, view, "view") };
+  return {
+    ...withProofs(draft, Array.isArray(proofs) ? proofs : []),
+    edited: view === undefined ? [] : differences(written, view, "view"),
+  };
 }
 
 /** An altered record may no longer be canonical; where it was signed, that is an altered signature first. */

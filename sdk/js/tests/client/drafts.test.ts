@@ -3,13 +3,15 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { fetchNameProofs } from "../../src/client/name_proofs.ts";
 import { toHex } from "../../src/crypto/bytes.ts";
 import { publicKey } from "../../src/crypto/ed25519.ts";
 import { Rights, recordTypes } from "../../src/generated/messages.ts";
 import { missingSigners, newDraft, sealDraft, signDraft } from "../../src/records/draft.ts";
-import { readDraft, writeDraft } from "../../src/records/draft_file.ts";
+import { readDraft, recordView, writeDraft } from "../../src/records/draft_file.ts";
 import { buildRecord } from "../../src/records/record.ts";
 import { recordSentence } from "../../src/records/words/sentence.ts";
+import { verifyDraftProofs } from "../../src/verify/draft_proofs.ts";
 import { decode, type MessageType } from "../../src/wire/message.ts";
 import { pemOf } from "../key_pem.ts";
 import { golden } from "../vectors.ts";
@@ -36,6 +38,45 @@ describe.skipIf(!program)("`circula sign` (CIRCULA_BIN names a program)", () => 
     expect(sealDraft(draft).keys).toHaveLength(2);
   });
 
+  it("shows proven names to a signer without a node or aliases", async () => {
+    const file = join(market.directory, "named.json");
+    const policy = join(market.directory, "policy.txt");
+    market.run(
+      "draft",
+      "org",
+      "reinstate",
+      "@vendor-b",
+      "-o",
+      file,
+      "--home",
+      join(market.directory, "homes/provider"),
+    );
+    const draft = readDraft(readFileSync(file, "utf8"));
+    expect(writeDraft(draft)).toBe(readFileSync(file, "utf8"));
+    const { state, subjects } = verifyDraftProofs(draft, readFileSync(policy, "utf8"));
+    const [sentence] = draft.records.map((record) => recordSentence(record, { state }));
+    expect(sentence).toMatch(/^Reinstate ".+" \(\w{18}\)\.$/);
+    const show = (...options: string[]) =>
+      market
+        .run("draft", "show", file, "--home", join(market.directory, "offline"), ...options)
+        .replaceAll(/\n +\+ /g, "");
+
+    const fetched = await fetchNameProofs({ url: market.url }, draft.records);
+    expect(new Set(fetched.keys())).toEqual(new Set(subjects.keys()));
+    for (const proofs of [draft.proofs ?? [], Array.from(fetched.values(), ({ bundle }) => bundle ?? "")]) {
+      // The proofs override a false claim about the owner of a key.
+      const oids = new Map(missingSigners(draft).map((key) => [key, market.oid("bank")]));
+      writeFileSync(file, writeDraft({ ...draft, proofs, oids }));
+      const shown = show("--policy", policy);
+      expect(shown).toContain(`${sentence}\n  Names verified`);
+      expect(shown).not.toContain("unverified");
+      expect(shown).not.toContain(market.oid("bank"));
+    }
+    expect(show()).toContain(`Reinstate ${market.oid("vendor-b")}.\n  Ignored`);
+    expect(show()).toContain("(owner unverified)");
+    expect(show("--url", market.url)).toContain(`Reinstate ${market.oid("vendor-b")} [unverified: "`);
+  });
+
   /** Signs a draft of any chain, which writes it again, and gives the sentences that it says; decisions come last. */
   function signElsewhere(file: string, chainId: string): string[] {
     const home = join(market.directory, "reader");
@@ -58,7 +99,7 @@ describe.skipIf(!program)("`circula sign` (CIRCULA_BIN names a program)", () => 
     writeFileSync(file, JSON.stringify(rest));
     const sentences = signElsewhere(file, rest.chain_id);
     expect(readFileSync(file, "utf8")).toBe(written);
-    expect(`${sentences.join("\n")}\n`).toContain(vector("draft.sentences.txt"));
+    for (const record of readDraft(written).records) expect(sentences).toContain(recordSentence(record));
     expect(view).toHaveLength(recordTypes.length);
   });
 
@@ -76,8 +117,14 @@ describe.skipIf(!program)("`circula sign` (CIRCULA_BIN names a program)", () => 
     const sentences = draft.records
       .map((record) => recordSentence(record))
       .filter((text) => text !== undefined);
+    const shown = market.run("draft", "show", file, "--home", join(market.directory, "offline"));
+    const screens = shown.split(/^record: /m).slice(1);
+    for (const [at, record] of draft.records.entries()) {
+      const fields = JSON.stringify(recordView(record)).matchAll(/"(\w+)":/g);
+      for (const [, name] of fields) expect(screens[at], "every field is listed").toContain(`${name}:`);
+    }
     const said = signElsewhere(file, toHex(market.chainId));
     expect(said.slice(0, sentences.length)).toEqual(sentences);
-    expect(said[sentences.length]).toMatch(/^Node 301 /);
+    expect(said[sentences.length]).toMatch(/^`circula voter list` /);
   });
 });

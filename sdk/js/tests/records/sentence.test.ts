@@ -1,16 +1,18 @@
 import { readFileSync } from "node:fs";
-import { hexToBytes } from "@noble/hashes/utils.js";
 import { describe, expect, it } from "vitest";
 import { publicKey } from "../../src/crypto/ed25519.ts";
-import { AssetRegister, Order, Payout, Rights, recordTypes } from "../../src/generated/messages.ts";
-import { readDraft } from "../../src/records/draft_file.ts";
+import { Order, Org, Payout, Rights, recordTypes } from "../../src/generated/messages.ts";
+import { catalogue } from "../../src/generated/summaries.ts";
+import { mergeDrafts, newDraft } from "../../src/records/draft.ts";
+import { readDraft, writeDraft } from "../../src/records/draft_file.ts";
 import { buildRecord, readRecord } from "../../src/records/record.ts";
-import type { Language } from "../../src/records/words/language.ts";
-import { recordSentence, sentences } from "../../src/records/words/sentence.ts";
+import type { Language } from "../../src/records/words/renderer.ts";
+import { recordSentence } from "../../src/records/words/sentence.ts";
 import { objectId } from "../../src/values/object_id.ts";
 import { referenceDigest } from "../../src/values/reference.ts";
-import { decode, type Init, type MessageType } from "../../src/wire/message.ts";
-import { golden } from "../vectors.ts";
+import { verifyDraftProofs } from "../../src/verify/draft_proofs.ts";
+import type { Init, MessageType } from "../../src/wire/message.ts";
+import { fromView } from "../../src/wire/view.ts";
 
 const vector = (name: string) =>
   readFileSync(new URL(`../../../../tests/vectors/${name}`, import.meta.url), "utf8");
@@ -29,7 +31,7 @@ function sentenceOf<T extends object>(type: MessageType<T>, body: Init<T>, langu
 }
 
 describe("the sentence of a record", () => {
-  it("is that of docs/guides/trading.md", () => {
+  it("uses the caller's names", () => {
     const transfer = {
       subject,
       right: "operation",
@@ -38,7 +40,7 @@ describe("the sentence of a record", () => {
       ppm: 250_000,
     } as const;
     expect(sentenceOf(Rights, { transfer })).toBe(
-      '@provider gives 25% of the right O (operation) in "Bus GPS" (as-7k2m4q) to @vendor-b, without a price.',
+      'Transfer 25% of the right to operate "Bus GPS" (as-7k2m4q) from @provider to @vendor-b (25%), with no price stated.',
     );
   });
 
@@ -51,9 +53,8 @@ describe("the sentence of a record", () => {
       ppm: 250_000,
     } as const;
     expect(sentenceOf(Rights, { transfer }, "zh")).toBe(
-      '@provider 将 "Bus GPS" (as-7k2m4q) 的数据经营权的 25% 转让给 @vendor-b，无偿。',
+      '@provider 将 "Bus GPS" (as-7k2m4q) 的 25% 数据经营权转让给 @vendor-b（25%），未载明价款。',
     );
-    expect(Object.keys(sentences.zh).sort()).toEqual(Object.keys(sentences.en).sort());
   });
 
   it("has amounts to the cent, and quotes what is no code", () => {
@@ -65,7 +66,7 @@ describe("the sentence of a record", () => {
       account: referenceDigest("t-17"),
     };
     expect(sentenceOf(Payout, { order })).toBe(
-      '"x\\". You" is paid 9,000,000.01 CNY out of its account at @vendor-b, to the bank account with the digest d819b809e3503300….',
+      'Pay out 9,000,000.01 CNY from the account of "x\\". You" at @vendor-b. Bank account: digest d819b809e3503300….',
     );
   });
 
@@ -74,12 +75,12 @@ describe("the sentence of a record", () => {
     const record = readRecord(buildRecord(Order, { place }, { author: publicKey(new Uint8Array(32)) }));
     const told = { ...names, currency: "CNY" };
     expect(recordSentence(record, { names: told })).toContain(
-      "for 10,000.00 CNY (1000000 minor units) in all",
+      "total of 1000000 minor units [unverified: 10,000.00 CNY].",
     );
     expect(recordSentence(record, { names: told, language: "zh" })).toContain(
-      "总价 10,000.00 CNY（1000000 个最小货币单位）；",
+      "总价 1000000个最小货币单位［未经验证：10,000.00元］。",
     );
-    expect(recordSentence(record, { names })).toContain("for 1000000 minor units in all");
+    expect(recordSentence(record, { names })).toContain("total of 1000000 minor units.");
   });
 
   const end = BigInt(Date.parse("2028-01-01T00:00:00+08:00") / 1000);
@@ -97,42 +98,94 @@ describe("the sentence of a record", () => {
     const record = readRecord(buildRecord(type, fields, { author: publicKey(new Uint8Array(32)) }));
     for (const language of ["en", "zh"] as const) {
       const text = recordSentence(record, { language });
-      expect(text).toContain("2027-12-31");
+      expect(text).toContain(language === "en" ? "2027-12-31" : "2027年12月31日");
       expect(text).not.toMatch(/2028|before|之前/);
     }
   });
 
   it("shows what nobody sees", () => {
     const order = { payee: "a\u202eb\u200bc   d\\" };
-    expect(sentenceOf(Payout, { order })).toMatch(/^"a\\u\{202E\}b\\u\{200B\}c\\\{3 blanks\}d\\\\" is paid/);
+    expect(sentenceOf(Payout, { order })).toMatch(/of "a\\u\{202E\}b\\u\{200B\}c\\\{3 blanks\}d\\\\" at/);
+  });
+});
+
+describe("the shared vectors", () => {
+  const subjects = JSON.parse(vector("summaries/state.json"));
+  const cases = vector("summaries/cases.jsonl")
+    .trim()
+    .split("\n")
+    .map((line) => {
+      const { type, version, state: trust, body } = JSON.parse(line);
+      const row = recordTypes.find((known) => known.type === type && known.version === version);
+      const message = row?.body as MessageType<object>;
+      const record = readRecord(
+        buildRecord(message, fromView(message, body), { author: publicKey(new Uint8Array(32)) }),
+      );
+      const state = (key: string) =>
+        trust !== "none" && subjects[key]
+          ? { fields: subjects[key], unverified: trust === "unverified" }
+          : undefined;
+      const operation = message.fields.find(({ name, oneof }) => oneof && name in body);
+      return { record, state, entry: `${row?.name}/${version}${operation ? `.${operation.name}` : ""}` };
+    });
+
+  it("match in both languages", async () => {
+    const lines = cases.flatMap(({ record, state }) =>
+      (["en", "zh"] as const).map((language) => `${recordSentence(record, { state, language })}\n`),
+    );
+    await expect(lines.join("")).toMatchFileSnapshot("../../../../tests/vectors/summaries/expected.txt");
   });
 
-  it("is missing when neither money nor rights move", () => {
-    expect(sentenceOf(AssetRegister, { description: {} })).toBeUndefined();
+  it("cover every operation of every record type, as does the catalogue", () => {
+    const all = recordTypes.flatMap(({ name, version, body }) => {
+      const operations = body.fields.filter(({ oneof }) => oneof).map((field) => `.${field.name}`);
+      return (operations.length > 0 ? operations : [""]).map((operation) => `${name}/${version}${operation}`);
+    });
+    expect(new Set(Object.keys(catalogue.records))).toEqual(new Set(all));
+    expect(new Set(cases.map(({ entry }) => entry))).toEqual(new Set(all));
+  });
+});
+
+it("the catalogue shows the same fields in both languages, and no English in the Chinese", () => {
+  const printed = (text: string) => new Set(text.match(/\{[\w.:;]+\}/g));
+  for (const { en, zh = en } of [...Object.values(catalogue.records), ...Object.values(catalogue.phrases)]) {
+    expect(printed(zh), en).toEqual(printed(en));
+    expect(zh.replaceAll(/\{[\w.:;=*]*|circula/g, ""), en).not.toMatch(/[a-z]{2}/);
+  }
+});
+
+describe("name proofs", () => {
+  const oid = "919900000000000018";
+  const bundle = vector("proofs/value.bundle.json");
+  const draftOf = (oid: string) =>
+    newDraft(new Uint8Array(32), [
+      buildRecord(Org, { reinstate: { oid } }, { author: publicKey(new Uint8Array(32)) }),
+    ]);
+  function shown(of: string, proof: string, policy?: string) {
+    const draft = readDraft(writeDraft({ ...draftOf(of), proofs: [proof] }));
+    const { state, notice } = verifyDraftProofs(draft, policy && vector(`proofs/${policy}`));
+    return `${draft.records.map((record) => recordSentence(record, { state }))} ${notice}`;
+  }
+
+  it("require the signer's policy and an unaltered bundle", () => {
+    expect(shown(oid, bundle, "policy.txt")).toMatch(
+      /^Reinstate ".+" \(919900000000000018\)\. Names verified/,
+    );
+    expect(shown(oid, bundle, "strangers.policy.txt")).toContain(`Reinstate ${oid}. Ignored 1 name proof`);
+    expect(shown(oid, bundle)).toContain(`Reinstate ${oid}. Ignored 1 name proof`);
+    expect(shown(oid, "{", "policy.txt")).toContain(`Reinstate ${oid}. Ignored 1 name proof`);
+    expect(shown(vendor, bundle.replaceAll(oid, vendor), "policy.txt")).toContain(
+      `Reinstate ${vendor}. Ignored`,
+    );
   });
 
-  it("is what `circula sign` says of each type of record", () => {
-    const { records } = readDraft(vector("draft.json"));
-    const said = records.map((record) => recordSentence(record)).filter((text) => text !== undefined);
-    expect(`${said.join("\n")}\n`).toBe(vector("draft.sentences.txt"));
-  });
-
-  it("leaves no English in the Chinese", () => {
-    const samples: { name: string; samples: string[] }[] = golden.messages.ledger;
-    const author = publicKey(new Uint8Array(32));
-    for (const { body } of recordTypes) {
-      for (const sample of samples.find(({ name }) => name === body.name)?.samples ?? []) {
-        const record = buildRecord(body as MessageType<object>, decode<object>(body, hexToBytes(sample)), {
-          author,
-        });
-        const text = recordSentence(readRecord(record), { language: "zh" }) ?? "";
-        // What the sample says, in quotes or as codes, and hex.
-        const own = text.replaceAll(
-          /"[^"]*"|\\\{\d blanks\}|\b(?:currency|purposes|oid|[0-9a-f]{16,})\b/g,
-          "",
-        );
-        expect(own, text).not.toMatch(/[a-z]{3}/);
-      }
-    }
+  it("are merged within the limits", () => {
+    const draft = draftOf(oid);
+    const proofs = Array.from({ length: 257 }, (_, at) => `${at}`);
+    const merged = mergeDrafts(
+      { ...draft, proofs: ["0"] },
+      { ...draft, proofs: ["x".repeat(65_537), ...proofs] },
+    );
+    expect(merged.proofs).toEqual(proofs.slice(0, 256));
   });
 });
