@@ -90,15 +90,13 @@ Error error_of_problem(std::uint16_t status, std::string_view body) {
 }
 
 Result<NodeClient> NodeClient::make(Shell& shell) {
-  auto url = shell.url();
-  if (!url) return url.error();
-  return make_for(shell, *url);
+  CIRCULA_TRY(auto url, shell.url());
+  return make_for(shell, url);
 }
 
 Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  NodeClient client(shell, std::move(*home));
+  CIRCULA_TRY(auto home, shell.home());
+  NodeClient client(shell, std::move(home));
   client.urls_ = split_urls(url);
   if (client.urls_.empty()) return error(Code::E_USAGE, "no node URL was specified");
   return client;
@@ -109,9 +107,8 @@ Result<void> NodeClient::connect() {
   node::HttpClientOptions options;
   options.url = urls_[current_];
   options.timeout = std::chrono::milliseconds(70'000);  // above the longest wait that the API allows
-  auto made = node::HttpClient::make(std::move(options));
-  if (!made) return made.error();
-  http_.emplace(std::move(*made));
+  CIRCULA_TRY(auto made, node::HttpClient::make(std::move(options)));
+  http_.emplace(std::move(made));
   token_.clear();
   return {};
 }
@@ -120,7 +117,7 @@ Result<node::HttpReply> NodeClient::ask_once(std::string_view method, const std:
                                              std::string_view body, Freshness freshness) {
   Result<node::HttpReply> last = error(Code::E_CONNECT, "");
   for (std::size_t tried = 0; tried < urls_.size(); ++tried) {
-    if (auto connected = connect(); !connected) return connected.error();
+    CIRCULA_TRY(connect());
     node::HttpHeaders headers;
     if (!token_.empty()) headers["Authorization"] = "Bearer " + token_;
     if (freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
@@ -156,42 +153,37 @@ Result<void> NodeClient::open_session() {
 }
 
 Result<void> NodeClient::open_session_with(const StoredKey& stored) {
-  auto reply = ask_once("GET", "/v1/session/challenge", {});
-  if (!reply) return reply.error();
-  if (reply->status != 200) return error_of_problem(reply->status, reply->body);
-  auto challenge = object_of("/v1/session/challenge", reply->body);
-  if (!challenge) return challenge.error();
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*challenge, "chain_id"), "chain id");
-  auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(*challenge, "nonce"), "nonce");
+  CIRCULA_TRY(auto reply, ask_once("GET", "/v1/session/challenge", {}));
+  if (reply.status != 200) return error_of_problem(reply.status, reply.body);
+  CIRCULA_TRY(auto challenge, object_of("/v1/session/challenge", reply.body));
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
+  auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(challenge, "nonce"), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
   // The address that this client opened is signed, not the one that the node names.
   const std::string origin = http_->origin();
-  if (origin != text_at(*challenge, "origin")) {
+  if (origin != text_at(challenge, "origin")) {
     return error(
         Code::E_SESSION,
         fmt::format("the node reports its origin as {}, but was reached at {}. If it is behind a proxy, its "
                     "operator must set http.origin = \"{}\" in node.toml and forward the Host header",
-                    text_at(*challenge, "origin"), origin, origin));
+                    text_at(challenge, "origin"), origin, origin));
   }
-  if (!home_.settings.chain_id.empty() && home_.settings.chain_id != text_at(*challenge, "chain_id")) {
+  if (!home_.settings.chain_id.empty() && home_.settings.chain_id != text_at(challenge, "chain_id")) {
     return error(Code::E_CHAIN, fmt::format("the node is on chain {}, but this home is on chain {}",
-                                            text_at(*challenge, "chain_id"), home_.settings.chain_id));
+                                            text_at(challenge, "chain_id"), home_.settings.chain_id));
   }
-  auto key = open_key_file(*shell_, stored.path);
-  if (!key) return key.error();
-  const std::uint64_t expires_ms = number_at(*challenge, "expires_ms");
+  CIRCULA_TRY(auto key, open_key_file(*shell_, stored.path));
+  const std::uint64_t expires_ms = number_at(challenge, "expires_ms");
   const auto statement = node::session_statement(*chain, origin, *nonce, expires_ms);
-  const boost::json::object claim{{"key", crypto::to_hex(key->public_key().view())},
+  const boost::json::object claim{{"key", crypto::to_hex(key.public_key().view())},
                                   {"nonce", crypto::to_hex(nonce->view())},
                                   {"expires_ms", std::to_string(expires_ms)},
                                   {"origin", origin},
-                                  {"signature", crypto::to_hex(key->sign(statement).view())}};
-  auto opened = ask_once("POST", "/v1/session", boost::json::serialize(claim));
-  if (!opened) return opened.error();
-  if (opened->status != 201) return error_of_problem(opened->status, opened->body);
-  auto session = object_of("/v1/session", opened->body);
-  if (!session) return session.error();
-  token_ = text_at(*session, "token");
+                                  {"signature", crypto::to_hex(key.sign(statement).view())}};
+  CIRCULA_TRY(auto opened, ask_once("POST", "/v1/session", boost::json::serialize(claim)));
+  if (opened.status != 201) return error_of_problem(opened.status, opened.body);
+  CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));
+  token_ = text_at(session, "token");
   return {};
 }
 
@@ -202,7 +194,7 @@ Result<node::HttpReply> NodeClient::ask(std::string_view method, const std::stri
   // Each node has sessions of its own, and the one that gave the last may not be able to help.
   for (std::size_t tried = 0; tried < urls_.size() && reply && reply->status == kUnauthorised; ++tried) {
     token_.clear();
-    if (auto opened = open_session(); !opened) return opened.error();
+    CIRCULA_TRY(open_session());
     reply = ask_once(method, target, body, freshness);
   }
   return reply;
@@ -219,32 +211,29 @@ Result<std::string> NodeClient::get_text(const std::string& target) {
 }
 
 Result<boost::json::object> NodeClient::get(const std::string& target) {
-  auto text = get_text(target);
-  if (!text) return text.error();
-  return object_of(target, *text);
+  CIRCULA_TRY(auto text, get_text(target));
+  return object_of(target, text);
 }
 
 Result<boost::json::object> NodeClient::post_bytes(const std::string& target, crypto::ByteView body,
                                                    Freshness freshness) {
-  auto reply = ask("POST", target, crypto::as_text(body), freshness);
-  if (!reply) return reply.error();
-  if (reply->status < 200 || reply->status > 299) return error_of_problem(reply->status, reply->body);
-  return object_of(target, reply->body);
+  CIRCULA_TRY(auto reply, ask("POST", target, crypto::as_text(body), freshness));
+  if (reply.status < 200 || reply.status > 299) return error_of_problem(reply.status, reply.body);
+  return object_of(target, reply.body);
 }
 
 Result<boost::json::array> NodeClient::get_all(const std::string& target, std::string_view list) {
   boost::json::array all;
   std::string next = target;
   for (std::size_t pages = 0; pages < kPagesMax && !next.empty(); ++pages) {
-    auto page = get(next);
-    if (!page) return page.error();
-    if (boost::json::array* items = (*page)[list].if_array()) {
+    CIRCULA_TRY(auto page, get(next));
+    if (boost::json::array* items = page[list].if_array()) {
       for (boost::json::value& item : *items) {
         if (!item.is_object()) return error(Code::E_UNAVAILABLE, "the node sent a malformed list");
         all.push_back(std::move(item));
       }
     }
-    next = text_at(*page, "next");
+    next = text_at(page, "next");
   }
   return all;
 }

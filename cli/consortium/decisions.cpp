@@ -12,6 +12,7 @@
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/govern.pb.h"
@@ -64,7 +65,7 @@ Result<void> add_decisions(NodeClient& client, const std::string& kind, const Co
   for (const boost::json::value& item : *list) {
     const boost::json::object& row = object_in(item);
     State state;
-    if (auto read = ledger::message_from_json(object_at(row, "fields"), state); !read) return read.error();
+    CIRCULA_TRY(ledger::message_from_json(object_at(row, "fields"), state));
     Decision& decision = decisions.emplace_back();
     const std::string key = text_at(row, "subject");
     decision.id = key.substr(key.find('/') + 1);
@@ -94,14 +95,12 @@ Result<boost::json::object> try_to_enact(NodeClient& client, Names& names, const
                                          const Decision& decision) {
   constexpr std::uint32_t kGovern = 37;
   constexpr std::uint64_t kHourMs = 3'600'000;
-  auto status = client.get("/v1/status");
-  if (!status) return status.error();
-  auto chain = crypto::fixed_from_hex<Digest>(text_at(*status, "chain_id"), "chain id");
+  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  auto chain = crypto::fixed_from_hex<Digest>(text_at(status, "chain_id"), "chain id");
   if (!chain) return error(Code::E_FORMAT, "the node returned no valid chain id");
-  auto proposer = names.fields("org/" + decision.proposed_by);
-  if (!proposer) return proposer.error();
+  CIRCULA_TRY(auto proposer, names.fields("org/" + decision.proposed_by));
   std::string officer;
-  for (const boost::json::value& key : array_at(*proposer, "officers")) {
+  for (const boost::json::value& key : array_at(proposer, "officers")) {
     if (officer.empty() || number_at(object_in(key), "not_after_s") == 0)
       officer = text_at(object_in(key), "public_key");
   }
@@ -137,10 +136,8 @@ std::string when_text(const Decision& decision, const Council& council, Names& n
 
 Result<std::vector<Decision>> all_decisions(NodeClient& client, const Council& council, const NameOf& name) {
   std::vector<Decision> all;
-  if (auto added = add_decisions<proto::DecisionState>(client, "decision", council, name, all); !added)
-    return added.error();
-  if (auto added = add_decisions<proto::ResolutionState>(client, "resolution", council, name, all); !added)
-    return added.error();
+  CIRCULA_TRY(add_decisions<proto::DecisionState>(client, "decision", council, name, all));
+  CIRCULA_TRY(add_decisions<proto::ResolutionState>(client, "resolution", council, name, all));
   std::ranges::stable_sort(all, {}, &Decision::proposed_at_ms);
   return all;
 }
@@ -158,10 +155,9 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
     return error(Code::E_USAGE, fmt::format("invalid decision id \"{}\"; use at least the first {} digits of "
                                             "an id from `circula decide list`",
                                             text, kDigitsMin));
-  auto all = all_decisions(client, council, name);
-  if (!all) return all.error();
+  CIRCULA_TRY(auto all, all_decisions(client, council, name));
   std::vector<Decision*> found;
-  for (Decision& decision : *all) {
+  for (Decision& decision : all) {
     if (decision.id.starts_with(id)) found.push_back(&decision);
   }
   if (found.size() == 1) return std::move(*found.front());
@@ -173,13 +169,12 @@ Result<Decision> find_decision(NodeClient& client, const Council& council, const
 
 Result<void> read_proposal(NodeClient& client, const Council& council, const NameOf& name,
                            Decision& decision) {
-  auto record = proposing_record(client, decision.id);
-  if (!record) return record.error();
+  CIRCULA_TRY(auto record, proposing_record(client, decision.id));
   proto::Govern nodes;
   proto::Resolution others;
-  if (record->version() == 1 && nodes.ParseFromString(record->body())) {
+  if (record.version() == 1 && nodes.ParseFromString(record.body())) {
     describe(nodes.propose().members(), council, name, decision);
-  } else if (others.ParseFromString(record->body())) {
+  } else if (others.ParseFromString(record.body())) {
     describe(others.propose(), council, name, decision);
   }
   return {};
@@ -188,15 +183,14 @@ Result<void> read_proposal(NodeClient& client, const Council& council, const Nam
 Result<void> look_whether_outdated(NodeClient& client, Names& names, const Council& council,
                                    Decision& decision) {
   if (!decision.is_open()) return {};
-  auto tried = try_to_enact(client, names, council, decision);
-  if (!tried) return tried.error();
-  const auto code = ledger::code_from_name(text_at(*tried, "code"));
+  CIRCULA_TRY(auto tried, try_to_enact(client, names, council, decision));
+  const auto code = ledger::code_from_name(text_at(tried, "code"));
   // Other fields are those of the record that was tried, whose author may have no say any more.
   if (code == Code::E_QUORUM || code == Code::E_TOO_SOON ||
-      !text_at(*tried, "field").ends_with("enact.decision"))
+      !text_at(tried, "field").ends_with("enact.decision"))
     return {};
   decision.status = Status::kOutdated;
-  decision.why = shown_sentence(text_at(*tried, "detail"));
+  decision.why = shown_sentence(text_at(tried, "detail"));
   return {};
 }
 

@@ -38,33 +38,28 @@ struct Reading {
 };
 
 Result<Reading> begin(Shell& shell) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  return Reading{std::move(*home), std::move(*client)};
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  return Reading{std::move(home), std::move(client)};
 }
 
 Result<int> show(Shell& shell, const Arguments& arguments) {
-  auto reading = begin(shell);
-  if (!reading) return reading.error();
-  Names names(reading->client, reading->home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(auto reading, begin(shell));
+  Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
   const std::string id = arguments.id("ID");
   Result<boost::json::object> object = boost::json::object{};
   std::optional<Certificate> certificate;
   const bool is_document = wants_document(shell, arguments);
   if (is_record_id(id)) {
-    if (is_document) return record_document(shell, reading->client, id);
-    object = reading->client.get("/v1/records/" + id);
+    if (is_document) return record_document(shell, reading.client, id);
+    object = reading.client.get("/v1/records/" + id);
   } else {
-    auto path = subject_path(names, id, arguments.text("right"));
-    if (!path) return path.error();
-    if (is_document) return state_document(shell, reading->client, names, *path);
-    object = reading->client.get("/v1/subjects/" + *path);
-    if (object && is_about_rights(*path)) {
-      auto found = certificate_of(reading->client, names, *path, arguments, std::nullopt);
-      if (!found) return found.error();
-      certificate = std::move(*found);
+    CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
+    if (is_document) return state_document(shell, reading.client, names, path);
+    object = reading.client.get("/v1/subjects/" + path);
+    if (object && is_about_rights(path)) {
+      CIRCULA_TRY(auto found, certificate_of(reading.client, names, path, arguments, std::nullopt));
+      certificate = std::move(found);
     }
   }
   if (!object) return object.error();
@@ -80,9 +75,9 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (whole.starts_with("as-") || whole.starts_with("pd-"))
     text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
-  const auto restriction = add_restriction(reading->client, names, text_at(*object, "subject"), *object);
-  if (!restriction) return restriction.error();
-  text += *restriction;
+  CIRCULA_TRY(const auto restriction,
+              add_restriction(reading.client, names, text_at(*object, "subject"), *object));
+  text += restriction;
   if (text_at(*object, "kind") == "payout") {
     const std::string warning = payout_freeze_warning(object_at(*object, "fields"), telling_of(names));
     if (!warning.empty())
@@ -95,7 +90,7 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
 // Whether this is the receipt of the record, or of the only record of the envelope, whose id begins so.
 Result<void> check_receipt(const std::string& receipt, const crypto::Policy& policy, const std::string& id) {
   const auto verdict = ledger::verify_receipt(receipt, policy);
-  if (auto good = verdict.result(); !good) return good.error();
+  CIRCULA_TRY(verdict.result());
   const crypto::Digest record = crypto::leaf_hash(verdict.receipt->record);
   const crypto::Digest envelope =
       crypto::sha256(ledger::envelope_signing_bytes(verdict.receipt->chain_id, std::vector{record}));
@@ -114,41 +109,33 @@ Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arg
                             const std::optional<crypto::Policy>& policy) {
   const std::string id = arguments.id("ID");
   if (is_record_id(id)) {
-    auto receipt = reading.client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
-    if (!receipt) return receipt.error();
-    return Fetched{*receipt, policy ? check_receipt(*receipt, *policy, id) : Result<void>{}};
+    CIRCULA_TRY(auto receipt, reading.client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
+    return Fetched{receipt, policy ? check_receipt(receipt, *policy, id) : Result<void>{}};
   }
-  auto path = subject_path(names, id, arguments.text("right"));
-  if (!path) return path.error();
-  auto question = proof_question(arguments);
-  if (!question) return question.error();
-  auto subject = subject_key(names, *path);
-  if (!subject) return subject.error();
-  auto bundle = reading.client.get_text("/v1/proofs/" + *subject + proof_query(*question));
-  if (!bundle) return bundle.error();
-  return Fetched{*bundle, policy ? ledger::verify_answer(*bundle, *policy, *subject, *question).result()
-                                 : Result<void>{}};
+  CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
+  CIRCULA_TRY(auto question, proof_question(arguments));
+  CIRCULA_TRY(auto subject, subject_key(names, path));
+  CIRCULA_TRY(auto bundle, reading.client.get_text("/v1/proofs/" + subject + proof_query(question)));
+  return Fetched{
+      bundle, policy ? ledger::verify_answer(bundle, *policy, subject, question).result() : Result<void>{}};
 }
 
 Result<int> proof(Shell& shell, const Arguments& arguments) {
-  auto reading = begin(shell);
-  if (!reading) return reading.error();
-  Names names(reading->client, reading->home, NamesFrom::kLedgerToo);
-  auto policy = policy_if_named(shell);
-  if (!policy) return policy.error();
-  auto fetched = fetch_proof(*reading, names, arguments, *policy);
-  if (!fetched) return fetched.error();
+  CIRCULA_TRY(auto reading, begin(shell));
+  Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(auto policy, policy_if_named(shell));
+  CIRCULA_TRY(auto fetched, fetch_proof(reading, names, arguments, policy));
   // One that does not hold is written as well: it shows what the node answered.
   const std::string file = arguments.text("output");
   if (file.empty()) {
-    shell.terminal().print(fetched->text);
+    shell.terminal().print(fetched.text);
   } else {
-    if (auto written = write_proof(reading->client, file, fetched->text); !written) return written.error();
+    CIRCULA_TRY(write_proof(reading.client, file, fetched.text));
     shell.answer("proof", {{"file", file}, {"details", details_path(file)}},
                  file + "\n" + details_path(file) + tr("  (proofs of the names and times)\n") +
                      tr("  Verify both offline: {}\n", shell.next_command({"verify", file})));
   }
-  if (!fetched->checked) return fetched->checked.error();
+  if (!fetched.checked) return fetched.checked.error();
   return 0;
 }
 

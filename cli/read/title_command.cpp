@@ -21,6 +21,7 @@
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/message_view.h"
 
@@ -78,19 +79,16 @@ Result<std::vector<HeldLetter>> held_rights(const Asked& asked, const std::optio
   std::vector<HeldLetter> held;
   for (const auto& [letter, kind] : {std::pair('H', 1), std::pair('U', 2), std::pair('O', 3)}) {
     if (title && std::ranges::find(title->rights(), kind) == title->rights().end()) continue;
-    auto events = asked_events(asked.client, asked.names, "right/" + asked.id + "/" + letter, asked.arguments,
-                               asked.policy);
-    if (!events) return events.error();
-    if (!events->checked) return events->checked.error();
-    auto history = events->history();
-    if (!history) return history.error();
-    auto right = held_right(asked.names, events->rows, *history, certificate);
-    if (!right) return right.error();
-    const auto lines = ledger::chain_of_title(*history);
-    right->json["right"] = std::string(1, letter);
+    CIRCULA_TRY(auto events, asked_events(asked.client, asked.names, "right/" + asked.id + "/" + letter,
+                                          asked.arguments, asked.policy));
+    if (!events.checked) return events.checked.error();
+    CIRCULA_TRY(auto history, events.history());
+    CIRCULA_TRY(auto right, held_right(asked.names, events.rows, history, certificate));
+    const auto lines = ledger::chain_of_title(history);
+    right.json["right"] = std::string(1, letter);
     held.push_back(
-        {letter, std::move(*right), lines && !lines->empty() ? lines->back().after : ledger::HolderShares{}});
-    proof = events->proof;
+        {letter, std::move(right), lines && !lines->empty() ? lines->back().after : ledger::HolderShares{}});
+    proof = events.proof;
   }
   return held;
 }
@@ -125,18 +123,17 @@ std::string headline(const std::vector<HeldLetter>& held, const std::optional<Ce
 Result<std::string> others_words(const Asked& asked, const boost::json::object& asset,
                                  const ledger::proto::TitleState& title, boost::json::object& answer) {
   if (title.data().empty()) return std::string();
-  const auto listed = other_titles(
-      asked.names, asked.id,
-      {crypto::to_hex(crypto::as_bytes(title.data())), crypto::to_hex(crypto::as_bytes(title.grouped()))});
-  if (!listed) return listed.error();
+  CIRCULA_TRY(const auto listed, other_titles(asked.names, asked.id,
+                                              {crypto::to_hex(crypto::as_bytes(title.data())),
+                                               crypto::to_hex(crypto::as_bytes(title.grouped()))}));
   const auto* salted = object_at(object_at(asset, "description"), "content").if_contains("salted");
   const bool is_salted = salted != nullptr && *salted == boost::json::value(true);
-  std::string text = listed->empty() ? tr("No other title currently covers the same data.\n")
-                     : listed->size() == 1
+  std::string text = listed.empty() ? tr("No other title currently covers the same data.\n")
+                     : listed.size() == 1
                          ? tr("1 other title currently covers the same data:\n")
-                         : tr("{} other titles currently cover the same data:\n", listed->size());
+                         : tr("{} other titles currently cover the same data:\n", listed.size());
   boost::json::array others;
-  for (const OtherTitle& other : *listed) {
+  for (const OtherTitle& other : listed) {
     others.emplace_back(other.id);
     text += tr("  {}, applicant {}\n", asked.names.titled(other.id), asked.names.described(other.applicant));
   }
@@ -248,9 +245,8 @@ std::string registration_tasks(const Asked& asked, const std::string& path) {
 
 Result<std::string> whole_id(Names& names, const std::string& typed) {
   if (typed.starts_with("SJ")) {
-    auto voucher = names.fields("voucher/" + typed);
-    if (!voucher) return voucher.error();
-    const std::string id = text_at(*voucher, "subject");
+    CIRCULA_TRY(auto voucher, names.fields("voucher/" + typed));
+    const std::string id = text_at(voucher, "subject");
     const auto title = names.fields("title/" + id);
     if (title && text_at(*title, "national_no") == typed) return id;
     return error(Code::E_NOT_FOUND, fmt::format("the number {} is no longer assigned to a title", typed));
@@ -260,47 +256,40 @@ Result<std::string> whole_id(Names& names, const std::string& typed) {
 
 Result<int> show_title(const Asked& asked) {
   const bool is_product = asked.id.starts_with("pd-");
-  auto subject = asked.names.fields((is_product ? "product/" : "asset/") + asked.id);
-  if (!subject) return subject.error();
-  auto title = title_state(asked);
-  if (!title) return title.error();
+  CIRCULA_TRY(auto subject, asked.names.fields((is_product ? "product/" : "asset/") + asked.id));
+  CIRCULA_TRY(auto title, title_state(asked));
   const std::string path = (is_product ? "product/" : "asset/") + asked.id;
-  const auto certificate = certificate_of(asked.client, asked.names, path, asked.arguments, asked.policy);
-  if (!certificate) return certificate.error();
+  CIRCULA_TRY(const auto certificate,
+              certificate_of(asked.client, asked.names, path, asked.arguments, asked.policy));
   std::string proof;
   std::vector<HeldLetter> held;
-  if (*certificate) {
-    auto rights = held_rights(asked, *certificate, *title, proof);
-    if (!rights) return rights.error();
-    held = std::move(*rights);
+  if (certificate) {
+    CIRCULA_TRY(auto rights, held_rights(asked, certificate, title, proof));
+    held = std::move(rights);
   }
   const NameOf name_of = names_for_people(asked.names);
   boost::json::object answer{{"title", asked.id}};
-  const auto as_of = as_of_text(asked.names, asked.arguments);
-  if (!as_of) return as_of.error();
-  const auto restriction = add_restriction(asked.client, asked.names, path, answer);
-  if (!restriction) return restriction.error();
+  CIRCULA_TRY(const auto as_of, as_of_text(asked.names, asked.arguments));
+  CIRCULA_TRY(const auto restriction, add_restriction(asked.client, asked.names, path, answer));
   std::string text =
-      name_of(asked.id) + *as_of + "\n" + *restriction + headline(held, *certificate, *title, name_of) + "\n";
-  if (*title) {
-    auto others = others_words(asked, *subject, **title, answer);
-    if (!others) return others.error();
-    text += *others;
-    text += open_words(asked, **title);
-    answer["state"] = ledger::json_view(**title);
+      name_of(asked.id) + as_of + "\n" + restriction + headline(held, certificate, title, name_of) + "\n";
+  if (title) {
+    CIRCULA_TRY(auto others, others_words(asked, subject, *title, answer));
+    text += others;
+    text += open_words(asked, *title);
+    answer["state"] = ledger::json_view(*title);
   } else if (const auto data = crypto::from_hex(
-                 text_at(object_at(object_at(*subject, "description"), "content"), "digest"))) {
+                 text_at(object_at(object_at(subject, "description"), "content"), "digest"))) {
     // Certified before rules 2: others may stand beside it since.
     ledger::proto::TitleState earlier;
     earlier.set_data(std::string(crypto::as_text(*data)));
-    auto others = others_words(asked, *subject, earlier, answer);
-    if (!others) return others.error();
-    text += *others;
+    CIRCULA_TRY(auto others, others_words(asked, subject, earlier, answer));
+    text += others;
   }
   text += registration_tasks(asked, path);
-  if (*certificate) {
-    text += (*certificate)->text(name_of) + "\n";
-    answer["certificate"] = (*certificate)->json();
+  if (certificate) {
+    text += certificate->text(name_of) + "\n";
+    answer["certificate"] = certificate->json();
   }
   boost::json::array rights;
   for (HeldLetter& one : held) {
@@ -313,18 +302,13 @@ Result<int> show_title(const Asked& asked) {
 }
 
 Result<int> title(Shell& shell, const Arguments& arguments) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto client = NodeClient::make(shell);
-  if (!client) return client.error();
-  Names names(*client, *home, NamesFrom::kLedgerToo);
-  auto id = whole_id(names, arguments.id("TITLE"));
-  if (!id) return id.error();
-  auto policy = policy_if_named(shell);
-  if (!policy) return policy.error();
-  const auto at = as_of_time(*client, names, arguments);
-  if (!at) return at.error();
-  return show_title({shell, *client, names, arguments, *policy, *id, *at});
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  CIRCULA_TRY(auto id, whole_id(names, arguments.id("TITLE")));
+  CIRCULA_TRY(auto policy, policy_if_named(shell));
+  CIRCULA_TRY(const auto at, as_of_time(client, names, arguments));
+  return show_title({shell, client, names, arguments, policy, id, at});
 }
 
 constexpr Option kTitleOptions[] = {

@@ -8,6 +8,7 @@
 #include "cli/shell/amount.h"
 #include "cli/shell/language.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/assets/title.pb.h"
 
 namespace circula::cli {
@@ -47,10 +48,9 @@ ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, cons
   const std::string number = text.substr(0, space);
   const std::string typed_unit = space == std::string::npos ? std::string() : text.substr(space + 1);
   if (parameter.unit == Unit::kTime) {
-    const auto time_ms = parse_duration_ms(number + typed_unit);
-    if (!time_ms) return time_ms.error();
+    CIRCULA_TRY(const auto time_ms, parse_duration_ms(number + typed_unit));
     if (number.empty()) return error(ledger::Code::E_USAGE, "expected a duration such as 72h");
-    return static_cast<std::int64_t>(*time_ms);
+    return static_cast<std::int64_t>(time_ms);
   }
   if (parameter.unit == Unit::kAmount) {
     if (text == "0") return 0;

@@ -30,9 +30,8 @@ struct TextFile {
 Result<std::vector<TextFile>> read_files(const std::vector<std::string>& paths) {
   std::vector<TextFile> files;
   for (const std::string& path : paths) {
-    auto text = read_text(path);
-    if (!text) return text.error();
-    files.push_back({path, std::move(*text)});
+    CIRCULA_TRY(auto text, read_text(path));
+    files.push_back({path, std::move(text)});
   }
   return files;
 }
@@ -53,34 +52,32 @@ std::string signature_row(const Terminal& terminal, bool has_signed, const std::
 }
 
 Result<int> show_rules_plan(Shell& shell, const TextFile& file) {
-  auto plan = content_of(file, &read_rules_plan);
-  if (!plan) return plan.error();
-  const std::string chain = crypto::to_hex(plan->chain_id.view());
-  std::string text = tr("chain: {}\n", chain) + rules_plan_text(*plan);
-  for (const auto& [key, signature] : plan->signatures)
+  CIRCULA_TRY(auto plan, content_of(file, &read_rules_plan));
+  const std::string chain = crypto::to_hex(plan.chain_id.view());
+  std::string text = tr("chain: {}\n", chain) + rules_plan_text(plan);
+  for (const auto& [key, signature] : plan.signatures)
     text += signature_row(shell.terminal(), true, crypto::to_hex(key.view()));
   shell.answer("rules_plan",
                {{"chain_id", chain},
-                {"rules", ledger::json_view(plan->rules)},
-                {"signatures", write_signatures(plan->signatures)}},
+                {"rules", ledger::json_view(plan.rules)},
+                {"signatures", write_signatures(plan.signatures)}},
                text);
   return 0;
 }
 
 // Every field: what `sign` says in sentences, in full.
 Result<int> show_genesis(Shell& shell, const ledger::GenesisFile& file) {
-  auto genesis = ledger::Genesis::decode(file.genesis);
-  if (!genesis) return genesis.error();
-  const std::string chain = crypto::to_hex(genesis->chain_id().view());
-  std::string text = tr("chain: {}\n", chain) + genesis_details(*genesis, shell.terminal().width());
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file.genesis));
+  const std::string chain = crypto::to_hex(genesis.chain_id().view());
+  std::string text = tr("chain: {}\n", chain) + genesis_details(genesis, shell.terminal().width());
   for (const auto& [key, signature] : file.signatures)
     text += signature_row(shell.terminal(), true, crypto::to_hex(key.view()));
   shell.answer("genesis_draft",
                {{"chain_id", chain},
-                {"fingerprint", genesis->fingerprint()},
-                {"genesis", ledger::json_view(genesis->message())},
+                {"fingerprint", genesis.fingerprint()},
+                {"genesis", ledger::json_view(genesis.message())},
                 {"signatures", write_signatures(file.signatures)}},
-               text + "\n" + genesis_summary(*genesis, shell.terminal().width()));
+               text + "\n" + genesis_summary(genesis, shell.terminal().width()));
   return 0;
 }
 
@@ -146,28 +143,24 @@ Result<Content> merge_all(const std::vector<TextFile>& files, Result<Content> (*
 }
 
 Result<int> merge_plans(Shell& shell, const std::vector<TextFile>& files, const std::string& out) {
-  auto merged = merge_all(files, &read_rules_plan, &merge_rules_plans);
-  if (!merged) return merged.error();
-  if (auto written = write_text(out, write_rules_plan(*merged)); !written) return written.error();
-  const std::size_t count = merged->signatures.size();
+  CIRCULA_TRY(auto merged, merge_all(files, &read_rules_plan, &merge_rules_plans));
+  CIRCULA_TRY(write_text(out, write_rules_plan(merged)));
+  const std::size_t count = merged.signatures.size();
   shell.answer("merged", {{"draft", out}, {"signatures", count}},
                tr("{}: merged (signatures: {})\n", out, count));
   return 0;
 }
 
 Result<int> merge(Shell& shell, const Arguments& arguments) {
-  auto files = read_files(arguments.list("FILE"));
-  if (!files) return files.error();
-  const std::string out = arguments.text("output", files->front().path);
-  if (looks_like_rules_plan(files->front().text)) return merge_plans(shell, *files, out);
-  auto merged = merge_all(*files, &read_draft, &merge_drafts);
-  if (!merged) return merged.error();
-  if (auto written = write_text(out, write_draft(*merged)); !written) return written.error();
-  auto missing = merged->missing();
-  if (!missing) return missing.error();
+  CIRCULA_TRY(auto files, read_files(arguments.list("FILE")));
+  const std::string out = arguments.text("output", files.front().path);
+  if (looks_like_rules_plan(files.front().text)) return merge_plans(shell, files, out);
+  CIRCULA_TRY(auto merged, merge_all(files, &read_draft, &merge_drafts));
+  CIRCULA_TRY(write_text(out, write_draft(merged)));
+  CIRCULA_TRY(auto missing, merged.missing());
   shell.answer(
-      "merged", {{"draft", out}, {"signatures", merged->signatures.size()}, {"missing", missing->size()}},
-      tr("{}: merged (signatures: {}, missing: {})\n", out, merged->signatures.size(), missing->size()));
+      "merged", {{"draft", out}, {"signatures", merged.signatures.size()}, {"missing", missing.size()}},
+      tr("{}: merged (signatures: {}, missing: {})\n", out, merged.signatures.size(), missing.size()));
   return 0;
 }
 

@@ -47,12 +47,11 @@ void read_hints(const boost::json::object& object, DraftFile& draft) {
 }
 
 Result<void> check_signatures(const DraftFile& draft) {
-  auto required = draft.required();
-  if (!required) return required.error();
+  CIRCULA_TRY(auto required, draft.required());
   const Bytes bytes = draft.signing_bytes();
   for (const auto& [key, signature] : draft.signatures) {
     const std::string hex = crypto::to_hex(key.view());
-    if (!std::binary_search(required->begin(), required->end(), key)) {
+    if (!std::binary_search(required.begin(), required.end(), key)) {
       return error(Code::E_SIG,
                    fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
                    "signatures");
@@ -82,18 +81,16 @@ Result<std::vector<proto::Record>> DraftFile::decode() const {
   for (const Bytes& bytes : records) {
     if (bytes.size() > ledger::kRecordBytesMax)
       return error(Code::E_SIZE, "the record exceeds the limit of 32 KiB");
-    auto record = ledger::parse_canonical<proto::Record>(bytes, Code::E_CANONICAL);
-    if (!record) return record.error();
-    decoded.push_back(std::move(*record));
+    CIRCULA_TRY(auto record, ledger::parse_canonical<proto::Record>(bytes, Code::E_CANONICAL));
+    decoded.push_back(std::move(record));
   }
   return decoded;
 }
 
 Result<std::vector<PublicKey>> DraftFile::required() const {
-  auto decoded = decode();
-  if (!decoded) return decoded.error();
+  CIRCULA_TRY(auto decoded, decode());
   std::set<PublicKey> keys;
-  for (const proto::Record& record : *decoded) {
+  for (const proto::Record& record : decoded) {
     std::vector<std::string> named(record.signers().begin(), record.signers().end());
     named.push_back(record.author());
     for (const std::string& bytes : named) {
@@ -105,10 +102,9 @@ Result<std::vector<PublicKey>> DraftFile::required() const {
 }
 
 Result<std::vector<PublicKey>> DraftFile::missing() const {
-  auto keys = required();
-  if (!keys) return keys.error();
-  std::erase_if(*keys, [&](const PublicKey& key) { return signatures.contains(key); });
-  return *keys;
+  CIRCULA_TRY(auto keys, required());
+  std::erase_if(keys, [&](const PublicKey& key) { return signatures.contains(key); });
+  return keys;
 }
 
 std::vector<Digest> DraftFile::record_ids() const {
@@ -120,11 +116,10 @@ std::vector<Digest> DraftFile::record_ids() const {
 Bytes DraftFile::signing_bytes() const { return ledger::envelope_signing_bytes(chain_id, record_ids()); }
 
 Result<void> DraftFile::sign(const crypto::SigningKey& key) {
-  auto keys = required();
-  if (!keys) return keys.error();
-  if (!std::binary_search(keys->begin(), keys->end(), key.public_key())) {
+  CIRCULA_TRY(auto keys, required());
+  if (!std::binary_search(keys.begin(), keys.end(), key.public_key())) {
     std::string who;
-    for (const PublicKey& wanted : *keys) who += (who.empty() ? "" : ", ") + describe(wanted);
+    for (const PublicKey& wanted : keys) who += (who.empty() ? "" : ", ") + describe(wanted);
     return error(Code::E_DRAFT, fmt::format("key {} is not a signer of this draft, which requires {}",
                                             crypto::to_hex(key.public_key().view()), who));
   }
@@ -133,11 +128,10 @@ Result<void> DraftFile::sign(const crypto::SigningKey& key) {
 }
 
 Result<Bytes> DraftFile::seal() const {
-  auto absent = missing();
-  if (!absent) return absent.error();
-  if (!absent->empty()) {
+  CIRCULA_TRY(auto absent, missing());
+  if (!absent.empty()) {
     std::string who;
-    for (const PublicKey& key : *absent) who += (who.empty() ? "" : ", ") + describe(key);
+    for (const PublicKey& key : absent) who += (who.empty() ? "" : ", ") + describe(key);
     return error(Code::E_DRAFT, fmt::format("the draft is not signed by {}", who), "signatures");
   }
   proto::Envelope envelope;

@@ -41,7 +41,7 @@ Result<Bytes> encode_body(const RecordInput& input) {
                                            input.type, input.version));
   }
   const auto message = ledger::new_message(*type->body());
-  if (auto read = ledger::message_from_json(input.body, *message); !read) return read.error();
+  CIRCULA_TRY(ledger::message_from_json(input.body, *message));
   return ledger::serialise_canonical(*message);
 }
 
@@ -52,16 +52,14 @@ struct ChainTime {
 };
 
 Result<ChainTime> chain_time(NodeClient& client, const Home& home) {
-  auto clock = client.get("/v1/clock");
-  if (!clock) return clock.error();
+  CIRCULA_TRY(auto clock, client.get("/v1/clock"));
   ChainTime time;
-  time.scripted = text_at(*clock, "clock") == "scripted";
-  time.now_ms = time.scripted ? number_at(*clock, "ledger_time_ms") : node::wall_ms();
+  time.scripted = text_at(clock, "clock") == "scripted";
+  time.now_ms = time.scripted ? number_at(clock, "ledger_time_ms") : node::wall_ms();
   std::string id = home.settings.chain_id;
   if (id.empty()) {
-    auto status = client.get("/v1/status");
-    if (!status) return status.error();
-    id = text_at(*status, "chain_id");
+    CIRCULA_TRY(auto status, client.get("/v1/status"));
+    id = text_at(status, "chain_id");
   }
   auto chain = crypto::fixed_from_hex<Digest>(id, "chain id");
   if (!chain)
@@ -71,29 +69,26 @@ Result<ChainTime> chain_time(NodeClient& client, const Home& home) {
 }
 
 Result<PublicKey> author_key(const Home& home, const RecordInput& input, const DraftingOptions& options) {
-  auto keys = list_keys(home);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto keys, list_keys(home));
   if (!options.author_key.empty()) {
-    for (const StoredKey& key : *keys) {
+    for (const StoredKey& key : keys) {
       if (key.name == options.author_key || crypto::to_hex(key.key.view()) == options.author_key) {
         return key.key;
       }
     }
     return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", options.author_key, home.path("keys")));
   }
-  auto found = key_for(home, input.author_usages);
-  if (!found) return found.error();
-  return found->key;
+  CIRCULA_TRY(auto found, key_for(home, input.author_usages));
+  return found.key;
 }
 
 Result<PublicKey> signer_key(Names& names, KeyDirectory& directory, const std::string& text,
                              std::vector<std::string> usages) {
   if (auto key = crypto::fixed_from_hex<PublicKey>(text, "key"); key) return *key;
   const auto colon = text.starts_with("lei:") ? text.find(':', 4) : text.find(':');
-  auto oid = names.oid(text.substr(0, colon));
-  if (!oid) return oid.error();
+  CIRCULA_TRY(auto oid, names.oid(text.substr(0, colon)));
   if (colon != std::string::npos) usages = {text.substr(colon + 1)};
-  return directory.find(*oid, usages);
+  return directory.find(oid, usages);
 }
 
 Result<void> set_expectations(const std::vector<std::string>& texts, Names& names, proto::Record& record) {
@@ -105,11 +100,9 @@ Result<void> set_expectations(const std::vector<std::string>& texts, Names& name
     if (!version)
       return error(Code::E_USAGE,
                    fmt::format("--expect must have the form SUBJECT=VERSION, not \"{}\"", text));
-    auto path = subject_path(names, text.substr(0, equals), "");
-    if (!path) return path.error();
-    auto subject = subject_key(names, *path);
-    if (!subject) return subject.error();
-    ordered[*subject] = *version;
+    CIRCULA_TRY(auto path, subject_path(names, text.substr(0, equals), ""));
+    CIRCULA_TRY(auto subject, subject_key(names, path));
+    ordered[subject] = *version;
   }
   for (const auto& [subject, version] : ordered) {
     proto::Expectation& expected = *record.add_expects();
@@ -140,17 +133,15 @@ Result<std::vector<PublicKey>> candidates(const Home& home, KeyDirectory& direct
                                           const std::vector<std::string>& usages) {
   std::vector<PublicKey> keys;
   if (oid == home.settings.oid) {
-    auto own = list_keys(home);
-    if (!own) return own.error();
+    CIRCULA_TRY(auto own, list_keys(home));
     for (const std::string& usage : usages) {
-      for (const StoredKey& key : *own) {
+      for (const StoredKey& key : own) {
         if (key.usage == usage && directory.owner(key.key) == oid) keys.push_back(key.key);
       }
     }
   }
-  auto known = directory.find_all(oid, usages);
-  if (!known) return known.error();
-  for (const PublicKey& key : *known) {
+  CIRCULA_TRY(auto known, directory.find_all(oid, usages));
+  for (const PublicKey& key : known) {
     if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
   }
   return keys;
@@ -209,14 +200,13 @@ Result<std::uint64_t> parse_duration_ms(std::string_view text) {
 }
 
 Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, Freshness freshness) {
-  auto keys = draft.required();
-  if (!keys) return keys.error();
+  CIRCULA_TRY(auto keys, draft.required());
   const std::string chain = crypto::to_hex(draft.chain_id.view());
-  auto answer = client.post_bytes("/v1/dryrun?chain=" + chain, unsigned_envelope(draft, *keys), freshness);
-  if (!answer) return answer.error();
+  CIRCULA_TRY(auto answer,
+              client.post_bytes("/v1/dryrun?chain=" + chain, unsigned_envelope(draft, keys), freshness));
   // The first record that would fail speaks for all; when none does, the first.
   boost::json::object shown;
-  for (const boost::json::value& item : array_at(*answer, "records")) {
+  for (const boost::json::value& item : array_at(answer, "records")) {
     if (!item.is_object()) continue;
     if (shown.empty() || text_at(item.get_object(), "code") != "E_OK") shown = item.get_object();
     if (text_at(shown, "code") != "E_OK") break;
@@ -287,53 +277,46 @@ Result<DraftFile> clock_draft(const Digest& chain_id, const PublicKey& author, s
 
 Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, const RecordInput& input,
                              const DraftingOptions& options) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto body = encode_body(input);
-  if (!body) return body.error();
-  auto time = chain_time(client, *home);
-  if (!time) return time.error();
-  auto author = author_key(*home, input, options);
-  if (!author) return author.error();
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto body, encode_body(input));
+  CIRCULA_TRY(auto time, chain_time(client, home));
+  CIRCULA_TRY(auto author, author_key(home, input, options));
   KeyDirectory directory(client);
   std::set<PublicKey> signers;
   for (const std::string& text : options.signers) {
-    auto key = signer_key(names, directory, text, input.signer_usages);
-    if (!key) return key.error();
-    signers.insert(*key);
+    CIRCULA_TRY(auto key, signer_key(names, directory, text, input.signer_usages));
+    signers.insert(key);
   }
 
   proto::Record record;
-  record.set_author(bytes_text(*author));
-  record.set_created_at_ms(time->now_ms);
+  record.set_author(bytes_text(author));
+  record.set_created_at_ms(time.now_ms);
   std::uint64_t lifetime_ms = options.lifetime_ms;
-  if (lifetime_ms == 0) lifetime_ms = time->scripted ? kLifetimeScriptedMs : kLifetimeWallMs;
-  record.set_expires_at_ms(time->now_ms + lifetime_ms);
+  if (lifetime_ms == 0) lifetime_ms = time.scripted ? kLifetimeScriptedMs : kLifetimeWallMs;
+  record.set_expires_at_ms(time.now_ms + lifetime_ms);
   record.set_nonce(std::string(crypto::random_fixed<ledger::ShortId>().text()));
   record.set_on_behalf(options.on_behalf);
-  if (auto set = set_expectations(options.expects, names, record); !set) return set.error();
+  CIRCULA_TRY(set_expectations(options.expects, names, record));
   record.set_type(input.type);
   record.set_version(input.version);
-  record.set_body(std::string(crypto::as_text(*body)));
+  record.set_body(std::string(crypto::as_text(body)));
 
   Drafted drafted;
-  drafted.draft.chain_id = time->chain_id;
+  drafted.draft.chain_id = time.chain_id;
   for (int round = 0; round < kRoundsMax; ++round) {
-    signers.erase(*author);
+    signers.erase(author);
     record.clear_signers();
     for (const PublicKey& key : signers) record.add_signers(bytes_text(key));
     drafted.draft.records = {ledger::serialise_canonical(record)};
     if (!options.dry_run) break;
-    auto dry = dry_run(client, drafted.draft);
-    if (!dry) return dry.error();
-    drafted.dry_run = std::move(*dry);
+    CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
+    drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
-    auto added = add_missing_signers(drafted.dry_run, *home, directory, *author, signers, shell);
-    if (!added) return added.error();
-    if (!*added) break;
+    CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, shell));
+    if (!added) break;
   }
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
-  drafted.draft.oid_hints[*author] = home->settings.oid;
+  drafted.draft.oid_hints[author] = home.settings.oid;
   return drafted;
 }
 

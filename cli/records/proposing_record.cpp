@@ -9,6 +9,7 @@
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/members/govern.pb.h"
 
@@ -90,18 +91,17 @@ std::string decided_rows(const std::vector<proto::Record>& records, const Home& 
 }
 
 Result<void> show_decisions(Shell& shell, NodeClient& client, const Home& home, const DraftFile& draft) {
-  auto records = draft.decode();
-  if (!records) return records.error();
-  for (const proto::Record& record : *records) {
+  CIRCULA_TRY(auto records, draft.decode());
+  for (const proto::Record& record : records) {
     if (record.type() != kGovernType) continue;
     const bool is_proposal = proposes(record);
     const Answer answer = is_proposal ? Answer{{}, "Submit this proposal?"} : answer_of(record);
     auto proposal = is_proposal ? Result<proto::Record>(record) : proposing_record(client, answer.decision);
     if (!proposal) return proposal.error();
-    auto agreed = shell.terminal().confirm_typed(proposal_text(*proposal, home, shell.terminal().width()),
-                                                 translated(answer.question));
-    if (!agreed) return agreed.error();
-    if (!*agreed) return declined("not signed");
+    CIRCULA_TRY(auto agreed,
+                shell.terminal().confirm_typed(proposal_text(*proposal, home, shell.terminal().width()),
+                                               translated(answer.question)));
+    if (!agreed) return declined("not signed");
   }
   return {};
 }

@@ -11,6 +11,7 @@
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/organisation_code.h"
 
@@ -109,9 +110,8 @@ Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile
     note_words(shell, telling, draft);
     return {};
   }
-  auto agreed = shell.terminal().confirm_typed(words, question);
-  if (!agreed) return agreed.error();
-  if (!*agreed) return declined("nothing was sent");
+  CIRCULA_TRY(auto agreed, shell.terminal().confirm_typed(words, question));
+  if (!agreed) return declined("nothing was sent");
   return {};
 }
 

@@ -32,21 +32,18 @@ Result<std::vector<crypto::SigningKey>> keys_to_sign(Shell& shell, const Home& h
                                                      const std::vector<PublicKey>& wanted) {
   std::vector<crypto::SigningKey> keys;
   if (arguments.has("key")) {
-    auto key = find_key(shell, home, arguments.text("key"));
-    if (!key) return key.error();
-    keys.push_back(std::move(*key));
+    CIRCULA_TRY(auto key, find_key(shell, home, arguments.text("key")));
+    keys.push_back(std::move(key));
     return keys;
   }
   if (!exists(home.directory))
     return error(Code::E_NOT_FOUND, fmt::format("the home {} does not exist", home.directory), "home");
-  auto stored = list_keys(home);
-  if (!stored) return stored.error();
-  for (const StoredKey& candidate : *stored) {
+  CIRCULA_TRY(auto stored, list_keys(home));
+  for (const StoredKey& candidate : stored) {
     if (!is_record_usage(candidate.usage)) continue;
     if (std::find(wanted.begin(), wanted.end(), candidate.key) == wanted.end()) continue;
-    auto key = open_key_file(shell, candidate.path);
-    if (!key) return key.error();
-    keys.push_back(std::move(*key));
+    CIRCULA_TRY(auto key, open_key_file(shell, candidate.path));
+    keys.push_back(std::move(key));
   }
   if (keys.empty()) {
     return error(
@@ -64,22 +61,20 @@ Result<std::string> write_signed(const Arguments& arguments, const std::string& 
   const std::string file = arguments.text("FILE");
   const std::string path = arguments.text("output", file);
   if (path == file) {
-    if (auto same = check_unchanged(file, shown); !same) return same.error();
+    CIRCULA_TRY(check_unchanged(file, shown));
   }
-  if (auto written = write_text(path, signed_text); !written) return written.error();
+  CIRCULA_TRY(write_text(path, signed_text));
   return path;
 }
 
 Result<void> ask(Shell& shell, const std::string& shown) {
-  auto agreed = shell.terminal().confirm(shown, tr("Sign this?"));
-  if (!agreed) return agreed.error();
-  if (!*agreed) return declined("not signed");
+  CIRCULA_TRY(auto agreed, shell.terminal().confirm(shown, tr("Sign this?")));
+  if (!agreed) return declined("not signed");
   return {};
 }
 
 Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::string& text) {
-  auto home = shell.home();
-  if (!home) return home.error();
+  CIRCULA_TRY(auto home, shell.home());
   auto file = ledger::read_genesis_file(text);
   if (!file) {
     return error(Code::E_DRAFT,
@@ -87,12 +82,11 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
                              file.error().detail),
                  file.error().field);
   }
-  auto genesis = ledger::Genesis::decode(file->genesis);
-  if (!genesis) return genesis.error();
+  CIRCULA_TRY(auto genesis, ledger::Genesis::decode(file->genesis));
   // Each founder signs once, with an officer's key.
-  const auto founders = genesis->founders();
+  const auto founders = genesis.founders();
   std::vector<PublicKey> officers;
-  for (const auto& organisation : genesis->message().organisations()) {
+  for (const auto& organisation : genesis.message().organisations()) {
     if (std::find(founders.begin(), founders.end(), organisation.oid()) == founders.end()) continue;
     for (const auto& key : organisation.keys()) {
       if (key.usage() == ledger::proto::KEY_USAGE_OFFICER)
@@ -100,36 +94,32 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
     }
   }
   const std::string every_field = shell.terminal().command({"draft", "show", arguments.text("FILE")});
-  if (auto agreed = ask(shell, genesis_summary(*genesis, shell.terminal().width()) +
-                                   tr("Show all keys and parameters: {}\n", every_field));
-      !agreed)
-    return agreed.error();
-  auto keys = keys_to_sign(shell, *home, arguments, officers);
-  if (!keys) return keys.error();
+  CIRCULA_TRY(ask(shell, genesis_summary(genesis, shell.terminal().width()) +
+                             tr("Show all keys and parameters: {}\n", every_field)));
+  CIRCULA_TRY(auto keys, keys_to_sign(shell, home, arguments, officers));
   boost::json::array signed_by;
-  for (const crypto::SigningKey& key : *keys) {
+  for (const crypto::SigningKey& key : keys) {
     if (std::find(officers.begin(), officers.end(), key.public_key()) == officers.end()) {
       return error(Code::E_DRAFT, fmt::format("key {} is not an officer key of a founder in this genesis",
                                               crypto::to_hex(key.public_key().view())));
     }
-    file->signatures[key.public_key()] = key.sign(ledger::genesis_statement(genesis->chain_id()));
+    file->signatures[key.public_key()] = key.sign(ledger::genesis_statement(genesis.chain_id()));
     signed_by.emplace_back(crypto::to_hex(key.public_key().view()));
   }
-  auto path = write_signed(arguments, text, ledger::write_genesis_file(*file));
-  if (!path) return path.error();
+  CIRCULA_TRY(auto path, write_signed(arguments, text, ledger::write_genesis_file(*file)));
   const std::size_t count = file->signatures.size();
   shell.answer(
       "signed",
-      {{"draft", *path},
-       {"chain_id", crypto::to_hex(genesis->chain_id().view())},
-       {"fingerprint", genesis->fingerprint()},
+      {{"draft", path},
+       {"chain_id", crypto::to_hex(genesis.chain_id().view())},
+       {"fingerprint", genesis.fingerprint()},
        {"signed_by", std::move(signed_by)},
        {"signatures", count},
        {"founders", founders.size()}},
-      tr("Signed {}: {} of {} founders\n", *path, count, founders.size()) +
+      tr("Signed {}: {} of {} founders\n", path, count, founders.size()) +
           (count < founders.size()
                ? tr("  Send the file to the next founder, or return it to the founder that assembled it.\n")
-               : tr("  Fully signed. Next: {}\n", shell.next_command({"genesis", "finish", *path}))));
+               : tr("  Fully signed. Next: {}\n", shell.next_command({"genesis", "finish", path}))));
   return 0;
 }
 
@@ -137,26 +127,21 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
 Result<crypto::SigningKey> officers_key(Shell& shell, const Home& home, const Arguments& arguments) {
   if (arguments.has("key")) return find_key(shell, home, arguments.text("key"));
   const std::string officer[] = {"officer"};
-  auto stored = key_for(home, officer);
-  if (!stored) return stored.error();
-  return open_key_file(shell, stored->path);
+  CIRCULA_TRY(auto stored, key_for(home, officer));
+  return open_key_file(shell, stored.path);
 }
 
 // Which officers count shows where the recovery is applied: no node may be there to ask.
 Result<int> sign_recovery(Shell& shell, const Arguments& arguments, const std::string& text) {
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto plan = node::read_recovery(text);
-  if (!plan) return plan.error();
-  if (auto agreed = ask(shell, recovery_text(shell, *plan)); !agreed) return agreed.error();
-  auto key = officers_key(shell, *home, arguments);
-  if (!key) return key.error();
-  if (auto done = node::sign_recovery(*key, *plan); !done) return done.error();
-  auto path = write_signed(arguments, text, node::write_recovery(*plan));
-  if (!path) return path.error();
-  const int count = plan->configuration().recovery().approvals_size();
-  shell.answer("signed", {{"draft", *path}, {"signatures", count}},
-               tr("Signed {}: {} of 2 officers\n", *path, count));
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto plan, node::read_recovery(text));
+  CIRCULA_TRY(ask(shell, recovery_text(shell, plan)));
+  CIRCULA_TRY(auto key, officers_key(shell, home, arguments));
+  CIRCULA_TRY(node::sign_recovery(key, plan));
+  CIRCULA_TRY(auto path, write_signed(arguments, text, node::write_recovery(plan)));
+  const int count = plan.configuration().recovery().approvals_size();
+  shell.answer("signed", {{"draft", path}, {"signatures", count}},
+               tr("Signed {}: {} of 2 officers\n", path, count));
   return 0;
 }
 
@@ -175,21 +160,17 @@ Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::stri
     return error(Code::E_USAGE,
                  "--submit does not apply to a rules upgrade plan; run `circula submit` after all officers "
                  "have signed");
-  auto home = shell.home();
-  if (!home) return home.error();
-  auto plan = read_rules_plan(text);
-  if (!plan) return plan.error();
-  if (auto own = check_own_chain(*home, plan->chain_id); !own) return own.error();
-  if (auto agreed = ask(shell, rules_plan_text(*plan)); !agreed) return agreed.error();
-  auto key = officers_key(shell, *home, arguments);
-  if (!key) return key.error();
-  plan->sign(*key);
-  auto path = write_signed(arguments, text, write_rules_plan(*plan));
-  if (!path) return path.error();
-  const std::size_t count = plan->signatures.size();
-  shell.answer("signed", {{"draft", *path}, {"signatures", count}},
-               tr("Signed {} (signatures: {})\n  After all officers have signed: {}\n", *path, count,
-                  shell.next_command({"submit", *path})));
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto plan, read_rules_plan(text));
+  CIRCULA_TRY(check_own_chain(home, plan.chain_id));
+  CIRCULA_TRY(ask(shell, rules_plan_text(plan)));
+  CIRCULA_TRY(auto key, officers_key(shell, home, arguments));
+  plan.sign(key);
+  CIRCULA_TRY(auto path, write_signed(arguments, text, write_rules_plan(plan)));
+  const std::size_t count = plan.signatures.size();
+  shell.answer("signed", {{"draft", path}, {"signatures", count}},
+               tr("Signed {} (signatures: {})\n  After all officers have signed: {}\n", path, count,
+                  shell.next_command({"submit", path})));
   return 0;
 }
 
@@ -266,12 +247,10 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
 }
 
 Result<int> sign(Shell& shell, const Arguments& arguments) {
-  auto text = read_text(arguments.text("FILE"));
-  if (!text) return text.error();
-  if (node::is_recovery(*text)) return sign_recovery(shell, arguments, *text);
-  if (looks_like_rules_plan(*text)) return sign_rules(shell, arguments, *text);
-  return looks_like_draft(*text) ? sign_draft(shell, arguments, *text)
-                                 : sign_genesis(shell, arguments, *text);
+  CIRCULA_TRY(auto text, read_text(arguments.text("FILE")));
+  if (node::is_recovery(text)) return sign_recovery(shell, arguments, text);
+  if (looks_like_rules_plan(text)) return sign_rules(shell, arguments, text);
+  return looks_like_draft(text) ? sign_draft(shell, arguments, text) : sign_genesis(shell, arguments, text);
 }
 
 constexpr Option kSignOptions[] = {

@@ -22,6 +22,7 @@
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/receipt_file.h"
 #include "ledger/values/object_id.h"
@@ -65,10 +66,9 @@ std::optional<Code> outcome_in(const boost::json::object& row) {
 // else or nothing; other errors when nobody here can tell, as after a change of voters that the trust policy
 // does not know.
 Result<void> check_receipt(Shell& shell, const std::string& receipt, boost::json::object& row) {
-  auto policy = shell.trust_policy();
-  if (!policy) return policy.error();
-  const auto verdict = ledger::verify_receipt(receipt, *policy);
-  if (auto good = verdict.result(); !good) return good.error();
+  CIRCULA_TRY(auto policy, shell.trust_policy());
+  const auto verdict = ledger::verify_receipt(receipt, policy);
+  CIRCULA_TRY(verdict.result());
   const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(verdict.receipt->record).view()) != text_at(row, "record"))
     return another;
@@ -103,22 +103,21 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
       continue;
     }
     const std::string id = text_at(row, "record");
-    auto receipt = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
-    if (!receipt) return receipt.error();
-    const auto proven = check_receipt(shell, *receipt, row);
+    CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
+    const auto proven = check_receipt(shell, receipt, row);
     if (!proven && proven.error().code == Code::E_PROOF) return proven.error();
     // Others vote by now than the trust policy says, or the node makes it up.
     if (!proven && shell.policy_path()) is_settled = false;
     row["verified"] = proven.has_value();
     if (!proven) row["not_verified"] = proven.error().detail;
     const std::string path = home.path("receipts/" + id.substr(0, 16) + ".receipt.json");
-    if (auto written = write_text(path, *receipt); written) {
+    if (auto written = write_text(path, receipt); written) {
       row["receipt"] = path;
     } else {  // it can be fetched again: what became of the record counts
       row["not_kept"] = written.error().detail;
       is_settled = false;
     }
-    if (const std::string made = object_made(*receipt, id); !made.empty()) row["id"] = made;
+    if (const std::string made = object_made(receipt, id); !made.empty()) row["id"] = made;
   }
   return is_settled;
 }
@@ -219,9 +218,8 @@ Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft
   for (const StoredKey& stored : *keys) {
     if (!is_record_usage(stored.usage)) continue;
     if (std::find(missing->begin(), missing->end(), stored.key) == missing->end()) continue;
-    auto key = open_key_file(shell, stored.path);
-    if (!key) return key.error();
-    if (auto done = draft.sign(*key); !done) return done;
+    CIRCULA_TRY(auto key, open_key_file(shell, stored.path));
+    CIRCULA_TRY(draft.sign(key));
   }
   return {};
 }
@@ -325,38 +323,34 @@ Result<void> outcome_of(const boost::json::object& answer) {
 
 Result<void> check_before_sending(NodeClient& client, const DraftFile& draft, const SubmitOptions& options) {
   if (!options.anyway) {
-    if (auto good = check_not_refused(client, draft); !good) return good;
+    CIRCULA_TRY(check_not_refused(client, draft));
   }
   return options.again ? Result<void>{} : check_not_repeated(client, draft);
 }
 
 Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draft,
                          const SubmitOptions& options) {
-  auto home = shell.home();
-  if (!home) return home.error();
+  CIRCULA_TRY(auto home, shell.home());
   // A policy that cannot be read is found before anything is sent.
-  if (auto policy = policy_if_named(shell); !policy) return policy.error();
-  auto envelope = draft.seal();
-  if (!envelope) return envelope.error();
+  CIRCULA_TRY(policy_if_named(shell));
+  CIRCULA_TRY(auto envelope, draft.seal());
   if (!options.again) {
-    if (const auto sent = find_in_outbox(*home, *envelope, draft.chain_id))
+    if (const auto sent = find_in_outbox(home, envelope, draft.chain_id))
       return error(Code::E_USAGE,
                    fmt::format("an identical record was signed before and may be in the ledger ({}); run "
                                "`circula submit --resume` to find out, or use --again to submit a second one",
                                *sent));
   }
-  auto entry = put_in_outbox(*home, *envelope, draft.chain_id);
-  if (!entry) return entry.error();
-  auto sent = send_entry(shell, client, *home, *entry, options);
-  if (!sent) return sent.error();
-  Names names(client, *home);
+  CIRCULA_TRY(auto entry, put_in_outbox(home, envelope, draft.chain_id));
+  CIRCULA_TRY(auto sent, send_entry(shell, client, home, entry, options));
+  Names names(client, home);
   Telling telling = telling_of(names);
   telling.texts = options.typed;
-  add_words(*entry->envelope, telling, sent->answer);
-  const std::string text = submission_text(shell.terminal(), *home, sent->answer);
-  const bool told = shell.tell("submission", sent->answer, text);
-  auto outcome = outcome_of(sent->answer);
-  if (told || !outcome) close_entry(shell, *entry, *sent);  // what changed nothing may be tried again
+  add_words(*entry.envelope, telling, sent.answer);
+  const std::string text = submission_text(shell.terminal(), home, sent.answer);
+  const bool told = shell.tell("submission", sent.answer, text);
+  auto outcome = outcome_of(sent.answer);
+  if (told || !outcome) close_entry(shell, entry, sent);  // what changed nothing may be tried again
   if (!outcome) return with_names(outcome.error(), telling);
   return 0;
 }

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
 #include "node/views/related_view.h"
@@ -80,31 +81,29 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
     return malformed;
   }
   const std::string owner(owner_of(kind));
-  auto keys = backend.index().subjects(owner + "/" + hex_of_base32_prefix(start), {}, kPrefixCandidatesMax);
-  if (!keys) return keys.error();
-  std::erase_if(*keys, [&](const SubjectKey& key) {
+  CIRCULA_TRY(auto keys,
+              backend.index().subjects(owner + "/" + hex_of_base32_prefix(start), {}, kPrefixCandidatesMax));
+  std::erase_if(keys, [&](const SubjectKey& key) {
     const bool is_part = key.find('/', owner.size() + 1) != std::string::npos;  // a version of the object
     return is_part || !display_id(backend, key).starts_with(text) || (readable && !readable(key));
   });
-  if (keys->size() > 1) return ambiguous(text, keys->size());
-  if (keys->empty())
+  if (keys.size() > 1) return ambiguous(text, keys.size());
+  if (keys.empty())
     return error(Code::E_NOT_FOUND, fmt::format("no {} has an id that begins with {}", owner, text), "id");
-  return keys->front().substr(owner.size() + 1);
+  return keys.front().substr(owner.size() + 1);
 }
 
 Result<std::uint64_t> size_at_height(const Backend& backend, std::uint64_t height, PointSense sense,
                                      std::uint64_t otherwise) {
-  auto row = backend.index().block(height);
-  if (!row) return row.error();
-  if (!*row) return sense == PointSense::kAt ? std::numeric_limits<std::uint64_t>::max() : otherwise;
-  return sense == PointSense::kAt ? (*row)->size_after() : (*row)->first();
+  CIRCULA_TRY(auto row, backend.index().block(height));
+  if (!row) return sense == PointSense::kAt ? std::numeric_limits<std::uint64_t>::max() : otherwise;
+  return sense == PointSense::kAt ? row->size_after() : row->first();
 }
 
 Result<std::uint64_t> size_at_time(const Backend& backend, std::uint64_t time_ms, PointSense sense) {
   if (time_ms == 0) return std::uint64_t{0};
-  auto row = backend.index().last_block_at(time_ms - (sense == PointSense::kBound ? 1 : 0));
-  if (!row) return row.error();
-  return *row ? (*row)->size_after() : 0;
+  CIRCULA_TRY(auto row, backend.index().last_block_at(time_ms - (sense == PointSense::kBound ? 1 : 0)));
+  return row ? row->size_after() : 0;
 }
 
 // In milliseconds, as the API writes times: "2023-05", "2023-05-01", "2023-05-01T08:00:00.123+08:00". A '+'
@@ -124,13 +123,11 @@ Result<std::uint64_t> parse_moment(std::string text) {
   }
   ledger::Seconds time = 0;
   if (text.size() == kMonthCharacters) {
-    auto month = ledger::parse_period(text);
-    if (!month) return month.error();
-    time = month->from;
+    CIRCULA_TRY(auto month, ledger::parse_period(text));
+    time = month.from;
   } else {
-    auto moment = ledger::parse_time(text);
-    if (!moment) return moment.error();
-    time = *moment;
+    CIRCULA_TRY(auto moment, ledger::parse_time(text));
+    time = moment;
   }
   return time < 0 ? 0 : static_cast<std::uint64_t>(time) * 1000 + fraction_ms;
 }
@@ -156,22 +153,19 @@ Result<std::uint64_t> number_in_path(const Request& request, const std::string& 
 }
 
 Result<bool> flag_parameter(const Request& request, const std::string& name) {
-  auto number = number_parameter(request, name, 0, 1);
-  if (!number) return number.error();
-  return *number == 1;
+  CIRCULA_TRY(auto number, number_parameter(request, name, 0, 1));
+  return number == 1;
 }
 
 Result<std::size_t> limit_parameter(const Request& request) {
-  auto limit = number_parameter(request, "limit", kLimitDefault, kLimitMax, 1);
-  if (!limit) return limit.error();
-  return static_cast<std::size_t>(*limit);
+  CIRCULA_TRY(auto limit, number_parameter(request, "limit", kLimitDefault, kLimitMax, 1));
+  return static_cast<std::size_t>(limit);
 }
 
 Result<std::chrono::milliseconds> timeout_parameter(const Request& request, const std::string& name,
                                                     std::uint64_t otherwise) {
-  auto number = number_parameter(request, name, otherwise, kTimeoutMaxMs);
-  if (!number) return number.error();
-  return std::chrono::milliseconds(*number);
+  CIRCULA_TRY(auto number, number_parameter(request, name, otherwise, kTimeoutMaxMs));
+  return std::chrono::milliseconds(number);
 }
 
 Result<std::optional<Digest>> id_in_path(const Backend& backend, const Request& request) {
@@ -183,14 +177,12 @@ Result<std::optional<Digest>> id_in_path(const Backend& backend, const Request& 
   }
   if (text.size() == kCharacters) return std::optional(*crypto::fixed_from_hex<Digest>(text));
   const auto prefix = crypto::from_hex(std::string_view(text).substr(0, text.size() / 2 * 2));
-  auto found = backend.index().records_with_prefix(*prefix, kPrefixCandidatesMax);
-  if (!found) return found.error();
-  auto envelopes = backend.index().envelopes_with_prefix(*prefix, kPrefixCandidatesMax);
-  if (!envelopes) return envelopes.error();
-  found->insert(found->end(), envelopes->begin(), envelopes->end());
-  std::erase_if(*found, [&](const Digest& id) { return !crypto::to_hex(id.view()).starts_with(text); });
-  if (found->size() > 1) return ambiguous(text, found->size());
-  return found->empty() ? std::nullopt : std::optional(found->front());
+  CIRCULA_TRY(auto found, backend.index().records_with_prefix(*prefix, kPrefixCandidatesMax));
+  CIRCULA_TRY(auto envelopes, backend.index().envelopes_with_prefix(*prefix, kPrefixCandidatesMax));
+  found.insert(found.end(), envelopes.begin(), envelopes.end());
+  std::erase_if(found, [&](const Digest& id) { return !crypto::to_hex(id.view()).starts_with(text); });
+  if (found.size() > 1) return ambiguous(text, found.size());
+  return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
 Result<SubjectKey> subject_key_in_path(const Backend& backend, std::string_view kind, std::string_view rest,
@@ -198,9 +190,8 @@ Result<SubjectKey> subject_key_in_path(const Backend& backend, std::string_view 
   const std::string_view first = rest.substr(0, rest.find('/'));
   std::string name(first);
   if (ledger::object_of(kind)) {
-    auto part = object_part(backend, kind, first, readable);
-    if (!part) return part.error();
-    name = std::move(*part);
+    CIRCULA_TRY(auto part, object_part(backend, kind, first, readable));
+    name = std::move(part);
   }
   SubjectKey key = std::string(kind) + "/" + name + std::string(rest.substr(first.size()));
   const bool printable = std::all_of(key.begin(), key.end(), [](char c) { return c > 0x20 && c < 0x7F; });
@@ -258,9 +249,8 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
   if (text->starts_with(kHeight)) {
     const auto height = crypto::u64_from_decimal(std::string_view(*text).substr(kHeight.size()));
     if (height) {
-      auto size = size_at_height(backend, *height, sense, otherwise);
-      if (!size) return size.error();
-      return known(*size);
+      CIRCULA_TRY(auto size, size_at_height(backend, *height, sense, otherwise));
+      return known(size);
     }
   } else if (auto time = parse_moment(*text)) {
     return size_at_time(backend, *time, sense);

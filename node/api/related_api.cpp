@@ -7,6 +7,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/fields.h"
@@ -85,16 +86,13 @@ ledger::Result<std::optional<views::RelatedPlace>> place_in_cursor(const Request
 ledger::Result<TypedQuestion> read_related_question(const Backend& backend, const Caller& caller,
                                                     const Request& request) {
   TypedQuestion question;
-  const auto limit = limit_parameter(request);
-  if (!limit) return limit.error();
-  question.asked.limit = *limit;
+  CIRCULA_TRY(const auto limit, limit_parameter(request));
+  question.asked.limit = limit;
   const std::string kind = request.query_value("kind").value_or("");
-  auto kinds = wanted_kinds(kind);
-  if (!kinds) return kinds.error();
-  question.asked.kinds = std::move(*kinds);
-  const auto open = flag_parameter(request, "open");
-  if (!open) return open.error();
-  question.asked.waits = *open;
+  CIRCULA_TRY(auto kinds, wanted_kinds(kind));
+  question.asked.kinds = std::move(kinds);
+  CIRCULA_TRY(const auto open, flag_parameter(request, "open"));
+  question.asked.waits = open;
   const std::string typed = request.query_value("to").value_or("");
   const std::size_t slash = typed.find('/');
   if (slash == std::string::npos || !ledger::find_kind(typed.substr(0, slash + 1)))
@@ -106,36 +104,33 @@ ledger::Result<TypedQuestion> read_related_question(const Backend& backend, cons
   question.asked.to = std::move(*to);
   question.target =
       "/v1/related?to=" + boost::urls::encode(question.asked.to, boost::urls::unreserved_chars) +
-      (kind.empty() ? "" : "&kind=" + kind) + (*open ? "&open=1" : "") + "&limit=" + std::to_string(*limit);
-  auto after = place_in_cursor(request, question);
-  if (!after) return after.error();
-  question.asked.after = std::move(*after);
+      (kind.empty() ? "" : "&kind=" + kind) + (open ? "&open=1" : "") + "&limit=" + std::to_string(limit);
+  CIRCULA_TRY(auto after, place_in_cursor(request, question));
+  question.asked.after = std::move(after);
   return question;
 }
 
 Answer related(const Context& context, const Request& request, const ledger::WriteBehind& rows) {
   const Backend& backend = context.backend;
   const Caller caller = Caller::of(backend, request.caller);
-  const auto question = read_related_question(backend, caller, request);
-  if (!question) return question.error();
+  CIRCULA_TRY(const auto question, read_related_question(backend, caller, request));
   const bool supervises = caller.reads_everything() || caller.is_exchange() || caller.is_regulator_in_part();
   const auto page = views::related_page(
-      rows, question->asked,
+      rows, question.asked,
       {caller.oid(), supervises, [&caller](const SubjectKey& key) { return caller.may_read_subject(key); },
        looks_after(backend, caller)});
   if (!page) return page.error();
   json::object answer;
   json::array& shown = answer["subjects"].emplace_array();
   for (const views::RelatedPlace& place : page->places) {
-    const auto subject = backend.subject(place.key);
-    if (!subject) return subject.error();
-    if (!*subject) continue;
+    CIRCULA_TRY(const auto subject, backend.subject(place.key));
+    if (!subject) continue;
     json::object view = subject_reference(backend, place.key);
-    put_fields(view, backend, place.key, **subject);
-    if (auto put = put_last(view, backend, place.key, **subject); !put) return put.error();
+    put_fields(view, backend, place.key, *subject);
+    CIRCULA_TRY(put_last(view, backend, place.key, *subject));
     shown.push_back(std::move(view));
   }
-  if (page->end) answer["next"] = question->target + "&cursor=" + cursor_after(*question, *page->end);
+  if (page->end) answer["next"] = question.target + "&cursor=" + cursor_after(question, *page->end);
   return json_answer(answer);
 }
 

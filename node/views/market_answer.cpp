@@ -117,7 +117,7 @@ Result<proto::Market> read_market(const ledger::WriteBehind& rows, const MarketM
   proto::Market market;
   market.set_from(asked.from);
   market.set_to(asked.to);
-  if (auto added = add_counts(rows, asked, market); !added) return added.error();
+  CIRCULA_TRY(add_counts(rows, asked, market));
   std::map<std::string, MarketMonths> by_currency;
   auto read = each_month(
       rows, [&](std::string_view currency, std::string_view month, const proto::MarketMonth& sales) {

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/event.pb.h"
 #include "ledger/agreements/income.pb.h"
@@ -30,30 +31,26 @@ constexpr std::size_t kProvinceDigits = 2;
 std::string named(std::string_view figure, const std::string& of) { return std::string(figure) + of; }
 
 Result<std::string> month_of(const ledger::LogIndex& index, std::uint64_t entry) {
-  const auto row = index.entry(entry);
-  if (!row) return row.error();
-  const auto block = index.block(*row ? (*row)->height() : 0);
-  if (!block) return block.error();
-  return ledger::month_key(static_cast<ledger::Seconds>((*block ? (*block)->time_ms() : 0) / 1000));
+  CIRCULA_TRY(const auto row, index.entry(entry));
+  CIRCULA_TRY(const auto block, index.block(row ? row->height() : 0));
+  return ledger::month_key(static_cast<ledger::Seconds>((block ? block->time_ms() : 0) / 1000));
 }
 
 // What a subject began with never changes, whatever it has become since.
 template <class Message>
 Result<Message> first_effect(const ledger::LogIndex& index, const SubjectKey& key) {
-  const auto rows = index.history(key, 0, 1);
-  if (!rows) return rows.error();
+  CIRCULA_TRY(const auto rows, index.history(key, 0, 1));
   Message message;
-  if (rows->empty()) return message;
-  const auto effect = ledger::decode_effect(rows->front().effect);
+  if (rows.empty()) return message;
+  const auto effect = ledger::decode_effect(rows.front().effect);
   if (effect) message.ParseFromString(effect->fields);
   return message;
 }
 
 Result<std::string> first_month(const Change& change) {
   if (change.subject.count() == 1) return month_of(change.index, change.subject.newest_entry);
-  const auto rows = change.index.history(change.key, 0, 1);
-  if (!rows) return rows.error();
-  return month_of(change.index, rows->empty() ? change.subject.newest_entry : rows->front().log_index);
+  CIRCULA_TRY(const auto rows, change.index.history(change.key, 0, 1));
+  return month_of(change.index, rows.empty() ? change.subject.newest_entry : rows.front().log_index);
 }
 
 template <class Message>
@@ -75,12 +72,11 @@ void add_span(proto::MarketSpans& spans, const std::string& figure, const std::s
 }
 
 Result<void> count_organisation(const Change& change, WriteBehind& rows) {
-  const auto month = first_month(change);
-  if (!month) return month.error();
+  CIRCULA_TRY(const auto month, first_month(change));
   const auto organisation = fields_of<ledger::proto::OrgState>(change);
   proto::MarketSpans spans;
   for (const int kind : organisation.kinds())
-    add_span(spans, named(kInstitutions, std::to_string(kind)), *month);
+    add_span(spans, named(kInstitutions, std::to_string(kind)), month);
   return count_as(rows, change.key, spans);
 }
 
@@ -88,37 +84,32 @@ Result<void> count_listing(const Change& change, WriteBehind& rows) {
   const auto state = fields_of<ledger::proto::ListingState>(change);
   const bool is_live = state.status() == ledger::proto::LISTING_STATUS_LISTED ||
                        state.status() == ledger::proto::LISTING_STATUS_SUSPENDED;
-  const auto from = first_month(change);
-  if (!from) return from.error();
-  const auto newest = month_of(change.index, change.subject.newest_entry);
-  if (!newest) return newest.error();
+  CIRCULA_TRY(const auto from, first_month(change));
+  CIRCULA_TRY(const auto newest, month_of(change.index, change.subject.newest_entry));
   proto::MarketSpans spans;
-  add_span(spans, named(kListed, state.exchange()), *from, is_live ? "" : *newest);
+  add_span(spans, named(kListed, state.exchange()), from, is_live ? "" : newest);
   return count_as(rows, change.key, spans);
 }
 
 // An asset that is certified, and used or not.
 Result<void> count_asset(WriteBehind& rows, const std::string& id, const std::string& province,
                          const std::string& from, const std::string& to) {
-  const auto used = used_since(rows, id);
-  if (!used) return used.error();
+  CIRCULA_TRY(const auto used, used_since(rows, id));
   proto::MarketSpans spans;
   add_span(spans, named(kCertified, province), from, to);
-  if (!used->empty()) add_span(spans, named(kUsed, province), std::max(from, *used), to);
+  if (!used.empty()) add_span(spans, named(kUsed, province), std::max(from, used), to);
   return count_as(rows, "asset/" + id, spans);
 }
 
 // It is used from this month on, or has been before.
 Result<void> note_use(WriteBehind& rows, const std::string& asset, const std::string& month) {
   const std::string id = crypto::to_hex(crypto::as_bytes(asset));
-  const auto used = used_since(rows, id);
-  if (!used) return used.error();
-  if (!used->empty() && *used <= month) return {};
+  CIRCULA_TRY(const auto used, used_since(rows, id));
+  if (!used.empty() && used <= month) return {};
   use_since(rows, id, month);
-  const auto counted = counted_as(rows, "asset/" + id);
-  if (!counted) return counted.error();
-  if (counted->spans().empty()) return {};
-  const proto::MarketSpan& certified = counted->spans(0);
+  CIRCULA_TRY(const auto counted, counted_as(rows, "asset/" + id));
+  if (counted.spans().empty()) return {};
+  const proto::MarketSpan& certified = counted.spans(0);
   return count_asset(rows, id, certified.figure().substr(kCertified.size()), certified.from(),
                      certified.to());
 }
@@ -126,11 +117,10 @@ Result<void> note_use(WriteBehind& rows, const std::string& asset, const std::st
 Result<void> note_sources(const Change& change, const ledger::proto::AssetState& state, WriteBehind& rows) {
   const auto& sources = state.description().sources();
   if (std::ranges::all_of(sources, [](const auto& source) { return source.asset().empty(); })) return {};
-  const auto registered = first_month(change);
-  if (!registered) return registered.error();
+  CIRCULA_TRY(const auto registered, first_month(change));
   for (const auto& source : sources) {
     if (source.asset().empty()) continue;
-    if (auto noted = note_use(rows, source.asset(), *registered); !noted) return noted;
+    CIRCULA_TRY(note_use(rows, source.asset(), registered));
   }
   return {};
 }
@@ -138,51 +128,45 @@ Result<void> note_sources(const Change& change, const ledger::proto::AssetState&
 // The month of its first certificate: the one that it is counted from already, or else that of its history,
 // which may be long.
 Result<std::string> certified_since(const Change& change, const WriteBehind& rows) {
-  const auto counted = counted_as(rows, change.key);
-  if (!counted) return counted.error();
-  if (!counted->spans().empty()) return counted->spans(0).from();
-  const auto history = change.index.history(change.key, 0, change.subject.count());
-  if (!history) return history.error();
-  const auto certified = std::ranges::find_if(*history, [](const HistoryRow& row) {
+  CIRCULA_TRY(const auto counted, counted_as(rows, change.key));
+  if (!counted.spans().empty()) return counted.spans(0).from();
+  CIRCULA_TRY(const auto history, change.index.history(change.key, 0, change.subject.count()));
+  const auto certified = std::ranges::find_if(history, [](const HistoryRow& row) {
     const auto effect = ledger::decode_effect(row.effect);
     return effect && effect->type == ledger::kEffectAssetCertified;
   });
-  if (certified == history->end()) return std::string();
+  if (certified == history.end()) return std::string();
   return month_of(change.index, certified->log_index);
 }
 
 Result<void> note_asset(const Change& change, WriteBehind& rows) {
   const auto state = fields_of<ledger::proto::AssetState>(change);
-  if (auto noted = note_sources(change, state, rows); !noted) return noted;
+  CIRCULA_TRY(note_sources(change, state, rows));
   if (state.certificate().empty()) return {};
-  const auto from = certified_since(change, rows);
-  if (!from) return from.error();
-  if (from->empty()) return {};
-  const auto newest = month_of(change.index, change.subject.newest_entry);
-  if (!newest) return newest.error();
+  CIRCULA_TRY(const auto from, certified_since(change, rows));
+  if (from.empty()) return {};
+  CIRCULA_TRY(const auto newest, month_of(change.index, change.subject.newest_entry));
   return count_asset(rows, change.key.substr(change.key.find('/') + 1),
-                     state.description().region().substr(0, kProvinceDigits), *from,
-                     state.status() == ledger::proto::ASSET_STATUS_CERTIFIED ? "" : *newest);
+                     state.description().region().substr(0, kProvinceDigits), from,
+                     state.status() == ledger::proto::ASSET_STATUS_CERTIFIED ? "" : newest);
 }
 
 Result<void> note_agreement(const Change& change, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
-  const auto month = first_month(change);
-  if (!month) return month.error();
-  return note_use(rows, fields_of<ledger::proto::AgreementState>(change).product(), *month);
+  CIRCULA_TRY(const auto month, first_month(change));
+  return note_use(rows, fields_of<ledger::proto::AgreementState>(change).product(), month);
 }
 
 Result<void> note_product(const Change& change, WriteBehind& rows) {
-  const auto month = first_month(change);
-  if (!month) return month.error();
+  CIRCULA_TRY(const auto month, first_month(change));
   if (has_parts(change.key, 1)) {
     proto::MarketSpans spans;
-    add_span(spans, std::string(kProducts), *month);
+    add_span(spans, std::string(kProducts), month);
     return count_as(rows, change.key, spans);
   }
   const auto version = fields_of<ledger::proto::ProductVersionState>(change);
   for (const auto& input : version.description().inputs()) {
-    if (auto noted = note_use(rows, input.subject(), *month); !noted) return noted;
+    CIRCULA_TRY(note_use(rows, input.subject(), month));
   }
   return {};
 }
@@ -198,18 +182,15 @@ void add_part(proto::MarketSale& sale, ledger::proto::OrgKind role, std::int64_t
 Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::EventState& event) {
   proto::MarketSale sale;
   sale.set_exchange(event.exchange());
-  const auto nodes = change.index.subjects(change.key + "/", {}, event.nodes());
-  if (!nodes) return nodes.error();
-  for (const SubjectKey& key : *nodes) {
-    const auto made = first_effect<ledger::proto::NodeDistributed>(change.index, key);
-    if (!made) return made.error();
-    for (const ledger::proto::NodeLine& line : made->node().lines()) {
+  CIRCULA_TRY(const auto nodes, change.index.subjects(change.key + "/", {}, event.nodes()));
+  for (const SubjectKey& key : nodes) {
+    CIRCULA_TRY(const auto made, first_effect<ledger::proto::NodeDistributed>(change.index, key));
+    for (const ledger::proto::NodeLine& line : made.node().lines()) {
       if (line.payee().empty() || line.amount_minor() == 0) continue;  // a royalty is the next node's
-      const auto payee =
-          first_effect<ledger::proto::OrgRegistered>(change.index, ledger::org_key(line.payee()));
-      if (!payee) return payee.error();
-      const auto role = payee->kinds().empty() ? ledger::proto::ORG_KIND_UNSPECIFIED
-                                               : static_cast<ledger::proto::OrgKind>(payee->kinds(0));
+      CIRCULA_TRY(const auto payee,
+                  first_effect<ledger::proto::OrgRegistered>(change.index, ledger::org_key(line.payee())));
+      const auto role = payee.kinds().empty() ? ledger::proto::ORG_KIND_UNSPECIFIED
+                                              : static_cast<ledger::proto::OrgKind>(payee.kinds(0));
       add_part(sale, role, line.amount_minor());
     }
   }
@@ -219,15 +200,12 @@ Result<proto::MarketSale> parts_of(const Change& change, const ledger::proto::Ev
 // A sale counts once, as it was settled: a refund does not take it back.
 Result<void> note_sale(const Change& change, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
-  const auto counted = is_counted(rows, change.key);
-  if (!counted) return counted.error();
-  if (*counted) return {};
+  CIRCULA_TRY(const auto counted, is_counted(rows, change.key));
+  if (counted) return {};
   const auto event = fields_of<ledger::proto::EventState>(change);
-  const auto name = first_month(change);
-  if (!name) return name.error();
-  const auto sale = parts_of(change, event);
-  if (!sale) return sale.error();
-  return count_sale(rows, change.key, event.currency(), *name, *sale,
+  CIRCULA_TRY(const auto name, first_month(change));
+  CIRCULA_TRY(const auto sale, parts_of(change, event));
+  return count_sale(rows, change.key, event.currency(), name, sale,
                     trading_pair(event.seller(), event.buyer()));
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "crypto/try.h"
+
 namespace circula::node::views {
 namespace {
 
@@ -71,9 +73,8 @@ class Lists {
       auto own = related_places(rows_, {reader_.oid, kind, question_.waits}, after, kAtOnce);
       if (!own) return own;
       for (const RelatedPlace& place : *own) {
-        const auto names_both = is_listed(rows_, {name_, kind, question_.waits}, place);
-        if (!names_both) return names_both.error();
-        if (*names_both) shared.push_back(place);
+        CIRCULA_TRY(const auto names_both, is_listed(rows_, {name_, kind, question_.waits}, place));
+        if (names_both) shared.push_back(place);
         if (shared.size() == limit) return shared;
       }
       if (own->size() < kAtOnce) return shared;
@@ -96,20 +97,18 @@ ledger::Result<RelatedPage> related_page(const ledger::WriteBehind& rows, const 
   std::optional<RelatedPlace> after = question.after;
   const std::size_t at_once = std::max(question.limit + 1, kPlacesAtOnceMin);
   for (std::size_t looked_at = 0; looked_at < kLookedAtMax; looked_at += at_once) {
-    const auto places = lists.next(after, at_once);
-    if (!places) return places.error();
-    for (const RelatedPlace& place : *places) {
-      const auto concerns = lists.concerns(place);
-      if (!concerns) return concerns.error();
-      if (!*concerns || place.key == question.to || !reader.may_read(place.key)) continue;
+    CIRCULA_TRY(const auto places, lists.next(after, at_once));
+    for (const RelatedPlace& place : places) {
+      CIRCULA_TRY(const auto concerns, lists.concerns(place));
+      if (!concerns || place.key == question.to || !reader.may_read(place.key)) continue;
       if (page.places.size() == question.limit) {
         page.end = page.places.back();
         return page;
       }
       page.places.push_back(place);
     }
-    if (places->size() < at_once) return page;
-    after = places->back();
+    if (places.size() < at_once) return page;
+    after = places.back();
   }
   page.end = after;
   return page;

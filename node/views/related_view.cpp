@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/tasks.h"
 
@@ -51,17 +52,17 @@ bool RelatedView::follows(SubjectKind kind) const {
 
 ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind& rows) {
   if (std::ranges::count(kinds(), ledger::kind_of(change.key)) != 0) {
-    if (auto noted = put(change.key, change.subject, change.is_new, rows); !noted) return noted;
+    CIRCULA_TRY(put(change.key, change.subject, change.is_new, rows));
   }
   for (const RelatedList& concerned : concerned_by(change)) {
     // Most rights are to assets, which nobody orders; and to find a list empty reads in every file of the store.
     if (concerned.kind == SubjectKind::kOrder) {
-      const auto product =
-          seams_.subject(ledger::product_key(ledger::ShortId::from(crypto::as_bytes(concerned.name))));
-      if (!product) return product.error();
-      if (!*product) continue;
+      CIRCULA_TRY(
+          const auto product,
+          seams_.subject(ledger::product_key(ledger::ShortId::from(crypto::as_bytes(concerned.name)))));
+      if (!product) continue;
     }
-    if (auto noted = note_again(concerned, rows); !noted) return noted;
+    CIRCULA_TRY(note_again(concerned, rows));
   }
   return {};
 }
@@ -80,16 +81,14 @@ ledger::Result<void> RelatedView::note_again(const RelatedList& list, ledger::Wr
   constexpr std::size_t kAtOnce = 1'000;
   std::optional<RelatedPlace> after;
   for (;;) {
-    const auto found = related_places(rows, list, after, kAtOnce);
-    if (!found) return found.error();
-    for (const RelatedPlace& place : *found) {
-      const auto subject = seams_.subject(place.key);
-      if (!subject) return subject.error();
-      if (!*subject) continue;
-      if (auto noted = put(place.key, **subject, false, rows); !noted) return noted;
+    CIRCULA_TRY(const auto found, related_places(rows, list, after, kAtOnce));
+    for (const RelatedPlace& place : found) {
+      CIRCULA_TRY(const auto subject, seams_.subject(place.key));
+      if (!subject) continue;
+      CIRCULA_TRY(put(place.key, *subject, false, rows));
     }
-    if (found->size() < kAtOnce) return {};
-    after = found->back();
+    if (found.size() < kAtOnce) return {};
+    after = found.back();
   }
 }
 
