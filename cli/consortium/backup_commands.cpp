@@ -4,7 +4,7 @@
 #include <set>
 #include <thread>
 
-#include "cli/read/node_chain.h"
+#include "cli/audit/node_chain.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"

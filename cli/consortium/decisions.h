@@ -8,7 +8,7 @@
 
 #include "cli/client/names.h"
 #include "cli/consortium/council.h"
-#include "cli/records/decision_view.h"
+#include "cli/summaries/decision_view.h"
 
 namespace circula::cli {
 

@@ -9,7 +9,6 @@
 
 #include "cli/consortium/founding_gaps.h"
 #include "cli/consortium/node_setup.h"
-#include "cli/records/genesis_view.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
@@ -18,6 +17,7 @@
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
+#include "cli/summaries/genesis_view.h"
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
 #include "ledger/families.h"

@@ -5,14 +5,15 @@
 
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
-#include "cli/records/drafting.h"
-#include "cli/records/submission.h"
 #include "cli/shell/command.h"
+#include "cli/shell/duration.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/time_option.h"
+#include "cli/submit/drafting.h"
+#include "cli/submit/submission.h"
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
 

@@ -5,10 +5,11 @@
 #include <boost/json.hpp>
 #include <set>
 
-#include "cli/records/chain_parameter.h"
-#include "cli/records/drafting.h"
+#include "cli/shell/duration.h"
 #include "cli/shell/member.h"
 #include "cli/shell/time_option.h"
+#include "cli/submit/drafting.h"
+#include "cli/summaries/chain_parameter.h"
 #include "crypto/encoding.h"
 #include "ledger/assets/title.h"
 #include "ledger/families.h"

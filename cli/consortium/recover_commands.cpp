@@ -3,13 +3,13 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
-#include "cli/records/recovery_view.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
+#include "cli/summaries/recovery_view.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/format/json_view.h"

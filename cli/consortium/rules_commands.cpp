@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/records/rules_submission.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/time_option.h"
+#include "cli/submit/rules_submission.h"
 #include "crypto/encoding.h"
 #include "ledger/format/json_view.h"
 #include "ledger/officers.h"

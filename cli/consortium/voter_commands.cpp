@@ -7,12 +7,12 @@
 #include "cli/consortium/node_health.h"
 #include "cli/consortium/node_programs.h"
 #include "cli/records/record_kind.h"
-#include "cli/records/telling.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/shell.h"
+#include "cli/summaries/telling.h"
 #include "ledger/format/json_view.h"
 #include "ledger/members/govern.pb.h"
 

@@ -3,9 +3,9 @@
 #include <boost/json.hpp>
 
 #include "cli/demo/demo_checks.h"
-#include "cli/read/recomputed_income.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/statements/recomputed_income.h"
 #include "ledger/proof/bundle_file.h"
 #include "ledger/proof/trust_policy.h"
 

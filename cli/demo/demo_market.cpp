@@ -3,9 +3,9 @@
 #include <boost/json.hpp>
 
 #include "cli/demo/demo_checks.h"
-#include "cli/read/proven_statement.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/statements/proven_statement.h"
 #include "ledger/proof/trust_policy.h"
 
 namespace circula::cli {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "cli/client/names.h"
-#include "cli/read/title_text.h"
+#include "cli/display/title_text.h"
 #include "crypto/policy.h"
 
 namespace circula::cli {

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "cli/client/subject_path.h"
-#include "cli/read/documents/document_text.h"
-#include "cli/read/terms.h"
+#include "cli/display/document_text.h"
+#include "cli/display/terms.h"
 #include "cli/shell/end_text.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"

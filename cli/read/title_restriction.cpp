@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/read/subject_words.h"
+#include "cli/display/subject_words.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 

@@ -5,9 +5,9 @@
 #include <boost/json.hpp>
 
 #include "cli/client/proven_answer.h"
-#include "cli/read/documents/document_text.h"
-#include "cli/read/proven_statement.h"
+#include "cli/display/document_text.h"
 #include "cli/shell/language.h"
+#include "cli/statements/proven_statement.h"
 
 namespace circula::cli::bank {
 namespace {

@@ -5,14 +5,14 @@
 
 #include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
-#include "cli/read/proven_rows.h"
-#include "cli/read/statement_period.h"
 #include "cli/reconcile/refusal.h"
 #include "cli/reconcile/report.h"
 #include "cli/reconcile/statement_file.h"
 #include "cli/reconcile/vocabulary.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/statements/proven_rows.h"
+#include "cli/statements/statement_period.h"
 
 namespace circula::cli {
 namespace bank {

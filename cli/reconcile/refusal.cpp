@@ -3,7 +3,7 @@
 #include <boost/json.hpp>
 #include <map>
 
-#include "cli/read/terms.h"
+#include "cli/display/terms.h"
 #include "cli/reconcile/vocabulary.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"

@@ -5,7 +5,7 @@
 #include <array>
 
 #include "cli/client/date_text.h"
-#include "cli/read/terms.h"
+#include "cli/display/terms.h"
 #include "cli/reconcile/refusal.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/columns.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/digests/data_digest_file.h"
 #include "cli/records/asset_description.h"
-#include "cli/records/data_digest_file.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "cli/records/data_digest_file.h"
-#include "cli/records/typed_reference.h"
+#include "cli/digests/data_digest_file.h"
+#include "cli/digests/typed_reference.h"
 #include "cli/shell/time_option.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"

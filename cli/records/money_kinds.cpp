@@ -2,9 +2,9 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/digests/typed_reference.h"
 #include "cli/records/payout_accounts.h"
 #include "cli/records/record_kind.h"
-#include "cli/records/typed_reference.h"
 #include "cli/shell/amount.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"

@@ -3,16 +3,17 @@
 #include <boost/json.hpp>
 #include <deque>
 
-#include "cli/records/proposing_record.h"
+#include "cli/digests/typed_reference.h"
 #include "cli/records/record_kind.h"
-#include "cli/records/rules_submission.h"
-#include "cli/records/shown_draft.h"
-#include "cli/records/submission.h"
-#include "cli/records/typed_reference.h"
 #include "cli/shell/command.h"
+#include "cli/shell/duration.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/submit/rules_submission.h"
+#include "cli/submit/submission.h"
+#include "cli/summaries/proposing_record.h"
+#include "cli/summaries/shown_draft.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/nearest_name.h"

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "cli/records/body_field.h"
-#include "cli/records/drafting.h"
 #include "cli/shell/command.h"
+#include "cli/submit/drafting.h"
 #include "ledger/values/feature.h"
 
 namespace google::protobuf {

@@ -5,7 +5,7 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
-#include "cli/records/decision_view.h"
+#include "cli/summaries/decision_view.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "node/api/api.h"

@@ -5,7 +5,7 @@
 #include <regex>
 
 #include "cli/client/date_text.h"
-#include "cli/read/fields_text.h"
+#include "cli/display/fields_text.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/web_files.h"

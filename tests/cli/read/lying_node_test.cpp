@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "cli/client/names.h"
-#include "cli/records/submission.h"
 #include "cli/shell/local_file.h"
+#include "cli/submit/submission.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/format/genesis_file.h"

@@ -1,0 +1,228 @@
+// audit, export chain: the whole chain, executed again.
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <chrono>
+#include <filesystem>
+
+#include "cli/audit/audit_text.h"
+#include "cli/audit/node_chain.h"
+#include "cli/documents/asked_document.h"
+#include "cli/documents/document.h"
+#include "cli/shell/command.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/shell.h"
+#include "crypto/checkpoint.h"
+#include "crypto/encoding.h"
+#include "crypto/note.h"
+#include "ledger/audit/audit_directory.h"
+#include "ledger/audit/audit_point.h"
+#include "ledger/format/genesis_file.h"
+#include "ledger/proof/chain_file.h"
+
+namespace circula::cli {
+namespace {
+
+Result<ledger::GenesisFile> read_genesis(const std::string& path) {
+  auto text = read_text(path);
+  if (!text) return text.error();
+  return ledger::read_genesis_file(*text);
+}
+
+// Where the genesis of a node's directory is: given, in it, or beside it.
+Result<std::string> genesis_path(const Arguments& arguments, const std::string& directory) {
+  if (arguments.has("genesis")) return arguments.text("genesis");
+  const std::string inside = directory + "/genesis.json";
+  const std::string beside =
+      std::filesystem::path(directory + "/../genesis.json").lexically_normal().string();
+  if (exists(inside) && exists(beside)) {
+    const auto one = read_genesis(inside), other = read_genesis(beside);
+    if (!one || !other || one->genesis != other->genesis)
+      return error(
+          Code::E_CHAIN,
+          fmt::format("{} and {} belong to different chains; choose one with --genesis", inside, beside));
+  }
+  if (exists(beside)) return beside;
+  if (exists(inside)) return inside;
+  return error(
+      Code::E_NOTHING,
+      fmt::format("no genesis.json in {} or its parent directory; specify it with --genesis", directory));
+}
+
+// A chain out of a file or from a node brings its own genesis, and so proves nothing about the chain that somebody
+// founded.
+Result<void> check_beginning(const std::string& source, const ledger::GenesisFile& own,
+                             const std::string& genesis) {
+  auto founded = read_genesis(genesis);
+  if (!founded) return founded.error();
+  if (own.genesis == founded->genesis) return {};
+  return error(Code::E_CHAIN, fmt::format("{} does not start from the genesis in {}", source, genesis));
+}
+
+Result<ledger::AuditReport> audit_stored(const Arguments& arguments, const std::string& directory,
+                                         const ledger::AuditOptions& options) {
+  if (!ledger::holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("nothing to audit in {}", directory));
+  auto path = genesis_path(arguments, directory);
+  if (!path) return path.error();
+  auto genesis = read_genesis(*path);
+  if (!genesis) return genesis.error();
+  return ledger::audit_directory(directory, *genesis, options);
+}
+
+Result<ledger::AuditReport> audit_exported(const Arguments& arguments, const std::string& file,
+                                           const ledger::AuditOptions& options) {
+  if (arguments.has("genesis")) {
+    auto chain = ledger::ChainFileReader::open(file);
+    if (!chain) return chain.error();
+    if (auto same = check_beginning(file, (*chain)->genesis(), arguments.text("genesis")); !same)
+      return same.error();
+  }
+  return ledger::audit_file(file, options);
+}
+
+Result<ledger::AuditReport> audit_running(Shell& shell, const Arguments& arguments,
+                                          const ledger::AuditOptions& options) {
+  auto client = NodeClient::make(shell);
+  if (!client) return client.error();
+  auto home = shell.home();
+  if (!home) return home.error();
+  auto chain = NodeChain::open(*client);
+  if (!chain) return chain.error();
+  std::string genesis = arguments.text("genesis");
+  if (genesis.empty() && !home->settings.genesis.empty()) genesis = home->resolve(home->settings.genesis);
+  if (!genesis.empty()) {
+    if (auto same = check_beginning("the node's chain", chain->genesis(), genesis); !same)
+      return same.error();
+  } else {
+    shell.terminal().note(
+        tr("No trusted genesis is configured. Compare the chain id with a trusted source, or specify "
+           "--genesis FILE."));
+  }
+  shell.terminal().note(tr("Final blocks on the node: {}", chain->height()));
+  auto report = ledger::audit_chain({chain->genesis(), *chain, chain->final_note()}, options);
+  if (chain->failure()) return *chain->failure();
+  return report;
+}
+
+Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& arguments) {
+  ledger::AuditOptions options;
+  if (arguments.has("checkpoint")) {
+    auto text = read_text(arguments.text("checkpoint"));
+    if (!text) return text.error();
+    // The document of an earlier audit has one inside.
+    const auto document = read_document(*text);
+    const auto note = crypto::Note::parse(document ? document->checkpoint : *text);
+    const auto known =
+        note ? crypto::Checkpoint::parse(note->text) : crypto::Result<crypto::Checkpoint>(note.error());
+    if (!known) return error(Code::E_FORMAT, arguments.text("checkpoint") + ": " + known.error().detail);
+    options.known = *known;
+  }
+  if (!arguments.has("continue")) return options;
+  options.keeps_end = true;
+  const std::string path = arguments.text("continue");
+  if (!exists(path)) {
+    // Found now, not after hours.
+    if (auto writable = check_writable(path); !writable) return writable.error();
+    shell.terminal().note(
+        tr("{} does not exist yet. This audit starts from genesis and saves its position there.", path));
+    return options;
+  }
+  auto point = ledger::read_audit_point(path);
+  if (!point) return point.error();
+  options.begin = std::move(*point);
+  return options;
+}
+
+Result<int> audit(Shell& shell, const Arguments& arguments) {
+  if (auto one = at_most_one(arguments, {"FILE", "--dir"}); !one) return one.error();
+  auto options = audit_options(shell, arguments);
+  if (!options) return options.error();
+  std::uint64_t blocks_done = 0;
+  options->progress = [&](std::uint64_t height) {
+    constexpr std::uint64_t kEvery = 10'000;
+    if (height / kEvery != blocks_done / kEvery) shell.terminal().note(tr("block {}", height));
+    blocks_done = height;
+  };
+  const std::string place = arguments.text("dir", arguments.text("FILE", "the node's chain"));
+  const auto began = std::chrono::steady_clock::now();
+  auto report = arguments.has("dir")    ? audit_stored(arguments, place, *options)
+                : arguments.has("FILE") ? audit_exported(arguments, place, *options)
+                                        : audit_running(shell, arguments, *options);
+  if (!report) return report.error();
+  const auto took =
+      std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began).count();
+  std::string text = audit_text(shell.terminal(), *report, static_cast<std::uint64_t>(took));
+  if (!report->end.empty()) {
+    const std::string path = arguments.text("continue");
+    if (auto kept = ledger::write_audit_point(path, report->end); !kept) return kept.error();
+    text += tr("  To resume from here next time, use --continue {}\n", path);
+  }
+  const std::string json = ledger::audit_json(*report);
+  if (wants_document(shell, arguments)) {
+    if (report->checkpoint_size == 0)
+      return error(Code::E_FINDINGS, fmt::format("cannot write the audit report: {}", kOneNodesWord));
+    auto page = audit_document(shell, report->checkpoint, json);
+    if (!page) return page.error();
+    shell.terminal().print(*page);
+    shell.terminal().note(text);
+  } else {
+    boost::system::error_code failed;
+    boost::json::value object = boost::json::parse(json, failed);
+    shell.answer("audit", failed ? boost::json::object{} : std::move(object.get_object()), text);
+  }
+  if (!report->good()) {
+    return error(Code::E_FINDINGS, fmt::format("audit findings in {}: {}", place, report->findings.count()));
+  }
+  if (is_one_nodes_word(*report)) return error(Code::E_FINDINGS, place + ": " + std::string(kOneNodesWord));
+  return 0;
+}
+
+Result<int> export_chain(Shell& shell, const Arguments& arguments) {
+  const std::string directory = arguments.text("dir");
+  const std::string path = arguments.text("output");
+  if (path.empty()) return error(Code::E_USAGE, "an output file is required; specify -o FILE");
+  if (!ledger::holds_a_chain(directory))
+    return error(Code::E_NOTHING, fmt::format("no chain in {}", directory));
+  auto founded = genesis_path(arguments, directory);
+  if (!founded) return founded.error();
+  auto genesis = read_genesis(*founded);
+  if (!genesis) return genesis.error();
+  auto blocks = ledger::export_directory(directory, *genesis, path);
+  if (!blocks) return blocks.error();
+  shell.answer("export", {{"file", path}, {"blocks", *blocks}},
+               tr("{}: exported genesis and {} blocks. Audit it with: {}\n", path, *blocks,
+                  shell.terminal().command({"audit", path, "--genesis", *founded})));
+  return 0;
+}
+
+constexpr Option kAuditOptions[] = {
+    {"FILE", "", "Audit this exported chain (default: download the chain from the node)"},
+    {"--dir", "DIR", "Read the chain from a stopped node's directory"},
+    {"--continue", "FILE", "Resume from the position saved in FILE, and save the new position"},
+    {"--genesis", "FILE",
+     "Require this genesis (default: the one in DIR or its parent, in the context, or in the export)"},
+    {"--checkpoint", "FILE",
+     "Require the chain to extend this checkpoint, or the one in an earlier audit report"},
+};
+constexpr Option kExportOptions[] = {
+    {"--dir", "DIR", "Read the chain from a stopped node's directory", Take::kValue, true},
+    {"--genesis", "FILE", "Use this genesis (default: genesis.json in DIR or its parent)"},
+    {"-o,--output", "FILE", "Write the chain to FILE", Take::kValue, true},
+};
+
+const Command kAuditCommands[] = {
+    {"audit", "Re-execute a chain and compare every root hash", kAuditOptions, &audit,
+     "--continue last.audit",
+     "Exits with 0 if there are no findings. Exits with 8 if there are findings, if no block is final, or if "
+     "there is nothing to audit. Only national regulators, auditors and node operators can download the "
+     "chain from a node. -o FILE.html writes a printable report that contains the checkpoint."},
+    {"export chain", "Export a node's chain to one file for auditing", kExportOptions, &export_chain,
+     "--dir D/1 -o chain.export"},
+};
+
+}  // namespace
+
+std::span<const Command> audit_commands() { return kAuditCommands; }
+
+}  // namespace circula::cli

@@ -1,0 +1,113 @@
+#include "cli/audit/audit_text.h"
+
+#include <algorithm>
+#include <span>
+
+#include "cli/display/terms.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/encoding.h"
+#include "ledger/audit/audit_key_recoveries.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr std::size_t kFindingsShown = 20;
+constexpr std::size_t kObservationsShown = 5;
+
+// "\"Harbour Exchange\" (9131…)" in place of the code alone.
+std::string with_names(std::string text, const ledger::AuditReport& report) {
+  for (const auto& [oid, name] : report.names) {
+    if (name.empty()) continue;
+    const std::string named = quoted_text(name) + " (" + oid + ")";
+    for (auto at = text.find(oid); at != std::string::npos; at = text.find(oid, at + named.size()))
+      text.replace(at, oid.size(), named);
+  }
+  return text;
+}
+
+std::string rows_of(const std::string& text, const ledger::AuditReport& report, std::size_t width) {
+  return "    " + sentence_rows(with_names(text, report), {4, 4, width}) + "\n";
+}
+
+std::string finding_text(const Terminal& terminal, const ledger::AuditFinding& finding,
+                         const ledger::AuditReport& report) {
+  std::string text = terminal.bad() + " " + finding.rule + tr("  block {}", finding.height);
+  if (finding.entry) text += tr("  entry {}", *finding.entry);
+  if (finding.time_ms > 0) text += "  " + ledger::format_time_ms(finding.time_ms);
+  text += "\n" + rows_of(translated(finding.text), report, terminal.width());
+  if (!finding.about.empty())
+    text += rows_of(tr("record {}", translated(finding.about)), report, terminal.width());
+  return text;
+}
+
+std::string findings_text(const Terminal& terminal, const ledger::AuditReport& report) {
+  const auto& kept = report.findings.kept();
+  std::string text;
+  for (const ledger::AuditFinding& finding : std::span(kept).first(std::min(kept.size(), kFindingsShown)))
+    text += finding_text(terminal, finding, report);
+  const std::uint64_t count = report.findings.count();
+  text += terminal.bad() +
+          tr(" Findings: {}. The audit rules are described in docs/reference/proofs.md.\n", count);
+  if (count > kFindingsShown)
+    text += tr("  Only the first {} are shown; use --json for more.\n", kFindingsShown);
+  return text;
+}
+
+std::string counts_text(const ledger::AuditReport& report) {
+  std::vector<std::vector<std::string>> rows;
+  const auto add = [&rows](const std::string& label, std::uint64_t count, const std::string& remark = {}) {
+    rows.push_back({label, std::to_string(count), remark});
+  };
+  if (report.continued_from > 0) add(tr("Resumed after block"), report.continued_from);
+  add(tr("Blocks re-executed"), report.blocks);
+  add(tr("Log entries"), report.entries);
+  add(tr("Records"), report.records);
+  add(tr("Signatures verified"), report.signatures);
+  add(tr("Effects"), report.effects);
+  add(tr("Root hashes compared"), report.roots_compared);
+  if (report.checkpoint_size > 0) {
+    add(tr("Final entries"), report.checkpoint_size);
+    if (report.checkpoint_size < report.log_size)
+      add(tr("Entries not yet final"), report.log_size - report.checkpoint_size,
+          tr("signed only by their proposers"));
+  }
+  if (report.torn_tails > 0)
+    add(tr("Files with a torn write"), report.torn_tails,
+        tr("truncated; the removed bytes are in quarantine/"));
+  right_align_column(rows, 1);
+  return aligned_rows(rows);
+}
+
+}  // namespace
+
+bool is_one_nodes_word(const ledger::AuditReport& report) {
+  return report.good() && report.checkpoint_size == 0 && report.height > 0;
+}
+
+std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report, std::uint64_t took_ms) {
+  std::string text = tr("Audit of {} up to block {}\n", report.origin, report.height) +
+                     tr("  Chain id: {}\n", crypto::to_hex(report.chain_id.view())) + counts_text(report);
+  const ledger::AuditList& observed = report.findings.observed();
+  std::size_t shown = 0;
+  for (const ledger::AuditFinding& one : observed.kept) {
+    if (shown >= kObservationsShown && one.rule != ledger::kKeyRecoveryPattern) continue;
+    ++shown;
+    text += terminal.attention() + " " +
+            sentence_rows(tr("Observation ({}): {}", one.rule, with_names(translated(one.text), report)),
+                          {2, 4, terminal.width()}) +
+            "\n";
+  }
+  if (observed.count > shown) text += tr("  Further observations: {} (see --json)\n", observed.count - shown);
+  if (report.earlier.count > 0)
+    text += terminal.attention() + tr(" Findings of earlier audits: {} (see --json)\n", report.earlier.count);
+  if (is_one_nodes_word(report)) return text + terminal.bad() + " " + translated(kOneNodesWord) + "\n";
+  if (!report.good()) return text + findings_text(terminal, report);
+  return text + terminal.good() +
+         (report.continued_from > 0 ? tr(" no findings since the last audit ({} ms)\n", took_ms)
+                                    : tr(" no findings ({} ms)\n", took_ms));
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,67 @@
+#include "cli/digests/data_digest_file.h"
+
+#include <fmt/core.h>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+
+#include "cli/shell/local_file.h"
+#include "crypto/ed25519.h"
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "crypto/hmac.h"
+#include "crypto/private_file.h"
+
+namespace circula::cli {
+namespace {
+
+using ledger::Code;
+using ledger::error;
+
+constexpr std::size_t kSaltFileBytesMax = 128;   // 64 hex characters and a line end
+constexpr std::size_t kPartBytes = 1024 * 1024;  // data may be larger than memory
+
+ledger::Result<void> read_parts(const std::string& path, const std::function<void(crypto::ByteView)>& take) {
+  if (std::filesystem::is_directory(path)) return error(Code::E_FILE, fmt::format("{} is a directory", path));
+  std::ifstream file(path, std::ios::binary);
+  if (!file) return error(Code::E_FILE, fmt::format("cannot open {}", path));
+  std::string part(kPartBytes, '\0');
+  while (file.read(part.data(), static_cast<std::streamsize>(part.size())) || file.gcount() > 0) {
+    take(crypto::as_bytes(std::string_view(part).substr(0, static_cast<std::size_t>(file.gcount()))));
+  }
+  if (file.bad()) return error(Code::E_FILE, fmt::format("I/O error while reading {}", path));
+  return {};
+}
+
+}  // namespace
+
+ledger::Result<crypto::Digest> plain_digest(const std::string& path) {
+  crypto::Sha256 digest;
+  auto read = read_parts(path, [&digest](crypto::ByteView part) { digest.update(part); });
+  if (!read) return read.error();
+  return digest.finish();
+}
+
+ledger::Result<crypto::Digest> salted_digest(const std::string& path, const std::string& salt_path) {
+  auto text = crypto::read_private_file(salt_path, kSaltFileBytesMax);
+  if (!text) return error(Code::E_FILE, text.error().detail);
+  while (!text->empty() && text->back() == '\n') text->pop_back();
+  auto salt = crypto::fixed_from_hex<crypto::Digest>(*text, "salt");
+  if (!salt) return error(Code::E_FORMAT, salt_path + ": " + salt.error().detail);
+  crypto::HmacSha256 digest(salt->view());
+  auto read = read_parts(path, [&digest](crypto::ByteView part) { digest.update(part); });
+  if (!read) return read.error();
+  return digest.finish();
+}
+
+ledger::Result<crypto::Digest> make_salted_digest(const std::string& path, const std::string& salt_path) {
+  const auto salt = crypto::random_fixed<crypto::Digest>();
+  auto written = crypto::write_private_file(salt_path, crypto::to_hex(salt.view()) + "\n");
+  if (!written) return error(Code::E_FILE, written.error().detail);
+  auto digest = salted_digest(path, salt_path);
+  std::error_code kept;  // a salt of nothing harms nobody
+  if (!digest) std::filesystem::remove(salt_path, kept);
+  return digest;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,94 @@
+#include "cli/display/fields_text.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "cli/display/document_text.h"
+#include "cli/display/terms.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "ledger/message_view.h"
+
+namespace circula::cli {
+namespace {
+
+std::string field_label(std::string_view field) {
+  std::string label = term_text(field, "fields");
+  if (label != field) return label;
+  const std::string_view stem = field.substr(0, field.rfind('_'));
+  if (field.ends_with("_minor")) return tr("{} (minor units)", term_text(stem, "fields"));
+  return field.ends_with("_s") || field.ends_with("_ms") ? term_text(stem, "fields") : label;
+}
+
+// The translation of a coded value; empty for any other value.
+std::string coded_term(std::string_view field, const boost::json::value& value) {
+  if (value.is_bool()) return term_text(boost::json::serialize(value));
+  if (value == "" || (field.ends_with("_s") && value == "0")) return term_text("none");
+  if (field == "type_name" && value.is_string()) return term_text(value.get_string(), "records");
+  // These contain a code in some messages and user text in others, so the original stays visible.
+  const bool is_ambiguous = field == "reason" || field == "period" || field == "profile";
+  if (!value.is_string() || (!is_coded(field) && !is_ambiguous)) return {};
+  const std::string_view code = value.get_string();
+  std::string term = term_text(code);
+  if (field == "kind") term = word_or(output_language(), "subjects", code, term);
+  if (term == code_text(code)) return {};
+  return is_ambiguous ? with_remark(quoted_text(code), term) : term;
+}
+
+struct TranslatedFields {
+  std::size_t width;
+  std::string currency;
+  const NameOf& name_of;
+
+  [[nodiscard]] std::string members(const boost::json::object& object, std::size_t indent) const {
+    const TranslatedFields inner{width, currency.empty() ? text_at(object, "currency") : currency, name_of};
+    const WordsFor words = field_words(inner.currency, name_of);
+    const std::string margin(indent, ' ');
+    std::string text;
+    for (const auto& [field, value] : object) {
+      const bool is_effect_name = field == "name" && object.contains("type") && object.contains("seq");
+      const auto own =
+          is_effect_name ? FieldWords{"name", shown_sentence(effect_term(object))} : words(field, value);
+      if (!own)
+        text += inner.rows(margin + field_label(field), field, value, indent + 2);
+      else if (!own->text.empty())
+        text += margin + with_label(field_label(own->name), own->text) + "\n";
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string rows(const std::string& label, std::string_view field,
+                                 const boost::json::value& value, std::size_t indent) const {
+    if (const auto* object = value.if_object()) return label + "\n" + members(*object, indent);
+    const auto* array = value.if_array();
+    if (array == nullptr)
+      return with_label(label, scalar_row(field, value, {display_width(label) + 2, indent, width}));
+    if (array->empty()) return with_label(label, term_text("none")) + "\n";
+    std::vector<std::string> terms;
+    for (const boost::json::value& item : *array) terms.push_back(coded_term(field, item));
+    if (std::ranges::count(terms, "") == 0) return with_label(label, enumerated(terms)) + "\n";
+    std::string text = label + "\n";
+    for (std::size_t at = 0; at < array->size(); ++at)
+      text += rows(std::string(indent, ' ') + fmt::format("[{}]", at), field, (*array)[at], indent + 2);
+    return text;
+  }
+
+  static std::string scalar_row(std::string_view field, const boost::json::value& value, const Place& place) {
+    if (const std::string term = coded_term(field, value); !term.empty()) return term + "\n";
+    std::string plain = text_view(value, place.width);
+    const bool needs_quotes = value.is_string() && (ledger::is_text_field(field) || plain.starts_with('"'));
+    return needs_quotes ? quoted_rows(value.get_string(), place) + "\n" : plain;
+  }
+};
+
+}  // namespace
+
+std::string fields_text(const boost::json::object& fields, std::size_t width, std::size_t indent,
+                        const std::string& currency, const NameOf& name_of) {
+  if (output_language() == Language::kEnglish)
+    return text_view(fields, width, indent, field_words(currency, name_of));
+  return TranslatedFields{width, currency, name_of}.members(fields, indent);
+}
+
+}  // namespace circula::cli

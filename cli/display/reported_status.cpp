@@ -1,0 +1,108 @@
+#include "cli/display/reported_status.h"
+
+#include <set>
+
+#include "cli/client/date_text.h"
+#include "cli/display/subject_words.h"
+#include "cli/display/terms.h"
+#include "cli/shell/end_text.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+std::string unverified_rows(const std::vector<std::string>& sentences, std::size_t width) {
+  if (sentences.empty()) return {};
+  std::string text = tr("Current status (reported by the node, unverified)\n");
+  for (const std::string& sentence : sentences) text += "  " + sentence_rows(sentence, {2, 4, width}) + "\n";
+  return text;
+}
+
+// The holders of the first right that has any.
+std::string reported_holders(Names& names, const std::string& id) {
+  std::vector<std::string> holders;
+  for (const char letter : {'H', 'U', 'O'}) {
+    const auto right = names.fields("right/" + id + "/" + letter);
+    if (!right) continue;
+    for (const boost::json::value& item : array_at(*right, "holders")) {
+      const boost::json::object& holder = object_in(item);
+      holders.push_back(names.described(text_at(holder, "oid")) + " " + share_text(number_at(holder, "ppm")));
+    }
+    if (!holders.empty()) break;
+  }
+  return enumerated(holders);
+}
+
+std::string reported_tenure(Names& names, const std::string& id, const boost::json::object& title) {
+  const std::string holders = reported_holders(names, id);
+  if (holders.empty()) return tr("This title has no holder yet.");
+  if (flag_at(title, "lapsed")) return tr("This title has LAPSED. It was last held by {}.", holders);
+  const auto subject = names.fields((id.starts_with("pd-") ? "product/" : "asset/") + id);
+  if (!subject) return with_label(tr("Holders"), holders);
+  if (text_at(*subject, "status") == "revoked")
+    return tr("This title is no longer in force. It was last held by {}.", holders);
+  return tr("This title is held by {} until {}.", holders,
+            date_text(last_valid_text(signed_at(*subject, "valid_to_s"))));
+}
+
+}  // namespace
+
+Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id,
+                                             const std::vector<std::string>& digests) {
+  std::set<std::string> listed;
+  for (const std::string& digest : digests) {
+    if (digest.empty()) continue;
+    const auto data = names.fields("data/" + digest);
+    if (!data && data.error().code != Code::E_NOT_FOUND) return data.error();
+    if (!data) continue;  // nothing has been published yet
+    for (const boost::json::value& asset : array_at(*data, "assets")) {
+      if (asset.is_string()) listed.emplace(asset.get_string());
+    }
+  }
+  CIRCULA_TRY(const std::string whole_id, names.object(id));
+  listed.erase(whole_id);
+  const auto now_s = static_cast<std::int64_t>(names.time_ms() / 1000);
+  std::vector<OtherTitle> others;
+  for (const std::string& other : listed) {
+    const auto state = names.fields("asset/" + other);
+    if (!state) return state.error();
+    if (text_at(*state, "status") == "certified" && now_s < signed_at(*state, "valid_to_s"))
+      others.push_back({other, text_at(*state, "applicant")});
+  }
+  return others;
+}
+
+std::string reported_title(Names& names, const std::string& id, std::size_t width) {
+  const auto title = names.fields("title/" + id);
+  if (!title || title->empty()) return {};
+  std::vector<std::string> sentences{reported_tenure(names, id, *title)};
+  if (const auto others = other_titles(names, id, {text_at(*title, "data"), text_at(*title, "grouped")})) {
+    for (const OtherTitle& other : *others)
+      sentences.push_back(tr("Another title covers the same data: {}.", names.titled(other.id)));
+  }
+  for (const boost::json::value& order : array_at(*title, "reg_orders")) {
+    if (order.is_string())
+      sentences.push_back(tr("This title is FROZEN by regulatory order {}.", code_text(order.get_string())));
+  }
+  return unverified_rows(sentences, width);
+}
+
+std::string reported_freezes(Names& names, const std::string& oid, std::size_t width) {
+  const auto frozen = names.fields("frozen/" + oid);
+  if (!frozen) return {};
+  std::vector<std::string> sentences;
+  for (const boost::json::value& item : array_at(*frozen, "accounts")) {
+    const boost::json::object& accounts = object_in(item);
+    const std::string exchange = text_at(accounts, "exchange"), currency = text_at(accounts, "currency");
+    sentences.push_back(
+        tr("The funds of {} ({}, {}) are FROZEN by regulatory order {} of {}.", names.described(oid),
+           exchange.empty() ? tr("all exchanges") : names.described(exchange),
+           currency.empty() ? tr("all currencies") : code_text(currency),
+           code_text(text_at(accounts, "reg_order")), names.described(text_at(accounts, "regulator"))));
+  }
+  return unverified_rows(sentences, width);
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,124 @@
+#include "cli/documents/asked_document.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/client/proven_answer.h"
+#include "cli/client/subject_path.h"
+#include "cli/documents/document.h"
+#include "cli/shell/time_option.h"
+#include "crypto/encoding.h"
+
+namespace circula::cli {
+namespace {
+
+Result<int> print_document(Shell& shell, NodeClient& client, std::vector<std::string> proofs) {
+  auto page = make_document(client, shell, std::move(proofs));
+  if (!page) return page.error();
+  shell.terminal().print(*page);
+  return 0;
+}
+
+// The holders at a date follow from every event before it, so a dated history starts with the first event.
+Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
+  if (!arguments.has("as-of")) return ledger::BundleQuestion(ledger::AskHistory());
+  const auto bound = as_of_option(arguments);
+  if (!bound) return bound.error();
+  constexpr std::string_view kHeight = "height:";
+  if (bound->text.starts_with(kHeight))
+    return ledger::BundleQuestion(
+        ledger::AskHistoryTo{crypto::u64_from_decimal(bound->text.substr(kHeight.size())).value()});
+  const auto time = ledger::parse_time(bound->text);
+  if (!time || *time <= 0)
+    return error(Code::E_USAGE,
+                 fmt::format("--as-of {} is too early; use a date from 1970 on", arguments.text("as-of")));
+  return ledger::BundleQuestion(ledger::AskPeriod{0, ledger::ledger_ms(*time) + (bound->and_at ? 1 : 0)});
+}
+
+// Asks for one proof after the other.
+class Proofs {
+ public:
+  Proofs(Shell& shell, NodeClient& client, Names& names) : shell_(shell), client_(client), names_(names) {}
+
+  [[nodiscard]] Result<void> add(const std::string& path, const ledger::BundleQuestion& question) {
+    if (!policy_) {
+      auto policy = shell_.trust_policy();
+      if (!policy) return policy.error();
+      policy_ = std::move(*policy);
+    }
+    auto subject = subject_key(names_, path);
+    if (!subject) return subject.error();
+    auto answer = proven_answer(client_, *subject, question, *policy_);
+    if (!answer) return answer.error();
+    is_there_ = answer->facts.value.has_value();
+    texts_.push_back(std::move(answer->bundle));
+    return {};
+  }
+  // What somebody has asked for by its id. E_NOT_FOUND: a slip in an id would make a page about nothing.
+  [[nodiscard]] Result<void> add_existing(const std::string& path, const ledger::BundleQuestion& question) {
+    if (auto added = add(path, question); !added) return added;
+    return is_there_ ? Result<void>{} : error(Code::E_NOT_FOUND, fmt::format("{} does not exist", path));
+  }
+  // Only those that a certificate has given.
+  [[nodiscard]] Result<void> add_rights(const std::string& object, const ledger::BundleQuestion& question) {
+    for (const std::string letter : {"H", "U", "O"}) {
+      if (auto added = add("right/" + object + "/" + letter, question); !added) return added;
+      if (!is_there_) texts_.pop_back();
+    }
+    return {};
+  }
+  [[nodiscard]] std::vector<std::string> take() { return std::move(texts_); }
+
+ private:
+  Shell& shell_;
+  NodeClient& client_;
+  Names& names_;
+  std::optional<crypto::Policy> policy_;
+  std::vector<std::string> texts_;
+  bool is_there_ = false;  // the subject of the last one
+};
+
+}  // namespace
+
+bool wants_document(Shell& shell, const Arguments& arguments) {
+  return !shell.json() && arguments.text("output").ends_with(".html");
+}
+
+Result<int> history_document(Shell& shell, NodeClient& client, Names& names, const std::string& path,
+                             const Arguments& arguments) {
+  for (const char* part : {"from", "to"}) {
+    if (arguments.has(part))
+      return error(Code::E_USAGE,
+                   fmt::format("a document cannot use --{}; use --as-of for the history up to a date", part));
+  }
+  const auto question = history_question(arguments);
+  if (!question) return question.error();
+  Proofs proofs(shell, client, names);
+  const bool is_object = path.starts_with("asset/") || path.starts_with("product/");
+  if (is_object) {
+    if (auto added = proofs.add_rights(path.substr(path.find('/') + 1), *question); !added)
+      return added.error();
+  }
+  if (auto added = proofs.add_existing(path, *question); !added) return added.error();
+  return print_document(shell, client, proofs.take());
+}
+
+Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const std::string& path) {
+  Proofs proofs(shell, client, names);
+  if (auto added = proofs.add_existing(path, ledger::AskState{}); !added) return added.error();
+  if (path.starts_with("certificate/")) {
+    const auto fields = names.fields(path);
+    if (!fields) return fields.error();
+    if (auto added = proofs.add_rights(text_at(*fields, "asset"), ledger::AskState{}); !added)
+      return added.error();
+  }
+  return print_document(shell, client, proofs.take());
+}
+
+Result<int> record_document(Shell& shell, NodeClient& client, const std::string& id) {
+  auto receipt = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000");
+  if (!receipt) return receipt.error();
+  return print_document(shell, client, {std::move(*receipt)});
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,72 @@
+// What an auditor says: everything in it is out of the report, and nothing of that is proven.
+#include "cli/documents/audit_sheet.h"
+
+#include <fmt/core.h>
+
+#include "cli/display/document_text.h"
+#include "cli/documents/sheet.h"
+#include "ledger/audit/audit_rule.h"
+#include "ledger/format/json_text.h"
+#include "ledger/values/visible_text.h"
+
+namespace circula::cli {
+namespace {
+
+namespace json = boost::json;
+
+// Numbers as they are; nothing for what is not there.
+std::string text_in(const json::object& object, std::string_view name) {
+  const json::value* value = object.if_contains(name);
+  if (value == nullptr) return {};
+  return ledger::visible_text(value->is_string() ? std::string(value->get_string())
+                                                 : json::serialize(*value));
+}
+
+json::array finding_list(const json::object& report, std::string_view list, std::string_view name) {
+  json::array rows;
+  const json::value* found = report.if_contains(list);
+  if (found == nullptr || !found->is_array()) return rows;
+  for (const json::value& item : found->get_array()) {
+    if (const auto* finding = item.if_object())
+      rows.push_back(json::object{{"rule", text_in(*finding, name)},
+                                  {"height", text_in(*finding, "height")},
+                                  {"time", text_in(*finding, "time")},
+                                  {"text", text_in(*finding, "text")}});
+  }
+  return rows;
+}
+
+}  // namespace
+
+Result<json::object> read_audit_report(std::string_view text) {
+  const auto invalid = [](const std::string& fault) {
+    return error(Code::E_PROOF, fmt::format("invalid audit report: {}", fault));
+  };
+  auto report = ledger::parse_json(text);
+  if (!report) return invalid(report.error().detail);
+  if (!report->is_object()) return invalid("not a JSON object");
+  for (const char* list : {"details", "observed"}) {
+    const json::value* items = report->get_object().if_contains(list);
+    if (items != nullptr && items->is_array() && items->get_array().size() > ledger::AuditList::kKeptMax)
+      return invalid(fmt::format("{} has more than {} items", list, ledger::AuditList::kKeptMax));
+  }
+  return std::move(report->get_object());
+}
+
+Sheet audit_sheet(const json::object& report) {
+  json::object values;
+  for (const char* name :
+       {"height", "findings", "blocks", "records", "signatures", "effects", "roots_compared"})
+    values[name] = text_in(report, name);
+  values["good"] = values["findings"] == "0";
+  if (const std::string height = text_in(report, "continued_from"); height != "0")
+    values["continued_from"] = height;
+  for (const auto& [list, name] : {std::pair("details", "rule"), std::pair("observed", "pattern")}) {
+    json::array rows = finding_list(report, list, name);
+    values["has_" + std::string(list)] = !rows.empty();
+    values[list] = std::move(rows);
+  }
+  return Sheet{"audit", std::move(values)};
+}
+
+}  // namespace circula::cli

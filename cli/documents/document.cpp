@@ -1,0 +1,252 @@
+#include "cli/documents/document.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "cli/display/document_text.h"
+#include "cli/documents/audit_sheet.h"
+#include "cli/documents/sheet.h"
+#include "cli/proofs/dated_proof.h"
+#include "cli/proofs/judged_file.h"
+#include "crypto/encoding.h"
+#include "ledger/proof/bundle_file.h"
+
+namespace circula::cli {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-";
+constexpr std::string_view kProof = "proof ", kDetails = "details ", kCheckpoint = "checkpoint ",
+                           kReport = "report ";
+constexpr std::size_t kProofsMax = 100;
+
+// The words before the line end, which are taken from `text`.
+std::string_view take_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(text.size(), line.size() + 1));
+  return line;
+}
+
+std::optional<std::string> decoded(std::string_view base64) {
+  const auto bytes = crypto::from_base64(base64);
+  if (!bytes) return std::nullopt;
+  return std::string(bytes->begin(), bytes->end());
+}
+
+void add_language(json::object& values, Language language) {
+  values["language"] = language_name(language);
+  values[language_name(language)] = true;
+}
+
+// What the page says around each part: of when it is, and by which checkpoint it is proven.
+json::object part_values(Sheet sheet, std::uint64_t time_ms, const crypto::Checkpoint& checkpoint,
+                         Language language) {
+  add_language(sheet.values, language);
+  return json::object{{"title", word(language, "titles", sheet.kind)},
+                      {"date", day_text(time_ms)},
+                      {"as_of", minute_text(time_ms)},
+                      {"content", filled(std::string(sheet.kind) + ".html", sheet.values)},
+                      {"log", checkpoint.origin},
+                      {"size", std::to_string(checkpoint.size)},
+                      {"root", crypto::to_base64(checkpoint.root.view())}};
+}
+
+Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside& beside) {
+  auto sheet = sheet_for(verdict, beside);
+  if (!sheet) return sheet.error();
+  const ledger::BlockEntry& block = verdict.bundle->block.entry;
+  json::object values =
+      part_values(std::move(*sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
+  values["height"] = std::to_string(block.height);
+  if (beside.version == 1) return values;
+  const Cutoff cutoff = cutoff_of(*verdict.bundle);
+  if (cutoff.before_ms) {
+    const std::string as_of = cutoff_text(*cutoff.before_ms);
+    values["as_of"] = as_of;
+    values["date"] = as_of.substr(0, 10);
+  } else if (cutoff.height) {
+    values["as_of"] = word(beside.language, "cutoffs", "block") + " " + std::to_string(*cutoff.height);
+    values["date"] = values.at("as_of");
+  }
+  return values;
+}
+
+// When it was final, by the clocks of the voters.
+std::uint64_t final_ms(const crypto::AcceptedCheckpoint& checkpoint) {
+  std::uint64_t latest_s = 0;
+  for (const auto& cosigner : checkpoint.cosigners) latest_s = std::max(latest_s, cosigner.time_s);
+  return latest_s * 1000;
+}
+
+Result<json::object> part_of(const ledger::ReceiptVerdict& verdict, const Beside& beside) {
+  return part_values(record_sheet(verdict, beside), final_ms(*verdict.checkpoint),
+                     verdict.checkpoint->checkpoint, beside.language);
+}
+
+// Takes a line that begins with this word, decoded; nothing when there is none, or another one.
+std::optional<std::string> take_part(std::string_view& rest, std::string_view word) {
+  if (!rest.starts_with(word)) return std::nullopt;
+  return decoded(take_line(rest).substr(word.size()));
+}
+
+// The end of the passage that begins before `at`: a text between two marks, or a mark.
+std::string passage(std::string_view page, std::size_t begin, std::size_t at) {
+  constexpr std::size_t kCharactersMax = 200;
+  const std::size_t end = std::min(page.find_first_of(page[begin] == '<' ? ">\n" : "<\n", at), page.size());
+  return std::string(page.substr(begin, std::min(end - begin, kCharactersMax)));
+}
+
+// Of an audit only the checkpoint is proven.
+VerifiedParts verify_audit(const DocumentParts& parts, const ChosenPolicy& policy) {
+  VerifiedParts verified;
+  const ChosenPolicy own = policy_of_then(policy, parts.checkpoint);
+  verified.policy = own.path;
+  auto accepted = own.policy.accept(parts.checkpoint);
+  if (!accepted) {
+    verified.verdict.add("checkpoint", error(Code::E_TRUST, accepted.error().detail));
+    return verified;
+  }
+  const crypto::Checkpoint& log = accepted->checkpoint;
+  verified.verdict.add("checkpoint", fmt::format("final, of {} entries of {}", log.size, log.origin));
+  if (const auto report = read_audit_report(parts.report); !report)
+    verified.verdict.add("report", report.error());
+  verified.checkpoint = std::move(*accepted);
+  return verified;
+}
+
+// Statements stay at version 1, which release 0.2.0 can verify.
+bool fits_version_1(const ProofVerdict& proof) {
+  const auto* verdict = std::get_if<ledger::BundleVerdict>(&proof);
+  if (verdict == nullptr) return false;
+  const ledger::Bundle& bundle = *verdict->bundle;
+  return is_statement(bundle) && (bundle.value || !cutoff_of(bundle).unreached);
+}
+
+}  // namespace
+
+bool has_known_document_version(std::string_view head) {
+  return head.find("circula-document-1") != std::string_view::npos ||
+         head.find("circula-document-2") != std::string_view::npos;
+}
+
+std::optional<DocumentParts> read_document(std::string_view page) {
+  const auto begin = page.rfind(kPartsBegin);
+  if (begin == std::string_view::npos) return std::nullopt;
+  std::string_view rest = page.substr(begin + kPartsBegin.size());
+  if (!rest.starts_with("1 ") && !rest.starts_with("2 ")) return std::nullopt;
+  DocumentParts parts;
+  parts.version = rest.front() == '1' ? 1U : 2U;
+  parts.language = take_line(rest).substr(2) == "zh" ? Language::kChinese : Language::kEnglish;
+  while (parts.proofs.size() < kProofsMax) {
+    auto proof = take_part(rest, kProof);
+    if (!proof) break;
+    parts.proofs.push_back(std::move(*proof));
+  }
+  parts.checkpoint = take_part(rest, kCheckpoint).value_or("");
+  parts.report = take_part(rest, kReport).value_or("");
+  auto details = take_part(rest, kDetails);
+  if (!details || parts.proofs.empty() == parts.report.empty()) return std::nullopt;
+  parts.details = std::move(*details);
+  return parts;
+}
+
+VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& policy) {
+  if (!parts.report.empty()) return verify_audit(parts, policy);
+  VerifiedParts verified;
+  // Whether to go on.
+  const auto add = [&](auto verdict, const ChosenPolicy& own) {
+    const bool is_good = verdict.good();
+    if (verified.proofs.empty() || !is_good) {
+      verified.verdict = verdict;
+      verified.policy = own.path;
+    }
+    verified.proofs.emplace_back(std::move(verdict));
+    return is_good;
+  };
+  for (const std::string& proof : parts.proofs) {
+    ChosenPolicy own = policy;
+    const bool is_good = ledger::looks_like_bundle(proof)
+                             ? add(judge(&ledger::verify_bundle, proof, own), own)
+                             : add(judge(&ledger::verify_receipt, proof, own), own);
+    if (!is_good) return verified;
+    if (const auto* bundle = std::get_if<ledger::BundleVerdict>(&verified.proofs.back()))
+      verified.details.add(*bundle->bundle, *bundle->facts);
+  }
+  const auto verify = [&policy](std::string_view text) {
+    ChosenPolicy own = policy;
+    return judge(&ledger::verify_bundle, text, own);
+  };
+  if (add_details(parts.details, verify, verified.details) > 0)
+    verified.verdict.add("names",
+                         error(Code::E_PROOF, "a proof of a name or time in the document is invalid"));
+  return verified;
+}
+
+Result<std::string> document_page(const DocumentParts& parts, const VerifiedParts& verified) {
+  json::array sheets, proofs;
+  const unsigned version =
+      parts.version.value_or(std::ranges::all_of(verified.proofs, fits_version_1) ? 1U : 2U);
+  const Beside beside{verified.details, parts.language, version};
+  for (const ProofVerdict& verdict : verified.proofs) {
+    auto sheet = std::visit([&beside](const auto& proof) { return part_of(proof, beside); }, verdict);
+    if (!sheet) return sheet.error();
+    sheets.push_back(std::move(*sheet));
+  }
+  if (verified.checkpoint)
+    sheets.push_back(part_values(audit_sheet(read_audit_report(parts.report).value()),
+                                 final_ms(*verified.checkpoint), verified.checkpoint->checkpoint,
+                                 parts.language));
+  for (const std::string& proof : parts.proofs)
+    proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
+  const json::object& first = sheets.front().get_object();
+  json::object values{{"title", first.at("title")},
+                      {"date", first.at("date")},
+                      {"version", std::to_string(version)},
+                      {"style", document_file("style.css")},
+                      {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
+  add_language(values, parts.language);
+  if (!parts.report.empty())
+    values["audit"] = json::object{{"checkpoint", crypto::to_base64(crypto::as_bytes(parts.checkpoint))},
+                                   {"report", crypto::to_base64(crypto::as_bytes(parts.report))}};
+  values["sheets"] = std::move(sheets);
+  values["proofs"] = std::move(proofs);
+  return filled("page.html", values);
+}
+
+Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<std::string> proofs) {
+  const auto policy = chosen_policy(shell);
+  if (!policy) return policy.error();
+  DocumentParts parts;
+  parts.language = shell.language();
+  parts.proofs = std::move(proofs);
+  const std::vector<std::string_view> views(parts.proofs.begin(), parts.proofs.end());
+  // The lines of an income have dates of their own.
+  const auto is_income = [](std::string_view proof) {
+    const auto file = ledger::read_bundle(proof);
+    return file && file->bundle.subject.starts_with("income/");
+  };
+  parts.details = fetch_details(client, views, std::ranges::none_of(views, is_income));
+  const VerifiedParts verified = verify_parts(parts, *policy);
+  if (auto good = verified.verdict.result(); !good) return good.error();
+  return document_page(parts, verified);
+}
+
+Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report) {
+  const auto policy = chosen_policy(shell);
+  if (!policy) return policy.error();
+  const DocumentParts parts{shell.language(), {}, {}, std::move(checkpoint), std::move(report)};
+  const VerifiedParts verified = verify_parts(parts, *policy);
+  if (auto good = verified.verdict.result(); !good) return good.error();
+  return document_page(parts, verified);
+}
+
+ChangedPassage first_change(std::string_view page, std::string_view made) {
+  const auto at = static_cast<std::size_t>(std::ranges::mismatch(page, made).in1 - page.begin());
+  const auto before = page.substr(0, at);
+  const auto mark = before.find_last_of("<>\n");
+  const std::size_t begin = mark == std::string_view::npos ? 0 : mark + (before[mark] == '<' ? 0 : 1);
+  return {passage(page, begin, at), passage(made, begin, at)};
+}
+
+}  // namespace circula::cli

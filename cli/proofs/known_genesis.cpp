@@ -1,0 +1,40 @@
+#include "cli/proofs/known_genesis.h"
+
+#include "cli/shell/local_file.h"
+#include "ledger/format/genesis_file.h"
+#include "node/chain/recovery.h"
+
+namespace circula::cli {
+
+Result<ledger::Genesis> known_genesis(Shell& shell, const Arguments& arguments) {
+  std::string path = arguments.text("genesis");
+  if (path.empty()) {
+    auto home = shell.home();
+    if (!home) return home.error();
+    if (!home->settings.genesis.empty()) path = home->resolve(home->settings.genesis);
+  }
+  if (path.empty())
+    return error(Code::E_USAGE, "verifying membership requires the genesis; specify --genesis FILE");
+  auto text = read_text(path);
+  if (!text) return text.error();
+  auto file = ledger::read_genesis_file(*text);
+  if (!file) return file.error();
+  return ledger::Genesis::decode(file->genesis);
+}
+
+Result<ledger::AcceptedRecoveries> read_recoveries(const ledger::Genesis& genesis,
+                                                   const Arguments& arguments) {
+  ledger::AcceptedRecoveries recoveries;
+  for (const std::string& path : arguments.list("recovery")) {
+    auto text = read_text(path);
+    if (!text) return text.error();
+    auto plan = node::read_recovery(*text);
+    if (!plan) return plan.error();
+    auto recovery = node::applied_recovery(genesis, *plan);
+    if (!recovery) return recovery.error();
+    recoveries[plan->height()] = std::move(*recovery);
+  }
+  return recoveries;
+}
+
+}  // namespace circula::cli

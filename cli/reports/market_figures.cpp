@@ -1,0 +1,105 @@
+#include "cli/reports/market_figures.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/display/terms.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+
+namespace circula::cli {
+namespace {
+
+std::string amounts_text(const boost::json::object& amounts) {
+  std::vector<std::string> items;
+  for (const auto& row : amounts)
+    items.push_back(amount_text(signed_at(amounts, row.key()), std::string(row.key())));
+  return items.empty() ? term_text("none") : enumerated(items);
+}
+
+std::string market_section(const std::string& heading, std::vector<std::vector<std::string>> rows) {
+  right_align_column(rows, 1);
+  return "\n" + heading + "\n" + (rows.empty() ? "  " + term_text("none") + "\n" : aligned_rows(rows));
+}
+
+template <class Label>
+std::string counts_section(const std::string& heading, const boost::json::object& counts,
+                           const Label& label) {
+  std::vector<std::vector<std::string>> rows;
+  rows.reserve(counts.size());
+  for (const auto& row : counts)
+    rows.push_back({label(row.key()), std::to_string(number_at(counts, row.key()))});
+  return market_section(heading, std::move(rows));
+}
+
+std::string registrations_section(const boost::json::object& report) {
+  std::uint64_t certified = 0, dormant = 0;
+  std::vector<std::string> idle;
+  for (const auto& province : object_at(report, "provinces")) {
+    const boost::json::object& assets = object_in(province.value());
+    certified += number_at(assets, "certified");
+    dormant += number_at(assets, "dormant");
+    if (number_at(assets, "dormant") == number_at(assets, "certified")) idle.emplace_back(province.key());
+  }
+  return market_section(tr("Registrations"), {{tr("Products"), std::to_string(number_at(report, "products"))},
+                                              {tr("Certified assets"), std::to_string(certified)},
+                                              {tr("  of which dormant"), std::to_string(dormant)}}) +
+         (idle.empty() ? "" : tr("  Provinces with only dormant assets: {}\n", enumerated(idle)));
+}
+
+std::string venue_section(Names& names, const std::string& venue, const boost::json::object& sums) {
+  const auto slash = venue.find('/');
+  const auto amount = [&](const char* name) {
+    return amount_text(signed_at(sums, name), venue.substr(slash + 1));
+  };
+  return market_section(tr("Funds at {}", names.display(venue.substr(0, slash))),
+                        {{tr("Available funds"), amount("available_minor")},
+                         {tr("Holds"), amount("held_minor")},
+                         {tr("Payouts in transit"), amount("transit_minor")},
+                         {tr("Guarantee fund"), amount("fund_minor")},
+                         {tr("Suspense"), amount("suspense_minor")},
+                         {tr("Total"), amount("claimed_minor")},
+                         {tr("Settlement bank balance"), amount("bank_minor"),
+                          amount("bank_minor") == amount("claimed_minor") ? "" : tr("DOES NOT ADD UP")}});
+}
+
+}  // namespace
+
+boost::json::object market_json(Names& names, boost::json::object report) {
+  boost::json::object listed, venues = object_at(report, "venues");
+  for (const auto& row : object_at(report, "listed")) listed[names.display(row.key())] = row.value();
+  for (auto& row : venues) {
+    if (auto* sums = row.value().if_object()) (*sums)["exchange"] = names.display(text_at(*sums, "exchange"));
+  }
+  report["listed"] = std::move(listed);
+  report["venues"] = std::move(venues);
+  return report;
+}
+
+std::string market_text(Names& names, const boost::json::object& report) {
+  const auto term = [](const std::string& name) {
+    std::string text = as_sentence(term_text(name));
+    std::ranges::replace(text, '_', ' ');
+    return text;
+  };
+  std::string text = tr("Market summary at block {}\n", number_at(report, "height"));
+  text += counts_section(tr("Members by role"), object_at(report, "institutions"), term);
+  text += registrations_section(report);
+  text += counts_section(tr("Listings by exchange"), object_at(report, "listed"),
+                         [&names](const std::string& oid) { return names.display(oid); });
+  text += counts_section(tr("Contracts"), object_at(report, "contracts"), term);
+  text += market_section(tr("Trades"),
+                         {{tr("Number of sales"), std::to_string(number_at(report, "trades"))},
+                          {tr("Gross sales"), amounts_text(object_at(report, "settled_minor"))},
+                          {tr("Amount refunded"), amounts_text(object_at(report, "refunded_minor"))}});
+  std::vector<std::vector<std::string>> income;
+  for (const auto& row : object_at(report, "income_minor"))
+    income.push_back({term(row.key()), amounts_text(object_in(row.value()))});
+  text += market_section(tr("Income by role"), std::move(income));
+  for (const auto& row : object_at(report, "venues"))
+    text += venue_section(names, row.key(), object_in(row.value()));
+  return text;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,103 @@
+// tax-report: displays an exchange's sales and refunds by seller, which the node computes (GET /v1/reports/tax).
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/client/date_text.h"
+#include "cli/client/names.h"
+#include "cli/display/subject_words.h"
+#include "cli/display/terms.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/command.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/shell.h"
+#include "cli/statements/statement_csv.h"
+#include "cli/statements/statement_period.h"
+#include "crypto/try.h"
+#include "ledger/values/currency.h"
+
+namespace circula::cli {
+namespace {
+
+// As recorded: what a tax authority looks up is the code, which spreadsheets must not round.
+std::string csv_of(const boost::json::array& sellers, Names& names, const ledger::Period& period) {
+  std::string text = std::string(kCsvBeginning) + csv_row({"First day", "Last day", "Seller", "Code", "Sales",
+                                                           "Sold", "Refunded", "Currency"});
+  for (const boost::json::value& seller : sellers) {
+    const boost::json::object& row = object_in(seller);
+    const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
+    text += csv_row({ledger::day_key(period.from), ledger::day_key(period.to - 1), names.recorded(oid),
+                     "organisation " + oid, std::to_string(number_at(row, "sales")),
+                     ledger::format_amount(signed_at(row, "sold_minor"), currency),
+                     ledger::format_amount(signed_at(row, "refunded_minor"), currency), currency});
+  }
+  return text;
+}
+
+Result<std::string> exchange_asked(Names& names, const Arguments& arguments, const std::string& own) {
+  if (arguments.has("exchange")) return names.oid(arguments.text("exchange"));
+  CIRCULA_TRY(const auto organisation, names.fields("org/" + own));
+  const boost::json::array& kinds = array_at(organisation, "kinds");
+  if (std::ranges::find(kinds, "exchange") != kinds.end()) return own;
+  return error(Code::E_USAGE, "your organisation is not an exchange; specify --exchange @name");
+}
+
+Result<int> tax_report(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home, NamesFrom::kLedgerToo);
+  const auto now = [&]() -> Result<ledger::Seconds> {
+    if (names.time_ms() == 0) return error(Code::E_UNAVAILABLE, "the node did not report the ledger time");
+    return static_cast<ledger::Seconds>(names.time_ms() / 1000);
+  };
+  CIRCULA_TRY(const auto quarter, statement_period(arguments, now));
+  if (!quarter)
+    return error(Code::E_USAGE, "a period is required, such as --quarter last or --quarter 2023-Q2");
+  const ledger::Period& period = *quarter;
+  CIRCULA_TRY(const auto exchange, exchange_asked(names, arguments, home.settings.oid));
+  const std::string from = ledger::format_time(period.from), to = ledger::format_time(period.to);
+  CIRCULA_TRY(const auto report,
+              client.get("/v1/reports/tax?exchange=" + exchange + "&from=" + from + "&to=" + to));
+
+  const boost::json::array& sellers = array_at(report, "sellers");
+  std::string text = tr("Sales at {} from {} to {}\n", names.described(exchange),
+                        date_text(ledger::day_key(period.from)), date_text(ledger::day_key(period.to - 1)));
+  std::vector<std::vector<std::string>> table{
+      {tr("Seller"), tr("Number of sales"), tr("Gross sales"), tr("Amount refunded")}};
+  for (const boost::json::value& seller : sellers) {
+    const boost::json::object& row = object_in(seller);
+    const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
+    table.push_back({names.described(oid), std::to_string(number_at(row, "sales")),
+                     amount_text(signed_at(row, "sold_minor"), currency),
+                     amount_text(signed_at(row, "refunded_minor"), currency)});
+  }
+  for (std::size_t column = 1; column < table.front().size(); ++column) right_align_column(table, column);
+  text += sellers.empty() ? tr("  No sales or refunds in this period.\n") : aligned_rows(table);
+  if (arguments.has("output")) {
+    const std::string path = arguments.text("output");
+    CIRCULA_TRY(write_text(path, csv_of(sellers, names, period)));
+    text += tr("Saved {}\n", path);
+  }
+  shell.answer("tax_report", {{"exchange", exchange}, {"from", from}, {"to", to}, {"sellers", sellers}},
+               text);
+  return 0;
+}
+
+constexpr Option kTaxOptions[] = {
+    {"--quarter", "QUARTER", "Report a quarter: 2023-Q2, last or this"},
+    {"--from", "DAY", "Start the period at this day, month or time"},
+    {"--to", "DAY", "End the period on this day, inclusive (default: today)"},
+    {"--exchange", "@ORG", "Report this exchange's sellers (default: your organisation)"},
+    {"-o,--output", "FILE", "Also write the report to FILE as CSV"},
+};
+const Command kTaxCommands[] = {
+    {"tax-report", "Report an exchange's sales and refunds by seller", kTaxOptions, &tax_report,
+     "--quarter last -o sellers.csv"},
+};
+
+}  // namespace
+
+std::span<const Command> tax_commands() { return kTaxCommands; }
+
+}  // namespace circula::cli

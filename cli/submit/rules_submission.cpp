@@ -1,0 +1,79 @@
+#include "cli/submit/rules_submission.h"
+
+#include <boost/json.hpp>
+#include <set>
+
+#include "cli/client/names.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/encoding.h"
+#include "ledger/format/canonical.h"
+#include "ledger/format/genesis.h"
+
+namespace circula::cli {
+namespace {
+
+std::string rules_row(const std::string& label, const std::string& text) {
+  constexpr std::size_t kLabelColumns = 11;
+  return align_left(label, kLabelColumns) + text + "\n";
+}
+
+std::string agreed_text(Names& names, const boost::json::object& agreed) {
+  std::set<std::string> organisations;
+  for (const boost::json::value& officer : array_at(agreed, "signed"))
+    organisations.insert(names.described(text_at(object_in(officer), "oid")));
+  std::string signed_for;
+  for (const std::string& one : organisations) signed_for += (signed_for.empty() ? "" : ", ") + one;
+  return rules_row(tr("agreed"), tr("rules {} from {}, signed by {}", text_at(agreed, "number"),
+                                    text_at(agreed, "from"), signed_for)) +
+         rules_row(tr("waits for"), shown_sentence(translated(text_at(agreed, "waits_for"))));
+}
+
+// How the chain gets to the next rules, when the node's program has them and nobody has planned the step.
+std::string next_text(Shell& shell, NodeClient& client, const boost::json::object& rules) {
+  const std::uint64_t next = number_at(rules, "in_force") + 1;
+  if (next > number_at(rules, "known")) return {};
+  const auto status = client.get("/v1/status");
+  if (!status) return {};
+  if (next > ledger::kProductionRules && !flag_at(*status, "rehearsal"))
+    return rules_row(tr("next"), translated(ledger::unapproved_rules_text(next)));
+  return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", next,
+                                  shell.next_command({"rules", "plan", std::to_string(next)})));
+}
+
+Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::json::object>& rules) {
+  if (!rules && rules.error().code == Code::E_NOT_FOUND)
+    return error(Code::E_NOT_FOUND,
+                 "the node runs a version older than 0.2, which cannot upgrade the rules; use --url to query "
+                 "another node");
+  if (!rules) return rules.error();
+  auto home = shell.home();
+  if (!home) return home.error();
+  Names names(client, *home);
+  const boost::json::object& agreed = object_at(*rules, "agreed");
+  shell.answer("rules", *rules,
+               rules_row(tr("in force"), tr("rules {}; the node supports up to rules {}",
+                                            text_at(*rules, "in_force"), text_at(*rules, "known"))) +
+                   (agreed.empty()
+                        ? rules_row(tr("agreed"), tr("no pending upgrade")) + next_text(shell, client, *rules)
+                        : agreed_text(names, agreed)));
+  return 0;
+}
+
+}  // namespace
+
+Result<int> show_rules(Shell& shell) {
+  auto client = NodeClient::make(shell);
+  if (!client) return client.error();
+  return answer_rules(shell, *client, client->get("/v1/rules"));
+}
+
+Result<int> submit_rules_plan(Shell& shell, const RulesPlan& plan) {
+  auto client = NodeClient::make(shell);
+  if (!client) return client.error();
+  const std::string target = "/v1/rules?chain=" + crypto::to_hex(plan.chain_id.view());
+  return answer_rules(shell, *client, client->post_bytes(target, ledger::serialise_canonical(plan.agreed())));
+}
+
+}  // namespace circula::cli

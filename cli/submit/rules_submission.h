@@ -1,0 +1,14 @@
+// New rules as a node has them: what is agreed, and what the step waits for.
+#pragma once
+
+#include "cli/client/node_client.h"
+#include "cli/drafts/rules_plan.h"
+
+namespace circula::cli {
+
+// Answers the shell with /v1/rules. E_NOT_FOUND when the node's program is too old to have it.
+[[nodiscard]] Result<int> show_rules(Shell& shell);
+// The same after the node has taken the plan.
+[[nodiscard]] Result<int> submit_rules_plan(Shell& shell, const RulesPlan& plan);
+
+}  // namespace circula::cli

@@ -1,0 +1,420 @@
+#include "cli/submit/submission.h"
+
+#include <unistd.h>
+
+#include <fmt/core.h>
+#include <algorithm>
+#include <atomic>
+#include <boost/json.hpp>
+#include <csignal>
+#include <optional>
+#include <thread>
+
+#include "cli/client/proven_answer.h"
+#include "cli/shell/catalogue.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/submit/known_outcome.h"
+#include "cli/summaries/shown_draft.h"
+#include "cli/summaries/telling.h"
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "crypto/try.h"
+#include "ledger/proof/receipt.h"
+#include "ledger/proof/receipt_file.h"
+#include "ledger/values/object_id.h"
+#include "node/runtime/clock.h"
+
+namespace circula::cli {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+// The longest that one request waits at the node, so that a node that dies is noticed.
+constexpr std::chrono::milliseconds kWaitMax{10'000};
+constexpr std::chrono::milliseconds kAskAgainPause{200};  // before the same bytes are sent again
+
+// The id of the object that a record created: the subject that bears the record's own id, and that an effect
+// of the record's type changed. A contract's licence has the same id.
+std::string object_made(const std::string& receipt, const std::string& record_id) {
+  const std::string own = record_id.substr(0, 2 * ledger::ObjectId::kSize);
+  const auto id = crypto::fixed_from_hex<ledger::ObjectId>(own);
+  const auto read = ledger::read_receipt(receipt);
+  ledger::proto::Record record;
+  if (!id || !read || !record.ParseFromString(std::string(crypto::as_text(read->receipt.record)))) return {};
+  std::string other;  // a transfer that waits for the registrar is a request, which is of another type
+  for (const ledger::Receipt::Effect& effect : read->receipt.effects) {
+    const std::size_t slash = effect.subject.find('/');
+    if (slash == std::string::npos || effect.subject.substr(slash + 1) != own) continue;
+    const auto changed = ledger::decode_effect(effect.effect);
+    const auto kind = ledger::object_of(effect.subject.substr(0, slash));
+    if (!changed || !kind) continue;
+    if (changed->type / 100 == static_cast<int>(record.type())) return ledger::object_text(*kind, *id);
+    if (*kind == ledger::ObjectKind::kTitleRequest) other = ledger::object_text(*kind, *id);
+  }
+  return other;
+}
+
+std::optional<Code> outcome_in(const boost::json::object& row) {
+  return ledger::code_from_number(static_cast<std::uint16_t>(number_at(row, "outcome")));
+}
+
+// Whether the receipt shows this record with the outcome that the node told. E_PROOF when it shows something
+// else or nothing; other errors when nobody here can tell, as after a change of voters that the trust policy
+// does not know.
+Result<void> check_receipt(Shell& shell, const std::string& receipt, boost::json::object& row) {
+  CIRCULA_TRY(auto policy, shell.trust_policy());
+  const auto verdict = ledger::verify_receipt(receipt, policy);
+  CIRCULA_TRY(verdict.result());
+  const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
+  if (crypto::to_hex(crypto::leaf_hash(verdict.receipt->record).view()) != text_at(row, "record"))
+    return another;
+  if (outcome_in(row) == Code::E_REPLAY) {
+    // It was decided before: its outcome is that of then, and this time changed nothing.
+    row["outcome"] = verdict.receipt->outcome;
+    row["code"] = verdict.receipt->outcome_name;
+    return {};
+  }
+  if (verdict.receipt->outcome != number_at(row, "outcome")) return another;
+  return {};
+}
+
+// Writes the receipts and adds their paths and the ids of new objects. Whether nothing is left to find out.
+Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
+                           const ledger::Envelope& envelope, boost::json::object& answer) {
+  boost::json::value* list = answer.if_contains("records");
+  if (list == nullptr || !list->is_array() || list->get_array().size() != envelope.records().size())
+    return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
+  bool is_settled = true;
+  for (std::size_t at = 0; at < envelope.records().size(); ++at) {
+    boost::json::value& item = list->get_array()[at];
+    if (!item.is_object() ||
+        text_at(item.get_object(), "record") != crypto::to_hex(envelope.records()[at].id.view()))
+      return error(Code::E_UNAVAILABLE, "the node reported on different records");
+    boost::json::object& row = item.get_object();
+    const auto outcome = outcome_in(row);
+    if (outcome == Code::E_EARLY || outcome == Code::E_EXPIRED) {
+      // Out of time: there is no receipt. That a record can still come nobody has to believe before its hour.
+      row["verified"] = false;
+      is_settled = is_settled && envelope.records()[at].fields.expires_at_ms() <= node::wall_ms();
+      continue;
+    }
+    const std::string id = text_at(row, "record");
+    CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
+    const auto proven = check_receipt(shell, receipt, row);
+    if (!proven && proven.error().code == Code::E_PROOF) return proven.error();
+    // Others vote by now than the trust policy says, or the node makes it up.
+    if (!proven && shell.policy_path()) is_settled = false;
+    row["verified"] = proven.has_value();
+    if (!proven) row["not_verified"] = proven.error().detail;
+    const std::string path = home.path("receipts/" + id.substr(0, 16) + ".receipt.json");
+    if (auto written = write_text(path, receipt); written) {
+      row["receipt"] = path;
+    } else {  // it can be fetched again: what became of the record counts
+      row["not_kept"] = written.error().detail;
+      is_settled = false;
+    }
+    if (const std::string made = object_made(receipt, id); !made.empty()) row["id"] = made;
+  }
+  return is_settled;
+}
+
+void lift_first_record(boost::json::object& answer) {
+  const auto& records = array_at(answer, "records");
+  if (records.empty() || !records.front().is_object()) return;
+  const boost::json::object first = records.front().get_object();
+  for (const char* key : {"record", "id", "outcome", "code", "index", "receipt", "verified"}) {
+    if (const auto* value = first.if_contains(key)) answer[key] = *value;
+  }
+}
+
+bool reached(const std::string& status, const std::string& wanted) {
+  if (wanted == "ordered") return status == "ordered";
+  return wanted == "pending" && (status == "ordered" || status == "pending");
+}
+
+// Whether the same bytes may soon get another answer.
+bool is_passing(const Error& problem) {
+  return ledger::outcome_row(problem.code).retryable || problem.code == Code::E_SESSION ||
+         problem.code == Code::E_NOT_PARTY;
+}
+
+// Whether it tells of the address that was asked, not of the envelope.
+bool is_of_address(Code code) {
+  return code == Code::E_CHAIN || code == Code::E_EXPECTED_HOST || code == Code::E_NO_ROUTE ||
+         code == Code::E_HTTP_METHOD || code == Code::E_REQUEST;
+}
+
+// That the ledger has passed the last record's expiry: no later block takes it. A node that says so too early
+// is found out by the clock here; on a scripted chain only the node knows.
+bool has_expired(NodeClient& client, const ledger::Envelope& envelope) {
+  const auto clock = client.get("/v1/clock");
+  if (!clock) return false;
+  const std::uint64_t ledger_ms = number_at(*clock, "ledger_time_ms");
+  const std::uint64_t now_ms =
+      text_at(*clock, "clock") == "scripted" ? ledger_ms : std::min(ledger_ms, node::wall_ms());
+  return std::ranges::all_of(envelope.records(), [now_ms](const ledger::SignedRecord& record) {
+    return record.fields.expires_at_ms() <= now_ms;
+  });
+}
+
+// Translated in advance, because a signal handler must not allocate.
+std::atomic<const char*> interruption_text{""};
+
+void prepare_interruption_text() {
+  constexpr const char* kEnglish =
+      "\nStopped waiting. The record may be in the ledger: run `circula submit --resume` to find out "
+      "safely.\n";
+  interruption_text = kEnglish;
+  if (output_language() == Language::kEnglish) return;
+  static const std::string kChinese = chinese_catalogue().translate(kEnglish);
+  interruption_text = kChinese.c_str();
+}
+
+void tell_and_end(int number) {
+  const std::string_view text = interruption_text.load();
+  (void)!write(STDERR_FILENO, text.data(), text.size());
+  std::signal(number, SIG_DFL);
+  std::raise(number);
+}
+
+// While it lives, Ctrl-C ends the program with what its user has to know.
+class InterruptedWait {
+ public:
+  InterruptedWait() {
+    prepare_interruption_text();
+    before_ = std::signal(SIGINT, SIG_IGN);
+    std::signal(SIGINT, before_ == SIG_DFL ? &tell_and_end : before_);
+  }
+  ~InterruptedWait() { std::signal(SIGINT, before_); }
+  InterruptedWait(const InterruptedWait&) = delete;
+  InterruptedWait& operator=(const InterruptedWait&) = delete;
+
+ private:
+  void (*before_)(int) = nullptr;
+};
+
+std::string submission_row(const std::string& label, const std::string& value) {
+  constexpr std::size_t kLabelColumns = 9;
+  return "  " + align_left(label, kLabelColumns) + value + "\n";
+}
+
+void remove_entry(Shell& shell, const OutboxEntry& entry) {
+  if (auto gone = remove_from_outbox(entry); !gone)
+    shell.terminal().complain(
+        tr("warning: cannot remove a completed submission from the outbox: {}\n", gone.error().detail));
+}
+
+}  // namespace
+
+Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft) {
+  auto missing = draft.missing();
+  auto keys = list_keys(home);
+  if (!missing) return missing.error();
+  if (!keys) return keys.error();
+  for (const StoredKey& stored : *keys) {
+    if (!is_record_usage(stored.usage)) continue;
+    if (std::find(missing->begin(), missing->end(), stored.key) == missing->end()) continue;
+    CIRCULA_TRY(auto key, open_key_file(shell, stored.path));
+    CIRCULA_TRY(draft.sign(key));
+  }
+  return {};
+}
+
+Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Telling& telling) {
+  auto missing = draft.missing();
+  auto keys = list_keys(home);
+  if (!missing) return missing.error();
+  if (!keys) return keys.error();
+  std::string others;
+  for (const PublicKey& wanted : *missing) {
+    if (std::ranges::find(*keys, wanted, &StoredKey::key) == keys->end())
+      others += (others.empty() ? "" : "; ") + signer_text(draft, wanted, telling);
+  }
+  if (others.empty()) return {};
+  return error(Code::E_DRAFT,
+               fmt::format("other signatures are required: {}; use `circula draft` instead of `circula "
+                           "submit`, then have each party sign the file",
+                           others),
+               "signatures");
+}
+
+Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, const OutboxEntry& entry,
+                        const SubmitOptions& options) {
+  const InterruptedWait told_when_interrupted;
+  const Clock::time_point deadline = Clock::now() + options.timeout;
+  Error last = error(Code::E_TIMEOUT, "");
+  bool told = false;
+  bool expired = false;  // before the last answer
+  while (true) {
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now());
+    const auto wait = std::clamp(left, std::chrono::milliseconds(0), kWaitMax);
+    const std::string target = "/v1/records?wait=" + options.wait +
+                               "&timeout_ms=" + std::to_string(wait.count()) +
+                               (home.settings.chain_id.empty() ? "" : "&chain=" + home.settings.chain_id);
+    auto answer = client.post_bytes(target, entry.envelope->bytes());
+    if (answer) {
+      const std::string status = text_at(*answer, "status");
+      if (status == "final") {
+        const auto settled = keep_receipts(shell, client, home, *entry.envelope, *answer);
+        if (!settled) {
+          last = settled.error();
+          last.detail = fmt::format(
+              "the node reports the record as final but gave no valid proof: {}; retry with `circula submit "
+              "--resume`",
+              last.detail);
+          return last;
+        }
+        if (!*settled) (*answer)["outbox"] = entry.path;
+        lift_first_record(*answer);
+        return Sent{std::move(*answer), *settled};
+      }
+      if (reached(status, options.wait)) {
+        lift_first_record(*answer);
+        return Sent{std::move(*answer)};
+      }
+      last = error(Code::E_TIMEOUT, fmt::format("the record is \"{}\" and is waiting for {}", status,
+                                                text_at(*answer, "waits_for")));
+    } else if (is_passing(answer.error())) {
+      last = answer.error();
+      if (!told) shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
+      told = true;
+    } else if (expired && !is_of_address(answer.error().code)) {
+      remove_entry(shell, entry);
+      return answer.error();
+    } else {
+      last = answer.error();
+      expired = !is_of_address(last.code) && has_expired(client, *entry.envelope);
+      if (!expired) break;
+    }
+    if (Clock::now() + kAskAgainPause >= deadline) break;
+    std::this_thread::sleep_for(kAskAgainPause);
+  }
+  last.detail +=
+      "; " +
+      fmt::format(
+          "the record may be in the ledger: run `circula submit --resume` to find out safely (saved in {})",
+          entry.path);
+  return last;
+}
+
+void close_entry(Shell& shell, const OutboxEntry& entry, const Sent& sent) {
+  if (sent.is_settled) return remove_entry(shell, entry);
+  if (text_at(sent.answer, "status") != "final") mark_as_told(entry);
+}
+
+Result<void> outcome_of(const boost::json::object& answer) {
+  for (const boost::json::value& item : array_at(answer, "records")) {
+    if (!item.is_object()) continue;
+    const boost::json::object& row = object_in(item);
+    const auto code = outcome_in(row);
+    if (code == Code::E_OK) continue;
+    return error(code.value_or(Code::E_TYPE),
+                 fmt::format("record {}… was refused, and the refusal is in the log",
+                             text_at(row, "record").substr(0, 16)) +
+                     (text_at(row, "detail").empty() ? "" : ": " + text_at(row, "detail")),
+                 text_at(row, "field"));
+  }
+  return {};
+}
+
+Result<void> check_before_sending(NodeClient& client, const DraftFile& draft, const SubmitOptions& options) {
+  if (!options.anyway) {
+    CIRCULA_TRY(check_not_refused(client, draft));
+  }
+  return options.again ? Result<void>{} : check_not_repeated(client, draft);
+}
+
+Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draft,
+                         const SubmitOptions& options) {
+  CIRCULA_TRY(auto home, shell.home());
+  // A policy that cannot be read is found before anything is sent.
+  CIRCULA_TRY(policy_if_named(shell));
+  CIRCULA_TRY(auto envelope, draft.seal());
+  if (!options.again) {
+    if (const auto sent = find_in_outbox(home, envelope, draft.chain_id))
+      return error(Code::E_USAGE,
+                   fmt::format("an identical record was signed before and may be in the ledger ({}); run "
+                               "`circula submit --resume` to find out, or use --again to submit a second one",
+                               *sent));
+  }
+  CIRCULA_TRY(auto entry, put_in_outbox(home, envelope, draft.chain_id));
+  CIRCULA_TRY(auto sent, send_entry(shell, client, home, entry, options));
+  Names names(client, home);
+  Telling telling = telling_of(names);
+  telling.texts = options.typed;
+  add_words(*entry.envelope, telling, sent.answer);
+  const std::string text = submission_text(shell.terminal(), home, sent.answer);
+  const bool told = shell.tell("submission", sent.answer, text);
+  auto outcome = outcome_of(sent.answer);
+  if (told || !outcome) close_entry(shell, entry, sent);  // what changed nothing may be tried again
+  if (!outcome) return with_names(outcome.error(), telling);
+  return 0;
+}
+
+void add_words(const ledger::Envelope& envelope, const Telling& telling, boost::json::object& answer) {
+  boost::json::value* rows = answer.if_contains("records");
+  if (rows == nullptr || !rows->is_array()) return;
+  for (std::size_t at = 0; at < std::min(rows->get_array().size(), envelope.records().size()); ++at) {
+    const std::string says = words_of(envelope.records()[at].fields, telling).says;
+    boost::json::value& row = rows->get_array()[at];
+    if (says.empty() || !row.is_object()) continue;
+    row.get_object()["says"] = says;
+    if (at == 0) answer["says"] = says;
+  }
+}
+
+std::string submission_text(const Terminal& terminal, const Home& home, const boost::json::object& answer) {
+  std::string text;
+  std::string remedy =
+      tr("If the voters have changed, run `circula policy renew`, then `circula submit --resume`.");
+  const std::string status = text_at(answer, "status");
+  for (const boost::json::value& item : array_at(answer, "records")) {
+    if (!item.is_object()) continue;
+    const boost::json::object& row = object_in(item);
+    const bool good = number_at(row, "outcome") == 0;
+    const bool proven = text_at(row, "not_verified").empty();
+    text += tr("{} {}  {}  entry {}  block {}\n",
+               (!good    ? terminal.bad()
+                : proven ? terminal.good()
+                         : terminal.attention()),
+               status, (text_at(row, "id").empty() ? text_at(row, "code") : text_at(row, "id")),
+               text_at(row, "index"), text_at(answer, "height"));
+    if (const std::string says = text_at(row, "says"); !says.empty())
+      text += "  " +
+              sentence_rows((good ? "" : tr("Not executed: ")) + says + summary_phrase("stop"),
+                            {2, 4, terminal.width()}) +
+              "\n";
+    if (good && status == "final" && flag_at(row, "verified"))
+      text += tr("  The record succeeded and is final: a quorum of voters has confirmed it.\n");
+    if (status != "final") text += tr("  Not final yet. Run `circula submit --resume` to get the receipt.\n");
+    text += submission_row(tr("record"), text_at(row, "record"));
+    if (!home.context.empty()) text += submission_row(tr("context"), home.context);
+    const std::string receipt = text_at(row, "receipt");
+    if (!receipt.empty() && !receipt.starts_with("/v1/")) {
+      std::vector<std::string> verify{"verify", receipt};
+      if (const std::string& policy = home.settings.policy; !policy.empty()) {
+        const std::string path = home.resolve(policy);
+        const auto whole = absolute_path(path);
+        verify.insert(verify.end(), {"--policy", whole ? *whole : path});
+      }
+      text += submission_row(tr("receipt"), receipt) +
+              tr("  Verify the receipt offline: {}\n", terminal.command(verify));
+      if (const std::string why = text_at(row, "not_verified"); !why.empty())
+        text += tr("{} Finality is reported by the node, but unverified: {}\n", terminal.attention(), why);
+    }
+    if (const std::string why = text_at(row, "not_kept"); !why.empty()) {
+      text += tr("{} The receipt could not be written: {}\n", terminal.attention(), why);
+      remedy = tr("When the receipt can be written, run `circula submit --resume`.");
+    }
+  }
+  if (const std::string kept = text_at(answer, "outbox"); !kept.empty())
+    text += tr("  The record stays in the outbox: {}\n  {}\n", kept, remedy);
+  if (text.empty()) text = tr("{}  envelope {}\n", status, text_at(answer, "envelope"));
+  return text;
+}
+
+}  // namespace circula::cli

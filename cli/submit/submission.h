@@ -1,0 +1,66 @@
+// Sending an envelope until its fate is known: outbox, node, receipts.
+#pragma once
+
+#include <boost/json/fwd.hpp>
+#include <chrono>
+#include <map>
+#include <string>
+
+#include "cli/client/node_client.h"
+#include "cli/drafts/draft_file.h"
+#include "cli/submit/outbox.h"
+#include "cli/summaries/telling.h"
+
+namespace circula::cli {
+
+// Signs with every key of the home that the draft asks for.
+[[nodiscard]] Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft);
+
+// E_DRAFT when others must sign, too.
+[[nodiscard]] Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Telling& telling);
+
+struct SubmitOptions {
+  std::string wait = "final";  // final, ordered, pending
+  std::chrono::milliseconds timeout{30'000};
+  bool again =
+      false;  // also what says the same as an envelope that waits in the outbox, or as a payout of today
+  bool anyway = false;                            // also what the ledger would refuse
+  std::map<std::string, std::string> typed = {};  // texts of which the record has the digests, by these
+};
+
+struct Sent {
+  // The node's, with `record`, `outcome`, `code` and `receipt` (a path) of the first record beside `records`.
+  boost::json::object answer;
+  // Receipts prove its outcome and are kept or, without a trust policy, the node says that it is final.
+  bool is_settled = false;
+};
+
+// Sends what stands in the outbox and waits.
+//
+// The envelope leaves the outbox when it is refused after it has expired. After every other error it stays
+// there for `circula submit --resume`: a node that refuses it may have passed it on, and whoever signed anew
+// would pay twice. After an answer close_entry() is called.
+[[nodiscard]] Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home,
+                                      const OutboxEntry& entry, const SubmitOptions& options);
+
+// Once the user has the answer: a settled envelope leaves the outbox. Before that it must not, or whoever
+// misses the answer and repeats the command would pay twice.
+void close_entry(Shell& shell, const OutboxEntry& entry, const Sent& sent);
+
+// Adds to the answer what each record does, as `says`.
+void add_words(const ledger::Envelope& envelope, const Telling& telling, boost::json::object& answer);
+
+// What speaks against sending a draft, found before anybody is asked or signs (known_outcome.h).
+[[nodiscard]] Result<void> check_before_sending(NodeClient& client, const DraftFile& draft,
+                                                const SubmitOptions& options);
+
+// Seals a draft that all have signed, puts it in the outbox, sends it, and answers the shell.
+[[nodiscard]] Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draft,
+                                       const SubmitOptions& options);
+
+// The error of the first record whose outcome is not 0.
+[[nodiscard]] Result<void> outcome_of(const boost::json::object& answer);
+[[nodiscard]] std::string submission_text(const Terminal& terminal, const Home& home,
+                                          const boost::json::object& answer);
+
+}  // namespace circula::cli

@@ -1,0 +1,118 @@
+#include "cli/summaries/shown_draft.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/shell/language.h"
+#include "cli/shell/problem.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/summaries/proposing_record.h"
+#include "cli/summaries/sent_today.h"
+#include "cli/summaries/state_notes.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/values/calendar.h"
+#include "ledger/values/organisation_code.h"
+
+namespace circula::cli {
+namespace {
+
+// Nothing when this would be the first today.
+std::string sent_before(Shell& shell, const std::vector<ledger::proto::Record>& records) {
+  const auto home = shell.home();
+  if (!home) return {};
+  for (const ledger::proto::Record& record : records) {
+    if (const auto sent = find_sent_today(*home, record))
+      return tr("An identical record succeeded at {} (record {}…). This would be a second one.",
+                ledger::format_time_ms(sent->created_at_ms), sent->id.substr(0, 16));
+  }
+  return {};
+}
+
+// Without the end of the last row, which the terminal adds.
+std::string draft_words(Shell& shell, const Telling& telling, const DraftFile& draft) {
+  const auto records = draft.decode();
+  const auto is_routine = [](const auto& record) { return words_of(record, {}).routine; };
+  if (!records || std::ranges::all_of(*records, is_routine)) return {};
+  std::string rows = rows_of(*records, telling, shell.terminal().width());
+  if (const std::string before = sent_before(shell, *records); !before.empty())
+    rows += "  " + advice_rows(before, {2, 4, shell.terminal().width()}) + "\n";
+  rows.pop_back();
+  return rows;
+}
+
+}  // namespace
+
+std::string rows_of(const std::vector<ledger::proto::Record>& records, const Telling& telling,
+                    std::size_t width) {
+  std::string rows;
+  for (const ledger::proto::Record& record : records) {
+    const Summary summary = words_of(record, telling);
+    if (summary.says.empty()) continue;
+    rows += sentence_rows(summary.says + summary_phrase("stop"), {0, 2, width}) + "\n";
+    if (const std::string notes = state_notes(summary, telling); !notes.empty())
+      rows += "  " + sentence_rows(tr("Reported by the node, unverified: {}.", notes), {2, 4, width}) + "\n";
+  }
+  return rows;
+}
+
+Informant::Informant(Shell& shell, const DraftFile& draft) : shell_(shell) {
+  if (auto home = shell.home()) home_ = std::move(*home);
+  if (auto client = NodeClient::make(shell); client && client->get("/v1/clock")) {
+    client_.emplace(std::move(*client));
+    names_.emplace(*client_, home_);
+  }
+  telling_ = names_ ? telling_of(*names_) : offline_telling(shell, home_);
+  telling_.proofs->add(draft);
+}
+
+std::string Informant::rows_of(const std::vector<ledger::proto::Record>& records) {
+  const std::size_t width = shell_.terminal().width();
+  std::string rows = cli::rows_of(records, telling_, width) +
+                     decided_rows(records, home_, client_ ? &*client_ : nullptr, width);
+  if (const std::string notice = telling_.proofs->notice(); !notice.empty())
+    rows += "  " + sentence_rows(notice, {2, 4, width}) + "\n";
+  return rows;
+}
+
+std::string Informant::signer(const DraftFile& draft, const PublicKey& key) const {
+  const std::string hex = crypto::to_hex(key.view());
+  const SubjectState state = telling_.state("key/" + hex);
+  std::string owner = text_at(state.fields, "oid");
+  if (const auto hint = draft.oid_hints.find(key); owner.empty() && hint != draft.oid_hints.end())
+    owner = hint->second;
+  if (!ledger::check_oid(owner)) return tr("key {}", hex);
+  const std::string text = tr("{}, with the key {}…", telling_.organisation(owner), hex.substr(0, 16));
+  return state.unverified ? tr("{} (owner unverified)", text) : text;
+}
+
+std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling) {
+  const LanguageScope english(Language::kEnglish);
+  constexpr std::size_t kShown = 16;
+  const std::string hex = crypto::to_hex(key.view());
+  const auto hint = draft.oid_hints.find(key);
+  if (hint == draft.oid_hints.end() || !ledger::check_oid(hint->second)) return fmt::format("key {}", hex);
+  return fmt::format("{}, with the key {}…", telling.organisation(hint->second), hex.substr(0, kShown));
+}
+
+void note_words(Shell& shell, const Telling& telling, const DraftFile& draft) {
+  if (shell.json()) return;  // a program reads stderr, too
+  if (const std::string words = draft_words(shell, telling, draft); !words.empty())
+    shell.terminal().note(words);
+}
+
+Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
+                           std::string_view question) {
+  const std::string words = draft_words(shell, telling, draft);
+  if (words.empty()) return {};
+  if (!shell.terminal().has_person()) {
+    note_words(shell, telling, draft);
+    return {};
+  }
+  CIRCULA_TRY(auto agreed, shell.terminal().confirm_typed(words, question));
+  if (!agreed) return declined("nothing was sent");
+  return {};
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,49 @@
+// What a draft says to those who sign or send it, with the help of a node when one answers.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/client/names.h"
+#include "cli/drafts/draft_file.h"
+#include "cli/shell/shell.h"
+#include "cli/summaries/telling.h"
+
+namespace circula::cli {
+
+// The summary and state notes of each record, wrapped to `width`.
+[[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records, const Telling& telling,
+                                  std::size_t width);
+
+// Who has one of the keys that must sign: "@vendor-b, with the key 26e6554ca6133388…".
+[[nodiscard]] std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling);
+
+// The shell's node, to be asked for names and balances; without one, what the home knows.
+class Informant {
+ public:
+  Informant(Shell& shell, const DraftFile& draft);
+  Informant(const Informant&) = delete;  // what it tells with stays where it is
+  Informant& operator=(const Informant&) = delete;
+
+  [[nodiscard]] const Telling& telling() const { return telling_; }
+  // Sentences of all records, in rows.
+  [[nodiscard]] std::string rows_of(const std::vector<ledger::proto::Record>& records);
+  // signer_text() in the output language. The owner is marked unless a proof confirms it.
+  [[nodiscard]] std::string signer(const DraftFile& draft, const PublicKey& key) const;
+
+ private:
+  Shell& shell_;
+  Home home_;
+  std::optional<NodeClient> client_;  // only when it answers
+  std::optional<Names> names_;
+  Telling telling_;
+};
+
+void note_words(Shell& shell, const Telling& telling, const DraftFile& draft);
+
+// Shows the words of a draft that moves money or rights; a person at a terminal is asked. E_DRAFT after a no.
+[[nodiscard]] Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile& draft,
+                                         std::string_view question);
+
+}  // namespace circula::cli

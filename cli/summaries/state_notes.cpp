@@ -1,0 +1,195 @@
+#include "cli/summaries/state_notes.h"
+
+#include <boost/json.hpp>
+#include <set>
+
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "ledger/assets/title.h"
+#include "ledger/money/frozen.h"
+
+namespace circula::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct StateNotes {
+  const json::object& body;
+  const Telling& telling;
+  json::array notes = {};
+
+  void add(const std::string& note) {
+    if (!note.empty()) notes.emplace_back(note);
+  }
+  [[nodiscard]] std::string field(std::string_view name) const { return text_at(body, name); }
+  [[nodiscard]] json::object related(const std::string& kind) const {
+    return telling.reported(kind + "/" + field(kind));
+  }
+  [[nodiscard]] json::object title() const { return telling.reported("title/" + field("subject")); }
+  [[nodiscard]] std::string money(std::int64_t minor, const json::object& priced) const {
+    return summary_phrase("money", minor, telling, text_at(priced, "currency"));
+  }
+  static std::string account(const json::object& deal, std::string_view owner) {
+    return text_at(deal, owner) + "@" + text_at(deal, "exchange") + "/" + text_at(deal, "currency");
+  }
+
+  void amount(const std::string& label, const json::object& state, std::string_view name) {
+    if (state.contains(name)) add(label + " " + money(signed_at(state, name), state));
+  }
+
+  void balance(const json::object& deal, std::string_view owner) {
+    const json::object state = telling.reported("account/avail/" + account(deal, owner));
+    if (!state.contains("balance_minor")) return;
+    const std::int64_t available = signed_at(state, "balance_minor"), taken = signed_at(body, "amount_minor");
+    add(available < taken || taken < 0 ? tr("only {} is available", money(available, deal))
+                                       : tr("{} is available, and {} will remain", money(available, deal),
+                                            money(available - taken, deal)));
+  }
+
+  void bank_account() {
+    const json::object state = telling.reported("payout_accounts/" + account(body, "payee"));
+    for (const json::value& item : array_at(state, "accounts")) {
+      const json::object& one = object_in(item);
+      if (text_at(object_at(one, "account"), "digest") != text_at(object_at(body, "account"), "digest"))
+        continue;
+      add(tr("the bank account is registered as {}",
+             quoted_text(text_at(one, "bank_name") + " " + text_at(one, "last_four"))));
+    }
+  }
+
+  void deposit() {
+    const json::object state = related("deposit");
+    if (state.empty()) return;
+    add(text_at(state, "oid").empty()
+            ? tr("the deposit is currently cancelled")
+            : tr("the deposit currently credits {} to {}", money(signed_at(state, "amount_minor"), state),
+                 summary_phrase("depositor", state, telling)));
+  }
+
+  void milestone() {
+    const json::object contract = related("contract");
+    const json::array& all = array_at(contract, "milestones");
+    if (const std::uint64_t at = number_at(body, "milestone") - 1; at < all.size())
+      add(tr("the milestone's amount is {}", money(signed_at(object_in(all[at]), "amount_minor"), contract)));
+  }
+
+  [[nodiscard]] json::array holders(const std::string& right) const {
+    return array_at(telling.reported("right/" + field("subject") + "/" + right), "holders");
+  }
+
+  void share() {
+    const json::array all = holders(field("right") == "holding" ? "H" : field("right") == "use" ? "U" : "O");
+    if (all.empty()) return;
+    std::uint64_t held = 0;
+    for (const json::value& holder : all) {
+      if (text_at(object_in(holder), "oid") == field("from")) held = number_at(object_in(holder), "ppm");
+    }
+    const std::uint64_t given = number_at(body, "ppm");
+    const std::string from = telling.organisation(field("from")), percent = summary_phrase("percent", held);
+    add(given > held
+            ? tr("{} holds only {}", from, percent)
+            : tr("{} holds {} and will keep {}", from, percent, summary_phrase("percent", held - given)));
+    if (!title().empty()) add(tr("the change takes effect when the registrar has signed"));
+  }
+
+  void longest_term() {
+    if (title().empty()) return;
+    const json::object terms = telling.reported("config/title_terms");
+    add(tr("the title expires after at most {} days", terms.empty()
+                                                          ? ledger::default_title_terms().title_days_max()
+                                                          : number_at(terms, "title_days_max")));
+  }
+
+  void other_titles(const std::string& asset) {
+    constexpr std::size_t kNamedMax = 5;
+    const json::object own = telling.reported("title/" + asset);
+    std::set<std::string> others;
+    for (const char* list : {"data", "grouped"}) {
+      if (text_at(own, list).empty()) continue;
+      const json::object data = telling.reported("data/" + text_at(own, list));
+      for (const json::value& one : array_at(data, "assets")) {
+        if (one.is_string() && one.get_string() != asset) others.emplace(one.get_string());
+      }
+    }
+    std::erase_if(others, [&](const std::string& other) {
+      return text_at(telling.reported("asset/" + other), "status") != "certified" ||
+             flag_at(telling.reported("title/" + other), "lapsed");
+    });
+    if (others.empty()) return;
+    json::array named(others.begin(), others.end());
+    named.resize(std::min(named.size(), kNamedMax));
+    const std::string names = summary_phrase("id", named, telling);
+    add(others.size() == 1 ? tr("another title covers the same data: {}", names)
+                           : tr("{} other titles cover the same data, including {}", others.size(), names));
+  }
+
+  void other_titles_of_inputs() {
+    const json::object listing = related("listing");
+    const json::object version = telling.reported("product/" + text_at(listing, "product") + "/" +
+                                                  text_at(listing, "product_version"));
+    for (const json::value& input : array_at(object_at(version, "description"), "inputs"))
+      other_titles(text_at(object_in(input), "subject"));
+  }
+
+  void title_status() {
+    const json::object state = title();
+    for (const char* right : {"H", "U", "O"}) {
+      const json::array all = holders(right);
+      if (all.empty()) continue;
+      add(tr("the title is held by {}", summary_phrase("holder", all, telling)));
+      break;
+    }
+    if (const std::int64_t end = signed_at(state, "ends_s"); end != 0)
+      add(tr("its last valid day is {}", summary_phrase("end", end)));
+    if (flag_at(state, "lapsed")) add(tr("the title has lapsed"));
+    if (const json::array& orders = array_at(state, "reg_orders"); !orders.empty())
+      add(tr("the title is FROZEN by regulatory order {}", summary_phrase("id", orders)));
+    other_titles(field("subject"));
+  }
+};
+
+}  // namespace
+
+std::string state_notes(const Summary& summary, const Telling& telling) {
+  if (!telling.reported) return {};
+  StateNotes notes{summary.fields, telling};
+  const auto is = [&](auto... entries) { return ((summary.entry == entries) || ...); };
+  const bool is_exclusive = text_at(object_at(summary.fields, "terms"), "exclusivity") != "none";
+  if (is("CERTIFY/1.issue")) notes.longest_term();
+  if (is("OBJECTION/1.open")) notes.title_status();
+  if (is("RIGHTS/1.transfer", "RIGHTS/1.surrender")) notes.share();
+  if (is("RIGHTS/1.transfer") || (is("LICENCE/1.grant") && is_exclusive))
+    notes.other_titles(notes.field("subject"));
+  if (is("LISTING/1.price")) notes.amount(tr("current price"), notes.related("listing"), "price_minor");
+  if (is("ORDER/1.place")) notes.other_titles_of_inputs();
+  if (is("CONTRACT/1.amend", "CONTRACT/1.terminate"))
+    notes.amount(tr("current total"), notes.related("contract"), "total_minor");
+  if (is("FUNDS_IN/2.correct")) notes.deposit();
+  if (is("HOLD/1.place")) notes.balance(notes.related("contract"), "buyer");
+  if (is("HOLD/1.release", "ACCEPTANCE/1.accept")) notes.milestone();
+  if (is("REFUND/1")) notes.amount(tr("previous refunds"), notes.related("event"), "refunded_minor");
+  if (is("PAYOUT/1.order", "PAYOUT/2.order")) notes.balance(summary.fields, "payee");
+  if (is("PAYOUT/1.order", "PAYOUT/2.order", "PAYOUT/2.confirm", "PAYOUT/2.withdraw")) notes.bank_account();
+  if (is("PAYOUT/1.paid", "PAYOUT/1.returned"))
+    notes.add(payout_freeze_warning(notes.related("payout"), telling));
+  return summary_phrase("raw;", notes.notes);
+}
+
+std::string payout_freeze_warning(const json::object& payout, const Telling& telling) {
+  if (text_at(payout, "status") != "ordered") return {};
+  const json::object frozen = telling.reported("frozen/" + text_at(payout, "payee"));
+  for (const json::value& item : array_at(frozen, "accounts")) {
+    const json::object& order = object_in(item);
+    ledger::proto::FrozenAccounts accounts;
+    accounts.set_exchange(text_at(order, "exchange"));
+    accounts.set_currency(text_at(order, "currency"));
+    if (!ledger::covers(accounts, {text_at(payout, "exchange"), text_at(payout, "currency")})) continue;
+    return tr(
+        "the payee's account is FROZEN by regulatory order {} of {}; consult the regulator before "
+        "transferring the money",
+        code_text(text_at(order, "reg_order")), telling.organisation(text_at(order, "regulator")));
+  }
+  return {};
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,453 @@
+#include "cli/verify/verify_file.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/client/date_text.h"
+#include "cli/display/terms.h"
+#include "cli/documents/asked_document.h"
+#include "cli/documents/document.h"
+#include "cli/proofs/judged_file.h"
+#include "cli/proofs/known_genesis.h"
+#include "cli/proofs/proven_content.h"
+#include "cli/shell/catalogue.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/quoted_text.h"
+#include "cli/verify/given_file.h"
+#include "crypto/encoding.h"
+#include "crypto/tlog_proof.h"
+#include "ledger/proof/proof_json.h"
+#include "ledger/proof/trust_policy.h"
+#include "node/chain/evidence_file.h"
+#include "node/chain/voters_file.h"
+
+namespace circula::cli {
+namespace {
+
+// What verify answers about a file.
+struct Finding {
+  std::string_view kind;
+  std::string shows = {};
+  std::string does_not_show = {};
+  std::string policy = {};   // by which it was judged; empty: by genesis
+  std::string differs = {};  // from what was signed, where that accuses nobody
+  ProvenContent content = {};
+  std::optional<std::string> file = {};  // what goes into -o FILE in place of the answer
+};
+
+boost::json::array steps_json(const ledger::Verdict& verdict) {
+  boost::json::array steps;
+  for (const ledger::VerifyStep& step : verdict.steps) {
+    steps.push_back(boost::json::object{{"step", step.name}, {"ok", step.ok}, {"text", step.text}});
+  }
+  return steps;
+}
+
+// Proof files and JSON keep their released sentences. The terminal prints clearer ones.
+std::string proof_sentence(std::string_view released) {
+  if (output_language() != Language::kEnglish) return translated_with_times(released);
+  static const Catalogue english = load_catalogue("en/");
+  return english.translate(released);
+}
+
+std::string steps_text(Terminal& terminal, const ledger::Verdict& verdict) {
+  std::string text;
+  for (const ledger::VerifyStep& step : verdict.steps) {
+    text += (step.ok ? terminal.good() : terminal.bad()) + " " + align_left(translated(step.name), 12) + " " +
+            proof_sentence(step.text) + "\n";
+  }
+  return text;
+}
+
+std::string step_names(const ledger::Verdict& verdict) {
+  std::vector<std::string> names;
+  names.reserve(verdict.steps.size());
+  for (const ledger::VerifyStep& step : verdict.steps) names.push_back(translated(step.name));
+  return enumerated(names);
+}
+
+// Why a file is not verified, and what its reader can do.
+std::string reason(const ledger::Verdict& verdict, const Finding& finding) {
+  if (!finding.differs.empty()) return finding.differs;
+  if (verdict.contradicts)
+    return tr("this file was altered, or the node that produced it is dishonest. Keep it as evidence.");
+  if (verdict.fault == ledger::Code::E_TRUST)
+    return tr(
+        "the file's signatures do not satisfy the trust policy {}.\nThis is not evidence of misconduct: the "
+        "policy may be for another chain or other voters.\n`circula policy renew` updates the policy and "
+        "keeps the old one for older files.",
+        finding.policy);
+  return tr("this is not evidence of misconduct. Ask for a new copy, or for a more complete proof.");
+}
+
+Result<int> conclude(Shell& shell, const ledger::Verdict& verdict, Finding finding) {
+  Terminal& terminal = shell.terminal();
+  std::string text;
+  if (verdict.good()) {
+    text = terminal.coloured_out(finding.policy.empty() ? tr("VERIFIED offline")
+                                                        : tr("VERIFIED offline with {}", finding.policy),
+                                 Colour::kGreen) +
+           "\n" + terminal.good() + " " + step_names(verdict) + "\n\n" + finding.content.text +
+           tr("\nProven: {}\n", proof_sentence(finding.shows)) +
+           tr("Not proven: {}\n", proof_sentence(finding.does_not_show));
+  } else {
+    text = steps_text(terminal, verdict) +
+           with_label(terminal.coloured_out(tr("NOT VERIFIED"), Colour::kRed), reason(verdict, finding)) +
+           "\n";
+  }
+  boost::json::object answer{{"verified", verdict.good()},
+                             {"kind", finding.kind},
+                             {"steps", steps_json(verdict)},
+                             {"shows", finding.shows},
+                             {"does_not_show", finding.does_not_show}};
+  if (!finding.policy.empty()) answer["policy"] = finding.policy;
+  if (verdict.good())
+    answer["proven"] = std::move(finding.content.json);
+  else
+    answer["contradicts"] = verdict.contradicts;
+  if (verdict.good() && finding.file)
+    shell.terminal().print(*finding.file);
+  else
+    shell.answer("verify", answer, text);
+  if (auto result = verdict.result(); !result) return result.error();
+  return 0;
+}
+
+// Against genesis, which says who the members were at first.
+Result<int> verify_held_evidence(Shell& shell, const Arguments& arguments, const std::string& text) {
+  auto genesis = known_genesis(shell, arguments);
+  if (!genesis) return genesis.error();
+  auto recoveries = read_recoveries(*genesis, arguments);
+  if (!recoveries) return recoveries.error();
+  node::EvidenceVerdict verdict = node::verify_evidence(*genesis, text, *recoveries);
+  if (verdict.unknown_recovery)
+    return error(Code::E_USAGE, fmt::format("the membership proof depends on a recovery at block {}; get the "
+                                            "recovery file from a node operator and specify --recovery FILE",
+                                            *verdict.unknown_recovery));
+  verdict.contradicts = false;  // of another chain it convinces nobody either
+  const bool is_good = verdict.good();
+  return conclude(shell, verdict,
+                  {.kind = "evidence",
+                   .shows = verdict.shows,
+                   .does_not_show = is_good ? "It does not show whether the member meant to, had lost its "
+                                              "keys, or had been given other blocks by a leader that lied."
+                                            : ""});
+}
+
+Result<int> verify_voters(Shell& shell, const Arguments& arguments, const std::string& text) {
+  auto genesis = known_genesis(shell, arguments);
+  if (!genesis) return genesis.error();
+  auto recoveries = read_recoveries(*genesis, arguments);
+  if (!recoveries) return recoveries.error();
+  const auto proven = node::verify_voters_file(*genesis, text, *recoveries);
+  ledger::Verdict verdict;
+  Finding finding{.kind = "voters"};
+  if (!proven) {
+    verdict.add("voters", proven.error());
+    verdict.contradicts = false;
+    return conclude(shell, verdict, std::move(finding));
+  }
+  KnownNames names;
+  names.add_genesis(*genesis);
+  boost::json::array voters;
+  for (const ledger::proto::Member& member : proven->voters.back().members()) {
+    if (!ledger::votes(member)) continue;
+    finding.content.text += tr("  node {}", member.node_id()) + "  " + names.described(member.oid()) + "\n";
+    voters.push_back(boost::json::object{{"node", member.node_id()}, {"oid", member.oid()}});
+  }
+  finding.content.json["voters"] = std::move(voters);
+  finding.shows =
+      fmt::format("These vote, proven from genesis to a final log of {} entries.", proven->log_size);
+  finding.does_not_show = "It does not show whether they have changed since.";
+  verdict.add("voters", "from genesis on each change was agreed by those before");
+  return conclude(shell, verdict, std::move(finding));
+}
+
+// Between a file and the text that was signed, when it is no more than what editors and mail programs do.
+std::string difference(std::string_view given) {
+  const std::string advice =
+      tr("The signed content is intact, so this is not evidence of misconduct.\nAsk for the original file, "
+         "in an archive or as an unopened attachment.");
+  if (given.starts_with(ledger::kByteOrderMark))
+    return tr("the only difference is a byte-order mark, which some editors add.\n") + advice;
+  if (given.find('\r') != std::string_view::npos)
+    return tr("only the line endings differ (CR LF); `tr -d '\\r'` restores them.\n") + advice;
+  return tr("only the white space differs; a program has reformatted the file.\n") + advice;
+}
+
+const ledger::Receipt& file_of(const ledger::ReceiptVerdict& verdict) { return *verdict.receipt; }
+const ledger::Bundle& file_of(const ledger::BundleVerdict& verdict) { return *verdict.bundle; }
+
+void add_subjects(const ledger::ReceiptVerdict& verdict, KnownNames& names) {
+  for (const ledger::Receipt::Effect& effect : verdict.receipt->effects) names.add_proven(effect.subject, {});
+}
+void add_subjects(const ledger::BundleVerdict& verdict, KnownNames& names) {
+  names.add_proven(verdict.bundle->subject, {});
+}
+
+// What the reader's own files and FILE.details say besides; `note` is for people.
+ProofDetails details_of(Shell& shell, const Arguments& arguments, std::string_view checkpoint,
+                        const ChosenPolicy& policy, std::string& note) {
+  ProofDetails details;
+  const std::string_view origin = checkpoint.substr(0, checkpoint.find('\n'));
+  // The home is no condition: who got a file by mail has none. One of another chain has names for others.
+  const auto home = shell.home();
+  if (home && (home->settings.origin.empty() || home->settings.origin == origin)) {
+    if (const auto aliases = read_aliases(*home)) details.names.add_aliases(*aliases);
+  }
+  const auto genesis = known_genesis(shell, arguments);
+  const bool is_of_this_log = genesis && genesis->message().origin() == origin;
+  if (is_of_this_log) details.names.add_genesis(*genesis);
+  const std::string path = details_path(arguments.text("FILE"));
+  const auto text = exists(path) ? read_text(path, ledger::kProofFileBytesMax)
+                                 : Result<std::string>(error(ledger::Code::E_NOTHING, ""));
+  if (!text) {
+    if (!is_of_this_log) note = tr("Names, times and certificates require {}, which was not found.\n", path);
+    return details;
+  }
+  const std::size_t failed = add_details(
+      *text,
+      [&policy](std::string_view bundle) {
+        ChosenPolicy own = policy;
+        return judge(&ledger::verify_bundle, bundle, own);
+      },
+      details);
+  if (failed > 0) note = tr("Invalid proofs ignored in {}: {}\n", path, failed);
+  return details;
+}
+
+bool ends_with(Shell& shell, const Arguments& arguments, std::string_view ending) {
+  return !shell.json() && arguments.text("output").ends_with(ending);
+}
+
+// The file and what stands beside it, as a page.
+Result<std::string> document_of_file(Shell& shell, const Arguments& arguments, const std::string& text,
+                                     const ChosenPolicy& policy) {
+  DocumentParts parts;
+  parts.language = shell.language();
+  parts.proofs.push_back(text);
+  const std::string path = details_path(arguments.text("FILE"));
+  if (exists(path)) {
+    auto details = read_text(path, ledger::kProofFileBytesMax);
+    if (!details) return details.error();
+    parts.details = std::move(*details);
+  }
+  const VerifiedParts verified = verify_parts(parts, policy);
+  if (auto good = verified.verdict.result(); !good) return good.error();
+  return document_page(parts, verified);
+}
+
+template <class FileVerdict>
+Result<int> verify_proof(Shell& shell, const Arguments& arguments, std::string_view kind,
+                         VerifyText<FileVerdict> verify, const std::string& text) {
+  auto chosen = chosen_policy(shell);
+  if (!chosen) return chosen.error();
+  ChosenPolicy policy = std::move(*chosen);
+  FileVerdict verdict = judge(verify, text, policy);
+  Finding finding{.kind = kind, .policy = policy.path};
+  if (!verdict.good() && verdict.steps.back().name == ledger::kFormStep) {
+    if (const auto restored = ledger::restored_proof_text(text)) {
+      FileVerdict content = judge(verify, *restored, policy);
+      if (content.good())
+        finding.differs = difference(text);
+      else
+        verdict = std::move(content);
+    }
+  }
+  finding.policy = policy.path;
+  if (verdict.good()) {
+    std::string note;
+    ProofDetails details = details_of(shell, arguments, checkpoint_in(verdict), policy, note);
+    add_subjects(verdict, details.names);
+    finding.content = proven_content(verdict, details, shell.terminal().width());
+    finding.content.text += note;
+    if (ends_with(shell, arguments, ".csv")) finding.file = finding.content.csv;
+    if (wants_document(shell, arguments)) {
+      auto page = document_of_file(shell, arguments, text, policy);
+      if (!page) return page.error();
+      finding.file = std::move(*page);
+    }
+    finding.shows = file_of(verdict).shows();
+    finding.does_not_show = file_of(verdict).does_not_show();
+  }
+  return conclude(shell, verdict, std::move(finding));
+}
+
+std::string log_shown(const crypto::Checkpoint& tree) {
+  return fmt::format("The log {} had {} entries with the root {}.", tree.origin, tree.size,
+                     crypto::to_base64(tree.root.view()));
+}
+
+// Without what editors and mail programs add.
+std::string restored_page(std::string_view page) {
+  if (page.starts_with(ledger::kByteOrderMark)) page.remove_prefix(ledger::kByteOrderMark.size());
+  std::string restored(page);
+  std::erase(restored, '\r');
+  return restored;
+}
+
+// A page with its proofs inside, which is made again from them.
+Result<int> verify_document(Shell& shell, const Arguments& arguments, const std::string& page) {
+  auto newest = chosen_policy(shell);
+  if (!newest) return newest.error();
+  Finding finding{.kind = "document", .policy = newest->path};
+  ledger::Verdict verdict;
+  const std::string restored = restored_page(page);
+  const auto parts = read_document(restored);
+  if (!parts) {
+    verdict.add(ledger::kFormStep, ledger::proof_error("the document contains no readable proof"));
+    return conclude(shell, verdict, std::move(finding));
+  }
+  VerifiedParts verified = verify_parts(*parts, *newest);
+  verdict = std::move(verified.verdict);
+  finding.policy = verified.policy;
+  if (!verdict.good()) return conclude(shell, verdict, std::move(finding));
+  const auto made = document_page(*parts, verified);
+  if (!made) return made.error();
+  if (*made != page && *made == restored) {
+    verdict.add(ledger::kFormStep, ledger::proof_error("the document differs from the original"));
+    finding.differs = difference(page);
+    return conclude(shell, verdict, std::move(finding));
+  }
+  if (*made != page) {
+    const ChangedPassage changed = first_change(page, *made);
+    verdict.add("document", error(ledger::Code::E_PROOF,
+                                  fmt::format("the document shows {}, but its proof gives {}",
+                                              quoted_text(changed.said), quoted_text(changed.shown))));
+    verdict.contradicts = false;
+    finding.differs =
+        tr("this document was edited, or saved again by another program.\nIts embedded proof is valid. Ask "
+           "for the original file.");
+    return conclude(shell, verdict, std::move(finding));
+  }
+  verdict.add("document", "the page says what its proof shows, to the last character");
+  for (const ProofVerdict& proof : verified.proofs) {
+    std::visit(
+        [&](const auto& one) {
+          ProvenContent content = proven_content(one, verified.details, shell.terminal().width());
+          finding.content.text += (finding.content.text.empty() ? "" : "\n") + content.text;
+          finding.content.csv += content.csv;
+          if (!finding.content.json.empty()) return;
+          finding.content.json = std::move(content.json);
+          finding.shows = file_of(one).shows();
+          finding.does_not_show = file_of(one).does_not_show();
+        },
+        proof);
+  }
+  if (verified.checkpoint) {
+    finding.content.text = tr("This document is an audit report. Its conclusions are the author's own.\n");
+    finding.shows = log_shown(verified.checkpoint->checkpoint);
+    finding.does_not_show =
+        "It does not show that the report is true: `circula audit --checkpoint FILE` does.";
+  }
+  if (ends_with(shell, arguments, ".csv")) finding.file = finding.content.csv;
+  if (wants_document(shell, arguments)) finding.file = page;
+  return conclude(shell, verdict, std::move(finding));
+}
+
+// Many bundles, one behind the other, as a regulator hands in a case: each is judged by itself, and has names
+// or times for the others.
+Result<int> verify_bundles(Shell& shell, const std::string& text) {
+  const auto policy = chosen_policy(shell);
+  if (!policy) return policy.error();
+  std::vector<ledger::BundleVerdict> all;
+  ProofDetails details;
+  const std::size_t failed = add_details(
+      text,
+      [&policy, &all](std::string_view bundle) {
+        ChosenPolicy own = *policy;
+        all.push_back(judge(&ledger::verify_bundle, bundle, own));
+        return all.back();
+      },
+      details);
+  const std::string count = std::to_string(all.size());
+  Finding finding{.kind = "bundles", .policy = policy->path};
+  ledger::Verdict verdict;
+  if (failed > 0) {
+    const auto first = std::ranges::find_if(all, [](const auto& one) { return !one.good(); });
+    const ledger::VerifyStep& step = first->steps.back();
+    verdict.add("proofs", error(first->fault, fmt::format("{} of {} proofs failed, the first at step {}: {}",
+                                                          failed, count, step.name, step.text)));
+    verdict.contradicts = first->contradicts;
+    return conclude(shell, verdict, std::move(finding));
+  }
+  verdict.add("proofs", fmt::format("all {} hold", count));
+  boost::json::array contents;
+  for (const ledger::BundleVerdict& one : all) {
+    const ledger::Bundle& bundle = *one.bundle;
+    const auto* period = std::get_if<ledger::AskPeriod>(&bundle.question);
+    const bool is_timestamp = period != nullptr && period->to_ms == period->from_ms + 1;
+    if (bundle.subject.starts_with("org/") || is_timestamp) continue;
+    ProvenContent content = proven_content(one, details, shell.terminal().width());
+    finding.content.text += content.text + "\n";
+    contents.emplace_back(std::move(content.json));
+  }
+  finding.content.json = {{"bundles", std::move(contents)}};
+  finding.shows = fmt::format("What each of the {} proofs in this file says, by itself.", count);
+  finding.does_not_show = all.front().bundle->does_not_show();
+  return conclude(shell, verdict, std::move(finding));
+}
+
+// A signed checkpoint alone, or with a path to it from an entry that somebody else must bring.
+Result<int> verify_checkpoint(Shell& shell, const GivenFile& file) {
+  auto newest = chosen_policy(shell);
+  if (!newest) return newest.error();
+  const bool is_log_proof = file.kind == ProofKind::kLogProof;
+  const auto proof = is_log_proof
+                         ? crypto::TlogProof::parse(file.text)
+                         : crypto::Result<crypto::TlogProof>(crypto::TlogProof{{}, 0, {}, file.text});
+  ledger::Verdict verdict;
+  Finding finding{.kind = is_log_proof ? "tlog-proof" : "checkpoint", .policy = newest->path};
+  if (!proof) {
+    verdict.add(ledger::kFormStep, ledger::proof_error(proof.error().detail));
+    return conclude(shell, verdict, std::move(finding));
+  }
+  const ChosenPolicy policy = policy_of_then(std::move(*newest), proof->checkpoint);
+  finding.policy = policy.path;
+  const auto accepted = policy.policy.accept(proof->checkpoint);
+  if (!accepted) {
+    verdict.add("checkpoint", error(ledger::Code::E_TRUST, accepted.error().detail));
+    verdict.contradicts = accepted.error().fault == crypto::Fault::kBadSignature;
+    return conclude(shell, verdict, std::move(finding));
+  }
+  const crypto::Checkpoint& tree = accepted->checkpoint;
+  verdict.add("checkpoint", fmt::format("final, of {} entries of {}", tree.size, tree.origin));
+  if (is_log_proof) {
+    verdict.add("entry",
+                error(ledger::Code::E_STATE, fmt::format("the file contains an inclusion proof for entry {}, "
+                                                         "but not the entry itself; ask for a receipt",
+                                                         proof->index)));
+  }
+  finding.shows = log_shown(tree);
+  finding.does_not_show = "It does not show what the entries say: `circula audit --checkpoint FILE` does.";
+  return conclude(shell, verdict, std::move(finding));
+}
+
+}  // namespace
+
+Result<int> verify(Shell& shell, const Arguments& arguments) {
+  auto file = read_given_file(arguments.text("FILE"));
+  if (!file && file.error().code != ledger::Code::E_PROOF) return file.error();
+  if (!file) {
+    ledger::Verdict verdict;
+    verdict.add(ledger::kFormStep, ledger::proof_error("not a proof file"));
+    return conclude(shell, verdict, {.kind = "unknown", .differs = translated(file.error().detail)});
+  }
+  if (file->kind == ProofKind::kEvidence) return verify_held_evidence(shell, arguments, file->text);
+  if (file->kind == ProofKind::kVoters) return verify_voters(shell, arguments, file->text);
+  if (arguments.has("recovery"))
+    return error(ledger::Code::E_USAGE,
+                 "--recovery applies only to evidence and voter lists; verify this file with --policy FILE");
+  if (file->kind == ProofKind::kReceipt)
+    return verify_proof(shell, arguments, "receipt", &ledger::verify_receipt, file->text);
+  if (file->kind == ProofKind::kBundle && file->text.find("\n}\n{") != std::string::npos)
+    return verify_bundles(shell, file->text);
+  if (file->kind == ProofKind::kBundle)
+    return verify_proof(shell, arguments, "bundle", &ledger::verify_bundle, file->text);
+  if (file->kind == ProofKind::kDocument) return verify_document(shell, arguments, file->text);
+  return verify_checkpoint(shell, *file);
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,62 @@
+// `circula audit` of a node's directory.
+#include "cli/documents/audit_sheet.h"
+#include "tests/cli/command_run.h"
+#include "tests/ledger/audit_sample.h"
+#include "tests/ledger/scratch_directory.h"
+
+#include <gtest/gtest.h>
+
+#include <boost/json.hpp>
+#include <filesystem>
+
+namespace circula::cli::testing {
+namespace {
+
+TEST(AuditCommand, has_a_code_for_what_it_finds) {
+  const ledger::testing::AuditSample sample(3);
+  const ledger::test::ScratchDirectory scratch;
+  sample.store(scratch / "whole");
+  sample.store(scratch / "broken");
+  ledger::test::write_text(scratch / "genesis.json", ledger::write_genesis_file(sample.genesis));
+  EXPECT_EQ(run({"audit", "--dir", scratch / "whole"}).exit, 0);
+  for (const auto& file : std::filesystem::directory_iterator(scratch / "broken/chain")) {
+    if (file.path().extension() != ".log") continue;
+    std::string bytes = ledger::test::read_text(file.path());
+    bytes[bytes.size() / 3] ^= 1;
+    ledger::test::write_text(file.path(), bytes);
+  }
+  const CommandRun found = run({"audit", "--dir", scratch / "broken", "--json"});
+  EXPECT_EQ(found.exit, 8);
+  EXPECT_NE(found.err.find("\"code\":\"E_FINDINGS\""), std::string::npos) << found.err;
+  EXPECT_EQ(found.out.find("\"findings\":0"), std::string::npos) << found.out;
+}
+
+// The option was ignored: a forged chain with a genesis of its own passed for the founders'.
+TEST(AuditCommand, holds_an_exported_chain_against_the_genesis_that_it_is_given) {
+  const ledger::testing::AuditSample sample(3);
+  const ledger::test::ScratchDirectory scratch;
+  sample.store(scratch / "node");
+  ledger::test::write_text(scratch / "genesis.json", ledger::write_genesis_file(sample.genesis));
+  ledger::GenesisFile other = sample.genesis;
+  other.genesis.back() ^= 1;
+  ledger::test::write_text(scratch / "other.json", ledger::write_genesis_file(other));
+  const std::string file = scratch / "chain.export";
+  ASSERT_EQ(run({"export", "chain", "--dir", scratch / "node", "-o", file}).exit, 0);
+  EXPECT_EQ(run({"audit", file, "--genesis", scratch / "genesis.json"}).exit, 0);
+  const CommandRun forged = run({"audit", file, "--genesis", scratch / "other.json"});
+  EXPECT_EQ(forged.exit, 4);
+  EXPECT_NE(forged.err.find("E_CHAIN"), std::string::npos) << forged.err;
+}
+
+TEST(AuditReportInDocument, lists_at_most_1000_findings_and_observations) {
+  for (const char* list : {"details", "observed"}) {
+    const auto report = [list](std::size_t items) {
+      return boost::json::serialize(boost::json::object{{list, boost::json::array(items)}});
+    };
+    EXPECT_TRUE(read_audit_report(report(1000))) << list;
+    EXPECT_FALSE(read_audit_report(report(1001))) << list;
+  }
+}
+
+}  // namespace
+}  // namespace circula::cli::testing
