@@ -42,7 +42,7 @@ std::string lower(std::string_view text) {
 }
 
 // "as-7k2m4q" of "AS-7K2M4Q", with the digits that were read as letters; empty when it is no object's id.
-std::string object_in(std::string_view form) {
+std::string object_id_in(std::string_view form) {
   const auto hyphen = form.find('-');
   if (hyphen == std::string_view::npos) return {};
   const std::string prefix = lower(form.substr(0, hyphen));
@@ -57,7 +57,7 @@ std::string object_in(std::string_view form) {
 // The id that the text is, in its own case; empty when it is none.
 std::string id_in(std::string_view text) {
   std::string form = one_form(text);
-  if (std::string object = object_in(form); !object.empty()) return object;
+  if (std::string object = object_id_in(form); !object.empty()) return object;
   if (ledger::parse_certificate_number(form) || ledger::check_oid(form)) return form;
   constexpr std::string_view kTypedLei = "LEI:";
   const std::string lei = form.starts_with(kTypedLei) ? form.substr(kTypedLei.size()) : form;

@@ -195,7 +195,7 @@ class TitleTasks : public Tasks {
   }
   proto::TitleState title() { return chain.read<proto::TitleState>(title_key(id)).value(); }
   ShortId request_renewal(std::int64_t days_left) {
-    chain.certify(id, "provider");
+    certify(chain, id, "provider");
     chain.set_time_ms(ledger_ms(title().ends_s() - days_left * kDay));
     proto::TitleUpdate body;
     body.mutable_renew()->set_subject(id_text(id));

@@ -24,7 +24,8 @@
 namespace circula::cli::testing {
 namespace {
 
-const std::string kBuyer = test_oid(1), kSeller = test_oid(2), kExchange = test_oid(3), kBank = test_oid(4);
+const std::string kBuyerOid = test_oid(1), kSellerOid = test_oid(2), kExchangeOid = test_oid(3),
+                  kBankOid = test_oid(4);
 const std::string kAsset = "as-" + std::string(26, '0');
 const std::string kContract = "ct-" + std::string(26, '0'), kListing = "ls-" + std::string(26, '0');
 const std::string kDeposit = "de-" + std::string(26, '0');
@@ -33,21 +34,21 @@ const std::string kDeposit = "de-" + std::string(26, '0');
 Telling telling() {
   Telling node;
   node.alias = [](const std::string& oid) {
-    return oid == kBuyer      ? "@buyer"
-           : oid == kSeller   ? "@seller"
-           : oid == kExchange ? "@exchange"
-                              : "\"Harbour Bank\" (" + oid + ")";
+    return oid == kBuyerOid      ? "@buyer"
+           : oid == kSellerOid   ? "@seller"
+           : oid == kExchangeOid ? "@exchange"
+                                 : "\"Harbour Bank\" (" + oid + ")";
   };
   node.reported = [](const std::string& path) {
-    const boost::json::object deal{{"buyer", kBuyer},        {"seller", kSeller}, {"exchange", kExchange},
-                                   {"product", kAsset},      {"currency", "CNY"}, {"total_minor", "1000000"},
-                                   {"price_minor", "500000"}};
+    const boost::json::object deal{
+        {"buyer", kBuyerOid}, {"seller", kSellerOid},     {"exchange", kExchangeOid}, {"product", kAsset},
+        {"currency", "CNY"},  {"total_minor", "1000000"}, {"price_minor", "500000"}};
     if (path == "contract/" + kContract || path == "listing/" + kListing) return deal;
     if (path == "deposit/" + kDeposit) {
       return boost::json::object{
-          {"oid", kBuyer}, {"exchange", kExchange}, {"currency", "CNY"}, {"amount_minor", "900000"}};
+          {"oid", kBuyerOid}, {"exchange", kExchangeOid}, {"currency", "CNY"}, {"amount_minor", "900000"}};
     }
-    if (path == "payout_accounts/" + kSeller + "@" + kExchange + "/CNY") {
+    if (path == "payout_accounts/" + kSellerOid + "@" + kExchangeOid + "/CNY") {
       const boost::json::object registered{
           {"account", {{"digest", std::string(64, 'a')}}}, {"bank_name", "ICBC"}, {"last_four", "4711"}};
       return boost::json::object{{"accounts", boost::json::array{registered}}};
@@ -55,7 +56,7 @@ Telling telling() {
     if (path.starts_with("account/avail/")) return boost::json::object{{"balance_minor", "900000"}};
     if (path == "right/" + kAsset + "/O") {
       return boost::json::object{
-          {"holders", boost::json::array{boost::json::object{{"oid", kSeller}, {"ppm", 400'000}}}}};
+          {"holders", boost::json::array{boost::json::object{{"oid", kSellerOid}, {"ppm", 400'000}}}}};
     }
     return boost::json::object{};
   };
@@ -110,13 +111,13 @@ TEST(Summary, notes_report_the_current_state) {
   EXPECT_EQ(notes("HOLD/1.place", {{"contract", kContract}, {"amount_minor", 600'000}}),
             "9,000.00 CNY is available, and 3,000.00 CNY will remain");
   EXPECT_EQ(notes("RIGHTS/1.transfer",
-                  {{"subject", kAsset}, {"right", "operation"}, {"from", kSeller}, {"ppm", 250'000}}),
+                  {{"subject", kAsset}, {"right", "operation"}, {"from", kSellerOid}, {"ppm", 250'000}}),
             "@seller holds 40% and will keep 15%");
   EXPECT_EQ(notes("LISTING/1.price", {{"listing", kListing}}), "current price 5,000.00 CNY");
   EXPECT_EQ(notes("FUNDS_IN/2.correct", {{"deposit", kDeposit}}),
             "the deposit currently credits 9,000.00 CNY to @buyer");
-  EXPECT_EQ(notes("PAYOUT/2.order", {{"payee", kSeller},
-                                     {"exchange", kExchange},
+  EXPECT_EQ(notes("PAYOUT/2.order", {{"payee", kSellerOid},
+                                     {"exchange", kExchangeOid},
                                      {"currency", "CNY"},
                                      {"amount_minor", 900'001},
                                      {"account", {{"digest", std::string(64, 'a')}}}}),
@@ -145,8 +146,8 @@ TEST(NameProofs, require_the_signers_policy_and_an_unaltered_bundle) {
   EXPECT_FALSE(is_proven("{", "policy.txt", oid));
   std::string moved = bundle;
   for (auto at = moved.find(oid); at != std::string::npos; at = moved.find(oid))
-    moved.replace(at, oid.size(), kBank);
-  EXPECT_FALSE(is_proven(moved, "policy.txt", kBank));
+    moved.replace(at, oid.size(), kBankOid);
+  EXPECT_FALSE(is_proven(moved, "policy.txt", kBankOid));
 }
 
 TEST(NameProofs, are_merged_within_the_limits) {
@@ -207,10 +208,11 @@ TEST(Summary, have_no_row_that_a_text_made_up) {
 
 // Refusals named organisations by their codes alone.
 TEST(WithNames, stand_in_place_of_codes_in_a_sentence_of_the_ledger) {
-  EXPECT_EQ(with_names("0.00 CNY is available to " + kBuyer + ", not 1.00 CNY", telling()),
+  EXPECT_EQ(with_names("0.00 CNY is available to " + kBuyerOid + ", not 1.00 CNY", telling()),
             "0.00 CNY is available to @buyer, not 1.00 CNY");
-  EXPECT_EQ(with_names("\"Harbour Bank\" (" + kBank + ") settles; 919900000000000106X is no code", telling()),
-            "\"Harbour Bank\" (" + kBank + ") settles; 919900000000000106X is no code")
+  EXPECT_EQ(
+      with_names("\"Harbour Bank\" (" + kBankOid + ") settles; 919900000000000106X is no code", telling()),
+      "\"Harbour Bank\" (" + kBankOid + ") settles; 919900000000000106X is no code")
       << "a name that is there stays alone";
 }
 
