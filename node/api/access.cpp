@@ -4,6 +4,7 @@
 
 #include "crypto/encoding.h"
 #include "ledger/assets/rights.pb.h"
+#include "ledger/assets/title.pb.h"
 #include "ledger/format/membership.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.h"
@@ -280,6 +281,11 @@ bool Caller::has_titles_of(const std::string& registrar) const {
 }
 
 bool Caller::may_read_subject(const SubjectKey& key) const {
+  // A registrar's successor must answer its requests.
+  if (!oid_.empty() && ledger::kind_of(key) == SubjectKind::kTitleRequest) {
+    const auto request = read<ledger::proto::TitleRequestState>(*backend_, key);
+    if (request && !request->registrar().empty() && has_titles_of(request->registrar())) return true;
+  }
   switch (visibility_of(ledger::kind_of(key))) {
     case Visibility::public_:
       return true;

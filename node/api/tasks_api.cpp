@@ -70,6 +70,21 @@ bool is_of_kind(const Backend& backend, const std::string& oid, ledger::proto::O
   return organisation && ledger::has_kind(*organisation, kind);
 }
 
+// An institution also has the tasks of its predecessors.
+std::set<views::Name> private_lists(const Backend& backend, const std::string& oid, SubjectKind kind) {
+  namespace proto = ledger::proto;
+  // A bank that leaves names no successor: each exchange's next bank completes its payouts.
+  if (kind == SubjectKind::kPayout && is_of_kind(backend, oid, proto::ORG_KIND_BANK))
+    return {views::Name(views::kWithTasks)};
+  std::set<views::Name> names{oid};
+  const auto all =
+      read<proto::Successors>(backend, ledger::config_key("successors")).value_or(proto::Successors());
+  for (const auto& row : all.successors()) {
+    if (ledger::successor_of(all, row.oid(), row.duty()) == oid) names.insert(row.oid());
+  }
+  return names;
+}
+
 // The narrowest index lists that contain all matches of one kind.
 std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, const TaskQuery& query,
                                  SubjectKind kind) {
@@ -77,19 +92,13 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
   const bool is_public = visibility_of(kind) == Visibility::public_;
   // A member's pages must not reveal how many private subjects other members have.
   if (!is_public && !caller.reads_everything() && !caller.is_exchange() && !caller.is_regulator_in_part())
-    return caller.oid().empty() ? std::set<views::Name>() : std::set{caller.oid()};
+    return caller.oid().empty() ? std::set<views::Name>() : private_lists(backend, caller.oid(), kind);
   if (!query.object.empty()) return {query.object_name};
   if (query.actor.empty()) return {views::Name(views::kWithTasks)};
   const bool is_application = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
   if (is_application && !is_of_kind(backend, query.actor, proto::ORG_KIND_REGISTRAR)) return {query.actor};
   if (is_public) return {views::Name(views::kWithTasks)};
-  std::set<views::Name> names{query.actor};
-  const auto all =
-      read<proto::Successors>(backend, ledger::config_key("successors")).value_or(proto::Successors());
-  for (const auto& row : all.successors()) {
-    if (ledger::successor_of(all, row.oid(), row.duty()) == query.actor) names.insert(row.oid());
-  }
-  return names;
+  return private_lists(backend, query.actor, kind);
 }
 
 struct TaskCandidates {

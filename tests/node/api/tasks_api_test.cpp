@@ -1,5 +1,7 @@
 // Access, filters and paging of GET /v1/tasks. tests/ledger/tasks_test.cpp checks the tasks themselves.
+#include "ledger/assets/title.pb.h"
 #include "ledger/decisions/resolution.pb.h"
+#include "tests/ledger/asset_records.h"
 #include "tests/node/api_server.h"
 
 namespace circula::node {
@@ -64,24 +66,28 @@ TEST_F(TasksApi, lists_a_recovery_key_for_its_institution_and_regulators) {
   EXPECT_EQ(own("buyer"), "hold ");
 }
 
-TEST_F(TasksApi, pass_to_the_successor_of_an_exchange) {
+TEST_F(TasksApi, pass_to_the_successor_of_a_registrar) {
   using namespace ledger::testing;
-  const auto id = chain.signed_contract(sale_, "provider", "buyer", {1'000});
-  chain.fund("buyer", 1'000);
-  chain.must(chain.hold_spec("buyer", id, 1, 1'000));
-  chain.deliver("provider", id, 1);
-  chain.must(chain.accept_spec("buyer", id, 1));
-  ledger::proto::Listing delist;
-  delist.mutable_delist()->set_listing(id_text(sale_.listing));
-  chain.must(spec("exchange", kListing, delist));
+  const auto asset = certified(chain, "provider", asset_body("bridges"));
+  ledger::proto::TitleUpdate update;
+  update.mutable_deregister()->set_subject(id_text(asset));
+  update.mutable_deregister()->set_reason("obsolete");
+  chain.must(spec("provider", 7, update));
+  const auto requests_of = [&](const std::string& name) {
+    backend.finalise();
+    return actions("kind=title_request", name);
+  };
+  EXPECT_EQ(requests_of("registrar-2"), "");
+
   ledger::proto::Resolution body;
-  body.mutable_propose()->mutable_release()->set_oid(chain.oid("exchange"));
-  body.mutable_propose()->mutable_release()->set_successor(chain.oid("exchange-2"));
-  RecordSpec release = spec("exchange-2", kGovern, body, {"regulator"});
+  body.mutable_propose()->mutable_release()->set_oid(chain.oid("registrar"));
+  body.mutable_propose()->mutable_release()->set_successor(chain.oid("registrar-2"));
+  RecordSpec release = spec("exchange-2", kGovern, body, {"regulator", "registrar-2"});
   release.version = 2;
   chain.must(release);
-  backend.finalise();
-  EXPECT_EQ(own("exchange-2"), "settle ");
+  EXPECT_EQ(requests_of("registrar-2"), "answer_request ");
+  EXPECT_EQ(own("registrar-2"), "answer_request accept_application ");
+  EXPECT_EQ(requests_of("registrar-3"), "");
 }
 
 TEST_F(TasksApi, rejects_invalid_parameters) {
