@@ -133,10 +133,10 @@ TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
   for (const auto& [typed, sentence] : std::vector<std::pair<std::string, std::string>>{
            {"holidays 2023 2023-05-01, 2023-09-29/2023-10-06 --workdays 2023-10-07",
             "Set the holidays of 2023: 2023-05-01, 2023-09-29, 2023-10-02, 2023-10-03, 2023-10-04, "
-            "2023-10-05, 2023-10-06; make-up working days: 2023-10-07\n"},
+            "2023-10-05, 2023-10-06; make-up working days: 2023-10-07 (previously none)\n"},
            {"holidays 2024 2024-02-09/2024-02-16",
             "Set the holidays of 2024: 2024-02-09, 2024-02-12, 2024-02-13, 2024-02-14, 2024-02-15, "
-            "2024-02-16\n"},
+            "2024-02-16 (previously none)\n"},
            {"parameter veto_window 72h", "Regulators' veto window: 72 hours (previously 48 hours)\n"},
            {"parameter notice 7", "Public notice period: 7 working days (previously 5 working days)\n"},
            {"parameter two-finance-above 2000000.00 CNY",
@@ -217,15 +217,15 @@ TEST_F(Deciding, shows_who_agrees_what_was_proposed_and_not_what_the_node_says) 
   decide("parameter notice 7", {"exchange"});
   const std::string id = only_id();
   lie("/v1/subjects", R"("after":"7")", R"("after":"9")");
-  EXPECT_NE(told("bank", "decide list").find("lasts 9 working days"), std::string::npos);
-  EXPECT_NE(told("bank", "decide show " + id).find("lasts 7 working days"), std::string::npos);
+  EXPECT_NE(told("bank", "decide list").find("period: 9 working days"), std::string::npos);
+  EXPECT_NE(told("bank", "decide show " + id).find("period: 7 working days"), std::string::npos);
   for (const auto& [officer, words] : std::vector<std::pair<std::string, std::vector<std::string>>>{
            {"bank", {"decide", "agree", id}},
            {"exchange-2", {"submit", "decision", "agree", id}},
            {"regulator", {"decide", "veto", id, "--reason", "too long"}}}) {
     const CommandRun answered = as(officer, words);
     EXPECT_EQ(answered.exit, 0) << answered.err;
-    EXPECT_NE(answered.err.find("lasts 7 working days"), std::string::npos) << answered.err;
+    EXPECT_NE(answered.err.find("period: 7 working days"), std::string::npos) << answered.err;
   }
 }
 
@@ -383,7 +383,7 @@ TEST_F(Deciding, shows_what_was_proposed_about_nodes) {
   const std::string id = only_id();
   lie("/v1/subjects", R"("remove":[3])", R"("remove":[2])");
   const CommandRun agreed = as("exchange-2", {"decide", "agree", id});
-  EXPECT_NE(agreed.err.find("Node 3 leaves"), std::string::npos) << agreed.err;
+  EXPECT_NE(agreed.err.find("Remove node 3"), std::string::npos) << agreed.err;
 }
 
 class DecidingEarly : public Deciding {

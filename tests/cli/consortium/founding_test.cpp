@@ -219,7 +219,7 @@ TEST_F(Founding, appoints_settlement_banks_by_the_names_of_members) {
   };
   const CommandRun done = with_banks({"b=bank/CNY", "Exchange a=bank/CNY", "a=" + test_oid(5) + "/USD"});
   ASSERT_EQ(done.exit, 0) << done.err;
-  EXPECT_NE(done.out.find(R"("Bank" keeps the USD of "Exchange a")"), std::string::npos) << done.out;
+  EXPECT_NE(done.out.find(R"("Bank" settles USD for "Exchange a")"), std::string::npos) << done.out;
   const auto file = ledger::read_genesis_file(read_text(draft()));
   ASSERT_TRUE(file);
   const auto genesis = ledger::Genesis::decode(file->genesis);

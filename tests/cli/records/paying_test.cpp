@@ -150,7 +150,7 @@ TEST_F(Paying, can_be_repeated_when_the_money_came_back) {
   const std::string id(boost::json::parse(first.out).at("id").as_string());
   const CommandRun returned = as("bank", "submit payout returned " + id + " --reference T-9");
   ASSERT_EQ(returned.exit, 0) << returned.err;
-  EXPECT_NE(returned.err.find("it is 9,000.00 CNY of @buyer"), std::string::npos) << returned.err;
+  EXPECT_NE(returned.err.find("The payout is 9,000.00 CNY to @buyer"), std::string::npos) << returned.err;
   EXPECT_EQ(as("buyer", line).exit, 0);
 }
 
@@ -196,7 +196,7 @@ TEST_F(Paying, that_the_ledger_would_refuse_is_not_sent) {
   EXPECT_EQ(log_size(), before);
   const CommandRun sent = as("buyer", order("--amount 900000.01 --anyway"));
   EXPECT_EQ(sent.exit, 4) << sent.err;
-  EXPECT_NE(sent.out.find("Not executed: @buyer is paid"), std::string::npos) << sent.out;
+  EXPECT_NE(sent.out.find("Not executed: Pay out 900,000.01 CNY"), std::string::npos) << sent.out;
   EXPECT_GT(log_size(), before);
 }
 
