@@ -121,7 +121,8 @@ describe.skipIf(!program)("`circula sign` (CIRCULA_BIN names a program)", () => 
     const screens = shown.split(/^record: /m).slice(1);
     for (const [at, record] of draft.records.entries()) {
       const fields = JSON.stringify(recordView(record)).matchAll(/"(\w+)":/g);
-      for (const [, name] of fields) expect(screens[at], "every field is listed").toContain(`${name}:`);
+      for (const [, name] of fields)
+        expect(screens[at], "every field is listed").toMatch(new RegExp(`\\b${name}(:|$)`, "m"));
     }
     const said = signElsewhere(file, toHex(market.chainId));
     expect(said.slice(0, sentences.length)).toEqual(sentences);
