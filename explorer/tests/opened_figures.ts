@@ -9,7 +9,8 @@ export async function openEach(page: Page, figures: Locator, table: string): Pro
     const [figure = ""] = (await figures.nth(at).innerText()).split(/\s/);
     await figures.nth(at).click();
     const total = page.getByRole("table", { name: table }).getByRole("row").last().getByRole("cell");
-    expect(await total.last().innerText()).toBe(figure);
+    // The table has no total until its rows have loaded.
+    await expect.poll(() => total.last().innerText(), { timeout: 30_000 }).toBe(figure);
     found.push(figure);
     await page.goBack();
     await figures.first().waitFor();

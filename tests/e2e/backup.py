@@ -83,7 +83,8 @@ class Cluster:
             for node in nodes:
                 status = self.status(node)
                 assert status["in_doubt"] and "restored from a backup" in status["why_in_doubt"], status
-            assert "recover" in run("status", "--url", self.urls[1])
+            # The advice can change briefly while the nodes connect.
+            eventually("the command points to recovery", lambda: "recover" in run("status", "--url", self.urls[1]))
 
 
 def without_last_block(chain):
