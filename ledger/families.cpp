@@ -69,6 +69,7 @@ constexpr auto families_of_rules() {
   return all;
 }
 constexpr auto kFamilies2 = families_of_rules<2>();
+constexpr auto kFamilies3 = families_of_rules<3>();
 
 constexpr Rules make_rules(std::uint16_t version, std::span<const Family* const> families) {
   Limits limits;
@@ -79,9 +80,10 @@ constexpr Rules make_rules(std::uint16_t version, std::span<const Family* const>
 
 constexpr Rules kRules1 = make_rules(1, kFamilies1);
 constexpr Rules kRules2 = make_rules(2, kFamilies2);
-constexpr const Rules* kAllRules[] = {&kRules1, &kRules2};
+constexpr Rules kRules3 = make_rules(3, kFamilies3);
+constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3};
 constexpr RuleBook kBook{kAllRules};
-static_assert(kRules2.number() == kNewestRules);
+static_assert(kRules3.number() == kNewestRules);
 
 }  // namespace
 

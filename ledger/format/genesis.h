@@ -20,7 +20,7 @@ namespace circula::ledger {
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
 // The newest rules that are approved for production chains. Scripted and rehearsal chains may use later ones.
 inline constexpr std::uint32_t kProductionRules = 1;
-inline constexpr std::uint32_t kNewestRules = 2;  // that this program has
+inline constexpr std::uint32_t kNewestRules = 3;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
 class Genesis {
