@@ -83,10 +83,12 @@ class ChainAudit {
   void remember(AuditMemory& memory, proto::IndexedBlock& last) {
     memory(report_.continued_from, last, configuration_, configuration_before_, report_.checkpoint_size,
            report_.earlier, index_);
-    for (const auto& rule : rules_) rule->remember(memory);
+    for (const auto& rule : rules_) {
+      if (rule->memory_name().empty()) rule->remember(memory);
+    }
   }
 
-  // Number of what is remembered, and in which order.
+  // This layout is released. New rules extend it through remember_named().
   static constexpr std::uint64_t kMemoryVersion = 2;
 
   Result<void> restore() {
@@ -111,7 +113,7 @@ class ChainAudit {
       memory(row.key, row.value);
       batch.put(row.key, row.value);
     }
-    if (!memory.good() || !memory.at_end()) return error(Code::E_FILE, "the earlier audit cannot be read");
+    if (!remember_named(rules_, memory)) return error(Code::E_FILE, "the earlier audit cannot be read");
     first.set_block_hash(std::string(report_.chain_id.text()));
     IndexWriter held;
     held.add_block(0, first);
@@ -171,6 +173,7 @@ class ChainAudit {
       memory(row.key, row.value);
       return true;
     });
+    remember_named(rules_, memory);
     report_.end = memory.take();
     return written;
   }
@@ -348,7 +351,7 @@ class ChainAudit {
 
   const AuditSource& source_;
   const AuditOptions& options_;
-  std::vector<std::unique_ptr<AuditRule>> rules_;
+  AuditRules rules_;
   AuditReport report_;
   MemoryStorage state_;
   IndexRows index_{report_.findings};

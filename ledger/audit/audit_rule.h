@@ -110,9 +110,17 @@ class AuditRule {
   virtual void finish(const Ledger& ledger, AuditFindings& findings) = 0;
   // What entry() has learned, for an audit that goes on from here.
   virtual void remember(AuditMemory& memory) = 0;
+  // The name under which a saved audit stores that memory. Empty for the rules of 0.2.0, which have fixed positions.
+  [[nodiscard]] virtual std::string memory_name() const { return {}; }
 };
 
-[[nodiscard]] std::vector<std::unique_ptr<AuditRule>> audit_rules();
+using AuditRules = std::vector<std::unique_ptr<AuditRule>>;
+[[nodiscard]] AuditRules audit_rules();
+
+// Writes or reads the named memories, which end a saved audit. Empty ones are omitted, so that releases without a rule
+// can exchange saved audits with this one until the chain uses the rule's records. Reading returns false
+// on an unknown name or damaged bytes.
+bool remember_named(const AuditRules& rules, AuditMemory& memory);
 
 // I18, I19: tables of holders.
 [[nodiscard]] std::unique_ptr<AuditRule> make_holders_rule();

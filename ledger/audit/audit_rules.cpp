@@ -109,8 +109,30 @@ class RebuiltHistories final : public AuditRule {
 void AuditFinding::remember(AuditMemory& memory) { memory(rule, height, entry, text, time_ms, about); }
 void AuditList::remember(AuditMemory& memory) { memory(count, kept); }
 
-std::vector<std::unique_ptr<AuditRule>> audit_rules() {
-  std::vector<std::unique_ptr<AuditRule>> rules;
+bool remember_named(const AuditRules& rules, AuditMemory& memory) {
+  if (memory.reads()) {
+    while (memory.good() && !memory.at_end()) {
+      std::string name;
+      memory(name);
+      const auto rule = std::ranges::find(rules, name, &AuditRule::memory_name);
+      if (name.empty() || rule == rules.end()) return false;
+      (*rule)->remember(memory);
+    }
+    return memory.good();
+  }
+  for (const auto& rule : rules) {
+    std::string name = rule->memory_name();
+    if (name.empty()) continue;
+    AuditMemory own;
+    rule->remember(own);
+    // Empty containers and optionals, and zeros, are all encoded as zero bytes.
+    if (std::ranges::any_of(own.take(), [](std::uint8_t byte) { return byte != 0; })) memory(name, *rule);
+  }
+  return true;
+}
+
+AuditRules audit_rules() {
+  AuditRules rules;
   rules.push_back(std::make_unique<SpentOnce>());
   rules.push_back(std::make_unique<RebuiltHistories>());
   rules.push_back(make_holders_rule());

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "ledger/assets/rights.h"
+#include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
 #include "tests/ledger/test_chain.h"
 
@@ -71,6 +72,45 @@ TEST(AuditRules, find_shares_that_come_from_nowhere) {
             "I19 ");
   EXPECT_EQ(findings({open, {kEffectRightOpened, 1, opened.SerializeAsString()}}), "I19 ");
   EXPECT_EQ(findings({{kEffectRightTransferred, 0, moved(1, 1)}}), "I19 I18 ");
+}
+
+class NamedMemoryRule final : public AuditRule {
+ public:
+  explicit NamedMemoryRule(std::set<std::string>& seen) : seen_(seen) {}
+  void entry(const AuditedEntry&, AuditFindings&) override {}
+  void finish(const Ledger&, AuditFindings&) override {}
+  void remember(AuditMemory& memory) override { memory(seen_); }
+  [[nodiscard]] std::string memory_name() const override { return "later"; }
+
+ private:
+  std::set<std::string>& seen_;
+};
+
+TEST(AuditRules, of_later_releases_extend_a_saved_audit_only_once_they_have_state) {
+  std::set<std::string> seen;
+  AuditRules rules;
+  rules.push_back(make_money_rule());
+  rules.push_back(std::make_unique<NamedMemoryRule>(seen));
+  const auto save = [&] {
+    AuditMemory memory;
+    remember_named(rules, memory);
+    return memory.take();
+  };
+  const auto restore = [&](ByteView bytes) {
+    AuditMemory memory(bytes);
+    return remember_named(rules, memory);
+  };
+  EXPECT_TRUE(save().empty());
+  EXPECT_TRUE(restore({}));
+
+  seen = {"title"};
+  const Bytes saved = save();
+  seen.clear();
+  EXPECT_TRUE(restore(saved));
+  EXPECT_EQ(seen, std::set<std::string>{"title"});
+  EXPECT_FALSE(restore(ByteView(saved).first(saved.size() - 1)));
+  rules.pop_back();
+  EXPECT_FALSE(restore(saved));
 }
 
 }  // namespace
