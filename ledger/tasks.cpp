@@ -18,6 +18,10 @@ TaskList run_task_rules(const Rules& rules, const SubjectKey& key, const std::st
 
 }  // namespace
 
+bool can_be_open(const SubjectKindRow& kind) {
+  return run_task_rules(rule_book().newest(), fmt::format("{}/", kind.prefix), {}, nullptr, {}).has_rule;
+}
+
 Openness openness_of(const SubjectKey& key, const std::string& fields) {
   const TaskList list = run_task_rules(rule_book().newest(), key, fields, nullptr, {});
   return {list.is_open, list.can_have_tasks};

@@ -12,6 +12,8 @@ struct Openness {
   bool can_have_tasks = false;
 };
 [[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields);
+// Whether any family has a task rule for this kind.
+[[nodiscard]] bool can_be_open(const SubjectKindRow& kind);
 
 struct SubjectTasks {
   Subject subject;  // with its fields as of the requested time

@@ -30,9 +30,10 @@ class TaskList {
   const SubjectKey& key;
   const google::protobuf::Descriptor* type;
   std::string fields;              // a task function applies any deadline that has passed but is unprocessed
-  Execution* execution = nullptr;  // null: only determine the two flags
+  Execution* execution = nullptr;  // null: only determine the flags
   std::string candidate = {};      // an organisation to list as an actor of the roles that it is eligible for
 
+  bool has_rule = false;
   bool is_open = false;
   bool can_have_tasks = false;
   std::vector<Task> tasks = {};
@@ -49,6 +50,7 @@ class TaskList {
 template <class Fields, auto is_open, auto... add>
 void task_rule(TaskList& list) {
   if (list.type != Fields::descriptor()) return;
+  list.has_rule = true;
   Fields fields;
   if (!fields.ParseFromString(list.fields) || !is_open(fields)) return;
   list.is_open = true;

@@ -39,10 +39,13 @@ std::vector<RelatedList> concerned_by(const Change& change) {
 // Events, income and periods are many, and their keys name whose they are.
 const std::vector<SubjectKind>& RelatedView::kinds() {
   using enum SubjectKind;
-  static const std::vector<SubjectKind> kinds{kAccount,  kAgreement, kAsset,      kCertificate,  kContract,
-                                              kDecision, kGrant,     kHold,       kKey,          kLicence,
-                                              kListing,  kObjection, kOrder,      kPayout,       kProduct,
-                                              kRegOrder, kRight,     kResolution, kTitleRequest, kVoucher};
+  static const auto kinds = [] {
+    std::vector all{kAccount, kAgreement, kCertificate, kGrant, kKey, kLicence, kRight, kVoucher};
+    for (const ledger::SubjectKindRow& row : ledger::subject_kinds()) {
+      if (ledger::can_be_open(row) && std::ranges::count(all, row.kind) == 0) all.push_back(row.kind);
+    }
+    return all;
+  }();
   return kinds;
 }
 

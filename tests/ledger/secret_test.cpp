@@ -7,7 +7,9 @@
 #include "crypto/hash.h"
 #include "ledger/snapshot.h"
 #include "ledger/state/state_rows.h"
+#include "tests/ledger/kept_text.h"
 #include "tests/ledger/trade_deals.h"
+#include "tests/paths.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -16,34 +18,17 @@ Effect effect_on(TestChain& chain, const SubjectKey& subject, std::uint64_t seq)
   return decode_effect(chain.ledger().index().history(subject, seq, seq + 1).value().at(0).effect).value();
 }
 
-// Effects of rules 2 depend on it, so it is frozen: another reader of a kind must not change it.
-TEST(Secret, hides_the_kinds_that_are_not_public) {
-  std::set<std::string_view> open;
+// The corpora pin the kinds of released rules.
+TEST(Secret, hides_the_kinds_that_the_manual_does_not_list_as_public) {
+  const std::string page = test::read_text(paths::source("docs/reference/records/common.md"));
+  const std::size_t start = page.find("| The public |");
+  ASSERT_NE(start, std::string::npos);
+  const std::string listed = page.substr(start, page.find('\n', start) - start);
   for (const SubjectKindRow& row : subject_kinds()) {
-    if (!has_blind(row.kind)) open.insert(row.prefix);
+    const bool is_listed = listed.find(fmt::format("`{}`", row.prefix)) != std::string::npos;
+    EXPECT_EQ(row.audience == Audience::kEverybody, is_listed) << row.prefix;
+    EXPECT_EQ(has_blind(row.kind), !is_listed && row.kind != SubjectKind::kReplay) << row.prefix;
   }
-  const std::set<std::string_view> expected = {"org",
-                                               "key",
-                                               "asset",
-                                               "right",
-                                               "certificate",
-                                               "agreement",
-                                               "replay",
-                                               "config",
-                                               "product",
-                                               "listing",
-                                               "bank",
-                                               "decision",
-                                               "trade_certificate",
-                                               "resolution",
-                                               "title",
-                                               "data",
-                                               "voucher",
-                                               "objection",
-                                               "reg_order",
-                                               "frozen",
-                                               "grant"};
-  EXPECT_EQ(open, expected);
 }
 
 class SecretOfTrade : public TradeDeals {

@@ -58,12 +58,8 @@ class ApiVisibility : public testing::ApiServer {
         {"org", {member, kEverybody}},
         {"key", {crypto::to_hex(chain.key("member").public_key().view()), kEverybody}},
         {"config", {"voters", kEverybody}},
-        {"asset", {hex, proof ? kEverybody : kNotThere}},
         {"right", {hex + "/O", proof ? kEverybody : kNotThere}},
         {"certificate", {"R1-2024-000001-G", proof ? kEverybody : kNotThere}},
-        {"agreement", {hex, proof ? kEverybody : kNotThere}},
-        {"product", {hex, proof ? kEverybody : kNotThere}},
-        {"listing", {hex, proof ? kEverybody : kNotThere}},
         {"order", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"contract", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"licence", {hex, proof ? kNoPartyAbsence : kNoParty}},
@@ -76,16 +72,10 @@ class ApiVisibility : public testing::ApiServer {
          {"avail/" + member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
         {"bank", {chain.oid("exchange") + "/CNY", kEverybody}},
         {"trade_certificate", {"R1-2024-000001-G", proof ? kEverybody : kNotThere}},
-        {"decision", {hex, proof ? kEverybody : kNotThere}},
-        {"resolution", {hex, proof ? kEverybody : kNotThere}},
-        {"title", {hex, proof ? kEverybody : kNotThere}},
         {"data", {digest, proof ? kEverybody : kNotThere}},
         {"voucher", {"SJ3512026070042", proof ? kEverybody : kNotThere}},
         {"title_request", {hex, proof ? kNoPartyAbsence : kNoParty}},
-        {"objection", {hex, proof ? kEverybody : kNotThere}},
-        {"reg_order", {hex, proof ? kEverybody : kNotThere}},
         {"frozen", {member, proof ? kEverybody : kNotThere}},
-        {"grant", {hex, proof ? kEverybody : kNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"counter", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"income", {member + "/CNY", proof ? kParty : kPartyNotThere}},
@@ -96,7 +86,8 @@ class ApiVisibility : public testing::ApiServer {
         {"serial", {"R1/2031", proof ? kRegulator : kRegulatorNotThere}},
     };
     const auto found = rows.find(name);
-    if (found == rows.end()) return {};
+    // Unlisted kinds must be public, and keyed by an id.
+    if (found == rows.end()) return {family + name + "/" + hex, proof ? kEverybody : kNotThere};
     return {family + name + "/" + found->second.target, found->second.expected};
   }
 

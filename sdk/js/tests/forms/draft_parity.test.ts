@@ -26,6 +26,7 @@ import {
   recordKinds,
   toHex,
   toView,
+  writeDraft,
 } from "../../src/index.ts";
 import { program, type Rehearsal, rehearse } from "../client/rehearsal.ts";
 
@@ -275,7 +276,10 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       cwd: market.directory,
     });
 
-    const [record] = readDraft(readFileSync(output, "utf8")).records;
+    const written = readFileSync(output, "utf8");
+    const draft = readDraft(written);
+    expect(writeDraft(draft)).toBe(written);
+    const [record] = draft.records;
     const body = bodyFromForm(
       form,
       { ...below(defaults), ...values },

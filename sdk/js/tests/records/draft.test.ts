@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { toHex } from "../../src/crypto/bytes.ts";
 import { publicKey } from "../../src/crypto/ed25519.ts";
-import { Listing, recordTypes } from "../../src/generated/messages.ts";
+import { Listing } from "../../src/generated/messages.ts";
 import {
   mergeDrafts,
   missingSigners,
@@ -86,13 +86,10 @@ describe("the file of a draft", () => {
     }
   });
 
-  it("is written as the program writes it, for each type of record", () => {
+  it("is written as the program writes it, with several records and signatures", () => {
     const written = readFileSync(new URL("../../../../tests/vectors/draft.json", import.meta.url), "utf8");
     const read = readDraft(written);
     expect(writeDraft(read)).toBe(written);
     expect(read.edited).toEqual([]);
-    expect(new Set(read.records.map(({ bodyType }) => bodyType?.name))).toEqual(
-      new Set(recordTypes.map(({ body }) => body.name)),
-    );
   });
 });
