@@ -11,7 +11,7 @@ namespace circula::ledger::testing {
 
 class BankChain : public TradeChain {
  public:
-  explicit BankChain(std::uint32_t rules = 2) : TradeChain(Options{.rules = rules}) {}
+  explicit BankChain(std::uint32_t rules = TestChain::rules_from(2)) : TradeChain(Options{.rules = rules}) {}
 
   // The outcome; it counts at once.
   Error decide(const proto::Proposal& proposal, std::vector<std::string> also = {}) {

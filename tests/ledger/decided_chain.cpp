@@ -11,7 +11,7 @@ TestChain::Options DecidedChain::options(proto::Profile profile) {
   Options options;
   options.clock = proto::CLOCK_SCRIPTED;
   options.profile = profile;
-  options.rules = 2;
+  options.rules = std::max(options.rules, 2U);
   options.voters = 3;
   options.owners = {"exchange", "exchange-2", "bank"};
   return options;

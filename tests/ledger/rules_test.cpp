@@ -153,12 +153,9 @@ TEST_F(RulesStep, changes_nothing_else) {
   EXPECT_FALSE(follows(now(), with_rules(now(), unsigned_ones)));
 }
 
-// From rules 2 on a record decides it. Rules 3 are of this test alone.
+// From rules 2 on a record decides it.
 TEST(Resolution, brings_the_next_rules_by_officers_of_the_voters_and_each_regulator_with_a_veto) {
-  const Rules third(3, rule_book().newest().families());
-  const Rules* const all[] = {rule_book().find(1), rule_book().find(2), &third};
-  const RuleBook book(all);
-  TestChain chain({.rules = 2, .book = &book, .voters = 3, .owners = {"exchange", "exchange-2", "bank"}});
+  TestChain chain({.rules = 2, .voters = 3, .owners = {"exchange", "exchange-2", "bank"}});
   proto::Resolution body;
   const auto decided_by = [&](std::vector<std::string> signers) {
     *body.mutable_propose()->mutable_rules() = chain.signed_rules({}, 3);

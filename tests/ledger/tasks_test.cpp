@@ -15,7 +15,7 @@ namespace {
 
 class Tasks : public ::testing::Test {
  protected:
-  explicit Tasks(const TestChain::Options& options = {.rules = 2}) : chain(options) {}
+  explicit Tasks(const TestChain::Options& options = {.rules = TestChain::rules_from(2)}) : chain(options) {}
 
   std::vector<Task> tasks(const std::string& candidate = {}) {
     const auto read = [this](const SubjectKey& subject) { return chain.ledger().subject(subject); };

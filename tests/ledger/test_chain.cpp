@@ -7,11 +7,14 @@
 #include "crypto/checkpoint.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/decisions/resolution.pb.h"
 #include "ledger/families.h"
 #include "ledger/format/membership.h"
+#include "ledger/members/clock.pb.h"
 #include "ledger/proof/chain_file.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/organisation_code.h"
+#include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -285,6 +288,38 @@ proto::RulesInForce TestChain::signed_rules(const std::vector<std::string>& orga
 
 ExecutedBlock TestChain::step_to_rules_2() {
   return configure(with_rules(ledger_->members()->now, signed_rules({"exchange", "regulator"})));
+}
+
+void TestChain::upgrade_to(std::uint32_t number) {
+  const auto must = [this](const RecordSpec& record) {
+    if (const Error outcome = submit(record); outcome.code != Code::E_OK)
+      throw std::runtime_error("upgrade: " + outcome.detail);
+  };
+  if (ledger_->rules().number() == 1 && number > 1) step_to_rules_2();
+  while (ledger_->rules().number() < number) {
+    const proto::Configuration now = ledger_->members()->now;
+    const std::uint64_t lead_ms = read<proto::Parameters>(config_key("parameters"))->activation_lead_ms();
+    proto::Resolution body;
+    proto::RulesInForce& next = *body.mutable_propose()->mutable_rules();
+    next = signed_rules({}, rules_of(now) + 1);
+    next.set_from_ms(time_ms_ + lead_ms);
+    const std::string author = name_of(now.members(0).oid());
+    std::set<std::string> others{"regulator"};
+    for (const proto::Member& member : now.members()) {
+      if (member.role() == proto::MEMBER_ROLE_VOTER) others.insert(name_of(member.oid()));
+    }
+    others.erase(author);
+    RecordSpec record = spec(author, kGovern, body, {others.begin(), others.end()});
+    record.version = 2;
+    must(record);
+    advance_ms(lead_ms);
+    if (lead_ms != 0 && genesis_->message().clock() == proto::CLOCK_SCRIPTED) {
+      proto::ClockMove move;
+      move.set_to_ms(time_ms_);
+      must(spec("exchange", kClock, move));
+    }
+    configure(with_rules(now, next));
+  }
 }
 
 std::string TestChain::final_note(const std::vector<unsigned>& cosigners) {

@@ -6,6 +6,7 @@
 // where a test does not say with which.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <string>
@@ -52,6 +53,10 @@ template <class Body>
 class TestChain {
  public:
   [[nodiscard]] static std::uint32_t usual_rules();
+  // For fixtures that need a later version, and should also run under the ones after it.
+  [[nodiscard]] static std::uint32_t rules_from(std::uint32_t first) {
+    return std::max(first, usual_rules());
+  }
   struct Options {
     proto::Clock clock = proto::CLOCK_WALL;
     proto::Profile profile = proto::PROFILE_REHEARSAL;
@@ -99,6 +104,9 @@ class TestChain {
                                                  std::uint32_t number = 2);
   // Takes it, with all who are needed.
   ExecutedBlock step_to_rules_2();
+  // From any earlier version, through resolutions of the voters' owners and the regulator. Ledger time advances by
+  // the activation lead, if the profile has one.
+  void upgrade_to(std::uint32_t number);
   // A configuration block, or a recovery.
   ExecutedBlock configure(const proto::Configuration& configuration);
   // One block with one record; its outcome.

@@ -61,7 +61,9 @@ class TitleRun {
   [[nodiscard]] RecordSpec licence_of(const TitleStep& step) const;
   void set_table(const TitleShares& shares, google::protobuf::RepeatedPtrField<proto::Holder>& holders) const;
 
-  TestChain chain_{{.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION, .rules = 2}};
+  TestChain chain_{{.clock = proto::CLOCK_SCRIPTED,
+                    .profile = proto::PROFILE_PRODUCTION,
+                    .rules = TestChain::rules_from(2)}};
   TitleModel start_;
   TitleModel model_;
   std::map<int, ShortId> ids_;                           // of records, by step

@@ -82,7 +82,7 @@ TEST_F(Founding, is_with_rules_1_unless_the_chain_is_for_trying) {
   std::vector<std::string> words{"genesis", "assemble", at("a") + "/member.json", "--voters",
                                  "a",       "--origin", "test.example/chain",     "--rules"};
   for (const auto& [number, reason] : {std::pair("2", "rules 2 are not approved for production"),
-                                       std::pair("9", "--rules must be 1 to 2, not 9")}) {
+                                       std::pair("9", "--rules must be 1 to 3, not 9")}) {
     words.emplace_back(number);
     const CommandRun refused = run(words);
     EXPECT_EQ(refused.exit, 2);

@@ -45,7 +45,7 @@ class Objections : public ::testing::Test {
                     {"vendor-b.cdo", "registrar"}));
   }
 
-  TestChain chain{{.clock = proto::CLOCK_SCRIPTED, .rules = 2}};
+  TestChain chain{{.clock = proto::CLOCK_SCRIPTED, .rules = TestChain::rules_from(2)}};
   ShortId newest{};
 };
 

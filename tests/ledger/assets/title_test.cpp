@@ -78,7 +78,7 @@ class Titles : public ::testing::Test {
     tick();
   }
 
-  TestChain chain{{.clock = proto::CLOCK_SCRIPTED, .rules = 2}};
+  TestChain chain{{.clock = proto::CLOCK_SCRIPTED, .rules = TestChain::rules_from(2)}};
 };
 
 TEST_F(Titles, to_the_same_data_stand_beside_each_other) {
@@ -383,7 +383,9 @@ TEST_F(Titles, conflicts_in_one_block_are_decided_in_its_order) {
 
 // Everybody sees how long the registrar takes.
 TEST(TitleClocks, run_in_working_days) {
-  TestChain chain({.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION, .rules = 2});
+  TestChain chain({.clock = proto::CLOCK_SCRIPTED,
+                   .profile = proto::PROFILE_PRODUCTION,
+                   .rules = TestChain::rules_from(2)});
   const ShortId asset = registered(chain, "provider", asset_body("a"));  // on Tuesday, 28 March 2023
   const auto title = [&] { return *chain.read<proto::TitleState>(title_key(asset)); };
   EXPECT_EQ(format_date(day_of(title().accept_by_s() - 1)), "2023-03-31");

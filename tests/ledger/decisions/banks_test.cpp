@@ -14,7 +14,7 @@ constexpr std::uint64_t kSecondMs = 1'000;
 
 class Banks : public ::testing::Test {
  protected:
-  explicit Banks(std::uint32_t rules = 2) : chain_(rules) {}
+  explicit Banks(std::uint32_t rules = TestChain::rules_from(2)) : chain_(rules) {}
   void SetUp() override { begin(); }
   void begin() {
     chain_.admit_bank("bank-2");

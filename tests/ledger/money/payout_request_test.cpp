@@ -16,7 +16,8 @@ constexpr std::int64_t kPayoutLimit = 100'000'000;
 
 class PayoutRequests : public ::testing::Test {
  protected:
-  explicit PayoutRequests(TestChain::Options options = {.rules = 2}) : chain_(std::move(options)) {}
+  explicit PayoutRequests(TestChain::Options options = {.rules = TestChain::rules_from(2)})
+      : chain_(std::move(options)) {}
 
   static RecordSpec request(const std::string& author, const proto::PayoutRequest& body,
                             std::vector<std::string> more = {}) {
@@ -106,7 +107,9 @@ TEST(PayoutsOfRules1, are_counted_alone) {
 class PayoutAccounts : public PayoutRequests {
  protected:
   PayoutAccounts()
-      : PayoutRequests({.clock = proto::CLOCK_SCRIPTED, .profile = proto::PROFILE_PRODUCTION, .rules = 2}) {}
+      : PayoutRequests({.clock = proto::CLOCK_SCRIPTED,
+                        .profile = proto::PROFILE_PRODUCTION,
+                        .rules = TestChain::rules_from(2)}) {}
 
   template <class Body>
   void name_account(Body& body, const std::string& details = "account of provider") {

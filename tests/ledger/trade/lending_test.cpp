@@ -32,7 +32,7 @@ class Lending : public ::testing::Test {
   proto::GrantState state(const ShortId& grant) { return *chain.read<proto::GrantState>(grant_key(grant)); }
   int lent() { return chain.read<proto::TitleState>(title_key(asset))->lent_size(); }
 
-  MarketChain chain{TestChain::Options{.clock = proto::CLOCK_SCRIPTED, .rules = 2}};
+  MarketChain chain{TestChain::Options{.clock = proto::CLOCK_SCRIPTED, .rules = TestChain::rules_from(2)}};
   ShortId asset = chain.product("provider", "roads");
   ShortId newest{};
 };

@@ -47,7 +47,7 @@ class RegOrders : public ::testing::Test {
   }
   std::string outcome_of(const RecordSpec& record) { return std::string(name(chain.submit(record).code)); }
 
-  TradeChain chain{TestChain::Options{.clock = proto::CLOCK_SCRIPTED, .rules = 2}};
+  TradeChain chain{TestChain::Options{.clock = proto::CLOCK_SCRIPTED, .rules = TestChain::rules_from(2)}};
   OnSale sale;
   ShortId newest{};
 };

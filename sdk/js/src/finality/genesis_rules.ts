@@ -16,7 +16,7 @@ import { FormError } from "../wire/message.ts";
 import { checkMember, finalityQuorum, isAscending, keysOf, precedes, voterCount } from "./configuration.ts";
 
 const format = 1;
-const newestRules = 2; // that this verifier knows
+const newestRules = 3; // that this verifier knows
 const originBytesMax = 128;
 const votersMax = 9;
 const possessionContext = bytesOf("circula/v1/possession\n");

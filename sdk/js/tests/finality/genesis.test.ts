@@ -74,7 +74,7 @@ describe("a genesis", () => {
 
   it.each<[string, Init<Genesis>]>([
     ["known are format 1", { format: 2 }],
-    ["known are format 1", { rules: 3 }],
+    ["known are format 1", { rules: 99 }],
     ["specify different rules", { rules: 2 }],
     ["the origin must be", { origin: "two words" }],
     ["clock and profile", { profile: "unspecified" }],
