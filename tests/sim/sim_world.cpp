@@ -27,15 +27,15 @@ constexpr std::uint64_t kLateUs = 20'000'000;       // many elections
 constexpr std::uint64_t kRestartedUs = 10'000'000;  // after a power cut everywhere
 constexpr std::uint64_t kQuietUs = 5'000'000;       // after the last request: everything is final everywhere
 
-// One seed in five; the others begin with the released ones.
-bool begins_with_rules_2(const SimOptions& options) {
+// One seed in five; the others begin with rules 1.
+bool begins_with_newest_rules(const SimOptions& options) {
   return options.lie == Lie::kNone && !options.most_clocks_were_ahead && !options.without.contains("rules") &&
          Random(options.seed ^ kFoundingStream).chance(200'000);
 }
 
 ledger::testing::TestChain::Options chain_options(const SimOptions& options) {
   ledger::testing::TestChain::Options chain;
-  if (begins_with_rules_2(options)) chain.rules = 2;
+  if (begins_with_newest_rules(options)) chain.rules = ledger::kNewestRules;
   chain.voters = options.nodes;
   chain.learners = options.learners;
   // An hour ends a minute from the beginning, and with it what it knows of spent ids.
@@ -116,7 +116,7 @@ void World::draw_plan() {
   plan_.files = DiskPlan::draw(options_.seed, !plan_.replaces_disk);
   plan_.loses_voters = Random(options_.seed ^ kGoneStream).chance(300'000);
   plan_.changes_rules =
-      !begins_with_rules_2(options_) && Random(options_.seed ^ kRulesStream).chance(500'000);
+      !begins_with_newest_rules(options_) && Random(options_.seed ^ kRulesStream).chance(500'000);
   plan_.decides = Random(options_.seed ^ kDecisionsStream).chance(500'000);
   leave_out(options_.without);
 }

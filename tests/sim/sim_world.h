@@ -194,7 +194,9 @@ class World {
   void saw_final(NodeNumber node, const node::FinalCheckpoint& checkpoint);
   void saw_end(NodeNumber node);  // of its process, by itself
   void saw_outdated(NodeNumber node);
-  [[nodiscard]] std::uint32_t rules_known_by(NodeNumber node) const { return old_.contains(node) ? 1 : 2; }
+  [[nodiscard]] std::uint32_t rules_known_by(NodeNumber node) const {
+    return old_.contains(node) ? 1 : ledger::kNewestRules;
+  }
   // What another node answers to one that begins; sometimes something false.
   [[nodiscard]] std::optional<node::proto::SnapshotMessage> ask_somebody(
       NodeNumber beginner, const node::proto::SnapshotMessage& question);
