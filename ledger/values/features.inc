@@ -55,3 +55,18 @@ CIRCULA_FEATURE(kExplicitRules, 2, "Rules version in configurations and block en
                 "Omitted", "Included")
 CIRCULA_FEATURE(kLsmStore, 2, "[Storage](../../internals/design-decisions.md#lsm-store) of `state/` and `index/`",
                 "LevelDB", "LSM store")
+CIRCULA_FEATURE(kApprovedKeyRecovery, 3, "[Key recovery](members.md#key-recover)",
+                "One exchange suffices",
+                "Requires a second institution; for an institution's key, two thirds of the voters")
+CIRCULA_FEATURE(kStrictRenames, 3, "[Renaming an organisation](members.md#org-update)",
+                "Any text, if the region and industry are unchanged", "The new name must be a valid name")
+CIRCULA_FEATURE(kNodeLimits, 3, "[Learners](governance.md#node-limits)",
+                "Unlimited", "4 per organisation, and 8 additions per 30 days")
+CIRCULA_FEATURE(kStopExemptions, 3, "[Emergency stops](governance.md#resolution-stop)",
+                "Apply to all operations of a type", "Exempt regulatory orders, suspensions and key revocations")
+CIRCULA_FEATURE(kNoSelfVeto, 3, "[A regulator's veto](governance.md#limits-on-regulators)",
+                "Applies to all proposals", "Does not apply to its own release, roles or nodes")
+CIRCULA_FEATURE(kProtectedVotes, 3, "[Suspended operators of voters](governance.md#limits-on-regulators)",
+                "Cannot approve proposals", "Keep their votes, and a regulator alone cannot revoke their last key")
+CIRCULA_FEATURE(kExpiringUpgrades, 3, "[A pending upgrade of the rules](governance.md#resolution-rules)",
+                "Blocks membership changes and never expires", "Allows membership changes and expires")
