@@ -70,3 +70,14 @@ CIRCULA_FEATURE(kProtectedVotes, 3, "[Suspended operators of voters](governance.
                 "Cannot approve proposals", "Keep their votes, and a regulator alone cannot revoke their last key")
 CIRCULA_FEATURE(kExpiringUpgrades, 3, "[A pending upgrade of the rules](governance.md#resolution-rules)",
                 "Blocks membership changes and never expires", "Allows membership changes and expires")
+CIRCULA_FEATURE(kPayoutHandover, 3, "Pending payouts of a [replaced bank](governance.md#settlement-banks)",
+                "Pass to the current bank when the replaced bank exits",
+                "Prevent the bank's exit until they end or are taken over")
+CIRCULA_FEATURE(kLateReturns, 3, "[Returning](money.md#payout-paid-and-returned) a payout marked as paid",
+                "Not possible", "Recorded by the current bank")
+CIRCULA_FEATURE(kResidualPayouts, 3, "Guarantee funds, and the money of former members",
+                "Cannot be paid out", "[Paid out](money.md#payout-residual) with a regulator's approval")
+CIRCULA_FEATURE(kPinnedParties, 3, "Parties of a superseded agreement version",
+                "Can exit", "Cannot exit while a contract [pins](agreements.md#pinned-versions) the version")
+CIRCULA_FEATURE(kListingDetails, 3, "[Listing details](market.md#listing-details)",
+                "None", "Description, category, data items, coverage, delivery and links")
