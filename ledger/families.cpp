@@ -9,6 +9,7 @@
 #include "ledger/agreements/period_close.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/objection.h"
 #include "ledger/assets/product.h"
 #include "ledger/assets/reg_order.h"
@@ -56,6 +57,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kObjectionFamily, Feature::kObjections},
     {&kRegOrderFamily, Feature::kFreezes},
     {&kLendingFamily, Feature::kStandaloneLicences},
+    {&kUnfrozenFamily, Feature::kCureAfterFreeze},
 };
 
 template <std::uint16_t version>

@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/adoption.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
@@ -349,6 +350,7 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
 
   title.set_data(body.description().content().digest());
   CIRCULA_TRY(execution.permit(Action::kAdopt, Target::data(title.data()), "adopt.description.content"));
+  CIRCULA_TRY(check_adoption(execution, body));
   title.set_ends_s(body.valid_to_s());
   title.set_national_no(body.national_no());
   if (auto listed = list_in_data(execution, title.data(), id); !listed) return listed;
@@ -380,13 +382,15 @@ void end_application(Execution& execution, Registered subject, const proto::Asse
   if (!execution.rules().has(Feature::kTitles)) return;
   proto::TitleState title = title_of(execution, subject);
   for (const std::string& data : {title.data(), title.grouped()}) {
-    if (!data.empty()) take_from_data(execution, data, subject.id());
+    if (!data.empty() && !stays_listed(execution, subject)) take_from_data(execution, data, subject.id());
   }
   end_title(execution, subject.id(), std::move(title), decided);
 }
 
 void end_certificate(Execution& execution, Registered subject, Ending ending,
                      const proto::CertificateRevoked& why, std::string_view decided) {
+  // Deregistration has already ended the certificate and released its holders.
+  const bool was_deregistered = subject.status() == proto::ASSET_STATUS_CANCELLED;
   subject.alter([&](auto& state) {
     state.set_status(ending == Ending::kRevoked ? proto::ASSET_STATUS_REVOKED
                                                 : proto::ASSET_STATUS_CANCELLED);
@@ -397,12 +401,12 @@ void end_certificate(Execution& execution, Registered subject, Ending ending,
   const SubjectKey certificate = certificate_key(subject.certificate());
   auto state = execution.read<proto::CertificateState>(certificate).value_or(proto::CertificateState());
   state.set_revoked(true);
-  state.set_revoked_at_s(execution.time_s());
+  if (!was_deregistered) state.set_revoked_at_s(execution.time_s());
   execution.change(certificate, kEffectCertificateRevoked, why, state);
   bool is_bound = true;
   if (execution.rules().has(Feature::kTitles)) {
     proto::TitleState title = title_of(execution, subject);
-    is_bound = !title.lapsed();
+    is_bound = !title.lapsed() && !was_deregistered;
     if (is_bound) title.set_ends_s(0);
     end_title(execution, subject.id(), std::move(title), decided);
   }
@@ -445,7 +449,7 @@ Result<void> revoke(Execution& execution, const proto::CertifyRevoke& body) {
   auto subject = find_registered(execution, body.subject(), "revoke.subject");
   if (!subject) return subject.error();
   if (const auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
-  if (subject->status() != proto::ASSET_STATUS_CERTIFIED)
+  if (!is_revocable(execution, *subject))
     return error(Code::E_STATE, "there is no certificate to revoke", "revoke.subject");
 
   proto::CertificateRevoked why;

@@ -69,7 +69,10 @@ Result<void> open(Execution& execution, const proto::ObjectionOpen& body) {
   if (!subject) return subject.error();
   const std::string& objector = execution.author_oid();
   if (auto signed_by = execution.require(objector, kExecutive, "author"); !signed_by) return signed_by;
-  if (subject->status() != proto::ASSET_STATUS_NOTICE && !subject->is_in_force(execution.time_s()))
+  const bool has_certificate = execution.rules().has(Feature::kLateChallenges)
+                                   ? is_revocable(execution, *subject)
+                                   : subject->is_in_force(execution.time_s());
+  if (subject->status() != proto::ASSET_STATUS_NOTICE && !has_certificate)
     return error(Code::E_STATE, "objections apply only to a published application or a title in force",
                  "open.subject");
   proto::TitleState title = title_of(execution, *subject);
@@ -174,7 +177,7 @@ Result<void> require_judge(Execution& execution, const Open& open) {
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 
-// REQUIRES: published or certified, since objections end with a title.
+// REQUIRES: published or revocable, since objections end with a title.
 void uphold(Execution& execution, const Open& open, const proto::ObjectionResolve& body) {
   if (open.subject.status() == proto::ASSET_STATUS_NOTICE) {
     proto::AssetRefused why;

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
@@ -127,6 +128,11 @@ Result<void> check_still_made(const proto::ProductState& state, const std::strin
   return {};
 }
 
+Result<void> permit_product_change(Execution& execution, const std::string& product, std::string_view field) {
+  if (!execution.rules().has(Feature::kGuardedProducts)) return {};
+  return execution.permit(Action::kChange, Target::title(short_id(product)), field);
+}
+
 Result<void> make_version(Execution& execution, const proto::ProductVersion& body) {
   const std::string field = "version.description";
   const proto::ProductDescription& description = body.description();
@@ -141,6 +147,7 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
     auto held = require_operators(execution, body.product(), grade, kExecutive, "version.product");
     if (!held) return held;
   }
+  CIRCULA_TRY(permit_product_change(execution, body.product(), "version.product"));
   if (description.kind() != state->kind())
     return error(Code::E_REF, "the product's kind cannot change between versions", field + ".kind");
   const ShortId id = short_id(body.product());
@@ -175,6 +182,7 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
         require_operators(execution, body.product(), state->grade(), kExecutive, "retire.product", kWholePpm);
     if (!held) return held;
   }
+  CIRCULA_TRY(permit_product_change(execution, body.product(), "retire.product"));
   if (state->retired()) return error(Code::E_STATE, "the product is retired", "retire.product");
   if (state->live_listings() > 0)
     return error(

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -17,61 +18,6 @@ constexpr std::size_t kOrderReasonMax = 200;
 constexpr int kOrdersMax = 16;  // on one target at a time
 
 using Ids = google::protobuf::RepeatedPtrField<std::string>;
-
-enum class Reach : std::uint8_t { kItself, kProducts };
-
-std::optional<Veto> freeze_among(Execution& execution, const Ids& orders, Reach reach,
-                                 const std::string& target) {
-  for (const std::string& id : orders) {
-    const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
-    assert(order && "an order stands on its own subject");
-    const bool inherited = reach == Reach::kProducts;
-    if (inherited && !order->freeze().with_products()) continue;
-    return Veto{
-        frozen_error(target, id, order->regulator(), {}),
-        VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order->regulator(), target, inherited}};
-  }
-  return std::nullopt;
-}
-
-std::optional<Veto> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
-                                   const std::string& target) {
-  if (data.empty()) return std::nullopt;
-  const auto state = execution.read<proto::DataState>(data_key(Digest::from(crypto::as_bytes(data))));
-  return state ? freeze_among(execution, state->reg_orders(), reach, target) : std::nullopt;
-}
-
-std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
-  const auto registered = read_registered(execution, id);
-  if (!registered) return std::nullopt;
-  const proto::TitleState title = title_of(execution, *registered);
-  const std::string target =
-      object_text(registered->asset() == nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id);
-  if (auto found = freeze_among(execution, title.reg_orders(), reach, target)) return found;
-  for (const std::string& data : {title.data(), title.grouped()}) {
-    if (auto found = freeze_of_data(execution, data, reach, target)) return found;
-  }
-  return std::nullopt;
-}
-
-std::optional<Veto> freeze_guard(Execution& execution, const Target& target) {
-  if (target.kind == Target::Kind::kData)
-    return freeze_of_data(execution, target.digest, Reach::kItself, "the data");
-  if (auto found = freeze_of_title(execution, target.id, Reach::kItself)) return found;
-  if (target.kind == Target::Kind::kTitle) return std::nullopt;
-  std::uint32_t version = target.version;
-  if (target.kind == Target::Kind::kNewest) {
-    const auto registered = read_registered(execution, target.id);
-    if (!registered || registered->product() == nullptr) return std::nullopt;
-    version = registered->product()->versions();
-  }
-  const auto made = execution.read<proto::ProductVersionState>(product_key(target.id, version));
-  if (!made) return std::nullopt;
-  for (const std::string& ancestor : made->ancestors()) {
-    if (auto found = freeze_of_title(execution, short_id(ancestor), Reach::kProducts)) return found;
-  }
-  return std::nullopt;
-}
 
 // --- Whom it lies with
 
@@ -135,6 +81,9 @@ Result<void> mark_title(Execution& execution, const std::string& subject, const 
   } else if (auto added = add_order(*title.mutable_reg_orders(), id); !added) {
     return added;
   }
+  // Twins are found through the title list, which lacks unpublished applications. A full list must not prevent a freeze.
+  if (!lifted && !title.data().empty() && execution.rules().has(Feature::kFrozenTwins))
+    (void)list_in_data(execution, title.data(), registered->id());
   write_title(execution, registered->id(), kEffectTitleStopped, title);
   return {};
 }
@@ -227,6 +176,7 @@ Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
   state->set_lifted_by(execution.author_oid());
   state->set_lifted_because(body.reason());
   execution.change(reg_order_key(id), kEffectRegOrder, *state, *state);
+  record_lifting(execution, state->freeze());
   return mark(execution, state->freeze(), id, true);
 }
 
@@ -253,11 +203,6 @@ constexpr SubjectFields kRegOrderSubjects[] = {
     subject_fields<proto::RegOrderState>(SubjectKind::kRegOrder, "reg_order/"),
     subject_fields<proto::FrozenState>(SubjectKind::kFrozen, "frozen/"),
 };
-constexpr Action kFrozenActions[] = {
-    Action::kAdopt,       Action::kCertify, Action::kGroup,     Action::kChange, Action::kTransfer,
-    Action::kLicense,     Action::kDerive,  Action::kList,      Action::kSell,   Action::kPlaceHold,
-    Action::kReleaseHold, Action::kDeliver, Action::kTerminate, Action::kSettle};
-constexpr Guard kRegOrderGuards[] = {{kFrozenActions, freeze_guard}};
 
 }  // namespace
 
@@ -268,6 +213,5 @@ const Family kRegOrderFamily = {"regulator's order",
                                 {},
                                 {},
                                 task_rule<proto::RegOrderState, is_unlifted>};
-const Family kFreezeGuardFamily = {"freeze guard", {}, {}, {}, {}, kRegOrderGuards};
 
 }  // namespace circula::ledger

@@ -14,8 +14,6 @@
 namespace circula::ledger {
 
 extern const Family kRegOrderFamily;
-// Registered separately, because a freeze takes precedence over the guards of older families.
-extern const Family kFreezeGuardFamily;
 
 inline constexpr std::uint16_t kEffectRegOrder = 3301;
 

@@ -165,16 +165,33 @@ Result<void> check_gainers(Execution& execution, const Registered& subject, cons
   return {};
 }
 
+// The error omits the reserved amount, because pending transfers are private.
+Result<void> check_unreserved(Execution& execution, const Registered& subject, const Move& move) {
+  const std::uint32_t held = held_ppm(right_table(execution, subject.id(), move.right), move.from);
+  if (move.ppm + reserved_ppm(execution, subject, move.right, move.from) <= held) return {};
+  return error(
+      Code::E_PPM,
+      fmt::format(
+          "{} cannot transfer {} ppm because pending transfers reserve its shares; withdraw them first",
+          move.from, move.ppm),
+      move.field + ".ppm");
+}
+
 // Since rules 2 a move counts when the registrar has signed: with the parties, or in its answer, which `asked` waits for.
 Result<bool> waits_for_registrar(Execution& execution, const Registered& subject, const Move& move,
                                  proto::TitleRequestState asked) {
   if (!execution.rules().has(Feature::kRegisteredTransfers)) return false;
   if (auto good = check_gainers(execution, subject, move); !good) return good.error();
-  const bool waits = !registrar_has_signed(execution, subject);
-  CIRCULA_TRY(
-      waits ? ask_registrar(execution, subject, std::move(asked))
-            : execution.permit(Action::kTransfer, Target::title(subject.id()), move.field + ".subject"));
-  return waits;
+  CIRCULA_TRY(check_unreserved(execution, subject, move));
+  if (!registrar_has_signed(execution, subject)) {
+    CIRCULA_TRY(ask_registrar(execution, subject, std::move(asked)));
+    return true;
+  }
+  CIRCULA_TRY(execution.permit(Action::kTransfer, Target::title(subject.id()), move.field + ".subject"));
+  proto::TitleState title = title_of(execution, subject);
+  if (end_holder_requests(execution, title))
+    write_title(execution, subject.id(), kEffectTitleAnswered, title);
+  return false;
 }
 
 Result<void> transfer(Execution& execution, const proto::RightsTransfer& body) {

@@ -47,7 +47,8 @@ void drop_ended(Execution& execution, proto::DataState& state) {
   google::protobuf::RepeatedPtrField<std::string> kept;
   for (const std::string& asset : state.assets()) {
     const auto listed = read_registered(execution, short_id(asset));
-    if (listed && !is_title_over(execution, *listed)) *kept.Add() = asset;
+    if (listed && (!is_title_over(execution, *listed) || stays_listed(execution, *listed)))
+      *kept.Add() = asset;
   }
   state.mutable_assets()->Swap(&kept);
 }
@@ -77,7 +78,8 @@ void request_tasks(Execution& execution, const proto::TitleRequestState& request
   if (!subject) return;
   Task task{.action = "answer_request",
             .actors = {registrar_in_charge(execution, *subject)},
-            .due_ms = ledger_ms(request.answer_by_s())};
+            .due_ms = ledger_ms(request.answer_by_s()),
+            .permitted = permit_approval(execution, *subject, request, {})};
   const std::int64_t ends_s = title_of(execution, *subject).ends_s();
   if (request.has_renew() && request.answer_by_s() <= ends_s) {
     task.otherwise = "title_renewed";
@@ -173,6 +175,12 @@ bool is_title_over(const Execution& execution, const Registered& subject) {
   return status != proto::ASSET_STATUS_APPLIED && status != proto::ASSET_STATUS_NOTICE;
 }
 
+bool is_revocable(const Execution& execution, const Registered& subject) {
+  if (subject.status() == proto::ASSET_STATUS_CERTIFIED) return true;
+  return execution.rules().has(Feature::kLateChallenges) &&
+         subject.status() == proto::ASSET_STATUS_CANCELLED && !subject.certificate().empty();
+}
+
 void end_title(Execution& execution, const ShortId& id, proto::TitleState title, std::string_view decided) {
   end_objections(execution, title, decided);
   end_requests(execution, title, decided);
@@ -213,6 +221,18 @@ void take_from_data(Execution& execution, const std::string& data, const ShortId
   if (found == assets.end()) return;
   assets.erase(found);
   write_data(execution, data, state);
+}
+
+std::vector<ShortId> listed_titles(Execution& execution, const std::string& data) {
+  proto::DataState state = data_state(execution, data);
+  if (state.assets().empty()) add_earlier(execution, data, {}, state);
+  std::vector<ShortId> ids;
+  for (const std::string& asset : state.assets()) ids.push_back(short_id(asset));
+  return ids;
+}
+
+bool stays_listed(Execution& execution, const Registered& subject) {
+  return execution.rules().has(Feature::kFrozenTwins) && !title_of(execution, subject).reg_orders().empty();
 }
 
 int other_titles_in_force(Execution& execution, const proto::TitleState& title, const ShortId& own) {

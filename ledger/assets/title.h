@@ -11,6 +11,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.pb.h"
@@ -56,6 +57,8 @@ void write_title(Execution& execution, const ShortId& id, std::uint16_t effect_t
 
 // Refused, revoked, given up, or at its end.
 [[nodiscard]] bool is_title_over(const Execution& execution, const Registered& subject);
+// Whether the title has a certificate that can be revoked. Products derived from it stay on sale until then.
+[[nodiscard]] bool is_revocable(const Execution& execution, const Registered& subject);
 // The title is over, and with it what its holders have asked for and others object to, but for what is being `decided`.
 void end_title(Execution& execution, const ShortId& id, proto::TitleState title,
                std::string_view decided = {});
@@ -64,6 +67,10 @@ void end_title(Execution& execution, const ShortId& id, proto::TitleState title,
 // fills a list with applications.
 [[nodiscard]] Result<void> list_in_data(Execution& execution, const std::string& data, const ShortId& asset);
 void take_from_data(Execution& execution, const std::string& data, const ShortId& asset);
+// The assets in the title list of a digest or, if the list is empty, the asset that registered it under rules 1.
+[[nodiscard]] std::vector<ShortId> listed_titles(Execution& execution, const std::string& data);
+// A frozen title stays in its title lists after it ends, so that it keeps blocking twins.
+[[nodiscard]] bool stays_listed(Execution& execution, const Registered& subject);
 // How many others of them have a certificate in force.
 [[nodiscard]] int other_titles_in_force(Execution& execution, const proto::TitleState& title,
                                         const ShortId& own);

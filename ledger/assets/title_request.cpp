@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 #include <algorithm>
+#include <set>
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
@@ -171,14 +172,46 @@ void close(Execution& execution, Waiting waiting, proto::TitleRequestStatus stat
   execution.change(title_request_key(waiting.id), kEffectRequestDecided, waiting.state, waiting.state);
 }
 
+std::set<std::string> holders_of_any_right(Execution& execution, const ShortId& subject) {
+  std::set<std::string> holders;
+  for (const proto::RightKind right : kRightKinds) {
+    const proto::RightState table = right_table(execution, subject, right);
+    for (const proto::Holder& holder : table.holders()) holders.insert(holder.oid());
+  }
+  return holders;
+}
+
+// The transferor or the request's author can withdraw it. A deregistration needs all holders, so each of them can too.
+std::string withdrawer_of(Execution& execution, const proto::TitleRequestState& asked) {
+  if (execution.has_signed(giver_of(asked), kExecutive)) return giver_of(asked);
+  const bool by_holder =
+      asked.has_deregister() && execution.rules().has(Feature::kStrictRequests) &&
+      !execution.has_signed(asked.by(), kExecutive) &&
+      holders_of_any_right(execution, short_id(asked.subject())).contains(execution.author_oid());
+  return by_holder ? execution.author_oid() : asked.by();
+}
+
+// For a change or deregistration.
+Result<void> check_requesters(Execution& execution, const Registered& subject,
+                              const proto::TitleRequestState& asked, const std::string& field) {
+  const std::set<std::string> holders = holders_of_any_right(execution, subject.id());
+  for (const std::string& oid : asked.has_deregister() ? holders : std::set{asked.by()}) {
+    CIRCULA_TRY(active_organisation(execution, oid, field));
+  }
+  // A request can have survived a sale under earlier rules. Only its author is stored, not its signers or its time.
+  const bool has_moved = std::ranges::any_of(kRightKinds, [&](proto::RightKind right) {
+    return execution.version(right_key(subject.id(), right_letter(right))) > 1;
+  });
+  if (!has_moved || holders.contains(asked.by())) return {};
+  return require_title_holders(execution, subject, asked.has_deregister() ? Speaks::kAll : Speaks::kMajority,
+                               field);
+}
+
 Result<void> withdraw(Execution& execution, const proto::TitleRequestWithdrawal& body) {
   auto waiting = find_waiting(execution, body.title_request(), "withdraw.title_request");
   if (!waiting) return waiting.error();
-  // By whoever sent it, or whose share it is.
-  const std::string giver = giver_of(waiting->state);
-  const std::string& who = execution.has_signed(giver, kExecutive) ? giver : waiting->state.by();
-  if (auto signed_by = execution.require(who, kExecutive, "withdraw.title_request"); !signed_by)
-    return signed_by;
+  CIRCULA_TRY(
+      execution.require(withdrawer_of(execution, waiting->state), kExecutive, "withdraw.title_request"));
   const auto subject = find_registered(execution, waiting->state.subject(), "withdraw.title_request");
   if (!subject) return subject.error();
   proto::TitleState title = title_of(execution, *subject);
@@ -225,17 +258,14 @@ Result<bool> carry_out(Execution& execution, const Registered& subject, const Wa
                       : Result<void>();
       !good)
     return good.error();
-  // A renewal moves nothing: whoever objects does not make a title lapse.
-  if (!asked.has_renew()) {
-    const Action action = asked.has_transfer() || asked.has_surrender() ? Action::kTransfer : Action::kChange;
-    CIRCULA_TRY(execution.permit(action, Target::title(subject.id()), field));
-  }
+  CIRCULA_TRY(permit_approval(execution, subject, asked, field));
   switch (asked.asked_case()) {
     case proto::TitleRequestState::kTransfer:
     case proto::TitleRequestState::kSurrender: {
-      const auto moved = asked.has_transfer() ? count_transfer(execution, subject, asked.transfer(), field)
-                                              : count_surrender(execution, subject, asked.surrender(), field);
-      return moved ? Result<bool>(true) : moved.error();
+      CIRCULA_TRY(asked.has_transfer() ? count_transfer(execution, subject, asked.transfer(), field)
+                                       : count_surrender(execution, subject, asked.surrender(), field));
+      end_holder_requests(execution, title);
+      return true;
     }
     case proto::TitleRequestState::kChange:
       describe_anew(execution, subject, asked.change().description());
@@ -305,6 +335,46 @@ Result<void> answer_request(Execution& execution, const proto::TitleAnswer& body
         body.refused() ? proto::TITLE_REQUEST_STATUS_REFUSED : proto::TITLE_REQUEST_STATUS_COUNTED,
         body.reason());
   return {};
+}
+
+Result<void> permit_approval(Execution& execution, const Registered& subject,
+                             const proto::TitleRequestState& asked, const std::string& field) {
+  // Blocking a renewal would let an objector make the title lapse.
+  if (asked.has_renew()) return {};
+  const bool moves = asked.has_transfer() || asked.has_surrender();
+  CIRCULA_TRY(
+      execution.permit(moves ? Action::kTransfer : Action::kChange, Target::title(subject.id()), field));
+  if (!execution.rules().has(Feature::kStrictRequests)) return {};
+  if (!moves) return check_requesters(execution, subject, asked, field);
+  CIRCULA_TRY(active_organisation(execution, giver_of(asked), field));
+  return {};
+}
+
+std::uint64_t reserved_ppm(Execution& execution, const Registered& subject, proto::RightKind right,
+                           const std::string& holder) {
+  if (!execution.rules().has(Feature::kStrictRequests)) return 0;
+  const auto promised = [&](const auto& move) {
+    return move.from() == holder && move.right() == right ? move.ppm() : 0U;
+  };
+  const proto::TitleState title = title_of(execution, subject);
+  std::uint64_t reserved = 0;
+  for (const std::string& id : title.title_requests()) {
+    if (const auto asked = execution.read<proto::TitleRequestState>(title_request_key(short_id(id))))
+      reserved += promised(asked->transfer()) + promised(asked->surrender());
+  }
+  return reserved;
+}
+
+bool end_holder_requests(Execution& execution, proto::TitleState& title) {
+  if (!execution.rules().has(Feature::kStrictRequests)) return false;
+  const auto pending = title.title_requests();
+  for (const std::string& id : pending) {
+    auto asked = execution.read<proto::TitleRequestState>(title_request_key(short_id(id)));
+    if (!asked || (!asked->has_change() && !asked->has_deregister())) continue;
+    drop(title, id);
+    close(execution, {short_id(id), *std::move(asked)}, proto::TITLE_REQUEST_STATUS_ENDED, {});
+  }
+  return title.title_requests_size() != pending.size();
 }
 
 bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title) {

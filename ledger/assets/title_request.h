@@ -18,6 +18,16 @@ namespace circula::ledger {
 [[nodiscard]] Result<void> ask_registrar(Execution& execution, const Registered& subject,
                                          proto::TitleRequestState asked);
 [[nodiscard]] Result<void> answer_request(Execution& execution, const proto::TitleAnswer& body);
+// Runs the guards for approving the request, and checks that its signers still have their standing.
+[[nodiscard]] Result<void> permit_approval(Execution& execution, const Registered& subject,
+                                           const proto::TitleRequestState& asked, const std::string& field);
+
+// The shares of a right that a holder has promised in pending transfers and surrenders.
+[[nodiscard]] std::uint64_t reserved_ppm(Execution& execution, const Registered& subject,
+                                         proto::RightKind right, const std::string& holder);
+// Ends pending changes and deregistrations when shares move, because the new holders have not signed them. Returns
+// whether `title` has changed; the caller writes it.
+bool end_holder_requests(Execution& execution, proto::TitleState& title);
 
 // At a title's end: a renewal that the registrar has left unanswered for longer than it may counts.
 [[nodiscard]] bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title);

@@ -30,6 +30,12 @@ RightMoves moves_asked_for(const Asked& asked) {
   return {{right_key(short_id(asked.subject()), right_letter(asked.right())), move.SerializeAsString()}};
 }
 
+// From rules 3, moving shares ends pending changes and deregistrations.
+bool ends_with_a_move(const proto::TitleRequestState& request) {
+  return request.status() == proto::TITLE_REQUEST_STATUS_ENDED &&
+         (request.has_change() || request.has_deregister());
+}
+
 // Since rules 2 no share moves without the signatures of its holder and the registrar. What holders have agreed to moves
 // once, as they said, when the registrar has answered.
 class TitleMoves final : public AuditRule {
@@ -50,6 +56,8 @@ class TitleMoves final : public AuditRule {
         });
     if (rules_ == 1) return;
     for (const auto& [key, request] : requests) answer(entry, key, request, moves, findings);
+    const bool was_agreed =
+        std::ranges::any_of(requests, [](const auto& one) { return !ends_with_a_move(one.second); });
     for (const auto& [key, move] : moves) {
       const auto find = [&, &subject = key](const std::string& who) {
         findings.add("I19", entry.height,
@@ -59,8 +67,7 @@ class TitleMoves final : public AuditRule {
       if (!registrar_has_signed(entry, id_in_key(key))) find("its registrar");
       // Who has agreed before has signed then.
       proto::RightTransferred said;
-      if (requests.empty() && (!said.ParseFromString(move) || !has_signed(entry, said.from())))
-        find("its holder");
+      if (!was_agreed && (!said.ParseFromString(move) || !has_signed(entry, said.from()))) find("its holder");
     }
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -103,7 +110,7 @@ class TitleMoves final : public AuditRule {
       }
       waiting_.erase(asked);
     }
-    if (moves != due)
+    if (moves != due && !ends_with_a_move(request))
       findings.add("I19", entry.height, fmt::format("the shares transferred do not match {}", key),
                    entry.index);
   }

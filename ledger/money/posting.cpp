@@ -84,6 +84,10 @@ Result<void> Postings::take(std::string_view oid, std::int64_t amount_minor, con
 
 std::int64_t Postings::take_up_to(AccountKind kind, const std::string& oid, std::int64_t amount_minor,
                                   const SubjectKey& counter) {
+  // A guarantee fund is its exchange's money.
+  if (kind == AccountKind::kFund && execution_.rules().has(Feature::kFrozenReserves) &&
+      frozen_by(execution_, oid, venue_))
+    return 0;
   const std::int64_t taken = std::min(amount_minor, balance(kind, oid));
   post(kind, oid, -taken, counter);
   return taken;

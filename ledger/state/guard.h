@@ -22,7 +22,7 @@ enum class Action : std::uint8_t {
   kAdopt,        // take over an external certificate for the data
   kCertify,      // issue the title's certificate
   kGroup,        // group the title with others to the same data
-  kChange,       // change or deregister the title
+  kChange,       // change or deregister the title; add a version to a product, or retire it
   kTransfer,     // transfer or surrender shares of a right
   kLicense,      // grant a standalone licence
   kDerive,       // use as an asset's source or a product's input
@@ -33,13 +33,14 @@ enum class Action : std::uint8_t {
   kDeliver,      // start or complete a delivery
   kTerminate,    // terminate a delivery or a contract
   kSettle,       // settle a milestone
+  kSpendHold,    // pay an account's hold to others
 };
 
 // The object of an action. Constructing a target reads no subject.
 struct Target {
-  enum class Kind : std::uint8_t { kTitle, kVersion, kNewest, kData };
+  enum class Kind : std::uint8_t { kTitle, kVersion, kNewest, kData, kAccount };
 
-  // An asset or product, without its lineage.
+  // An asset or product, rather than one of its versions.
   static Target title(const ObjectId& id) { return {Kind::kTitle, id}; }
   // A product version with its lineage, or an asset as version 0.
   static Target at_version(const ObjectId& id, std::uint32_t version) {
@@ -49,11 +50,19 @@ struct Target {
   static Target newest(const ObjectId& id) { return {Kind::kNewest, id}; }
   // All titles to the data with this digest.
   static Target data(std::string digest) { return {.kind = Kind::kData, .digest = std::move(digest)}; }
+  // An organisation's money at one exchange, in one currency.
+  static Target account(std::string oid, std::string exchange, std::string currency) {
+    return {.kind = Kind::kAccount,
+            .oid = std::move(oid),
+            .exchange = std::move(exchange),
+            .currency = std::move(currency)};
+  }
 
   Kind kind;
   ObjectId id = {};
   std::uint32_t version = 0;
   std::string digest = {};
+  std::string oid = {}, exchange = {}, currency = {};
 };
 
 // The origin of a restriction, for display.

@@ -3,6 +3,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/agreement_lookup.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/registered.h"
@@ -11,6 +12,7 @@
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
+#include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
@@ -97,7 +99,7 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
   if (auto signed_by = execution.require(author, kExecutive, "terminate.contract"); !signed_by)
     return signed_by;
   const bool failed = std::ranges::any_of(state.milestones(), [&](const proto::MilestoneState& each) {
-    return was_failed(each, state, author, execution.time_s());
+    return was_failed(execution, each, contract, author, execution.time_s());
   });
   if (failed) return {};
   return execution.require(author == state.seller() ? state.buyer() : state.seller(), kExecutive,
@@ -113,19 +115,17 @@ bool any_accepted(const proto::ContractState& contract) {
 // What a termination ends. A delivery under way goes on unless both sides end it or the other side has failed
 // in it: who is in default with one milestone does not take back the money of another. What is accepted is
 // owed to the payees of its income, whom the two sides cannot speak for: it takes the exchange, too.
-bool can_end(Execution& execution, const proto::MilestoneState& milestone,
-             const proto::ContractState& contract) {
+bool can_end(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract) {
   if (is_untouched(milestone) || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return true;
-  if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED) return all_three_signed(execution, contract);
+  if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED)
+    return all_three_signed(execution, contract.state);
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING) return false;
-  return both_signed(execution, contract) ||
-         was_failed(milestone, contract, execution.author_oid(), execution.time_s());
+  return both_signed(execution, contract.state) ||
+         was_failed(execution, milestone, contract, execution.author_oid(), execution.time_s());
 }
 
-}  // namespace
-
-bool was_failed(const proto::MilestoneState& milestone, const proto::ContractState& contract,
-                const std::string& oid, std::int64_t time_s) {
+bool is_overdue_for(const proto::MilestoneState& milestone, const proto::ContractState& contract,
+                    const std::string& oid, std::int64_t time_s) {
   const bool delivering = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
   if (delivering && milestone.cure_until_s() != 0)
     return time_s >= milestone.cure_until_s() && (milestone.rejected() || oid == contract.buyer());
@@ -134,6 +134,22 @@ bool was_failed(const proto::MilestoneState& milestone, const proto::ContractSta
   // Nobody has paid for what is free: either side may leave it.
   if (milestone.status() == proto::CONTRACT_STATUS_FUNDED) return oid == contract.buyer();
   return is_untouched(milestone);
+}
+
+}  // namespace
+
+std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract) {
+  if (!execution.rules().has(Feature::kCureAfterFreeze)) return 0;
+  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
+  const std::int64_t lifted_s =
+      last_lifting(execution, Target::at_version(short_id(licence->product()), licence->product_version()));
+  return lifted_s > contract.state.signed_at_s() ? lifted_s + contract.state.cure_days() * kSecondsPerDay : 0;
+}
+
+bool was_failed(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract,
+                const std::string& oid, std::int64_t time_s) {
+  return is_overdue_for(milestone, contract.state, oid, time_s) &&
+         time_s >= freeze_cure_end(execution, contract);
 }
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {
@@ -187,7 +203,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   proto::ContractTerminated effect;
   for (int item = 0; item < contract->state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract->state.mutable_milestones(item);
-    if (!can_end(execution, milestone, contract->state)) continue;
+    if (!can_end(execution, milestone, *contract)) continue;
     const auto n = static_cast<std::uint32_t>(item + 1);
     const auto hold = execution.read<proto::HoldState>(hold_key(contract->id, n));
     if (hold && hold->status() == proto::HOLD_STATUS_LIVE)

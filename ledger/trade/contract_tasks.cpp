@@ -18,23 +18,27 @@ Result<void> permit_under_licence(Execution& execution, Action action, const Sho
 void add_performance_tasks(Execution& execution, const LiveContract& contract,
                            const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
-  const std::int64_t due_s = milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s();
+  const std::int64_t due_s =
+      std::max(milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s(),
+               freeze_cure_end(execution, contract));
   const bool needs_hold = is_untouched(milestone) && !contract.is_free();
-  Task task{.action = needs_hold ? "hold" : "deliver",
-            .actors = {needs_hold ? state.buyer() : state.seller()},
-            .due_ms = ledger_ms(due_s),
-            .otherwise = was_failed(milestone, state, state.seller(), due_s) ? "either_may_terminate"
-                                                                             : "buyer_may_terminate",
-            .permitted = permit_under_licence(execution, needs_hold ? Action::kPlaceHold : Action::kDeliver,
-                                              contract.id)};
+  Task task{
+      .action = needs_hold ? "hold" : "deliver",
+      .actors = {needs_hold ? state.buyer() : state.seller()},
+      .due_ms = ledger_ms(due_s),
+      .otherwise = was_failed(execution, milestone, contract, state.seller(), due_s) ? "either_may_terminate"
+                                                                                     : "buyer_may_terminate",
+      .permitted =
+          permit_under_licence(execution, needs_hold ? Action::kPlaceHold : Action::kDeliver, contract.id)};
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING)
     task.action = milestone.rejected() ? "deliver_again" : "finish";
   if (milestone.suspended()) task.action = "resume";
   if (!milestone.rejected() || execution.time_s() < due_s) list.add(std::move(task));
 
   std::vector<std::string> sides{state.seller(), state.buyer()};
-  std::erase_if(sides,
-                [&](const auto& side) { return !was_failed(milestone, state, side, execution.time_s()); });
+  std::erase_if(sides, [&](const auto& side) {
+    return !was_failed(execution, milestone, contract, side, execution.time_s());
+  });
   if (sides.empty()) return;
   list.add({.action = "end",
             .actors = std::move(sides),
@@ -56,7 +60,7 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract,
               .otherwise = "delivery_accepted"});
   } else if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED) {
     const std::uint64_t due_ms = ledger_ms(settlement_deadline(execution, milestone.accepted_at_s()));
-    const auto permitted = permit_on_contract(execution, Action::kSettle, contract.id, {});
+    const auto permitted = permit_settlement(execution, contract, {});
     list.add({.action = "settle",
               .actors = {exchange_of(execution, state)},
               .due_ms = due_ms,

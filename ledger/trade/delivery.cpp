@@ -8,6 +8,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/calendar.h"
@@ -108,11 +109,12 @@ Result<void> complete(Execution& execution, DeliveryOf& about, const proto::Deli
   proto::MilestoneState& milestone = *about.milestone;
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING || milestone.suspended())
     return wrong_state("no delivery is in progress");
-  if (milestone.rejected() && execution.time_s() >= milestone.cure_until_s())
-    return error(
-        Code::E_LATE,
-        fmt::format("the deadline for redelivery passed at {}", format_time(milestone.cure_until_s())),
-        "milestone");
+  if (milestone.rejected()) {
+    const std::int64_t due_s = std::max(milestone.cure_until_s(), freeze_cure_end(execution, about.contract));
+    if (execution.time_s() >= due_s)
+      return error(Code::E_LATE, fmt::format("the deadline for redelivery passed at {}", format_time(due_s)),
+                   "milestone");
+  }
   if (auto good = check_delivery(execution, about.contract.id, milestone.mode(), "milestone"); !good)
     return good;
   const std::int64_t until_s = execution.time_s() + about.contract.state.acceptance_days() * kSecondsPerDay;

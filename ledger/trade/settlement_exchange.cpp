@@ -76,7 +76,9 @@ MoneyByPayee credit_payees(Postings& postings, const std::map<std::string, std::
 // Rules 1 counted up, and whoever tried all numbers saw what was sold, by whom and when.
 std::string mark_of(const Execution& execution) {
   if (!execution.rules().has(Feature::kUnpredictableCertificates)) return {};
-  return certificate_mark(execution.unguessable("certificate"));
+  const bool is_long = execution.rules().has(Feature::kLongCertificateMarks);
+  return certificate_mark(execution.unguessable("certificate"),
+                          is_long ? kLongMarkCharacters : kShortMarkCharacters);
 }
 
 void write_certificate(Execution& execution, const proto::Settle& body, const proto::ContractState& contract,
@@ -103,7 +105,7 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   proto::MilestoneState& milestone = **found;
   if (auto good = check_signature(execution, contract->state, milestone); !good) return good;
   if (auto good = check_state(execution, body, contract->state, milestone); !good) return good;
-  CIRCULA_TRY(permit_on_contract(execution, Action::kSettle, contract->id, "contract"));
+  CIRCULA_TRY(permit_settlement(execution, *contract, "contract"));
   const auto hold = live_hold(execution, contract->id, body.milestone());
   assert(hold && "what was delivered keeps its money until it is settled");
 
@@ -137,6 +139,13 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   if (auto written = postings.write(open_items); !written) return written;
   adjust_open_items(execution, open_items);
   return {};
+}
+
+Result<void> permit_settlement(Execution& execution, const LiveContract& contract, const std::string& field) {
+  CIRCULA_TRY(permit_on_contract(execution, Action::kSettle, contract.id, field));
+  const proto::ContractState& state = contract.state;
+  return execution.permit(Action::kSpendHold,
+                          Target::account(state.buyer(), state.exchange(), state.currency()), field);
 }
 
 std::int64_t settlement_deadline(const Execution& execution, std::int64_t accepted_at_s) {

@@ -8,12 +8,17 @@
 // Invariant: settled <= held = milestone; the lines sum to what is settled.
 #pragma once
 
+#include "ledger/trade/milestone.h"
 #include "ledger/trade/settlement.h"
 
 namespace circula::ledger {
 
 // REQUIRES: the contract that the body names exists and is one of the exchange.
 [[nodiscard]] Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body);
+
+// Runs the guards on the product and on the buyer's money.
+[[nodiscard]] Result<void> permit_settlement(Execution& execution, const LiveContract& contract,
+                                             const std::string& field);
 
 // The time from which the seller can settle without the exchange.
 [[nodiscard]] std::int64_t settlement_deadline(const Execution& execution, std::int64_t accepted_at_s);

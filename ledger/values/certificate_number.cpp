@@ -13,7 +13,6 @@ constexpr std::size_t kCodeCharactersMax = 8;
 constexpr std::size_t kYearDigits = 4;
 constexpr std::size_t kSerialDigits = 6;  // at least
 constexpr std::size_t kSerialDigitsMax = 9;
-constexpr std::size_t kMarkCharacters = 6;
 constexpr std::uint32_t kNumberYearMin = 1000;  // four digits
 constexpr std::uint32_t kNumberYearMax = 9999;
 
@@ -53,9 +52,9 @@ Result<void> check_registrar_code(std::string_view code, std::string_view field)
                std::string(field));
 }
 
-std::string certificate_mark(const crypto::Digest& source) {
+std::string certificate_mark(const crypto::Digest& source, std::size_t characters) {
   std::string mark;
-  for (const std::uint8_t byte : source.view().first(kMarkCharacters))
+  for (const std::uint8_t byte : source.view().first(characters))
     mark += kGb32100Alphabet[byte % kGb32100Alphabet.size()];
   return mark;
 }
@@ -68,9 +67,12 @@ Result<std::string> format_certificate_number(const CertificateNumber& number) {
   if (number.serial < 1 || number.serial > kCertificateSerialMax) {
     return error(Code::E_CERT_NO, "the serial number must be 1 to 999999999");
   }
-  if (!number.mark.empty() && (number.mark.size() != kMarkCharacters || !is_of_alphabet(number.mark))) {
-    return error(Code::E_CERT_NO, fmt::format("the part after the serial number must be 6 characters from {}",
-                                              kGb32100Alphabet));
+  const bool has_mark_length =
+      number.mark.size() == kShortMarkCharacters || number.mark.size() == kLongMarkCharacters;
+  if (!number.mark.empty() && (!has_mark_length || !is_of_alphabet(number.mark))) {
+    return error(
+        Code::E_CERT_NO,
+        fmt::format("the part after the serial number must be 6 or 13 characters from {}", kGb32100Alphabet));
   }
   const std::string year = padded(number.year, kYearDigits);
   const std::string serial = padded(number.serial, kSerialDigits);

@@ -7,8 +7,8 @@
 //   year            four digits, the year of issue at UTC+8
 //   serial          from 000001, counted for each registrar and year; six digits, beyond 999999 as many as it
 //                   takes, at most nine
-//   mark            six characters of the alphabet, of trade certificates since rules 2: whoever has the number
-//                   reads the certificate, so nobody may come upon numbers by counting
+//   mark            trade certificates only: 6 characters of the alphabet under rules 2, 13 from rules 3. The number
+//                   grants access to the certificate, so it must not be guessable
 //   check           the check character of GB 32100 over all before it, written together without hyphens;
 //                   weights 3^i from i = 0 at the first character (organisation_code.h)
 //
@@ -25,6 +25,8 @@
 namespace circula::ledger {
 
 inline constexpr std::uint32_t kCertificateSerialMax = 999'999'999;  // nine digits
+inline constexpr std::size_t kShortMarkCharacters = 6;
+inline constexpr std::size_t kLongMarkCharacters = 13;  // about 64 bits
 
 struct CertificateNumber {
   std::string registrar_code;
@@ -38,7 +40,7 @@ struct CertificateNumber {
 [[nodiscard]] Result<void> check_registrar_code(std::string_view code, std::string_view field = {});
 
 // The mark that a hash gives which nobody outside can foresee.
-[[nodiscard]] std::string certificate_mark(const crypto::Digest& source);
+[[nodiscard]] std::string certificate_mark(const crypto::Digest& source, std::size_t characters);
 
 // E_CERT_NO when a part is out of its range: a registrar that has used up its year.
 [[nodiscard]] Result<std::string> format_certificate_number(const CertificateNumber& number);

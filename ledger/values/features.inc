@@ -81,3 +81,23 @@ CIRCULA_FEATURE(kPinnedParties, 3, "Parties of a superseded agreement version",
                 "Can exit", "Cannot exit while a contract [pins](agreements.md#pinned-versions) the version")
 CIRCULA_FEATURE(kListingDetails, 3, "[Listing details](market.md#listing-details)",
                 "None", "Description, category, data items, coverage, delivery and links")
+CIRCULA_FEATURE(kFrozenReserves, 3, "[Holds and guarantee funds](rights.md#consequences-of-a-freeze) of a frozen organisation",
+                "Can be spent", "Cannot be spent")
+CIRCULA_FEATURE(kFrozenDerivatives, 3, "[Freezes](rights.md#consequences-of-a-freeze) with `with_products`",
+                "Block the sale of derived products", "Freeze derived products and assets completely")
+CIRCULA_FEATURE(kFrozenTwins, 3, "New titles to the data of a [frozen title](rights.md#consequences-of-a-freeze)",
+                "Can be certified", "Cannot be certified")
+CIRCULA_FEATURE(kGuardedProducts, 3, "New versions and retirement of a frozen or contested [product](rights.md#product)",
+                "Allowed", "Blocked")
+CIRCULA_FEATURE(kCureAfterFreeze, 3, "[Milestone deadlines](rights.md#deadlines-after-a-freeze) after a freeze",
+                "Unchanged", "At least the cure period remains")
+CIRCULA_FEATURE(kStrictAdoption, 3, "[Adopting](assets.md#certify-adopt) an external certificate",
+                "The adopter signs alone; competing titles are ignored",
+                "The applicant and holders also sign; a competing title prevents it")
+CIRCULA_FEATURE(kStrictRequests, 3, "[Pending requests](assets.md#asset_update)",
+                "Survive a change of holders; reserve no shares",
+                "Changes and deregistrations end when shares move; transfers reserve their shares")
+CIRCULA_FEATURE(kLateChallenges, 3, "[Deregistered and expired titles](assets.md#end-of-a-title)",
+                "Accept no objections; only expired ones can be revoked", "Accept objections and can be revoked")
+CIRCULA_FEATURE(kLongCertificateMarks, 3, "Unpredictable part of a [trade certificate number](trade.md#trade-certificates)",
+                "6 characters", "13 characters")

@@ -85,9 +85,10 @@ ledger::Result<FoundKeys> trade_certificate(const Backend& backend, std::string_
   for (const char c : folded_text(text)) {
     if (c != ' ') number += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
   }
-  constexpr std::size_t kCodeMin = 2, kCodeMax = 8, kYear = 4, kSerialMin = 6, kMark = 6;
+  constexpr std::size_t kCodeMin = 2, kCodeMax = 8, kYear = 4, kSerialMin = 6;
   for (std::size_t code = kCodeMin; code <= kCodeMax; ++code) {
-    for (const std::size_t mark : {kMark, std::size_t{0}}) {
+    for (const std::size_t mark :
+         {ledger::kLongMarkCharacters, ledger::kShortMarkCharacters, std::size_t{0}}) {
       if (number.size() < code + kYear + kSerialMin + mark + 1) continue;
       const std::size_t serial = number.size() - code - kYear - mark - 1;
       std::string whole = number;

@@ -214,6 +214,9 @@ TEST(CodesByRules, numbers_of_trade_certificates_can_be_counted_up_under_rules_1
   EXPECT_EQ(marked[0].mark.size(), 6U);
   EXPECT_EQ(marked[1].mark.size(), 6U);
   EXPECT_NE(marked[0].mark, marked[1].mark);
+  const auto longer = trade_certificates(3);
+  ASSERT_EQ(longer[0].mark.size(), 13U);
+  EXPECT_NE(longer[0].mark.substr(6), longer[1].mark.substr(6));
 }
 
 }  // namespace

@@ -296,7 +296,8 @@ TEST(Golden, ids_for_people) {
   const Golden& traded = expected["trade_certificate"];
   const NodeSecret secret(Digest::from(traded["secret"].bytes()));
   const Digest source = secret.number("certificate", traded["index"].number<std::uint64_t>());
-  EXPECT_EQ(*format_certificate_number({"FJ", 2023, 42, certificate_mark(source)}), traded["number"].text());
+  EXPECT_EQ(*format_certificate_number({"FJ", 2023, 42, certificate_mark(source, kShortMarkCharacters)}),
+            traded["number"].text());
   for (const Golden& oid : expected["oids"].list()) EXPECT_TRUE(is_uscc(oid.text())) << oid.text();
 }
 

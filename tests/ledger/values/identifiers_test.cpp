@@ -105,7 +105,7 @@ TEST(CertificateNumber, is_written_with_its_check_character) {
 TEST(CertificateNumber, has_a_mark_of_six_characters_from_the_beginning_of_a_hash) {
   crypto::Digest source;
   std::ranges::copy(std::initializer_list<std::uint8_t>{0, 30, 31, 255, 100, 200, 9}, source.begin());
-  EXPECT_EQ(certificate_mark(source), "0Y077E");
+  EXPECT_EQ(certificate_mark(source, kShortMarkCharacters), "0Y077E");
 }
 
 TEST(CertificateNumber, comes_back_from_its_text) {
@@ -113,6 +113,7 @@ TEST(CertificateNumber, comes_back_from_its_text) {
                                           {"FJ", 2023, 1'000'000},
                                           {"FJ", 2023, 999'999'999},
                                           {"FJ", 2023, 42, "7K3QXW"},
+                                          {"FJ", 2023, 42, "7K3QXW0Y077E5"},
                                           {"GD4EX01X", 2024, 999'999'999, "000000"}}) {
     const auto parsed = parse_certificate_number(*format_certificate_number(number));
     ASSERT_TRUE(parsed);
@@ -132,6 +133,8 @@ TEST(CertificateNumber, refuses_parts_out_of_range) {
                                           {"FJ", 2023, 1'000'000'000},
                                           {"FJ", 2023, 42, "7K3QX"},
                                           {"FJ", 2023, 42, "7K3QXW0"},
+                                          {"FJ", 2023, 42, "7K3QXW0Y077E"},
+                                          {"FJ", 2023, 42, "7K3QXW0Y077E55"},
                                           {"FJ", 2023, 42, "7K3QXO"}}) {
     ASSERT_FALSE(format_certificate_number(number)) << number.registrar_code << number.year;
     EXPECT_EQ(format_certificate_number(number).error().code, Code::E_CERT_NO);

@@ -7,12 +7,12 @@ export interface CertificateNumber {
   registrarCode: string;
   year: number;
   serial: number;
-  /** Six characters that nobody can guess; empty where there are none. */
+  /** The unpredictable part of a trade certificate: 6 characters under rules 2, 13 from rules 3; otherwise empty. */
   mark: string;
 }
 
 // The serial has six digits, and more only when it takes them.
-const form = /^([0-9A-Z]{2,8})-([1-9]\d{3})-(\d{6}|[1-9]\d{6,8})-(?:([0-9A-Z]{6})-)?([0-9A-Z])$/;
+const form = /^([0-9A-Z]{2,8})-([1-9]\d{3})-(\d{6}|[1-9]\d{6,8})-(?:([0-9A-Z]{6}|[0-9A-Z]{13})-)?([0-9A-Z])$/;
 
 export function parseCertificateNumber(text: string): CertificateNumber {
   const [, registrarCode = "", year = "", serial = "", mark = "", check] = form.exec(text) ?? [];

@@ -1,0 +1,47 @@
+#include "ledger/assets/adoption.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+#include <set>
+
+#include "crypto/try.h"
+#include "ledger/assets/asset.h"
+#include "ledger/assets/title.h"
+
+namespace circula::ledger {
+namespace {
+
+// An ended title still competes if adopting its data again would shed a revocation, an objection or a licence.
+bool competes_with_adoption(Execution& execution, const Registered& other) {
+  if (!is_title_over(execution, other) || other.status() == proto::ASSET_STATUS_REVOKED) return true;
+  const proto::TitleState title = title_of(execution, other);
+  return !title.objections().empty() ||
+         std::ranges::any_of(title.lent(), [&](const proto::LentRight& licence) {
+           return execution.time_s() < licence.to_s();
+         });
+}
+
+}  // namespace
+
+Result<void> check_adoption(Execution& execution, const proto::TitleAdoption& body) {
+  if (!execution.rules().has(Feature::kStrictAdoption)) return {};
+  for (const ShortId& id : listed_titles(execution, body.description().content().digest())) {
+    const auto other = read_registered(execution, id);
+    if (!other || !competes_with_adoption(execution, *other)) continue;
+    return error(
+        Code::E_DUP_CONTENT,
+        fmt::format("{} covers the same data; apply to a registrar with `circula submit title apply`",
+                    shown_key(other->key())),
+        "adopt.description.content");
+  }
+  std::set<std::string> parties{body.applicant()};
+  for (const auto* table : {&body.holding(), &body.use(), &body.operation()}) {
+    for (const proto::Holder& holder : *table) parties.insert(holder.oid());
+  }
+  for (const std::string& party : parties) {
+    CIRCULA_TRY(require_for_grade(execution, party, body.description().grade(), "signers"));
+  }
+  return {};
+}
+
+}  // namespace circula::ledger

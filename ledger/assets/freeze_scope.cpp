@@ -1,0 +1,180 @@
+#include "ledger/assets/freeze_scope.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "ledger/assets/product.h"
+#include "ledger/assets/title.h"
+#include "ledger/assets/unfrozen.pb.h"
+#include "ledger/money/frozen.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr std::uint16_t kEffectUnfrozen = 3304;
+
+enum class Reach : std::uint8_t { kItself, kProducts };
+
+std::optional<Veto> freeze_among(Execution& execution,
+                                 const google::protobuf::RepeatedPtrField<std::string>& orders, Reach reach,
+                                 const std::string& target) {
+  for (const std::string& id : orders) {
+    const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
+    assert(order && "an order stands on its own subject");
+    const bool inherited = reach == Reach::kProducts;
+    if (inherited && !order->freeze().with_products()) continue;
+    return Veto{
+        frozen_error(target, id, order->regulator(), {}),
+        VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order->regulator(), target, inherited}};
+  }
+  return std::nullopt;
+}
+
+std::optional<Veto> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
+                                   const std::string& target) {
+  if (data.empty()) return std::nullopt;
+  const auto state = execution.read<proto::DataState>(data_key(Digest::from(crypto::as_bytes(data))));
+  return state ? freeze_among(execution, state->reg_orders(), reach, target) : std::nullopt;
+}
+
+std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
+  const auto registered = read_registered(execution, id);
+  if (!registered) return std::nullopt;
+  const proto::TitleState title = title_of(execution, *registered);
+  const std::string target =
+      object_text(registered->asset() == nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id);
+  if (auto found = freeze_among(execution, title.reg_orders(), reach, target)) return found;
+  for (const std::string& data : {title.data(), title.grouped()}) {
+    if (auto found = freeze_of_data(execution, data, reach, target)) return found;
+  }
+  return std::nullopt;
+}
+
+// Appends the assets that an asset names as sources. Their depth is unlimited, so the list stops at the size of the
+// largest product lineage.
+void append_source_assets(Execution& execution, const ShortId& id, std::vector<ShortId>& upstream) {
+  const auto asset = execution.read<proto::AssetState>(asset_key(id));
+  if (!asset) return;
+  for (const proto::AssetSource& source : asset->description().sources()) {
+    if (source.asset().empty() || upstream.size() >= kProductAncestorsMax) continue;
+    const ShortId named = short_id(source.asset());
+    if (std::ranges::find(upstream, named) == upstream.end()) upstream.push_back(named);
+  }
+}
+
+// The titles from which the target inherits freezes: a version's ancestors, then source assets, breadth first.
+std::vector<ShortId> upstream_titles(Execution& execution, const Target& target) {
+  const bool all_derivatives = execution.rules().has(Feature::kFrozenDerivatives);
+  if (target.kind == Target::Kind::kTitle && !all_derivatives) return {};
+  std::optional<proto::ProductVersionState> made;
+  if (target.kind == Target::Kind::kVersion) {
+    made = execution.read<proto::ProductVersionState>(product_key(target.id, target.version));
+  } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
+    made = execution.read<proto::ProductVersionState>(product_key(target.id, found->product()->versions()));
+  }
+  std::vector<ShortId> upstream;
+  if (made) {
+    for (const std::string& ancestor : made->ancestors()) upstream.push_back(short_id(ancestor));
+  }
+  if (!all_derivatives) return upstream;
+  append_source_assets(execution, target.id, upstream);
+  for (std::size_t next = 0; next < upstream.size(); ++next) {
+    const ShortId id = upstream[next];  // a copy, because the list grows
+    append_source_assets(execution, id, upstream);
+  }
+  return upstream;
+}
+
+std::optional<Veto> freeze_guard(Execution& execution, const Target& target) {
+  if (target.kind == Target::Kind::kData)
+    return freeze_of_data(execution, target.digest, Reach::kItself, "the data");
+  if (auto found = freeze_of_title(execution, target.id, Reach::kItself)) return found;
+  for (const ShortId& id : upstream_titles(execution, target)) {
+    if (auto found = freeze_of_title(execution, id, Reach::kProducts)) return found;
+  }
+  return std::nullopt;
+}
+
+// The digests under which a title is listed: its own and its group's. A product has none.
+std::vector<std::string> listed_digests(Execution& execution, const ShortId& id) {
+  const auto registered = read_registered(execution, id);
+  if (!registered || registered->asset() == nullptr) return {};
+  const proto::TitleState title = title_of(execution, *registered);
+  if (title.grouped().empty()) return {title.data()};
+  return {title.data(), title.grouped()};
+}
+
+// Another title to the same data would replace a frozen one, whichever organisation holds it.
+std::optional<Veto> frozen_twin_guard(Execution& execution, const Target& target) {
+  if (!execution.rules().has(Feature::kFrozenTwins)) return std::nullopt;
+  const auto digests =
+      target.kind == Target::Kind::kData ? std::vector{target.digest} : listed_digests(execution, target.id);
+  for (const std::string& data : digests) {
+    for (const ShortId& twin : listed_titles(execution, data)) {
+      if (auto found = freeze_of_title(execution, twin, Reach::kItself)) return found;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Veto> frozen_account_guard(Execution& execution, const Target& target) {
+  if (!execution.rules().has(Feature::kFrozenReserves)) return std::nullopt;
+  const auto frozen = frozen_by(execution, target.oid, {target.exchange, target.currency});
+  if (!frozen) return std::nullopt;
+  return Veto{frozen_error(fmt::format("the account of {}", target.oid), frozen->reg_order(),
+                           frozen->regulator(), {})};
+}
+
+SubjectKey unfrozen_data_key(const std::string& data) {
+  return unfrozen_key(Digest::from(crypto::as_bytes(data)));
+}
+
+std::int64_t last_lifting_of(Execution& execution, const ShortId& id, Reach reach) {
+  const auto lifted_at_s = [&](const SubjectKey& key) {
+    const auto state = execution.read<proto::UnfrozenState>(key).value_or(proto::UnfrozenState());
+    return reach == Reach::kItself ? state.lifted_at_s() : state.products_lifted_at_s();
+  };
+  std::int64_t last_s = lifted_at_s(unfrozen_key(id));
+  for (const std::string& data : listed_digests(execution, id))
+    last_s = std::max(last_s, lifted_at_s(unfrozen_data_key(data)));
+  return last_s;
+}
+
+constexpr Action kFrozenActions[] = {
+    Action::kAdopt,       Action::kCertify, Action::kGroup,     Action::kChange, Action::kTransfer,
+    Action::kLicense,     Action::kDerive,  Action::kList,      Action::kSell,   Action::kPlaceHold,
+    Action::kReleaseHold, Action::kDeliver, Action::kTerminate, Action::kSettle};
+constexpr Action kTwinActions[] = {Action::kAdopt, Action::kCertify, Action::kGroup};
+constexpr Action kAccountActions[] = {Action::kSpendHold};
+constexpr Guard kFreezeGuards[] = {{kFrozenActions, freeze_guard},
+                                   {kTwinActions, frozen_twin_guard},
+                                   {kAccountActions, frozen_account_guard}};
+
+constexpr EffectType kUnfrozenEffects[] = {effect_type<proto::UnfrozenState>(kEffectUnfrozen, "unfrozen")};
+constexpr SubjectFields kUnfrozenSubjects[] = {
+    subject_fields<proto::UnfrozenState>(SubjectKind::kUnfrozen, "unfrozen/")};
+
+}  // namespace
+
+const Family kFreezeGuardFamily = {"freeze guard", {}, {}, {}, {}, kFreezeGuards};
+const Family kUnfrozenFamily = {"unfrozen", {}, kUnfrozenEffects, kUnfrozenSubjects, {}};
+
+void record_lifting(Execution& execution, const proto::RegFreeze& freeze) {
+  if (!execution.rules().has(Feature::kCureAfterFreeze) || (!freeze.has_subject() && !freeze.has_data()))
+    return;
+  const SubjectKey key =
+      freeze.has_data() ? unfrozen_data_key(freeze.data()) : unfrozen_key(short_id(freeze.subject()));
+  auto state = execution.read<proto::UnfrozenState>(key).value_or(proto::UnfrozenState());
+  state.set_lifted_at_s(execution.time_s());
+  if (freeze.with_products()) state.set_products_lifted_at_s(execution.time_s());
+  execution.change(key, kEffectUnfrozen, state, state);
+}
+
+std::int64_t last_lifting(Execution& execution, const Target& target) {
+  std::int64_t last_s = last_lifting_of(execution, target.id, Reach::kItself);
+  for (const ShortId& id : upstream_titles(execution, target))
+    last_s = std::max(last_s, last_lifting_of(execution, id, Reach::kProducts));
+  return last_s;
+}
+
+}  // namespace circula::ledger

@@ -1,0 +1,21 @@
+// The scope of regulatory orders (reg_order.h): the guards that enforce a freeze, and the time at which a title was last
+// released from one.
+//
+// An order covers a title if it names the title or its data. With `with_products`, it also covers titles derived from it.
+#pragma once
+
+#include "ledger/assets/reg_order.pb.h"
+#include "ledger/state/registry.h"
+
+namespace circula::ledger {
+
+// Registered before kRegOrderFamily, because a freeze takes precedence over the guards of older families.
+extern const Family kFreezeGuardFamily;
+extern const Family kUnfrozenFamily;
+
+// Stores the time at which a freeze on a title or on data is lifted.
+void record_lifting(Execution& execution, const proto::RegFreeze& freeze);
+// The latest stored lifting of a freeze that covered the title or version, or 0.
+[[nodiscard]] std::int64_t last_lifting(Execution& execution, const Target& target);
+
+}  // namespace circula::ledger
