@@ -101,3 +101,14 @@ CIRCULA_FEATURE(kLateChallenges, 3, "[Deregistered and expired titles](assets.md
                 "Accept no objections; only expired ones can be revoked", "Accept objections and can be revoked")
 CIRCULA_FEATURE(kLongCertificateMarks, 3, "Unpredictable part of a [trade certificate number](trade.md#trade-certificates)",
                 "6 characters", "13 characters")
+CIRCULA_FEATURE(kSecuredRoyalties, 3, "[Required royalties](rights.md#required-royalties)",
+                "Earlier steps can consume them; inherited only with the basis `OWN`",
+                "Must be payable in full; inherited by every derived product")
+CIRCULA_FEATURE(kCheckedReports, 3, "[Reported deals](trade.md#contract-report)",
+                "Lineage and royalties are not checked", "Both are checked, and the product version is pinned")
+CIRCULA_FEATURE(kLastingBars, 3, "[Bar after a revoked licence](rights.md#expiry-and-revocation)",
+                "Lifted by any licence or sublicence", "Lifted only by the holders")
+CIRCULA_FEATURE(kStrictExclusivity, 3, "[Exclusive licences](rights.md#exclusivity)",
+                "Exclude new licences", "Also restrict derivation, reported deals and transfers of right U")
+CIRCULA_FEATURE(kPurchasedLicences, 3, "[Purchased licences](rights.md#purchased-licences)",
+                "Not a basis for products; run until they expire", "A basis for products; can be ended by agreement")
