@@ -5,6 +5,8 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
+#include "ledger/agreements/confidential.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/found_chain.h"
@@ -162,6 +164,7 @@ Result<void> BlockRun::check_time(const proto::Record& record) const {
 
 // Of what the rule has looked at: the versions of other subjects would tell anybody when they change.
 Result<void> BlockRun::check_expectations(const Execution& execution, const proto::Record& record) const {
+  CIRCULA_TRY(check_expectations_conceal_terms(execution, record));
   for (const proto::Expectation& expected : record.expects()) {
     const auto kind = find_kind(expected.subject());
     if (!kind || !chain_.rules.has_subjects(*kind)) {
@@ -259,6 +262,7 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   if (done) done = check_room(execution);
   Error outcome = done ? Error{Code::E_OK, {}, {}} : done.error();
   outcome.detail = shown_text(outcome.detail);  // it may quote what the author wrote
+  if (!done && touched_confidential_terms(execution)) outcome = without_terms(std::move(outcome));
   if (!done) execution.roll_back();
   if (decides) {
     rows_.add_record(record.id, log_.size());

@@ -58,6 +58,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kRegOrderFamily, Feature::kFreezes},
     {&kLendingFamily, Feature::kStandaloneLicences},
     {&kUnfrozenFamily, Feature::kCureAfterFreeze},
+    {&kAgreementV2Family, Feature::kConfidentialTerms},
 };
 
 template <std::uint16_t version>

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/agreements/asked_royalties.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/asset.h"
@@ -25,6 +26,8 @@ constexpr std::uint16_t kEffectVersionOpened = 2601;
 constexpr std::uint16_t kEffectVersionRegistered = 2602;
 constexpr std::uint16_t kEffectEnded = 2603;
 constexpr std::uint16_t kEffectVersionOver = 2604;
+constexpr std::uint16_t kEffectTermsWithheld = 2605;
+constexpr std::uint16_t kEffectGuaranteePeriodSet = 2606;
 constexpr std::uint16_t kDueVersionOver = 2601;
 // Four times the nodes of a cascade, for products that only other cascades reach.
 constexpr std::size_t kProductsBelowMax = 256;
@@ -36,6 +39,12 @@ struct Candidate {
   proto::AgreementState state;  // before it
   RevenueAgreement terms;
   std::set<std::string> signers;  // organisations whose signature it needs, beside the holders'
+};
+
+// The additional fields of record version 2.
+struct RegisterOptions {
+  bool confidential = false;
+  proto::GuaranteePeriod guarantee_period = proto::GUARANTEE_PERIOD_UNSPECIFIED;
 };
 
 Result<proto::AgreementState> previous_state(Execution& execution, const proto::AgreementRegister& body) {
@@ -321,7 +330,8 @@ void close_versions(Execution& execution, const ShortId& id, proto::AgreementSta
   }
 }
 
-void write_version(Execution& execution, const proto::AgreementRegister& body, Candidate candidate) {
+void write_version(Execution& execution, const proto::AgreementRegister& body, const RegisterOptions& options,
+                   Candidate candidate) {
   const SubjectKey key = agreement_key(candidate.id);
   if (candidate.state.versions().empty()) {
     candidate.state.set_product(body.product());
@@ -348,8 +358,17 @@ void write_version(Execution& execution, const proto::AgreementRegister& body, C
   for (const std::string& oid : candidate.signers) registered.add_signed_by(oid);
   proto::AgreementVersionState version;
   *version.mutable_terms() = body.terms();
-  execution.change(agreement_key(candidate.id, body.version()), kEffectVersionRegistered, registered,
-                   version);
+  const SubjectKey public_key = agreement_key(candidate.id, body.version());
+  const SubjectKey terms = options.confidential ? terms_key(candidate.id, body.version()) : public_key;
+  execution.change(terms, kEffectVersionRegistered, registered, version);
+  if (options.confidential)
+    execution.change(public_key, kEffectTermsWithheld, proto::AgreementTermsWithheld(),
+                     proto::AgreementVersionState());
+  if (options.guarantee_period != proto::GUARANTEE_PERIOD_UNSPECIFIED) {
+    proto::GuaranteePeriodState stated;
+    stated.set_period(options.guarantee_period);
+    execution.change(guarantee_period_key(terms), kEffectGuaranteePeriodSet, stated, stated);
+  }
   adjust_open_items(execution, bound);
 }
 
@@ -380,7 +399,8 @@ Result<void> check_use(Execution& execution, const Candidate& candidate) {
                "register.terms");
 }
 
-Result<void> register_version(Execution& execution, const proto::AgreementRegister& body) {
+Result<void> register_version(Execution& execution, const proto::AgreementRegister& body,
+                              const RegisterOptions& options = {}) {
   const auto product = find_certified(execution, body.product(), "register.product");
   if (!product) return product.error();
   auto candidate = read_candidate(execution, body);
@@ -402,7 +422,7 @@ Result<void> register_version(Execution& execution, const proto::AgreementRegist
   if (auto good = check_new_claims(execution, *candidate); !good) return good;
   if (auto good = check_use(execution, *candidate); !good) return good;
   if (auto good = check_cascades(execution, *candidate, body.currency()); !good) return good;
-  write_version(execution, body, std::move(*candidate));
+  write_version(execution, body, options, std::move(*candidate));
   return {};
 }
 
@@ -463,6 +483,31 @@ Result<void> apply_agreement(Execution& execution, const proto::Agreement& body)
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+Result<void> check_guarantee_period(const proto::AgreementRegisterV2& body) {
+  const std::string field = "register.guarantee_period";
+  const bool has_period = body.guarantee_period() != proto::GUARANTEE_PERIOD_UNSPECIFIED;
+  if (has_period && body.terms().guarantees().empty())
+    return error(Code::E_REF, "guarantee_period requires at least one guarantee", field);
+  if (!has_period && !body.terms().guarantees().empty())
+    return error(Code::E_FORMAT, "guarantees require a guarantee_period: month, quarter or year", field);
+  return {};
+}
+
+Result<void> apply_agreement_v2(Execution& execution, const proto::AgreementV2& record) {
+  if (!record.has_register_()) return error(Code::E_FORMAT, "the record specifies no operation", "op");
+  const proto::AgreementRegisterV2& body = record.register_();
+  CIRCULA_TRY(check_guarantee_period(body));
+  proto::AgreementRegister common;
+  common.set_agreement(body.agreement());
+  common.set_version(body.version());
+  common.set_product(body.product());
+  common.set_currency(body.currency());
+  common.set_effective_from_s(body.effective_from_s());
+  common.set_effective_to_s(body.effective_to_s());
+  *common.mutable_terms() = body.terms();
+  return register_version(execution, common, {body.confidential(), body.guarantee_period()});
+}
+
 constexpr RecordType kAgreementRecords[] = {
     record_type<proto::Agreement, apply_agreement>(26, 1, "AGREEMENT")};
 constexpr EffectType kAgreementEffects[] = {
@@ -478,9 +523,23 @@ constexpr SubjectFields kAgreementSubjects[] = {
 constexpr DueTime kVersionOver[] = {due_time<proto::AgreementState, next_over>()};
 constexpr DueRule kAgreementDueRules[] = {{kDueVersionOver, "version over", free_parties, kVersionOver}};
 
+constexpr RecordType kAgreementV2Records[] = {
+    record_type<proto::AgreementV2, apply_agreement_v2>(26, 2, "AGREEMENT")};
+constexpr EffectType kAgreementV2Effects[] = {
+    effect_type<proto::AgreementTermsWithheld>(kEffectTermsWithheld, "confidential terms registered"),
+    effect_type<proto::GuaranteePeriodState>(kEffectGuaranteePeriodSet, "guarantee period set"),
+};
+constexpr SubjectFields kAgreementV2Subjects[] = {
+    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kAgreement, "agreement/", 3),
+    subject_fields<proto::AgreementVersionState>(SubjectKind::kTerms, "terms/", 2),
+    subject_fields<proto::GuaranteePeriodState>(SubjectKind::kTerms, "terms/", 3),
+};
+
 }  // namespace
 
 const Family kAgreementFamily = {"agreement", kAgreementRecords, kAgreementEffects, kAgreementSubjects,
                                  kAgreementDueRules};
+const Family kAgreementV2Family = {
+    "agreement v2", kAgreementV2Records, kAgreementV2Effects, kAgreementV2Subjects, {}};
 
 }  // namespace circula::ledger

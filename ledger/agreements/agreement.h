@@ -25,6 +25,7 @@
 namespace circula::ledger {
 
 extern const Family kAgreementFamily;
+extern const Family kAgreementV2Family;
 
 // A version's period has about 14 bytes in the agreement's subject.
 inline constexpr int kAgreementVersionsMax = 256;

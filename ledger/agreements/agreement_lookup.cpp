@@ -83,9 +83,20 @@ std::optional<proto::AgreementState> LedgerAgreements::find_state(const ShortId&
 
 std::optional<proto::AgreementTerms> LedgerAgreements::find_terms(const ShortId& agreement,
                                                                   std::uint32_t version) const {
-  const auto state = execution_.read<proto::AgreementVersionState>(agreement_key(agreement, version));
+  auto state = execution_.read<proto::AgreementVersionState>(agreement_key(agreement, version));
+  if (state && !state->has_terms())
+    state = execution_.read<proto::AgreementVersionState>(terms_key(agreement, version));
   if (!state) return std::nullopt;
   return state->terms();
+}
+
+proto::GuaranteePeriod LedgerAgreements::guarantee_period(const ShortId& agreement,
+                                                          std::uint32_t version) const {
+  SubjectKey terms = agreement_key(agreement, version);
+  if (!execution_.read<proto::AgreementVersionState>(terms)->has_terms())
+    terms = terms_key(agreement, version);
+  const auto stated = execution_.read<proto::GuaranteePeriodState>(guarantee_period_key(terms));
+  return stated ? stated->period() : proto::GUARANTEE_PERIOD_UNSPECIFIED;
 }
 
 }  // namespace circula::ledger

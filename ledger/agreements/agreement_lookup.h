@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "ledger/agreements/agreement_terms.h"
+#include "ledger/agreements/agreement_v2.pb.h"
 #include "ledger/state/execution.h"
 
 namespace circula::ledger {
@@ -60,6 +61,10 @@ class LedgerAgreements final : public AgreementLookup {
  public:
   explicit LedgerAgreements(Execution& execution) : execution_(execution) {}
 
+  // Unspecified if version 1 of the record registered the terms. REQUIRES: the agreement has this version.
+  [[nodiscard]] proto::GuaranteePeriod guarantee_period(const ShortId& agreement,
+                                                        std::uint32_t version) const;
+
  private:
   [[nodiscard]] std::optional<ShortId> find_governing(const ShortId& product) const override;
   [[nodiscard]] std::optional<proto::AgreementState> find_state(const ShortId& agreement) const override;
@@ -68,6 +73,9 @@ class LedgerAgreements final : public AgreementLookup {
 
   Execution& execution_;
 };
+
+// The period is stored below the subject that contains the terms, and has the same readers.
+[[nodiscard]] inline SubjectKey guarantee_period_key(const SubjectKey& terms) { return terms + "/period"; }
 
 // unique/agreement-product/...: the agreement that governs a product, for ever.
 [[nodiscard]] SubjectKey governing_key(const ShortId& product);

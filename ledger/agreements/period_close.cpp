@@ -3,7 +3,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
+#include "ledger/agreements/guarantee_period.h"
 #include "ledger/agreements/income.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/posting.h"
@@ -132,20 +134,10 @@ Result<void> write_top_ups(Execution& execution, const proto::PeriodClose& body,
 Result<void> check_ends(const LedgerAgreements& agreements, const proto::AgreementState& state,
                         const proto::PeriodClose& body, std::uint32_t version) {
   const std::string name = agreement_name(ShortId::from(crypto::as_bytes(body.agreement())));
-  for (int item = 0; item + 1 < static_cast<int>(version); ++item) {
-    const std::int64_t end_s = state.versions(item).to_s(), next_s = state.versions(item + 1).from_s();
-    if (end_s == 0 || end_s > next_s) continue;
-    const std::set<std::string> signers = parties_of(*agreements.version(name, item + 2));
-    const bool all_signed =
-        std::ranges::all_of(agreements.version(name, item + 1)->guarantees,
-                            [&](const Guarantee& guarantee) { return signers.contains(guarantee.party); });
-    // A day on which one ends and the next begins is the next one's.
-    const DayNumber from = std::min(day_of(end_s - 1) + 1, day_of(next_s));
-    if (all_signed || body.from_s() >= start_of_day(from)) continue;
-    return error(Code::E_NO_AGREEMENT,
-                 fmt::format("a guarantee ended on {}; close the period up to that date separately",
-                             format_date(from - 1)),
-                 "from_s");
+  for (int earlier = 1; earlier < static_cast<int>(version); ++earlier) {
+    const Seconds end_s = end_of_version_days(state, earlier);
+    if (guarantee_lapses(agreements, name, earlier) && body.from_s() < end_s)
+      return spans_ended_guarantee(end_s);
   }
   return {};
 }
@@ -171,6 +163,11 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
   const std::int64_t ended_s = state->versions(static_cast<int>(version) - 1).to_s();
   if (ended_s != 0 && ended_s <= body.from_s())
     return error(Code::E_NO_AGREEMENT, "the agreement ended before the period started", "from_s");
+  std::optional<Period> measured = Period{body.from_s(), body.to_s()};
+  if (execution.rules().has(Feature::kGuaranteePeriods)) {
+    CIRCULA_TRY(measured,
+                guaranteed_days(agreements, agreement_name(id), static_cast<int>(version), *measured));
+  }
   // What is accepted on the last day is settled days later: until then nobody knows what is lacking.
   const std::string& exchange = rules->guaranteed_at;
   const std::int64_t settled_s =
@@ -181,8 +178,9 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
                  "guarantees are paid at an exchange, so the period can be closed only when both 7 days and "
                  "4 working days have passed since its end",
                  "to_s");
+  if (!measured) return write_top_ups(execution, body, *state, version, exchange, {});
   const std::vector<TopUp> owed = top_ups(*rules, [&](std::string_view party) {
-    return earned_between(execution, id, party, {body.from_s(), body.to_s()}, origin_at(exchange));
+    return earned_between(execution, id, party, *measured, origin_at(exchange));
   });
   return write_top_ups(execution, body, *state, version, exchange, owed);
 }

@@ -32,7 +32,8 @@ class AskedRoyalties final : public AuditRule {
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     std::string maker, product;  // that this entry is about
     each_effect(
-        entry, {"grant/", "product/", "agreement/"}, [&](const SubjectKey& key, const Effect& effect) {
+        entry, {"grant/", "product/", "agreement/", "terms/"},
+        [&](const SubjectKey& key, const Effect& effect) {
           if (effect.type == effect_number::kGrant) {
             running_.follow(key, read_effect<proto::GrantState>(effect), seconds_of(entry));
           } else if (effect.type == effect_number::kProductVersionOpened) {

@@ -112,3 +112,7 @@ CIRCULA_FEATURE(kStrictExclusivity, 3, "[Exclusive licences](rights.md#exclusivi
                 "Exclude new licences", "Also restrict derivation, reported deals and transfers of right U")
 CIRCULA_FEATURE(kPurchasedLicences, 3, "[Purchased licences](rights.md#purchased-licences)",
                 "Not a basis for products; run until they expire", "A basis for products; can be ended by agreement")
+CIRCULA_FEATURE(kConfidentialTerms, 3, "[Terms of agreements](agreements.md#confidential-terms)",
+                "Public", "Public or confidential")
+CIRCULA_FEATURE(kGuaranteePeriods, 3, "[Guarantees](agreements.md#guarantee-periods)",
+                "Pay for any range of days that a party closes", "Pay once per calendar month, quarter or year")

@@ -71,6 +71,7 @@ const belonging: Readonly<Record<string, ObjectKind>> = {
   title: "asset",
   counter: "agreement",
   period: "agreement",
+  terms: "agreement",
   hold: "contract",
 };
 
