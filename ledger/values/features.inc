@@ -116,3 +116,5 @@ CIRCULA_FEATURE(kConfidentialTerms, 3, "[Terms of agreements](agreements.md#conf
                 "Public", "Public or confidential")
 CIRCULA_FEATURE(kGuaranteePeriods, 3, "[Guarantees](agreements.md#guarantee-periods)",
                 "Pay for any range of days that a party closes", "Pay once per calendar month, quarter or year")
+CIRCULA_FEATURE(kGuarantees, 3, "Violations of the [guarantees](../../guarantees.md)",
+                "Reported by the audit", "Fail the audit")
