@@ -35,6 +35,9 @@
 #include "ledger/trade/licence.h"
 #include "ledger/trade/settlement.h"
 #include "ledger/values/feature.h"
+#include "ledger/agreements/pins.h"
+#include "ledger/market/listing_details.h"
+#include "ledger/money/payout_recovery.h"
 
 namespace circula::ledger {
 namespace {
@@ -59,6 +62,9 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kLendingFamily, Feature::kStandaloneLicences},
     {&kUnfrozenFamily, Feature::kCureAfterFreeze},
     {&kAgreementV2Family, Feature::kConfidentialTerms},
+    {&kPayoutRecoveryFamily, Feature::kResidualPayouts},
+    {&kPinsFamily, Feature::kPinnedParties},
+    {&kListingDetailsFamily, Feature::kListingDetails},
 };
 
 template <std::uint16_t version>

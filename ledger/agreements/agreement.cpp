@@ -18,6 +18,7 @@
 #include "ledger/money/account.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/currency.h"
+#include "ledger/agreements/pins.h"
 
 namespace circula::ledger {
 namespace {
@@ -305,7 +306,7 @@ void free_parties(Execution& execution, const SubjectKey& key) {
   effect.set_version(state->versions_over());
   execution.change(key, kEffectVersionOver, effect, *state);
   Bound bound;
-  count_parties(terms_of_version(execution, *id, static_cast<int>(state->versions_over())), -1, bound);
+  release_version_parties(execution, *id, state->versions_over(), bound);
   adjust_open_items(execution, bound);
 }
 
@@ -326,7 +327,7 @@ void close_versions(Execution& execution, const ShortId& id, proto::AgreementSta
   for (DueTimes next = next_over(state); !next.empty() && *next.begin() <= execution.time_ms();
        next = next_over(state)) {
     state.set_versions_over(state.versions_over() + 1);
-    count_parties(terms_of_version(execution, id, static_cast<int>(state.versions_over())), -1, bound);
+    release_version_parties(execution, id, state.versions_over(), bound);
   }
 }
 

@@ -45,6 +45,8 @@ class PayoutKeys final : public AuditRule {
 
   void check(const AuditedEntry& entry, const SubjectKey& key, const proto::PayoutOrder& order,
              AuditFindings& findings) {
+    // A residual payout is signed by the exchange and a regulator instead of the payee.
+    if (entry.record != nullptr && entry.record->fields.version() == 3) return;
     std::deque<Ordered>& day = days_[order.payee() + "/" + order.currency()];
     if (rules_of(roll_.members()) == 1) day.clear();
     while (!day.empty() && day.front().time_ms + kOrdersCountMs <= entry.time_ms) day.pop_front();

@@ -249,25 +249,16 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
 }
 
 Result<void> price(Execution& execution, const proto::ListingPrice& body) {
-  auto listing = execution.find_object<proto::ListingState>(body.listing(), "price.listing");
-  if (!listing) return listing.error();
-  const auto product = execution.find_object<proto::ProductState>(listing->product(), "price.listing");
-  if (!product) return product.error();
-  if (auto signed_by =
-          require_both(execution, listing->product(), listing->exchange(), product->grade(), "price.listing");
-      !signed_by)
-    return signed_by;
-  if (!is_live(*listing, execution.time_s()))
-    return error(Code::E_STATE, "the listing has ended", "price.listing");
-  if (auto good = check_price(listing->model(), body.price_minor(), "price.price_minor"); !good) return good;
-  if (body.price_minor() == listing->price_minor())
+  CIRCULA_TRY(auto listing, listing_to_change(execution, body.listing(), "price.listing"));
+  CIRCULA_TRY(check_price(listing.model(), body.price_minor(), "price.price_minor"));
+  if (body.price_minor() == listing.price_minor())
     return error(Code::E_DUPLICATE, "the listing already has this price", "price.price_minor");
-  listing->set_price_minor(body.price_minor());
-  listing->set_price_version(listing->price_version() + 1);
+  listing.set_price_minor(body.price_minor());
+  listing.set_price_version(listing.price_version() + 1);
   proto::ListingPriced effect;
-  effect.set_price_version(listing->price_version());
-  effect.set_price_minor(listing->price_minor());
-  execution.change(listing_key(short_id(body.listing())), kEffectPriced, effect, *listing);
+  effect.set_price_version(listing.price_version());
+  effect.set_price_minor(listing.price_minor());
+  execution.change(listing_key(short_id(body.listing())), kEffectPriced, effect, listing);
   return {};
 }
 
@@ -375,6 +366,16 @@ const Family kListingFamily = {"listing",
                                kListingDueRules,
                                {},
                                task_rule<proto::ListingState, is_open_listing>};
+
+Result<void> open_listing(Execution& execution, const proto::ListingOpen& body) { return list(execution, body); }
+
+Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id, const std::string& field) {
+  CIRCULA_TRY(auto listing, execution.find_object<proto::ListingState>(id, field));
+  CIRCULA_TRY(const auto product, execution.find_object<proto::ProductState>(listing.product(), field));
+  CIRCULA_TRY(require_both(execution, listing.product(), listing.exchange(), product.grade(), field));
+  if (!is_live(listing, execution.time_s())) return error(Code::E_STATE, "the listing has ended", field);
+  return listing;
+}
 
 Result<void> check_purpose(const std::string& code, const std::string& field) {
   const bool plain = std::ranges::all_of(code, [](char c) {

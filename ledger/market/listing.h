@@ -32,6 +32,11 @@ inline constexpr std::uint16_t kDueListingOver = 1501;
 // 1 to 32 lower-case letters, digits, '.', '_' or '-': E_FORMAT, E_PI_FIELD.
 [[nodiscard]] Result<void> check_purpose(const std::string& code, const std::string& field);
 
+// The operation `list` of version 1.
+[[nodiscard]] Result<void> open_listing(Execution& execution, const proto::ListingOpen& body);
+// A live listing whose seller and exchange have both signed the record.
+[[nodiscard]] Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id, const std::string& field);
+
 // Listed, begun and not over.
 [[nodiscard]] bool takes_orders(const proto::ListingState& listing, std::int64_t time_s);
 [[nodiscard]] bool is_priced(const proto::ListingState& listing);

@@ -39,11 +39,6 @@ SubjectKey bank_reference_key(Execution& execution, const proto::DataDigest& ref
   return unique_key("bank-reference", hash.update(reference.digest()).finish());
 }
 
-bool has_left(Execution& execution, const std::string& oid) {
-  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  return organisation && organisation->status() == proto::ORG_STATUS_EXITED;
-}
-
 }  // namespace
 
 const Family kAccountFamily = {"account", {}, kAccountEffects, kAccountSubjects, {}};
@@ -89,17 +84,18 @@ Result<void> require_finance(Execution& execution, std::string_view oid, std::in
   return execution.require(oid, kFinance, field, Code::E_POLICY, finance_signatures(execution, amount_minor));
 }
 
-Result<std::string> responsible_bank(Execution& execution, const Venue& venue, std::int64_t since_s,
-                                     std::string_view field) {
-  CIRCULA_TRY(const auto present, settlement_bank(execution, venue.exchange, venue.currency, field));
-  const std::string bank =
-      since_s == 0 ? present.bank() : bank_at(bank_appointments(execution), venue, present.bank(), since_s);
-  return bank != present.bank() && has_left(execution, bank) ? present.bank() : bank;
+bool is_former_member(Execution& execution, const std::string& oid) {
+  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
+  return organisation && organisation->status() == proto::ORG_STATUS_EXITED;
 }
 
 Result<void> require_settlement_bank(Execution& execution, const Venue& venue, std::int64_t amount_minor,
-                                     std::string_view field, std::int64_t since_s) {
-  CIRCULA_TRY(const std::string bank, responsible_bank(execution, venue, since_s, field));
+                                     std::string_view field) {
+  CIRCULA_TRY(const auto current, settlement_bank(execution, venue.exchange, venue.currency, field));
+  return require_bank(execution, current.bank(), venue, amount_minor);
+}
+
+Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue, std::int64_t amount_minor) {
   if (bank != execution.author_oid())
     return error(Code::E_BANK,
                  fmt::format("the record must come from {}, the settlement bank of {}", bank, venue.exchange),

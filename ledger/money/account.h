@@ -31,19 +31,19 @@ struct Venue {
 [[nodiscard]] Result<void> require_account(Execution& execution, std::string_view oid,
                                            std::string_view exchange, std::string_view field);
 
+[[nodiscard]] bool is_former_member(Execution& execution, const std::string& oid);
+
 // The bank that keeps the venue's money: E_NOT_FOUND or E_ROLE if there is no such exchange, E_BANK if none
 // was appointed.
 [[nodiscard]] Result<proto::BankState> settlement_bank(Execution& execution, std::string_view exchange,
                                                        std::string_view currency, std::string_view field);
 
 // The settlement bank has signed as the author: E_BANK; its finance keys, two of them above the chain's
-// parameter: E_POLICY. What was ordered at `since_s` stays with the bank of that time, unless that one has left.
+// parameter: E_POLICY.
 [[nodiscard]] Result<void> require_settlement_bank(Execution& execution, const Venue& venue,
-                                                   std::int64_t amount_minor, std::string_view field,
-                                                   std::int64_t since_s = 0);
-// The bank whose signature require_settlement_bank() requires.
-[[nodiscard]] Result<std::string> responsible_bank(Execution& execution, const Venue& venue,
-                                                   std::int64_t since_s, std::string_view field);
+                                                   std::int64_t amount_minor, std::string_view field);
+// The same for a given bank, which may have been replaced.
+[[nodiscard]] Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue, std::int64_t amount_minor);
 // The organisation's finance keys, two of them above the parameter two_finance_above_minor: E_POLICY.
 [[nodiscard]] Result<void> require_finance(Execution& execution, std::string_view oid,
                                            std::int64_t amount_minor, std::string_view field);

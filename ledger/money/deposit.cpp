@@ -65,10 +65,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   if (after_minor > kept_minor) pay_in(postings, *deposit, key, key);
   deposit->set_amount_minor(after_minor);
   execution.change(key, kEffectDepositCorrected, body, *deposit);
-  std::map<std::string, int> open_items;
-  if (auto written = postings.write(open_items); !written) return written;
-  adjust_open_items(execution, open_items);
-  return {};
+  return postings.commit();
 }
 
 Result<void> apply_deposit_change(Execution& execution, const proto::DepositChange& body) {

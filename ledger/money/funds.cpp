@@ -12,16 +12,11 @@
 #include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
+#include "crypto/try.h"
+#include "ledger/money/payout_bank.h"
 
 namespace circula::ledger {
 namespace {
-
-Result<void> write(Execution& execution, Postings& postings) {
-  std::map<std::string, int> open_items;
-  if (auto written = postings.write(open_items); !written) return written;
-  adjust_open_items(execution, open_items);
-  return {};
-}
 
 Result<void> receive(Execution& execution, const proto::FundsIn& body) {
   const Venue venue{body.exchange(), body.currency()};
@@ -54,7 +49,7 @@ Result<void> receive(Execution& execution, const proto::FundsIn& body) {
     pay_in(postings, deposit, key, key);
     take_bank_reference(execution, body.bank_reference(), venue, key);
   }
-  return write(execution, postings);
+  return postings.commit();
 }
 
 // A repeat says what it repeats.
@@ -70,6 +65,19 @@ Result<void> check_payout_reference(Execution& execution, const SubjectKey& refe
   return error(Code::E_DUPLICATE, detail, "order.reference");
 }
 
+// A late return adds money, so only the bank that now holds the exchange's money can record it.
+Result<void> require_reporting_bank(Execution& execution, const ShortId& id, const proto::PayoutState& payout,
+                                    bool is_late_return, const std::string& field) {
+  const Venue venue{payout.exchange(), payout.currency()};
+  CIRCULA_TRY(const auto current, settlement_bank(execution, venue.exchange, venue.currency, field));
+  CIRCULA_TRY(const std::string bank, responsible_bank(execution, id, payout, field));
+  // A suspended bank can return payouts only after it has been replaced.
+  if (execution.rules().has(Feature::kPayoutHandover) && execution.author_oid() == current.bank()) {
+    CIRCULA_TRY(active_organisation(execution, current.bank(), "author"));
+  }
+  return require_bank(execution, is_late_return ? current.bank() : bank, venue, payout.amount_minor());
+}
+
 // The bank says how a payout ended.
 Result<void> end(Execution& execution, const std::string& payout, const proto::DataDigest& reference,
                  proto::PayoutStatus status, const std::string& op) {
@@ -80,16 +88,13 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
   auto state = execution.read<proto::PayoutState>(key);
   if (!state) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key), op + ".payout");
   const Venue venue{state->exchange(), state->currency()};
-  if (auto bank = require_settlement_bank(execution, venue, state->amount_minor(), op + ".payout",
-                                          state->ordered_at_s());
-      !bank)
-    return bank;
-  if (auto good = check_bank_reference(execution, reference, venue, op + ".bank_reference"); !good)
-    return good;
-  if (state->status() != proto::PAYOUT_STATUS_ORDERED)
+  const bool paid = status == proto::PAYOUT_STATUS_PAID;
+  const bool is_late_return = execution.rules().has(Feature::kLateReturns) && !paid && state->status() == proto::PAYOUT_STATUS_PAID;
+  CIRCULA_TRY(require_reporting_bank(execution, id, *state, is_late_return, op + ".payout"));
+  CIRCULA_TRY(check_bank_reference(execution, reference, venue, op + ".bank_reference"));
+  if (state->status() != proto::PAYOUT_STATUS_ORDERED && !is_late_return)
     return error(Code::E_STATE, "the payout has already been paid or returned", op + ".payout");
 
-  const bool paid = status == proto::PAYOUT_STATUS_PAID;
   Postings postings(execution, venue,
                     paid ? proto::MONEY_CAUSE_PAYOUT_PAID : proto::MONEY_CAUSE_PAYOUT_RETURNED, id);
   if (paid) {
@@ -97,17 +102,21 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
   } else {
     postings.credit(state->payee(), state->amount_minor(), key);
   }
+  std::map<std::string, int> open_items;
+  if (is_late_return) {  // ended_at_s remains the end of the time in transit, which closed months depend on
+    postings.bank_receives(state->amount_minor(), key);
+  } else {
+    state->set_ended_at_s(execution.time_s());
+    --open_items[state->payee()];
+    discharge_payout_bank(execution, id, open_items);
+  }
   state->set_status(status);
-  state->set_ended_at_s(execution.time_s());
   proto::PayoutEnded effect;
   effect.set_status(status);
   *effect.mutable_bank_reference() = reference;
   execution.change(key, kEffectPayoutEnded, effect, *state);
   take_bank_reference(execution, reference, venue, key);
-  std::map<std::string, int> open_items = {{state->payee(), -1}};
-  if (auto written = postings.write(open_items); !written) return written;
-  adjust_open_items(execution, open_items);
-  return {};
+  return postings.commit(std::move(open_items));
 }
 
 Result<void> apply_payout(Execution& execution, const proto::Payout& body) {
@@ -129,9 +138,11 @@ Result<void> apply_payout(Execution& execution, const proto::Payout& body) {
 bool is_unpaid(const proto::PayoutState& payout) { return payout.status() == proto::PAYOUT_STATUS_ORDERED; }
 
 void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskList& list) {
-  if (const auto bank =
-          responsible_bank(execution, {payout.exchange(), payout.currency()}, payout.ordered_at_s(), {}))
-    list.add({.action = "pay", .actors = {*bank}});
+  const auto bank = responsible_bank(execution, list.id(), payout, {});
+  if (!bank) return;
+  if (!is_former_member(execution, *bank)) return list.add({.action = "pay", .actors = {*bank}});
+  if (const auto current = settlement_bank(execution, payout.exchange(), payout.currency(), {}))
+    list.add({.action = "take_over", .actors = {current->bank()}});
 }
 
 constexpr RecordType kFundsRecords[] = {
@@ -163,8 +174,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   if (auto has = require_account(execution, body.payee(), body.exchange(), "order.payee"); !has) return has;
   if (auto signed_by = require_finance_for_order(execution, body); !signed_by) return signed_by;
   // Somebody must be able to pay it.
-  if (auto bank = settlement_bank(execution, body.exchange(), body.currency(), "order.exchange"); !bank)
-    return bank.error();
+  CIRCULA_TRY(const auto bank, settlement_bank(execution, body.exchange(), body.currency(), "order.exchange"));
   if (!reference.empty()) {
     if (auto first = check_payout_reference(execution, reference); !first) return first;
   }
@@ -181,23 +191,27 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   if (auto taken = postings.take(body.payee(), body.amount_minor(), key, "order.amount_minor"); !taken)
     return taken;
 
+  auto open_items = open_payout(execution, body, bank.bank());
+  if (execution.rules().has(Feature::kDailyPayoutThreshold)) count_order(execution, body);
+  if (!reference.empty()) take_unique(execution, reference, key);
+  return postings.commit(std::move(open_items));
+}
+
+std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order, const std::string& bank) {
   proto::PayoutState state;
-  state.set_payee(body.payee());
-  state.set_exchange(body.exchange());
-  state.set_currency(body.currency());
-  state.set_amount_minor(body.amount_minor());
-  *state.mutable_account() = body.account();
+  state.set_payee(order.payee());
+  state.set_exchange(order.exchange());
+  state.set_currency(order.currency());
+  state.set_amount_minor(order.amount_minor());
+  *state.mutable_account() = order.account();
   state.set_status(proto::PAYOUT_STATUS_ORDERED);
   state.set_ordered_at_s(execution.time_s());
   proto::PayoutOrdered effect;
-  *effect.mutable_order() = body;
-  execution.change(key, kEffectPayoutOrdered, effect, state);
-  if (execution.rules().has(Feature::kDailyPayoutThreshold)) count_order(execution, body);
-  if (!reference.empty()) take_unique(execution, reference, key);
-  std::map<std::string, int> open_items = {{body.payee(), 1}};  // until it is paid or returned
-  if (auto written = postings.write(open_items); !written) return written;
-  adjust_open_items(execution, open_items);
-  return {};
+  *effect.mutable_order() = order;
+  execution.change(payout_key(execution.new_id()), kEffectPayoutOrdered, effect, state);
+  std::map<std::string, int> open_items = {{order.payee(), 1}};
+  assign_payout_bank(execution, execution.new_id(), bank, open_items);
+  return open_items;
 }
 
 }  // namespace circula::ledger

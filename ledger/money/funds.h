@@ -6,7 +6,8 @@
 // records is in deposit.h and payout_request.h.
 //
 // Invariants: 1. a bank reference counts once an exchange (I08); 2. a payout is ordered, then paid or
-// returned once; 3. money paid out <= money paid in, for each exchange and currency.
+// returned once, and since rules 3 a paid one can still be returned; 3. money paid out
+// <= money paid in, for each exchange and currency.
 #pragma once
 
 #include "ledger/money/funds.pb.h"
@@ -23,5 +24,8 @@ inline constexpr std::uint16_t kEffectPayoutEnded = 2902;
 // counts once: E_DUPLICATE; empty: none.
 [[nodiscard]] Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body,
                                         const SubjectKey& reference = {});
+
+// Creates the record's pending payout, whose amount the caller has debited. Returns the new open items.
+[[nodiscard]] std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order, const std::string& bank);
 
 }  // namespace circula::ledger

@@ -8,6 +8,7 @@
 #include "ledger/money/frozen.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/apportion.h"
+#include "crypto/try.h"
 
 namespace circula::ledger {
 namespace {
@@ -62,23 +63,37 @@ void Postings::fund_receives(std::int64_t amount_minor, const SubjectKey& counte
   post(AccountKind::kFund, venue_.exchange, amount_minor, counter);
 }
 
+Result<void> Postings::check_not_frozen(std::string_view oid, const std::string& field) {
+  const auto frozen = frozen_by(execution_, oid, venue_);
+  if (!frozen) return {};
+  return frozen_error(fmt::format("the account of {}", oid), frozen->reg_order(), frozen->regulator(), field);
+}
+
+Result<void> Postings::repay(const std::string& oid, const std::string& field) {
+  CIRCULA_TRY(check_not_frozen(oid, field));
+  const SubjectKey debts = key(AccountKind::kOwed, oid);
+  const std::int64_t taken = take_what_is_there(oid, balance(AccountKind::kOwed, oid), debts);
+  if (taken == 0)
+    return error(Code::E_STATE, fmt::format("{} has no debts at this exchange, or no money to repay them", oid), field);
+  credit(oid, taken, debts);
+  return {};
+}
+
 Result<void> Postings::take(std::string_view oid, std::int64_t amount_minor, const SubjectKey& counter,
-                            const std::string& field) {
-  if (const auto frozen = frozen_by(execution_, oid, venue_))
-    return frozen_error(fmt::format("the account of {}", oid), frozen->reg_order(), frozen->regulator(),
-                        field);
+                            const std::string& field, AccountKind from) {
+  CIRCULA_TRY(check_not_frozen(oid, field));
   // Claims that more than one credit fills wait beside money: it is theirs.
   if (const std::int64_t owed = balance(AccountKind::kOwed, oid); owed > 0)
     return error(Code::E_CLAWBACK,
                  fmt::format("{} owes {} at this exchange", oid, amount_text(owed, venue_.currency)), field);
-  const std::int64_t there = balance(AccountKind::kAvailable, oid);
+  const std::int64_t there = balance(from, oid);
   if (there < amount_minor) {
     return error(Code::E_FUNDS,
                  fmt::format("{} has {} available, but {} is required", oid,
                              amount_text(there, venue_.currency), amount_text(amount_minor, venue_.currency)),
                  field);
   }
-  post(AccountKind::kAvailable, oid, -amount_minor, counter);
+  post(from, oid, -amount_minor, counter);
   return {};
 }
 
@@ -230,6 +245,12 @@ Result<void> Postings::write(std::map<std::string, int>& open_items) {
     open_items[account.oid] +=
         static_cast<int>(account.state.balance_minor() > 0) - static_cast<int>(account.before_minor > 0);
   }
+  return {};
+}
+
+Result<void> Postings::commit(std::map<std::string, int> open_items) {
+  CIRCULA_TRY(write(open_items));
+  adjust_open_items(execution_, open_items);
   return {};
 }
 

@@ -45,9 +45,11 @@ class Postings {
   void bank_pays(std::int64_t amount_minor, const SubjectKey& counter);
   void fund_receives(std::int64_t amount_minor, const SubjectKey& counter);
 
-  // From what is available: E_FUNDS.
+  // Debits the account: E_FROZEN, E_CLAWBACK, E_FUNDS.
   [[nodiscard]] Result<void> take(std::string_view oid, std::int64_t amount_minor, const SubjectKey& counter,
-                                  const std::string& field);
+                                  const std::string& field, AccountKind from = AccountKind::kAvailable);
+  // Applies the organisation's balance to its debts: E_FROZEN, E_STATE.
+  [[nodiscard]] Result<void> repay(const std::string& oid, const std::string& field);
   // To the organisation: what it owes, then what is available to it.
   void credit(const std::string& oid, std::int64_t amount_minor, const SubjectKey& counter);
 
@@ -78,6 +80,8 @@ class Postings {
   // Writes each account that moved, and counts in `open_items` those that began or ceased to hold something:
   // an organisation with a balance cannot leave. E_AMOUNT when a balance would leave its bounds.
   [[nodiscard]] Result<void> write(std::map<std::string, int>& open_items);
+  // write(), followed by the record's only adjust_open_items().
+  [[nodiscard]] Result<void> commit(std::map<std::string, int> open_items = {});
 
  private:
   struct Account {
@@ -103,6 +107,7 @@ class Postings {
                                         std::map<std::string, std::int64_t>& to_creditors);
   [[nodiscard]] Result<void> add_claim(const std::string& debtor, const std::string& creditor,
                                        const ShortId& cause, std::int64_t amount_minor);
+  [[nodiscard]] Result<void> check_not_frozen(std::string_view oid, const std::string& field);
   // Whether it has left the ledger, or is frozen here.
   [[nodiscard]] bool cannot_use(const std::string& oid);
 

@@ -18,6 +18,7 @@
 #include "ledger/trade/licence.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
+#include "ledger/agreements/pins.h"
 
 namespace circula::ledger {
 namespace {
@@ -176,6 +177,7 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
 
   for (const std::string& agreement : state.agreements())
     adjust_open_contracts(execution, short_id(agreement), 1);
+  pin_versions(execution, id, {state.agreements(), state.versions()});
   mark_contracted(execution, short_id(body.order()), *order, id);
   grant_licence(execution, id, licence_of(id, body, *order));
   proto::ContractSigned effect;
