@@ -100,6 +100,8 @@ class Market:
         self.agree(["provider", "vendor-b"], "transfer", asset, "--to", "@vendor-b", "--right", "O", "--ppm", 250_000)
         self.submit("merchant", "objection", "open", asset, "--ground", "ownership", "--note", "it is ours")
         self.submit("regulator", "freeze", "@merchant", "--reason", "an inquiry", "--document", self.file("order"))
+        order = self.submit("regulator", "freeze", asset, "--reason", "an inquiry", "--document", self.file("order"))
+        self.submit("regulator", "unfreeze", order, "--reason", "inquiry closed")
         self.submit("exchange-a", "node", "remove", 2)
         proposal = self.directory / "parameter.json"
         self.run("exchange-a", "decide", "parameter", "notice", 7, "-o", proposal)

@@ -37,6 +37,10 @@ bool is_full_table(const TitleShares& table) {
 
 bool has_letter(const std::string& rights, char right) { return rights.find(right) != std::string::npos; }
 
+bool holds_a_share(const TitleModel::Title& title, const std::string& who) {
+  return std::ranges::any_of(title.tables, [&](const auto& table) { return table.second.contains(who); });
+}
+
 // The midnight at UTC+8 that ends the n-th day from Monday to Friday after the day of `time_s`: chains of tests have
 // no holidays.
 std::int64_t working_days_from(std::int64_t time_s, int days) {
@@ -80,6 +84,20 @@ bool TitleModel::is_frozen(int title) const {
         order.data != 0 && (order.data == state.data || (order.data == state.grouped && broken != 1));
     return !order.is_lifted && (order.title == title || is_of_data);
   });
+}
+
+bool TitleModel::has_frozen_title(char data) const {
+  return rules >= 3 && listed.contains(data) &&
+         std::ranges::any_of(listed.at(data), [&](int title) { return is_frozen(title); });
+}
+
+bool TitleModel::has_frozen_twin(const Title& title) const {
+  return has_frozen_title(title.data) || has_frozen_title(title.grouped);
+}
+
+bool TitleModel::can_be_challenged(const Title& title) const {
+  if (title.status == Status::kNotice || in_force(title)) return true;
+  return rules >= 3 && (title.status == Status::kCertified || title.status == Status::kCancelled);
 }
 
 bool TitleModel::has_objections(int title) const {
@@ -144,7 +162,9 @@ void TitleModel::end(int title, Status status) {
   for (auto& [number, objection] : objections) {
     if (objection.title == title && objection.status == Heard::kOpen) objection.status = Heard::kEnded;
   }
-  if (status != Status::kRefused) return;
+  const bool has_own_order = std::ranges::any_of(
+      orders, [&](const auto& entry) { return entry.second.title == title && !entry.second.is_lifted; });
+  if (status != Status::kRefused || (rules >= 3 && has_own_order)) return;
   for (auto& [data, list] : listed) list.erase(title);
 }
 
@@ -257,7 +277,8 @@ std::string TitleModel::adopt(const TitleStep& step) {
   if (step.seconds <= 0 || step.seconds > kTitleSeconds) return "E_TIME";
   const bool is_stopped = std::ranges::any_of(
       orders, [&](const auto& order) { return order.second.data == step.data && !order.second.is_lifted; });
-  if (is_stopped) return "E_FROZEN";
+  if (is_stopped || has_frozen_title(step.data)) return "E_FROZEN";
+  if (Outcome good = check_adoption(step); good != "E_OK") return good;
   Title& title = titles[step.number];
   title.status = Status::kCertified;
   title.author = applicant;
@@ -272,6 +293,26 @@ std::string TitleModel::adopt(const TitleStep& step) {
   vouchers[step.voucher] = step.number;
   listed[step.data].insert(step.number);
   return "E_OK";
+}
+
+std::string TitleModel::check_adoption(const TitleStep& step) const {
+  if (rules < 3) return "E_OK";
+  const auto competes = [&](int number) {
+    const Title& other = titles.at(number);
+    const bool is_licensed = std::ranges::any_of(licences, [&](const auto& entry) {
+      return entry.second.title == number && !entry.second.is_ended && time_s < entry.second.to_s;
+    });
+    return other.status <= Status::kNotice || in_force(other) || other.status == Status::kRevoked ||
+           has_objections(number) || is_licensed;
+  };
+  if (listed.contains(step.data) && std::ranges::any_of(listed.at(step.data), competes))
+    return "E_DUP_CONTENT";
+  for (const auto& [right, table] : step.tables) {
+    for (const auto& [holder, ppm] : table) {
+      if (!signs_by_grade(step, holder, step.grade)) return "E_POLICY";
+    }
+  }
+  return signs_by_grade(step, *step.applicants.begin(), step.grade) ? "E_OK" : "E_POLICY";
 }
 
 // A title that is over, or has got another number, does not keep its number.
@@ -318,7 +359,8 @@ std::string TitleModel::decide(const TitleStep& step) {
       end(step.on, Status::kRefused);
       return "E_OK";
     default:
-      if (title.status != Status::kCertified) return "E_STATE";
+      if (title.status != Status::kCertified && (rules < 3 || title.status != Status::kCancelled))
+        return "E_STATE";
       end(step.on, Status::kRevoked);
       return "E_OK";
   }
@@ -380,6 +422,7 @@ std::string TitleModel::issue(const TitleStep& step, Title& title) {
   for (const auto& [right, table] : step.tables) {
     if (!table.empty() && !has_letter(title.rights, right)) return "E_RIGHT_SOURCE";
   }
+  if (has_frozen_twin(title)) return "E_FROZEN";
   if (Outcome held_up = check_held_up(step.on); held_up != "E_OK") return held_up;
   if (step.seconds > kTitleSeconds && step.version == 2) return "E_TIME";
   if (others_in_force(step.on) > 0 && !step.has_reason) return "E_DUP_CONTENT";
@@ -398,7 +441,7 @@ std::string TitleModel::issue(const TitleStep& step, Title& title) {
 }
 
 std::string TitleModel::group(const TitleStep& step, Title& title) {
-  if (is_frozen(step.on)) return "E_FROZEN";
+  if (is_frozen(step.on) || has_frozen_twin(title)) return "E_FROZEN";
   const bool is_over =
       title.status == Status::kCertified ? !in_force(title) : title.status > Status::kCertified;
   if (is_over) return "E_STATE";
@@ -449,6 +492,23 @@ void TitleModel::carry(const TitleStep& move, Title& title) {
   TitleShares& table = title.tables.at(move.right);
   for (const auto& [receiver, ppm] : move.to) table[receiver] += ppm;
   if ((table[move.from] -= move.ppm) == 0) table.erase(move.from);
+  title.has_moved = true;
+  for (auto& [number, request] : requests) {
+    const bool by_holders = request.asked.kind == Kind::kChange || request.asked.kind == Kind::kDeregister;
+    if (rules >= 3 && by_holders && request.asked.on == move.on && request.status == Waits::kAgreed)
+      request.status = Waits::kEnded;
+  }
+}
+
+bool TitleModel::exceeds_unreserved(const TitleStep& move, const Title& title) const {
+  std::uint64_t promised = move.ppm;
+  for (const auto& [number, request] : requests) {
+    const TitleStep& other = request.asked;
+    if (request.status == Waits::kAgreed && other.on == move.on && other.from == move.from &&
+        other.right == move.right)
+      promised += other.ppm;
+  }
+  return rules >= 3 && promised > title.tables.at(move.right).at(move.from);
 }
 
 std::string TitleModel::move(const TitleStep& step) {
@@ -459,6 +519,7 @@ std::string TitleModel::move(const TitleStep& step) {
   if (!in_force(title)) return "E_STATE";
   if (Outcome good = check_shares(step, title); good != "E_OK") return good;
   if (registrar_gains(step, title)) return "E_RELATED";
+  if (exceeds_unreserved(step, title)) return "E_PPM";
   if (signs_for_title(step, title.registrar, title.grade)) {
     if (Outcome held_up = check_held_up(step.on); held_up != "E_OK") return held_up;
     carry(step, title);
@@ -519,7 +580,10 @@ std::string TitleModel::withdraw(const TitleStep& step) {
   const std::string& giver = request.asked.from;
   const bool may =
       signs_as_executive(step, request.asked.author) || (!giver.empty() && signs_as_executive(step, giver));
-  if (!may) return "E_POLICY";
+  const bool by_holder = rules >= 3 && request.asked.kind == Kind::kDeregister &&
+                         holds_a_share(titles.at(request.asked.on), step.author) &&
+                         signs_as_executive(step, step.author);
+  if (!may && !by_holder) return "E_POLICY";
   request.status = Waits::kWithdrawn;
   return "E_OK";
 }
@@ -538,6 +602,17 @@ std::string TitleModel::answer(const TitleStep& step) {
   return "E_OK";
 }
 
+std::string TitleModel::check_requesters(const TitleStep& answer, const TitleStep& asked) const {
+  if (rules < 3 || (asked.kind != Kind::kChange && asked.kind != Kind::kDeregister)) return "E_OK";
+  if (asked.kind == Kind::kChange && left.contains(asked.author)) return "E_STATE";
+  const Title& title = titles.at(asked.on);
+  TitleStep confirmation = asked;
+  confirmation.signers = answer.signers;
+  return !title.has_moved || holds_a_share(title, asked.author) || speaks_for(confirmation, title)
+             ? "E_OK"
+             : "E_NO_RIGHT";
+}
+
 std::string TitleModel::count(const TitleStep& step, const Request& request) {
   const TitleStep& asked = request.asked;
   Title& title = titles.at(asked.on);
@@ -549,6 +624,7 @@ std::string TitleModel::count(const TitleStep& step, const Request& request) {
     return "E_OK";
   }
   if (Outcome held_up = check_held_up(asked.on); held_up != "E_OK") return held_up;
+  if (Outcome good = check_requesters(step, asked); good != "E_OK") return good;
   if (asked.kind == Kind::kRenew) {
     title.ends_s = request.to_s;
   } else if (moves) {
@@ -571,10 +647,8 @@ std::string TitleModel::object(const TitleStep& step) {
   if (found == titles.end()) return "E_NOT_FOUND";
   const Title& title = found->second;
   if (!signs_as_executive(step, step.author)) return "E_POLICY";
-  if (title.status != Status::kNotice && !in_force(title)) return "E_STATE";
-  const bool holds = std::ranges::any_of(
-      title.tables, [&](const auto& table) { return table.second.contains(step.author); });
-  if (holds || title.applicants.contains(step.author)) return "E_STANDING";
+  if (!can_be_challenged(title)) return "E_STATE";
+  if (holds_a_share(title, step.author) || title.applicants.contains(step.author)) return "E_STANDING";
   const bool is_open = std::ranges::any_of(objections, [&](const auto& entry) {
     const Objection& other = entry.second;
     return other.title == step.on && other.objector == step.author && other.status == Heard::kOpen;
@@ -627,6 +701,7 @@ std::string TitleModel::freeze(const TitleStep& step) {
   if (step.author != "regulator") return "E_ROLE";
   if (!signs_as_executive(step, step.author)) return "E_POLICY";
   orders[step.number] = {step.data != 0 ? 0 : step.on, step.data, false};
+  if (rules >= 3 && step.data == 0) listed[titles.at(step.on).data].insert(step.on);
   return "E_OK";
 }
 

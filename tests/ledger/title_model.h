@@ -1,4 +1,4 @@
-// What the rules of titles say (records 6 to 9, 11, 12 and 33 under rules 2), on std::map and without a line of the
+// What the rules of titles say (records 6 to 9, 11, 12 and 33 from rules 2), on std::map and without a line of the
 // ledger's code: the reference of assets/title_property_test.cpp. Organisations go by their names, and what a step
 // makes by the number of the step.
 #pragma once
@@ -101,6 +101,7 @@ class TitleModel {
     std::int64_t notice_ends_s = 0;
     std::int64_t ends_s = 0;
     bool lapsed = false;
+    bool has_moved = false;  // any of its shares
     std::map<char, TitleShares> tables;
     int voucher = 0;
     int text = 0;
@@ -141,6 +142,7 @@ class TitleModel {
   static constexpr int kMutations = 10;
   int broken = 0;
 
+  unsigned rules = 2;
   std::int64_t time_s = 0;
   std::map<int, Title> titles;
   std::map<int, Request> requests;
@@ -166,6 +168,7 @@ class TitleModel {
     return found != titles.end() && in_force(found->second);
   }
   [[nodiscard]] bool is_frozen(int title) const;
+  [[nodiscard]] bool can_be_challenged(const Title& title) const;
   [[nodiscard]] bool has_objections(int title) const;
   [[nodiscard]] std::size_t others_in_force(int title) const;
   [[nodiscard]] int open_items(const std::string& organisation) const;
@@ -190,7 +193,12 @@ class TitleModel {
   [[nodiscard]] static bool registrar_gains(const TitleStep& move, const Title& title);
   [[nodiscard]] bool any_has_left(const TitleShares& shares) const;
   [[nodiscard]] Outcome check_parties(const TitleStep& step, unsigned grade) const;
-  static void carry(const TitleStep& move, Title& title);
+  [[nodiscard]] bool has_frozen_title(char data) const;
+  [[nodiscard]] bool has_frozen_twin(const Title& title) const;
+  [[nodiscard]] Outcome check_adoption(const TitleStep& step) const;
+  [[nodiscard]] Outcome check_requesters(const TitleStep& answer, const TitleStep& asked) const;
+  [[nodiscard]] bool exceeds_unreserved(const TitleStep& move, const Title& title) const;
+  void carry(const TitleStep& move, Title& title);
   [[nodiscard]] Outcome move(const TitleStep& step);
   [[nodiscard]] static bool speaks_for(const TitleStep& step, const Title& title);
   [[nodiscard]] Outcome update(const TitleStep& step);

@@ -343,9 +343,8 @@ class TitleDraw {
   TitleStep objection() {
     TitleStep step;
     step.kind = Kind::kObject;
-    step.on = some(model_.titles, [this](const TitleModel::Title& title) {
-      return title.status == Status::kNotice || model_.in_force(title);
-    });
+    step.on = some(model_.titles,
+                   [this](const TitleModel::Title& title) { return model_.can_be_challenged(title); });
     if (step.on == 0 && !chance(2)) return {};
     step.author = stranger();
     step.text = 1 + static_cast<int>(below(2));
@@ -497,6 +496,11 @@ class TitleDraw {
       step.tables[right] = whole_table(step.author);
     step.seconds = chance(95) ? days(10, 400) : chance(50) ? TitleModel::kTitleSeconds + 1 : 0;
     sign_as_executive(step, step.author, step.grade);
+    if (model_.rules < 3) return step;
+    sign(step, *step.applicants.begin(), step.grade);
+    for (const auto& [right, table] : step.tables) {
+      for (const auto& [holder, ppm] : table) sign(step, holder, step.grade);
+    }
     return step;
   }
 

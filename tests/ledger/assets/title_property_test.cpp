@@ -34,11 +34,12 @@ TEST(TitleProperties, all_sequences_come_out_as_the_reference_says) {
     for (const auto& [what, count] : titles.seen()) GTEST_LOG_(INFO) << what << " " << count;
   }
   if (kSanitized) return;  // few may miss what is rare
+  const bool reserves_shares = titles.start().rules >= 3;
   for (const char* what : {"answer E_FROZEN",
                            "answer E_OBJECTION_OPEN",
                            "adopt E_OK",
                            "answer E_OK",
-                           "answer E_PPM",
+                           reserves_shares ? "transfer E_PPM" : "answer E_PPM",
                            "answer E_STATE",
                            "change E_OK",
                            "deregister E_OK",

@@ -268,9 +268,14 @@ TEST_F(Titles, move_when_the_registrar_has_signed) {
             "E_RELATED")
       << "a registrar registers nothing that it gains by";
 
-  const ShortId most = ask(transfer(asset, 400'000)), too = ask(transfer(asset, 400'000));
-  EXPECT_EQ(answer(most), "E_OK");
-  EXPECT_EQ(answer(too), "E_PPM") << "what must hold is asked again";
+  const ShortId too = ask(transfer(asset, 400'000));
+  if (chain.ledger().rules().has(Feature::kStrictRequests)) {
+    EXPECT_EQ(outcome(chain, transfer(asset, 400'000)), "E_PPM") << "the shares are reserved";
+  } else {
+    const ShortId most = ask(transfer(asset, 400'000));
+    EXPECT_EQ(answer(most), "E_OK");
+    EXPECT_EQ(answer(too), "E_PPM") << "what must hold is asked again";
+  }
   EXPECT_EQ(answer(too, "given to others meanwhile"), "E_OK");
   EXPECT_EQ(status(too), "REFUSED");
   for (int more = 0; more < 3; ++more) (void)ask(transfer(asset, 1));
@@ -352,7 +357,7 @@ TEST_F(Titles, of_registrars_outside_are_taken_over) {
       proto::PERSONAL_INFORMATION_SENSITIVE);
   personal.mutable_adopt()->mutable_description()->mutable_content()->set_salted(true);
   EXPECT_EQ(decide(personal, "exchange"), "E_NO_BASIS");
-  const ShortId asset = ask(title_spec("exchange", kCertify, 2, body));
+  const ShortId asset = ask(title_spec("exchange", kCertify, 2, body, {"provider.cdo"}));
   EXPECT_EQ(asset_state(chain, asset).status(), proto::ASSET_STATUS_CERTIFIED);
   EXPECT_EQ(table(chain, asset, 'H'), (Shares{{"provider", 1'000'000}}));
   EXPECT_FALSE(chain.read<proto::RightState>(right_key(asset, 'O')));

@@ -298,6 +298,8 @@ TEST(Golden, ids_for_people) {
   const Digest source = secret.number("certificate", traded["index"].number<std::uint64_t>());
   EXPECT_EQ(*format_certificate_number({"FJ", 2023, 42, certificate_mark(source, kShortMarkCharacters)}),
             traded["number"].text());
+  EXPECT_EQ(*format_certificate_number({"FJ", 2023, 42, certificate_mark(source, kLongMarkCharacters)}),
+            "FJ-2023-000042-19PEH1R64J5UP-W");
   for (const Golden& oid : expected["oids"].list()) EXPECT_TRUE(is_uscc(oid.text())) << oid.text();
 }
 

@@ -59,7 +59,7 @@ function titleEvents({ register }: CaseTitle): CaseEvent[] {
   const { applicant = "", maker = "", registrar = "" } = registered.fields;
   const issued = until(certificate, register.nowMs);
   const refused = registration.rows.find(({ type }) => type === effectTypes.refused);
-  const revoked = issued.find(({ type }) => type === effectTypes.certificateRevoked);
+  const revoked = issued.findLast(({ type }) => type === effectTypes.certificateRevoked);
   // One record often moves several rights.
   const moves = new Map(
     rights.flatMap(({ changes }) =>

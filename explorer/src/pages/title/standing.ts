@@ -67,7 +67,8 @@ function entriesAt({ title, lists }: Register, ms: number): TitleEntries {
 function certified(rows: readonly HistoryRow<CertificateEvent>[], ms: number): Stage {
   const issuedMs = timeOf(rows[0]);
   const endsMs = Number(rows.findLast(({ fields }) => fields.valid_to_s)?.fields.valid_to_s) * 1000;
-  const end = rows.find(({ type }) => type === effectTypes.certificateRevoked);
+  // A revocation can follow a deregistration.
+  const end = rows.findLast(({ type }) => type === effectTypes.certificateRevoked);
   if (end) {
     const { reason, note = "" } = end.fields;
     // Holders who give their title up need no reason.

@@ -69,6 +69,12 @@ describe("numbers of certificates", () => {
     expect(certificateText(parseCertificateNumber(number))).toBe(number);
   });
 
+  it("accept the 13-character mark of rules 3", () => {
+    const parts = parseCertificateNumber("FJ-2023-000042-19PEH1R64J5UP-W");
+    expect(parts.mark).toBe("19PEH1R64J5UP");
+    expect(() => certificateText({ ...parts, mark: parts.mark.slice(1) })).toThrow(/such as/);
+  });
+
   it.each(["FJ-2023-000042-D", "FJ-2023-000043-C", "FJ-2023-42-C", "fj-2023-000042-C", "FJ-2023-000000-C"])(
     "are not %s",
     (number) => {

@@ -1,0 +1,199 @@
+// Freezes, objections and revocations cannot be shed by a new version, a derived title, a twin or deregistration.
+#include "ledger/restrictions.h"
+#include "tests/ledger/lending_records.h"
+#include "tests/ledger/title_safeguards.h"
+#include "tests/ledger/trade_records.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+class TitleEscapes : public TitleSafeguards {
+ protected:
+  RecordSpec version_from_other_data(const ShortId& product) {
+    proto::ProductDescription other = description("rails", {of_asset(chain.product("provider", "rails"))});
+    other.set_kind(proto::PRODUCT_KIND_DATASET);
+    return spec("provider.cdo", kProduct, version_body(product, 2, other));
+  }
+  static RecordSpec retirement(const ShortId& product) {
+    return spec("provider.cdo", kProduct, retire_body(product));
+  }
+  static RecordSpec revocation(const ShortId& title) {
+    return spec("registrar", kCertify, revoke_body(title));
+  }
+  RecordSpec licence(const ShortId& title) {
+    return spec("provider", kLicence, licence_body(chain, title, "buyer"), {"buyer"});
+  }
+  void deregister(const ShortId& title) { chain.must(approval(chain.made_by(deregistration(title)))); }
+  ShortId derived_asset(const ShortId& source, const std::string& data) {
+    proto::AssetRegister body = asset_body(data);
+    body.mutable_description()->mutable_sources(0)->set_how(proto::SOURCE_KIND_DERIVED);
+    body.mutable_description()->mutable_sources(0)->set_asset(id_text(source));
+    return certified(chain, "provider", body);
+  }
+  // The applicant is provider, and the holder vendor-b.
+  RecordSpec adoption(const std::string& data,
+                      std::vector<std::string> signers = {"provider.cdo", "vendor-b.cdo"}) {
+    proto::TitleDecision body;
+    proto::TitleAdoption& adopt = *body.mutable_adopt();
+    *adopt.mutable_description() = asset_body(data).description();
+    adopt.set_applicant(chain.oid("provider"));
+    adopt.set_national_no("SJ351202607000" + std::to_string(++adoptions_));
+    adopt.set_valid_to_s(chain.now_s() + kYearSeconds);
+    proto::Holder& holder = *adopt.add_operation();
+    holder.set_oid(chain.oid("vendor-b"));
+    holder.set_ppm(1'000'000);
+    *adopt.mutable_extract() = data_digest("extract");
+    return title_spec("exchange", kCertify, 2, body, std::move(signers));
+  }
+
+ private:
+  int adoptions_ = 0;
+};
+INSTANTIATE_TEST_SUITE_P(Safeguards, TitleEscapes, ::testing::ValuesIn(kSafeguardChains),
+                         [](const auto& test) { return test.param; });
+
+TEST_P(TitleEscapes, a_new_version_does_not_replace_a_frozen_source) {
+  const RecordSpec version = version_from_other_data(sale.product);
+  const ShortId order = freeze(asset, true);
+  upgrade();
+  EXPECT_EQ(submit(version), if_guarded("E_FROZEN"));
+  lift(order);
+  EXPECT_EQ(submit(version), guarded() ? "E_OK" : "E_VERSION");
+}
+
+TEST_P(TitleEscapes, a_frozen_product_is_neither_changed_nor_retired) {
+  const ShortId product = chain.made_by(chain.product_spec("provider", asset, "index"));
+  freeze(product);
+  upgrade();
+  EXPECT_EQ(submit(version_from_other_data(product)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(retirement(product)), if_guarded("E_FROZEN"));
+}
+
+TEST_P(TitleEscapes, a_contested_product_is_neither_changed_nor_retired) {
+  const ShortId product = chain.made_by(chain.product_spec("provider", asset, "index"));
+  chain.must(chain.notice_spec(product));
+  chain.must(objection(product));
+  upgrade();
+  EXPECT_EQ(submit(version_from_other_data(product)), if_guarded("E_OBJECTION_OPEN"));
+  EXPECT_EQ(submit(retirement(product)), if_guarded("E_OBJECTION_OPEN"));
+}
+
+TEST_P(TitleEscapes, a_derived_product_is_neither_transferred_nor_licensed) {
+  freeze(asset);
+  EXPECT_EQ(submit(licence(sale.product)), "E_OK") << "this order spares derived products";
+  freeze(asset, true);
+  upgrade();
+  EXPECT_EQ(submit(licence(sale.product)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(with_registrar(chain, transfer(sale.product, 1))), if_guarded("E_FROZEN"));
+}
+
+TEST_P(TitleEscapes, derived_assets_and_their_products_inherit_a_freeze) {
+  const ShortId wrapper = derived_asset(derived_asset(asset, "copy"), "second copy");
+  const ShortId product = chain.made_by(chain.product_spec("provider", wrapper, "index"));
+  chain.certify(product, "provider");
+  freeze(asset, true);
+  upgrade();
+  EXPECT_EQ(submit(licence(wrapper)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(licence(product)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(chain.product_spec("provider", wrapper, "report")), if_guarded("E_FROZEN"));
+  const SubjectKey keys[] = {asset_key(wrapper), product_key(product)};
+  const auto restrictions = find_restrictions(chain.genesis(), reader(), chain.time_ms(), keys).value();
+  EXPECT_EQ(restrictions.size(), guarded() ? 2U : 0U);
+  for (const Restriction& found : restrictions)
+    EXPECT_EQ(found.cause.value().restricted, shown_key(asset_key(asset)));
+}
+
+TEST_P(TitleEscapes, a_frozen_title_gets_no_twin) {
+  const ShortId twin = registered(chain, "vendor-b", asset_body("roads"));
+  chain.must(chain.notice_spec(twin));
+  const ShortId order = freeze(asset);
+  chain.must(revocation(asset));
+  upgrade();
+  EXPECT_EQ(task_code(asset_key(twin)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(chain.issue_spec(twin, "vendor-b")), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(adoption("roads")), if_guarded("E_FROZEN"));
+  lift(order);
+  EXPECT_EQ(submit(chain.issue_spec(twin, "vendor-b")), guarded() ? "E_OK" : "E_STATE");
+}
+
+TEST_P(TitleEscapes, a_frozen_application_gets_no_twin_after_its_refusal) {
+  const ShortId application = registered(chain, "provider", asset_body("rails"));
+  upgrade();
+  const ShortId order = freeze(application);
+  chain.must(spec("registrar", kCertify, refuse_body(application)));
+  EXPECT_EQ(submit(adoption("rails")), if_guarded("E_FROZEN"));
+  lift(order);
+  EXPECT_EQ(submit(adoption("rails")), "E_OK");
+}
+
+TEST_P(TitleEscapes, adoption_requires_the_applicant_and_every_holder) {
+  upgrade();
+  EXPECT_EQ(submit(adoption("rails", {"provider.cdo"})), if_guarded("E_POLICY"));
+  EXPECT_EQ(submit(adoption("rails", {"vendor-b.cdo"})), if_guarded("E_POLICY"));
+  EXPECT_EQ(submit(adoption("rails")), "E_OK");
+}
+
+TEST_P(TitleEscapes, adoption_requires_unclaimed_data) {
+  chain.must(chain.notice_spec(registered(chain, "buyer", asset_body("published"))));
+  chain.must(revocation(chain.product("provider", "revoked")));
+  const ShortId licensed = chain.product("provider", "licensed");
+  chain.must(licence(licensed));
+  deregister(licensed);
+  (void)registered(chain, "buyer", asset_body("unpublished"));
+  upgrade();
+  for (const char* data : {"roads", "published", "revoked", "licensed"})
+    EXPECT_EQ(submit(adoption(data)), if_guarded("E_DUP_CONTENT")) << data;
+  EXPECT_EQ(submit(adoption("unpublished")), "E_OK") << "a member cannot reserve a digest by applying";
+  chain.advance_ms(100 * kDayMs);
+  EXPECT_EQ(submit(adoption("licensed")), "E_OK") << "the licence has expired";
+}
+
+TEST_P(TitleEscapes, adoption_respects_a_certificate_from_rules_1) {
+  TestChain old({.rules = 1});
+  (void)certified(old, "provider", asset_body("roads"));
+  old.upgrade_to(guarded() ? 3 : 2);
+  EXPECT_EQ(outcome(old, adoption("roads")), if_guarded("E_DUP_CONTENT"));
+}
+
+TEST_P(TitleEscapes, a_deregistered_source_can_be_revoked) {
+  deregister(asset);
+  const std::int64_t ended_s = chain.now_s();
+  const std::uint64_t open_items = chain.open_items("provider");
+  upgrade();
+  chain.advance_ms(kDayMs);
+  EXPECT_EQ(submit(revocation(asset)), guarded() ? "E_OK" : "E_STATE");
+  EXPECT_EQ(chain.open_items("provider"), open_items);
+  const SubjectKey certificate = certificate_key(asset_state(chain, asset).certificate());
+  EXPECT_EQ(chain.read<proto::CertificateState>(certificate)->revoked_at_s(), ended_s);
+  EXPECT_EQ(submit(purchase(sale)), if_guarded("E_NOT_CERTIFIED"));
+  EXPECT_EQ(submit(revocation(asset)), "E_STATE");
+}
+
+TEST_P(TitleEscapes, a_deregistered_source_can_be_challenged) {
+  deregister(asset);
+  upgrade();
+  if (!guarded()) {
+    EXPECT_EQ(submit(objection(asset)), "E_STATE");
+    return;
+  }
+  proto::Objection ruling;
+  ruling.mutable_resolve()->set_objection(id_text(chain.made_by(objection(asset))));
+  ruling.mutable_resolve()->set_upheld(true);
+  ruling.mutable_resolve()->set_reason("the data was stolen");
+  *ruling.mutable_resolve()->mutable_document() = data_digest("ruling");
+  EXPECT_EQ(submit(adoption("roads")), "E_DUP_CONTENT");
+  chain.advance_ms(20 * kDayMs);
+  chain.must(spec("regulator", kObjectionRecord, ruling));
+  EXPECT_EQ(submit(purchase(sale)), "E_NOT_CERTIFIED");
+}
+
+TEST_P(TitleEscapes, a_withdrawn_application_has_no_certificate_to_revoke) {
+  const ShortId product = chain.made_by(chain.product_spec("provider", asset, "index"));
+  chain.must(retirement(product));
+  upgrade();
+  EXPECT_EQ(submit(revocation(product)), "E_STATE");
+  EXPECT_EQ(submit(objection(product)), "E_STATE");
+}
+
+}  // namespace
+}  // namespace circula::ledger::testing
