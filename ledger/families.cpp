@@ -7,6 +7,7 @@
 #include "ledger/agreements/event_refund.h"
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/period_close.h"
+#include "ledger/agreements/pins.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/freeze_scope.h"
@@ -14,10 +15,12 @@
 #include "ledger/assets/product.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/decisions/resolution.h"
 #include "ledger/format/genesis.h"
 #include "ledger/market/listing.h"
+#include "ledger/market/listing_details.h"
 #include "ledger/market/order.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/govern.h"
@@ -26,18 +29,19 @@
 #include "ledger/money/account.h"
 #include "ledger/money/deposit.h"
 #include "ledger/money/funds.h"
+#include "ledger/money/payout_recovery.h"
 #include "ledger/money/payout_request.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/delivery.h"
+#include "ledger/trade/exclusivity.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/lending.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/purchased_licence.h"
+#include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement.h"
 #include "ledger/values/feature.h"
-#include "ledger/agreements/pins.h"
-#include "ledger/market/listing_details.h"
-#include "ledger/money/payout_recovery.h"
 
 namespace circula::ledger {
 namespace {
@@ -65,6 +69,10 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kPayoutRecoveryFamily, Feature::kResidualPayouts},
     {&kPinsFamily, Feature::kPinnedParties},
     {&kListingDetailsFamily, Feature::kListingDetails},
+    {&kRoyaltiesFamily, Feature::kSecuredRoyalties},
+    {&kReportedVersionFamily, Feature::kCheckedReports},
+    {&kExclusivityFamily, Feature::kStrictExclusivity},
+    {&kPurchasedLicenceFamily, Feature::kPurchasedLicences},
 };
 
 template <std::uint16_t version>

@@ -1,4 +1,4 @@
-// Record 12 LICENCE: a right that is lent without a sale.
+// Record 12 LICENCE: standalone licences and, in version 2, purchased ones.
 #include <boost/json.hpp>
 
 #include "cli/records/record_kind.h"
@@ -69,8 +69,36 @@ constexpr RecordKind kLicenceKinds[] = {
      kTakeBackFields, "gr-3f8s1v --reason \"unlicensed use\""},
 };
 
+constexpr Field kLicenceContract = {
+    "CONTRACT", "", "Contract that granted the licence (ct-…)", "contract", Form::kObject, kNeeded};
+constexpr Field kLicenceEndFields[] = {
+    kLicenceContract,
+    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded},
+};
+constexpr Field kLicenceClaimFields[] = {kLicenceContract};
+
+constexpr RecordKind kPurchasedLicenceKinds[] = {
+    {"licence end",
+     "End a purchased licence by agreement (seller and buyer)",
+     {12, 2},
+     "end",
+     kOfficerFirst,
+     kLicenceEndFields,
+     "ct-4h8d2x --reason \"no longer needed\""},
+    {"licence claim",
+     "Make an older purchased licence usable for products",
+     {12, 2},
+     "claim",
+     kOfficerFirst,
+     kLicenceClaimFields,
+     "ct-4h8d2x"},
+};
+
 }  // namespace
 
 KindGroup licence_kinds() { return {"License data", kLicenceKinds, ledger::Feature::kStandaloneLicences}; }
+KindGroup purchased_licence_kinds() {
+  return {"License data", kPurchasedLicenceKinds, ledger::Feature::kPurchasedLicences};
+}
 
 }  // namespace circula::cli

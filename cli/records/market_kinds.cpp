@@ -30,7 +30,8 @@ std::string basis_of(Names& names, const std::string& own, const std::string& id
   const auto table = names.fields("right/" + id + "/U");
   if (!table || is_own(*table, "holders", "oid")) return "right";
   const auto title = names.fields("title/" + id);
-  return title && is_own(*title, "lent", "licensee") ? "licence" : "right";
+  // Purchases are private, so the ledger decides whether a product's licence was bought.
+  return id.starts_with("pd-") || (title && is_own(*title, "lent", "licensee")) ? "licence" : "right";
 }
 
 // "as-…", "as-…:400000", "pd-…@2:400000": what, of a product which version, and what it contributes.

@@ -74,6 +74,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup registrar_kinds();
 [[nodiscard]] KindGroup regulation_kinds();
 [[nodiscard]] KindGroup licence_kinds();
+[[nodiscard]] KindGroup purchased_licence_kinds();
 [[nodiscard]] KindGroup market_kinds();
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();

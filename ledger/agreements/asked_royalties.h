@@ -8,8 +8,13 @@
 
 namespace circula::ledger {
 
-// By a royalty on the gross, of its sales and of what it earns as a royalty itself: E_ROYALTY_BELOW.
+// Both lists of steps pay the royalties on the gross: E_ROYALTY_BELOW. Product version 0 is the newest.
 [[nodiscard]] Result<void> check_asked_royalties(Execution& execution, const ShortId& product,
-                                                 const RevenueAgreement& agreement, const std::string& field);
+                                                 const RevenueAgreement& agreement, const std::string& field,
+                                                 std::uint32_t product_version = 0);
+// The same for the agreement version in force at a time, if there is one. Does nothing before rules 3.
+[[nodiscard]] Result<void> check_royalties_at(Execution& execution, const ShortId& product,
+                                              std::uint32_t product_version, std::int64_t time_s,
+                                              const std::string& field);
 
 }  // namespace circula::ledger

@@ -162,7 +162,7 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
     if (held_ppm(use, applicant) == 0)
       return error(Code::E_SOURCE, fmt::format("{} holds no share of right U in the source", applicant),
                    field);
-    CIRCULA_TRY(execution.permit(Action::kDerive, Target::title(found->id()), field));
+    CIRCULA_TRY(execution.permit(Action::kDerive, Target::title(found->id()).by(applicant), field));
     if (description.grade() < found->grade())
       return error(Code::E_GRADE_LOWERED,
                    fmt::format("the grade must be at least {}, the grade of a source", found->grade()),

@@ -13,12 +13,18 @@ namespace {
 // They keep the title's row within its 16 KiB.
 constexpr int kLentMax = 48;
 constexpr int kBarredMax = 64;
-constexpr int kLicensedMax = 64;
 
-// What was made by one licence stands by another of the same licensee, if there is one.
-bool pass_on_use(proto::TitleState& title, const std::string& licensee) {
+bool is_barred(const proto::TitleState& title, const std::string& licensee) {
+  return std::ranges::find(title.barred(), licensee) != title.barred().end();
+}
+
+// Moves the licensee's products to another of its licences, if one can replace a licence with this parent.
+bool pass_on_use(const Execution& execution, proto::TitleState& title, const std::string& licensee,
+                 const std::string& parent) {
   for (proto::LentRight& lent : *title.mutable_lent()) {
     if (!lent.derives() || lent.licensee() != licensee) continue;
+    const bool is_from_third_party = !lent.below().empty() && lent.below() != parent;
+    if (is_from_third_party && execution.rules().has(Feature::kLastingBars)) continue;
     lent.set_used(true);
     return true;
   }
@@ -46,8 +52,13 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
                   const std::string& field) {
   drop_over(execution, title);
   auto& all = *title.mutable_lent();
-  const bool was_barred =
-      lent.derives() && std::ranges::find(title.barred(), lent.licensee()) != title.barred().end();
+  const bool was_barred = lent.derives() && is_barred(title, lent.licensee());
+  if (was_barred && !lent.below().empty() && execution.rules().has(Feature::kLastingBars))
+    return error(
+        Code::E_LICENCE_INACTIVE,
+        fmt::format("a licence of {} was revoked, so only the title's holders can license it to derive again",
+                    lent.licensee()),
+        field);
   if (was_barred) set_barred(title, lent.licensee(), false);
   // Each may have to be barred one day.
   if (all.size() >= kLentMax || all.size() + title.barred_size() >= kBarredMax)
@@ -66,7 +77,7 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
   drop_over(execution, title);
   // What is passed on stands behind the licence that it comes from.
   std::set<std::string> ended{grant};
-  std::set<std::string> licensees;
+  std::set<std::pair<std::string, std::string>> used;  // licensee and parent
   google::protobuf::RepeatedPtrField<proto::LentRight> kept;
   for (const proto::LentRight& lent : title.lent()) {
     if (!ended.contains(lent.grant()) && !ended.contains(lent.below())) {
@@ -74,11 +85,11 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
       continue;
     }
     ended.insert(lent.grant());
-    if (lent.used()) licensees.insert(lent.licensee());
+    if (lent.used()) used.emplace(lent.licensee(), lent.below());
   }
   title.mutable_lent()->Swap(&kept);
-  for (const std::string& licensee : licensees) {
-    if (!pass_on_use(title, licensee)) set_barred(title, licensee, true);
+  for (const auto& [licensee, parent] : used) {
+    if (!pass_on_use(execution, title, licensee, parent)) set_barred(title, licensee, true);
   }
   return {ended.begin(), ended.end()};
 }
@@ -146,7 +157,7 @@ Result<void> check_licences_stand(Execution& execution, const Registered& produc
     const auto input = read_registered(execution, short_id(licensed.input()));
     if (!input) continue;
     const proto::TitleState lender = title_of(execution, *input);
-    if (std::ranges::find(lender.barred(), product.applicant()) == lender.barred().end()) continue;
+    if (!is_barred(lender, product.applicant())) continue;
     if (held_ppm(right_table(execution, input->id(), proto::RIGHT_KIND_USE), product.applicant()) > 0)
       continue;
     return error(Code::E_LICENCE_INACTIVE,

@@ -1,7 +1,7 @@
 // The licences that a title has given (record 12), as title/<id> lists them, and what products are made of by one.
 //
 // A licence that ends in its time ends nothing that was made by it. When it is taken back, what its licensee has made of the
-// data is sold no more, until there is another licence.
+// data is sold no more, until there is another licence. From rules 3, that licence must come from the holders.
 #pragma once
 
 #include <set>
@@ -14,7 +14,9 @@
 
 namespace circula::ledger {
 
-// Adds a licence, and drops those that are over: E_LIMIT.
+inline constexpr int kLicensedMax = 64;  // licensed inputs of a product, over all its versions
+
+// Adds a licence, and drops those that are over: E_LICENCE_INACTIVE, E_LIMIT.
 [[nodiscard]] Result<void> lend(const Execution& execution, proto::TitleState& title,
                                 const proto::LentRight& lent, const std::string& field);
 // Takes a licence back, and all that was passed on from it; their ids, ascending.

@@ -10,6 +10,7 @@
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -106,6 +107,7 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
     return error(Code::E_DUPLICATE,
                  fmt::format("{} or an asset with the same id already exists", product_key(id)));
   if (auto good = check_grade(description, *lineage, field); !good) return good;
+  CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));
   proto::ProductState state;
   state.set_maker(maker);
   state.set_status(proto::ASSET_STATUS_APPLIED);
@@ -159,6 +161,7 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
                  fmt::format("the next version must be {}, not {}", state->versions() + 1, body.version()),
                  "version.version");
   if (auto good = check_grade(description, *lineage, field); !good) return good;
+  CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));
   if (!lineage->licensed.empty()) {
     proto::TitleState title = title_of(execution, Registered(id, *state));
     if (auto noted = note_licensed(title, lineage->licensed, field + ".inputs"); !noted) return noted;

@@ -51,14 +51,19 @@ Result<void> check_right(Execution& execution, const Registered& input, const st
                field + ".subject");
 }
 
-Result<void> check_licence(Execution& execution, const Registered& input, const std::string& maker,
-                           const std::string& field, Lineage& lineage) {
+Result<void> check_licence(Execution& execution, const Registered& input, std::uint32_t version,
+                           const std::string& maker, const std::string& field, Lineage& lineage) {
   if (!execution.rules().has(Feature::kStandaloneLicences))
     return error(Code::E_INPUT_BASIS, "licensed inputs require rules 2", field + ".basis");
   auto licensed = licensed_input(execution, input, maker, field);
-  if (!licensed) return licensed.error();
-  lineage.licensed.push_back(*std::move(licensed));
-  return {};
+  if (licensed) {
+    lineage.licensed.push_back(*std::move(licensed));
+    return {};
+  }
+  const bool can_be_purchased = input.product() != nullptr && input.is_in_force(execution.time_s());
+  if (!can_be_purchased || !execution.rules().has(Feature::kPurchasedLicences)) return licensed.error();
+  return execution.permit(Action::kUsePurchase, Target::at_version(input.id(), version).by(maker),
+                          field + ".basis");
 }
 
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,
@@ -76,7 +81,7 @@ Result<void> check_basis(Execution& execution, const Registered& input, const pr
     case proto::INPUT_BASIS_RIGHT:
       return check_right(execution, input, maker, field);
     default:
-      return check_licence(execution, input, maker, field, lineage);
+      return check_licence(execution, input, named.version(), maker, field, lineage);
   }
 }
 
@@ -97,7 +102,7 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
                        const std::string& field, Lineage& lineage) {
   const auto input = find_registered(execution, named.subject(), field + ".subject");
   if (!input) return input.error();
-  CIRCULA_TRY(execution.permit(Action::kDerive, Target::at_version(input->id(), named.version()),
+  CIRCULA_TRY(execution.permit(Action::kDerive, Target::at_version(input->id(), named.version()).by(maker),
                                field + ".subject"));
   lineage.ancestors.insert(named.subject());
   if (input->product() == nullptr) {

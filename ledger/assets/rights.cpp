@@ -124,6 +124,10 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
   }
   for (const proto::Holder& part : move.to) {
     std::uint32_t& share = shares[part.oid()];
+    if (share == 0 && move.right == proto::RIGHT_KIND_USE) {
+      CIRCULA_TRY(
+          execution.permit(Action::kAcquireUse, Target::title(subject).by(part.oid()), move.field + ".to"));
+    }
     if (share == 0) open_items[part.oid()] = 1;
     share += part.ppm();
   }

@@ -6,6 +6,7 @@
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/audit/audit_grants.h"
+#include "ledger/trade/purchased_licence.h"
 
 namespace circula::ledger {
 namespace {
@@ -30,6 +31,9 @@ std::uint64_t given_ppm(const AgreementSteps& steps, const std::string& to) {
 class AskedRoyalties final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
+    each_effect(entry, {"purchases/"}, [&](const SubjectKey& key, const Effect& effect) {
+      follow_purchase(id_in_key(key), effect, seconds_of(entry));
+    });
     std::string maker, product;  // that this entry is about
     each_effect(
         entry, {"grant/", "product/", "agreement/", "terms/"},
@@ -57,6 +61,25 @@ class AskedRoyalties final : public AuditRule {
   void remember(AuditMemory& memory) override { memory(running_, asked_ppm_); }
 
  private:
+  // Purchased licences share running_, whose saved layout is fixed, under names that no title can have.
+  static std::string purchase_name(const std::string& buyer, const std::string& product,
+                                   std::uint32_t version) {
+    return buyer + product + std::to_string(version);
+  }
+
+  void follow_purchase(const std::string& buyer, const Effect& effect, std::int64_t time_s) {
+    const bool ends = effect.type == kEffectPurchaseEnded;
+    const proto::Purchase purchase = ends ? read_effect<proto::PurchaseEnded>(effect).purchase()
+                                          : read_effect<proto::PurchaseAdded>(effect).purchase();
+    proto::GrantState grant;
+    grant.set_subject(purchase_name(buyer, purchase.product(), purchase.product_version()));
+    grant.set_licensee(buyer);
+    grant.mutable_terms()->add_acts(proto::LICENCE_ACT_DERIVE);
+    grant.mutable_terms()->set_to_s(purchase.to_s());
+    if (ends) grant.set_ended_at_s(time_s);
+    running_.follow("licence/" + id_in_field(purchase.contract()), grant, time_s);
+  }
+
   // Whether there is a licence for each input that needs one.
   bool note_licences(const std::string& product, const std::string& maker,
                      const proto::ProductDescription& description, std::int64_t time_s) {
@@ -64,7 +87,10 @@ class AskedRoyalties final : public AuditRule {
     for (const proto::ProductInput& input : description.inputs()) {
       if (input.basis() != proto::INPUT_BASIS_LICENCE) continue;
       const std::string id = id_in_field(input.subject());
-      const auto royalty_ppm = cheapest_ppm(id, maker, time_s);
+      auto royalty_ppm = cheapest_ppm(id, maker, time_s);
+      if (!royalty_ppm)
+        royalty_ppm =
+            cheapest_ppm(id_in_field(purchase_name(maker, input.subject(), input.version())), maker, time_s);
       has_all = has_all && royalty_ppm.has_value();
       std::uint32_t& asked_ppm = asked_ppm_[product][id];
       asked_ppm = std::max(asked_ppm, royalty_ppm.value_or(0));

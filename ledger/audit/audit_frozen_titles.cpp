@@ -15,6 +15,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/contract_exchange.h"
+#include "ledger/trade/reported_version.h"
 
 namespace circula::ledger {
 namespace {
@@ -22,7 +23,7 @@ namespace {
 // What is listed, ordered or sold.
 struct SoldVersion {
   std::string product;        // or an asset
-  std::uint32_t version = 0;  // 0: the newest, of a deal off the exchange
+  std::uint32_t version = 0;  // 0: the newest, for a deal reported before rules 3
   void remember(AuditMemory& memory) { memory(product, version); }
 };
 
@@ -63,7 +64,7 @@ class FrozenTitles final : public AuditRule {
     const auto each = [&](const auto& visit) {
       each_effect(entry,
                   {"reg_order/", "asset/", "title/", "product/", "licence/", "listing/", "order/",
-                   "contract/", "certificate/", "right/"},
+                   "contract/", "reported_version/", "certificate/", "right/"},
                   visit);
     };
     each([&](const SubjectKey& key, const Effect& effect) { follow(key, effect); });
@@ -125,6 +126,9 @@ class FrozenTitles final : public AuditRule {
           id_in_field(granted.licence().product()), granted.licence().product_version()};
     } else if (effect.type == kEffectContractReported) {
       sold_[key] = {id_in_field(read_effect<proto::ContractReported>(effect).report().product())};
+    } else if (effect.type == kEffectVersionReported) {
+      sold_["contract/" + id_in_key(key)].version =
+          read_effect<proto::ReportedVersionState>(effect).product_version();
     }
   }
 

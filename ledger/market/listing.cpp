@@ -149,8 +149,7 @@ Result<SharedIncome> check_agreement(Execution& execution, const proto::ListingS
   if (!shared) return shared;
   const RevenueAgreement* terms = agreements.in_force(product_name(id), from_s);
   if (terms == nullptr) return shared;
-  if (auto good = check_asked_royalties(execution, id, *terms, field + ".agreement"); !good)
-    return good.error();
+  CIRCULA_TRY(check_asked_royalties(execution, id, *terms, field + ".agreement", listing.product_version()));
   return shared;
 }
 
@@ -367,9 +366,12 @@ const Family kListingFamily = {"listing",
                                {},
                                task_rule<proto::ListingState, is_open_listing>};
 
-Result<void> open_listing(Execution& execution, const proto::ListingOpen& body) { return list(execution, body); }
+Result<void> open_listing(Execution& execution, const proto::ListingOpen& body) {
+  return list(execution, body);
+}
 
-Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id, const std::string& field) {
+Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,
+                                              const std::string& field) {
   CIRCULA_TRY(auto listing, execution.find_object<proto::ListingState>(id, field));
   CIRCULA_TRY(const auto product, execution.find_object<proto::ProductState>(listing.product(), field));
   CIRCULA_TRY(require_both(execution, listing.product(), listing.exchange(), product.grade(), field));
@@ -407,7 +409,8 @@ Result<void> check_saleable(Execution& execution, const proto::ListingState& lis
   const auto shared = trace_income(product_name(id), listing.currency(), agreements, now_s, now_s + 1, field);
   if (!shared) return shared.error();
   const RevenueAgreement* terms = agreements.in_force(product_name(id), now_s);
-  return terms == nullptr ? Result<void>() : check_asked_royalties(execution, id, *terms, field);
+  return terms == nullptr ? Result<void>()
+                          : check_asked_royalties(execution, id, *terms, field, listing.product_version());
 }
 
 }  // namespace circula::ledger

@@ -34,6 +34,8 @@ enum class Action : std::uint8_t {
   kTerminate,    // terminate a delivery or a contract
   kSettle,       // settle a milestone
   kSpendHold,    // pay an account's hold to others
+  kAcquireUse,   // become a holder of right U
+  kUsePurchase,  // use as a product's input under a purchased licence
 };
 
 // The object of an action. Constructing a target reads no subject.
@@ -56,6 +58,12 @@ struct Target {
             .oid = std::move(oid),
             .exchange = std::move(exchange),
             .currency = std::move(currency)};
+  }
+
+  // This title or version, with the organisation that derives from it or acquires it.
+  [[nodiscard]] Target by(std::string actor) && {
+    oid = std::move(actor);
+    return std::move(*this);
   }
 
   Kind kind;

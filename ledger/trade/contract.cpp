@@ -13,6 +13,8 @@
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_tasks.h"
 #include "ledger/trade/contract_terms.h"
+#include "ledger/trade/exclusivity.h"
+#include "ledger/trade/reported_version.h"
 #include "ledger/values/currency.h"
 
 namespace circula::ledger {
@@ -93,6 +95,7 @@ Result<void> report(Execution& execution, const proto::ContractReport& body) {
     return error(Code::E_TERMS, "the signing date must not be later than ledger time", "report.signed_at_s");
   const auto cascade = check_agreement(execution, body);
   if (!cascade) return cascade.error();
+  CIRCULA_TRY(check_report_not_excluded(execution, body));
 
   proto::ContractState state = opened(body);
   for (const std::string& name : cascade->names) {
@@ -104,7 +107,7 @@ Result<void> report(Execution& execution, const proto::ContractReport& body) {
   *effect.mutable_report() = body;
   execution.change(contract_key(execution.new_id()), kEffectContractReported, effect, state);
   adjust_open_items(execution, {{body.seller(), 1}, {body.buyer(), 1}});
-  return {};
+  return pin_reported_version(execution, body);
 }
 
 Result<void> apply_contract(Execution& execution, const proto::Contract& body) {

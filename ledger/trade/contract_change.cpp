@@ -3,6 +3,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/agreement_lookup.h"
+#include "ledger/agreements/asked_royalties.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/product_lineage.h"
@@ -10,6 +11,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
+#include "ledger/trade/exclusivity.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/calendar.h"
@@ -74,7 +76,11 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
         "the total cannot increase because a revenue agreement has changed; place a new purchase order",
         "amend.total_minor");
   }
-  return {};
+  const ShortId product = short_id(contract.product());
+  CIRCULA_TRY(check_royalties_at(execution, product, licence->product_version(), execution.time_s(),
+                                 "amend.contract"));
+  if (!execution.rules().has(Feature::kStrictExclusivity)) return {};
+  return check_nothing_exclusive(execution, product, contract.buyer(), licence->terms(), "amend.contract");
 }
 
 bool both_signed(const Execution& execution, const proto::ContractState& state) {

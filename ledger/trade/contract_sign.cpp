@@ -3,8 +3,10 @@
 
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
+#include "ledger/agreements/asked_royalties.h"
 #include "ledger/agreements/cascade_agreements.h"
 #include "ledger/agreements/income.h"
+#include "ledger/agreements/pins.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/product_lineage.h"
@@ -14,11 +16,11 @@
 #include "ledger/members/identity.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
-#include "ledger/trade/lending.h"
+#include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/purchased_licence.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
-#include "ledger/agreements/pins.h"
 
 namespace circula::ledger {
 namespace {
@@ -101,6 +103,8 @@ Result<void> pin_cascade(Execution& execution, const proto::OrderState& order, p
   const auto cascade = check_cascade(*terms, order.currency(), agreements, execution.time_s());
   if (!cascade) return error(cascade.error().code, cascade.error().detail, "sign.order");
   if (auto good = require_resolved(*cascade, "sign.order"); !good) return good;
+  CIRCULA_TRY(check_royalties_at(execution, short_id(order.product()), order.product_version(),
+                                 execution.time_s(), "sign.order"));
   state.set_agreement(std::string(agreement_of(terms->id).text()));
   state.set_agreement_version(static_cast<std::uint32_t>(terms->version));
   for (const std::string& name : cascade->names) {
@@ -179,7 +183,9 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
     adjust_open_contracts(execution, short_id(agreement), 1);
   pin_versions(execution, id, {state.agreements(), state.versions()});
   mark_contracted(execution, short_id(body.order()), *order, id);
-  grant_licence(execution, id, licence_of(id, body, *order));
+  const proto::LicenceState licence = licence_of(id, body, *order);
+  grant_licence(execution, id, licence);
+  index_purchase(execution, licence);
   proto::ContractSigned effect;
   *effect.mutable_sign() = body;
   effect.set_seller(state.seller());

@@ -5,6 +5,7 @@
 #include "crypto/try.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement_exchange.h"
 
 namespace circula::ledger {
@@ -50,9 +51,10 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract,
                          const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
   if (state.exchange().empty()) {
-    list.add({.action = "report",
-              .actors = {state.seller(), state.buyer()},
-              .permitted = execution.permit(Action::kSettle, Target::newest(short_id(state.product())), {})});
+    list.add(
+        {.action = "report",
+         .actors = {state.seller(), state.buyer()},
+         .permitted = permit_reported_settlement(execution, contract.id, state, execution.time_s(), {})});
   } else if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED) {
     list.add({.action = "accept",
               .actors = {state.buyer()},

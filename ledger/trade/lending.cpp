@@ -12,6 +12,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/identity.h"
+#include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
@@ -23,50 +24,6 @@ namespace {
 constexpr std::uint16_t kEffectGrant = 1203;
 constexpr std::uint32_t kOnwardDepthMax = 4;
 constexpr std::size_t kEndReasonMax = 200;
-
-bool has_act(const proto::LicenceTerms& terms, proto::LicenceAct act) {
-  return std::ranges::find(terms.acts(), static_cast<int>(act)) != terms.acts().end();
-}
-
-// --- Two licences beside each other
-
-bool share_place(const CodeBook& codes, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
-  if (one.territory().empty() || other.territory().empty()) return true;
-  return std::ranges::any_of(one.territory(), [&](const std::string& here) {
-    return std::ranges::any_of(other.territory(), [&](const std::string& there) {
-      return codes.region_lies_within(here, there) || codes.region_lies_within(there, here);
-    });
-  });
-}
-
-bool overlap(const CodeBook& codes, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
-  const bool share_act = std::ranges::any_of(
-      one.acts(), [&](int act) { return has_act(other, static_cast<proto::LicenceAct>(act)); });
-  return share_act && one.from_s() < other.to_s() && other.from_s() < one.to_s() &&
-         share_place(codes, one, other);
-}
-
-// `above`: who passes this one on, and who had it before.
-Result<void> check_beside(Execution& execution, const proto::TitleState& title, const std::string& licensee,
-                          const proto::LicenceTerms& terms, const std::set<std::string>& above,
-                          const std::string& field) {
-  for (const proto::LentRight& lent : title.lent()) {
-    if (above.contains(lent.licensee()) || lent.licensee() == licensee || lent.to_s() <= execution.time_s())
-      continue;
-    const auto other = execution.read<proto::GrantState>(grant_key(short_id(lent.grant())));
-    assert(other && "what is lent stands on its own subject");
-    const bool is_exclusive = terms.exclusivity() != proto::EXCLUSIVITY_NONE ||
-                              other->terms().exclusivity() != proto::EXCLUSIVITY_NONE;
-    if (!is_exclusive || !overlap(execution.codes(), terms, other->terms())) continue;
-    return error(
-        Code::E_EXCLUSIVE,
-        fmt::format(
-            "licence {} of {} overlaps in acts, territory and period, and one of the two is exclusive",
-            object_text(ObjectKind::kGrant, short_id(lent.grant())), lent.licensee()),
-        field);
-  }
-  return {};
-}
 
 // --- A licence below another
 
@@ -163,13 +120,20 @@ Result<void> check_form(Execution& execution, const proto::LicenceGrant& body) {
 }
 
 Result<void> check_signers(Execution& execution, const proto::LicenceGrant& body, const Lending& lending) {
-  if (!has_right(title_of(execution, lending.subject), proto::RIGHT_KIND_OPERATION))
+  const proto::TitleState title = title_of(execution, lending.subject);
+  if (!has_right(title, proto::RIGHT_KIND_OPERATION))
     return error(Code::E_RIGHT_SOURCE, "a title without right O cannot be licensed", "grant.subject");
   if (auto active = active_organisation(execution, body.licensee(), "grant.licensee"); !active)
     return active.error();
   const bool is_exclusive = body.terms().exclusivity() != proto::EXCLUSIVITY_NONE;
   if (auto signed_by = require_lender(execution, lending, is_exclusive, "grant.subject"); !signed_by)
     return signed_by;
+  // Such a licence also restricts right U, whose holders may differ from those of right O.
+  if (execution.rules().has(Feature::kStrictExclusivity) && is_exclusive && !lending.above &&
+      has_act(body.terms(), proto::LICENCE_ACT_DERIVE) && has_right(title, proto::RIGHT_KIND_USE)) {
+    CIRCULA_TRY(require_holders(execution, lending.subject.id(), proto::RIGHT_KIND_USE,
+                                lending.subject.grade(), kExecutive, "grant.subject", kWholePpm));
+  }
   return lending.subject.grade() < kGradeImportant
              ? execution.require(body.licensee(), kExecutive, "grant.licensee")
              : require_for_grade(execution, body.licensee(), lending.subject.grade(), "grant.licensee");
@@ -186,10 +150,7 @@ Result<void> check_place(Execution& execution, const proto::LicenceGrant& body, 
                    fmt::format("the parent licence requires a royalty of at least {} ppm",
                                lending.above->royalty_ppm()),
                    "grant.royalty_ppm");
-    for (auto next = lending.above; next;
-         next = next->grant().empty() ? std::nullopt
-                                      : execution.read<proto::GrantState>(grant_key(short_id(next->grant()))))
-      above.insert(next->licensee());
+    above = licensees_from(execution, body.grant());
   }
   return check_beside(execution, title, body.licensee(), body.terms(), above, "grant.terms.exclusivity");
 }
@@ -297,14 +258,5 @@ constexpr SubjectFields kLendingSubjects[] = {
 }  // namespace
 
 const Family kLendingFamily = {"lending", kLendingRecords, kLendingEffects, kLendingSubjects, {}};
-
-Result<void> check_nothing_exclusive(Execution& execution, const ShortId& subject,
-                                     const std::string& licensee, const proto::LicenceTerms& terms,
-                                     const std::string& field) {
-  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
-  const auto registered = read_registered(execution, subject);
-  if (!registered) return {};
-  return check_beside(execution, title_of(execution, *registered), licensee, terms, {}, field);
-}
 
 }  // namespace circula::ledger

@@ -16,10 +16,4 @@ namespace circula::ledger {
 
 extern const Family kLendingFamily;
 
-// Nobody else has an exclusive licence to the same acts, at the same place and time: E_EXCLUSIVE.
-[[nodiscard]] Result<void> check_nothing_exclusive(Execution& execution, const ShortId& subject,
-                                                   const std::string& licensee,
-                                                   const proto::LicenceTerms& terms,
-                                                   const std::string& field);
-
 }  // namespace circula::ledger

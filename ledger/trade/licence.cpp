@@ -99,6 +99,10 @@ constexpr DueRule kLicenceDueRules[] = {{kDueLicenceEnds, "licence ends", end_li
 
 const Family kLicenceFamily = {"licence", {}, kLicenceEffects, kLicenceSubjects, kLicenceDueRules};
 
+bool has_act(const proto::LicenceTerms& terms, proto::LicenceAct act) {
+  return std::ranges::find(terms.acts(), static_cast<int>(act)) != terms.acts().end();
+}
+
 Result<void> check_licence_form(Execution& execution, const proto::LicenceTerms& terms,
                                 const std::string& field) {
   if (auto good = check_kinds(terms.acts(), field + ".acts"); !good) return good;
@@ -120,9 +124,7 @@ Result<void> check_licence_terms(Execution& execution, const proto::LicenceTerms
                  "a contract cannot grant an exclusive licence; use `circula submit licence grant`, which "
                  "requires rules 2",
                  field + ".exclusivity");
-  const bool passes_on =
-      std::ranges::find(terms.acts(), static_cast<int>(proto::LICENCE_ACT_SUBLICENSE)) != terms.acts().end();
-  if (passes_on || terms.onward_depth() != 0)
+  if (has_act(terms, proto::LICENCE_ACT_SUBLICENSE) || terms.onward_depth() != 0)
     return error(
         Code::E_NO_SUBLICENCE,
         "a contract cannot allow sublicensing; use `circula submit licence grant`, which requires rules 2",

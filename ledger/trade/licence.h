@@ -14,6 +14,8 @@ extern const Family kLicenceFamily;
 // Due work: the time of a licence is over.
 inline constexpr std::uint16_t kDueLicenceEnds = 1701;
 
+[[nodiscard]] bool has_act(const proto::LicenceTerms& terms, proto::LicenceAct act);
+
 // E_FORMAT, E_LIMIT, E_PI_FIELD, E_TERMS.
 [[nodiscard]] Result<void> check_licence_form(Execution& execution, const proto::LicenceTerms& terms,
                                               const std::string& field);

@@ -8,6 +8,7 @@
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/trade/contract.h"
+#include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement_exchange.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/apportion.h"
@@ -103,7 +104,8 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
                                     Code::E_POLICY);
       !signed_by)
     return signed_by;
-  CIRCULA_TRY(execution.permit(Action::kSettle, Target::newest(short_id(contract->product())), "contract"));
+  CIRCULA_TRY(permit_reported_settlement(execution, short_id(body.contract()), *contract,
+                                         body.accepted_at_s(), "contract"));
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(body.milestone()) - 1);
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
     return error(Code::E_SETTLED, "the milestone is already settled", "milestone");

@@ -1,0 +1,98 @@
+#include "ledger/assets/royalties.h"
+
+#include <algorithm>
+
+#include "ledger/assets/lent_rights.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr std::uint16_t kEffectRoyalties = 1406;
+
+using StoredRates = google::protobuf::RepeatedPtrField<proto::LicensedInput>;
+
+void raise_rate(RoyaltyRates& rates, const std::string& title, std::uint32_t ppm) {
+  if (ppm > 0) rates[title] = std::max(rates[title], ppm);
+}
+
+RoyaltyRates rates_in(const StoredRates& stored) {
+  RoyaltyRates rates;
+  for (const proto::LicensedInput& one : stored) raise_rate(rates, one.input(), one.royalty_ppm());
+  return rates;
+}
+
+StoredRates stored_rates(const RoyaltyRates& rates) {
+  StoredRates stored;
+  for (const auto& [title, ppm] : rates) {
+    proto::LicensedInput& one = *stored.Add();
+    one.set_input(title);
+    one.set_royalty_ppm(ppm);
+  }
+  return stored;
+}
+
+// Until rules 3 first write the subject, every rate in the title dates from rules 2.
+proto::RoyaltiesState royalties_state(Execution& execution, const ShortId& product) {
+  if (auto stored = execution.read<proto::RoyaltiesState>(royalties_key(product))) return *std::move(stored);
+  proto::RoyaltiesState state;
+  if (const auto title = execution.read<proto::TitleState>(title_key(product)))
+    *state.mutable_royalties() = stored_rates(rates_in(title->licensed()));
+  *state.mutable_earlier_royalties() = state.royalties();
+  return state;
+}
+
+// Omits titles that are outside the version's lineage.
+RoyaltyRates rates_of_version(Execution& execution, const ShortId& product, std::uint32_t version) {
+  const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
+  assert(made && "the caller has checked the version");
+  RoyaltyRates rates = rates_in(royalties_state(execution, product).royalties());
+  for (const std::string& ancestor : made->ancestors()) {
+    const proto::RoyaltiesState state = royalties_state(execution, short_id(ancestor));
+    for (const proto::LicensedInput& one : state.earlier_royalties())
+      raise_rate(rates, one.input(), one.royalty_ppm());
+  }
+  std::erase_if(rates,
+                [&](const auto& rate) { return !std::ranges::binary_search(made->ancestors(), rate.first); });
+  return rates;
+}
+
+constexpr EffectType kRoyaltiesEffects[] = {
+    effect_type<proto::RoyaltiesState>(kEffectRoyalties, "royalties")};
+constexpr SubjectFields kRoyaltiesSubjects[] = {
+    subject_fields<proto::RoyaltiesState>(SubjectKind::kRoyalties, "royalties/")};
+
+}  // namespace
+
+const Family kRoyaltiesFamily = {"royalties", {}, kRoyaltiesEffects, kRoyaltiesSubjects, {}};
+
+RoyaltyRates required_royalties(Execution& execution, const ShortId& product, std::uint32_t version) {
+  const auto head = execution.read<proto::ProductState>(product_key(product));
+  if (!head) return {};
+  RoyaltyRates rates = rates_of_version(execution, product, version == 0 ? head->versions() : version);
+  // One agreement covers all versions, so it also pays for the titles that only other versions use.
+  rates.merge(rates_in(royalties_state(execution, product).royalties()));
+  return rates;
+}
+
+Result<void> record_royalties(Execution& execution, const ShortId& product,
+                              const proto::ProductDescription& description, const Lineage& lineage,
+                              const std::string& field) {
+  if (!execution.rules().has(Feature::kSecuredRoyalties)) return {};
+  proto::RoyaltiesState state = royalties_state(execution, product);
+  const RoyaltyRates before = rates_in(state.royalties());
+  RoyaltyRates rates = before;
+  for (const proto::LicensedInput& one : lineage.licensed) raise_rate(rates, one.input(), one.royalty_ppm());
+  for (const proto::ProductInput& input : description.inputs()) {
+    if (input.version() == 0) continue;  // an asset
+    for (const auto& [title, ppm] : rates_of_version(execution, short_id(input.subject()), input.version()))
+      raise_rate(rates, title, ppm);
+  }
+  if (rates == before) return {};
+  if (std::ssize(rates) > kLicensedMax)
+    return error(Code::E_LIMIT, "a product can have at most 64 licensed inputs", field);
+  *state.mutable_royalties() = stored_rates(rates);
+  execution.change(royalties_key(product), kEffectRoyalties, state, state);
+  return {};
+}
+
+}  // namespace circula::ledger

@@ -1,0 +1,48 @@
+#include "ledger/trade/reported_version.h"
+
+#include "crypto/try.h"
+#include "ledger/agreements/asked_royalties.h"
+#include "ledger/assets/product_lineage.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr EffectType kReportedVersionEffects[] = {
+    effect_type<proto::ReportedVersionState>(kEffectVersionReported, "version pinned")};
+constexpr SubjectFields kReportedVersionSubjects[] = {
+    subject_fields<proto::ReportedVersionState>(SubjectKind::kReportedVersion, "reported_version/")};
+
+}  // namespace
+
+const Family kReportedVersionFamily = {
+    "reported version", {}, kReportedVersionEffects, kReportedVersionSubjects, {}};
+
+Result<void> pin_reported_version(Execution& execution, const proto::ContractReport& report) {
+  if (!execution.rules().has(Feature::kCheckedReports)) return {};
+  const ShortId id = short_id(report.product());
+  const auto product = execution.read<proto::ProductState>(product_key(id));
+  if (!product) return {};
+  CIRCULA_TRY(check_ancestors(execution, Action::kSell, id, product->versions(), "report.product"));
+  CIRCULA_TRY(
+      check_royalties_at(execution, id, product->versions(), report.signed_at_s(), "report.agreement"));
+  proto::ReportedVersionState pinned;
+  pinned.set_product_version(product->versions());
+  execution.change(reported_version_key(execution.new_id()), kEffectVersionReported, pinned, pinned);
+  return {};
+}
+
+Result<void> permit_reported_settlement(Execution& execution, const ShortId& id,
+                                        const proto::ContractState& contract, std::int64_t accepted_at_s,
+                                        const std::string& field) {
+  const ShortId product = short_id(contract.product());
+  const auto pinned = execution.rules().has(Feature::kCheckedReports)
+                          ? execution.read<proto::ReportedVersionState>(reported_version_key(id))
+                          : std::nullopt;
+  if (!pinned) return execution.permit(Action::kSettle, Target::newest(product), field);
+  CIRCULA_TRY(
+      execution.permit(Action::kSettle, Target::at_version(product, pinned->product_version()), field));
+  if (!contract.follows_versions()) return {};
+  return check_royalties_at(execution, product, pinned->product_version(), accepted_at_s, field);
+}
+
+}  // namespace circula::ledger
