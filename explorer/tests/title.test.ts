@@ -129,6 +129,20 @@ describePages("a title", (pages) => {
     );
   });
 
+  test("shows a revocation that follows a deregistration", async () => {
+    const events: Event[] = [issued, ["2026-05-20", 807, {}], ["2026-06-01", 807, { reason: "ruling" }]];
+    expect(await sentence({ certificate: events })).toMatch(/^This title was revoked on 1 June 2026\./);
+  });
+
+  test("shows the freeze that a derived asset inherits", async () => {
+    const given = answers();
+    given[`/v1/subjects/asset/${id}`].fields.description.sources = [{ how: "derived", asset: "as-7k2m" }];
+    const freeze = { reg_order: "ro-1", regulator: river, target: "as-7k2m", inherited: true };
+    given["/v1/restrictions"] = { restrictions: [{ kind: "asset", id, code: "E_FROZEN", freeze }] };
+    const page = await pages.open(`#/title/${id}`, given);
+    await page.locator("h1", { hasText: "This title is frozen through its source." }).waitFor();
+  });
+
   test("shows a history that the node has altered as one that does not match its proof", async () => {
     const told = JSON.parse(recorded("right.history.json"));
     const given = {

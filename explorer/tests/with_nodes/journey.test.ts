@@ -267,7 +267,7 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByText("has frozen the source").waitFor();
       await answer(page, /is not offered/);
       await page.locator("h1 a bdi").click();
-      await answer(page, /^This product is frozen through its source\./);
+      await answer(page, /^This title is frozen through its source\./);
       await page.getByRole("cell", { name: "Frozen" }).first().waitFor();
       expect(await page.getByRole("link", { name: "Order it" }).count()).toBe(0);
       expect(await barriers(page)).toEqual([]);

@@ -73,6 +73,23 @@ TEST_F(ApiSearch, numbers_ids_and_digests_are_found_however_they_are_written) {
   EXPECT_EQ(text(rows(record.substr(0, 12)).at(0), "id"), record);
 }
 
+TEST_F(ApiSearch, finds_trade_certificates_of_every_rules_version) {
+  const auto sale =
+      chain.put_on_sale("provider", "Index", 1'000, ledger::testing::all_to(chain.oid("provider")));
+  for (const std::uint32_t rules : {1U, 2U, 3U}) {
+    chain.upgrade_to(rules);
+    chain.fund("buyer", 1'000);
+    const ledger::ShortId contract = chain.signed_contract(sale, "provider", "buyer", {1'000});
+    (void)chain.settle_whole("provider", "buyer", contract, 1, 1'000);
+    backend.finalise();
+    const std::string number = chain.milestone(contract, 1).trade_certificate();
+    std::string joined = number;
+    std::erase(joined, '-');
+    for (const std::string& query : {number, joined})
+      EXPECT_EQ(text(rows(query).at(0), "subject"), ledger::trade_certificate_key(number));
+  }
+}
+
 TEST_F(ApiSearch, a_new_name_is_found_when_it_is_final) {
   (void)title("River weather 2023");
   EXPECT_EQ(found("buyer"), (Names{"buyer"}));

@@ -9,7 +9,7 @@ export const words = inBothLanguages(
     blocked: "Sale blocked",
     unknown: "Status unavailable",
     headline: (isFrozen: boolean): string =>
-      isFrozen ? "This product is frozen through its source. " : "This product cannot be sold. ",
+      isFrozen ? "This title is frozen through its source. " : "This product cannot be sold. ",
     frozenBy: (regulator: Part, target: Part, isSource: boolean): Part => [
       "Sales are currently blocked: ",
       regulator,
@@ -31,7 +31,7 @@ export const words = inBothLanguages(
     frozen: "已冻结",
     blocked: "不可交易",
     unknown: "状态未知",
-    headline: (isFrozen) => (isFrozen ? "本产品已随其数据来源被冻结。" : "本产品不可交易。"),
+    headline: (isFrozen) => (isFrozen ? "本产权已随其数据来源被冻结。" : "本产品不可交易。"),
     frozenBy: (regulator, target, isSource) => [
       "目前不可交易：",
       regulator,

@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     stopped:
       "This certificate is valid, but a regulator's order stops it: nothing of it may be sold or transferred.",
     sourceFrozen:
-      "This product is frozen through its source and cannot be sold. Its certificate remains valid.",
+      "This title is frozen through its source and cannot be sold. Its certificate remains valid.",
     blocked: "This product cannot be sold. Its certificate remains valid.",
     ended: (on: string) => `This certificate ended on ${on}.`,
     revoked: (on: string) => `This certificate was revoked on ${on} and no longer counts.`,
@@ -39,7 +39,7 @@ export const words = inBothLanguages(
     title: "数据产权登记凭证",
     in_force: (until) => `本凭证有效期至${until}。`,
     stopped: "本凭证有效，但已被监管机构责令暂停：相关权利不得出售或转让。",
-    sourceFrozen: "本产品已随其数据来源被冻结，不可交易。登记凭证仍然有效。",
+    sourceFrozen: "本产权已随其数据来源被冻结，不可交易。登记凭证仍然有效。",
     blocked: "本产品不可交易。登记凭证仍然有效。",
     ended: (on) => `本凭证已于${on}到期。`,
     revoked: (on) => `本凭证已于${on}撤销，不再有效。`,

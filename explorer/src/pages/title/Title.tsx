@@ -19,7 +19,7 @@ import { MadeFrom } from "./MadeFrom.tsx";
 import { MadeInto } from "./MadeInto.tsx";
 import { Particulars } from "./Particulars.tsx";
 import { ProofSummary, Proofs } from "./Proofs.tsx";
-import { type Register, readRegister } from "./register.ts";
+import { isDerived, type Register, readRegister } from "./register.ts";
 import { SameData } from "./SameData.tsx";
 import { standingAt } from "./standing.ts";
 import { words } from "./words.ts";
@@ -89,7 +89,7 @@ function Copy({ register, day, who }: Props) {
       <Holders id={id} rights={standing.rights} names={register.names} />
       <Changes register={register} ms={ms} isSignedIn={who !== undefined} />
       <Entries entries={standing.entries} hideIfEmpty={inherited !== undefined && ms === nowMs} />
-      {registered.kind === "product" && ms !== nowMs && <p class="quiet">{say.inheritedUnknown}</p>}
+      {isDerived(registered) && ms !== nowMs && <p class="quiet">{say.inheritedUnknown}</p>}
       <MadeFrom register={register} />
       {registered.kind === "product" && <Offers product={id} />}
       <MadeInto id={id} />

@@ -62,6 +62,11 @@ export interface Register {
   readonly nowMs: number;
 }
 
+/** Whether the title has sources on the ledger, from which it can inherit a restriction. */
+export function isDerived({ kind, fields }: Subject<RegisteredFields>): boolean {
+  return kind === "product" || (fields.description?.sources ?? []).some(({ asset }) => asset);
+}
+
 export async function readRegister(typedId: string, signal: AbortSignal): Promise<Register> {
   const registered = await ask<Subject<RegisteredFields>>(`/v1/subjects/${titleSubject(typedId)}`, {
     signal,
@@ -75,7 +80,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
       Object.keys(rightKinds).map((letter) => readRight(id, letter as keyof typeof rightKinds, signal)),
     ),
     ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-    registered.kind === "product" ? restrictionOf(`product/${id}`) : undefined,
+    isDerived(registered) ? restrictionOf(titleSubject(id)) : undefined,
   ]);
   const opened = rights.filter((right) => right !== undefined);
   const nowMs = Number(clock.ledger_time_ms);

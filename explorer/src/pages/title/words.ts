@@ -45,7 +45,7 @@ export const words = inBothLanguages(
     print: "Print this copy",
     saveExtract: "Save extract with proof",
     extractFailed: (cause: string) => `The extract was not saved (${cause}). Reload the page and try again.`,
-    inheritedUnknown: "Restrictions inherited from this product's sources are not shown for past dates.",
+    inheritedUnknown: "Restrictions inherited from this title's sources are not shown for past dates.",
     case: "Everything about this data",
     noDay: "The address names no day that has been. This is how the title stands now.",
 
@@ -177,7 +177,7 @@ export const words = inBothLanguages(
     print: "打印本副本",
     saveExtract: "保存摘录及证明",
     extractFailed: (cause) => `摘录未能保存（${cause}）。请刷新页面后重试。`,
-    inheritedUnknown: "历史日期不显示因本产品的数据来源而产生的限制。",
+    inheritedUnknown: "历史日期不显示因数据来源而产生的限制。",
     case: "查看相关案件",
     noDay: "地址中的日期无效或尚未到来，以下为目前状态。",
 
