@@ -13,6 +13,7 @@
 #include "ledger/trade/settlement.pb.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -129,6 +130,15 @@ TermParties pick_parties(GeneratorYearPlan& year, const GeneratedAsset& asset,
   return parties;
 }
 
+// The time of the next close: `days` from now, or on the first of the next month if guarantees have calendar periods.
+std::int64_t next_close_s(const GeneratorYearPlan& year, std::int64_t from_s, std::int64_t days) {
+  const std::int64_t now_s = year.diary.now_s();
+  if (!ledger::has_feature(year.rules, ledger::Feature::kGuaranteePeriods))
+    return now_s + days * ledger::kSecondsPerDay;
+  const std::int64_t time_of_day_s = now_s - ledger::start_of_day(ledger::day_of(now_s));
+  return ledger::parse_period(ledger::month_key(std::max(from_s, now_s))).value().to + time_of_day_s;
+}
+
 // Closes the month that ends now, and goes on to the next one.
 void close_month(GeneratorYearPlan& year, const GeneratedAsset& asset, std::int64_t from_s, bool again) {
   const std::int64_t to_s = ledger::start_of_day(ledger::day_of(year.diary.now_s()));
@@ -143,7 +153,7 @@ void close_month(GeneratorYearPlan& year, const GeneratedAsset& asset, std::int6
   assert(closed && "a guaranteed agreement has an effective version");
   ++year.truth.counts["closed periods"];
   if (again) year.diary.write(28, body, party, Code::E_CLOSED, "a period closed twice");
-  const std::int64_t next_s = year.diary.now_s() + 30 * ledger::kSecondsPerDay;
+  const std::int64_t next_s = next_close_s(year, to_s, 30);
   if (next_s > year.begin_s + kLastCloseDay * ledger::kSecondsPerDay) return;
   year.at_time(next_s, [&year, &asset, to_s] { close_month(year, asset, to_s, false); });
 }
@@ -281,7 +291,8 @@ void make_agreement(GeneratorYearPlan& year, GeneratedAsset& asset) {
   }
   if (terms.guarantees_size() > 0) {
     const std::int64_t from_s = asset.income_from_s;
-    year.days_later(31, [&year, &asset, from_s] { close_month(year, asset, from_s, true); });
+    year.at_time(next_close_s(year, from_s, 31),
+                 [&year, &asset, from_s] { close_month(year, asset, from_s, true); });
   }
 }
 

@@ -43,6 +43,25 @@ Result<Reading> begin(Shell& shell) {
   return Reading{std::move(home), std::move(client)};
 }
 
+// The public subject of a confidential agreement version is empty. Replaces it with the terms if the caller may read
+// them, and returns a note for the terminal.
+Result<std::string> resolve_confidential_terms(NodeClient& client, boost::json::object& object) {
+  const std::string key = text_at(object, "subject");
+  const bool is_version = key.starts_with("agreement/") && std::ranges::count(key, '/') == 2;
+  if (!is_version || !array_at(object_at(object_at(object, "fields"), "terms"), "steps").empty())
+    return std::string();
+  auto terms = client.get("/v1/subjects/terms" + key.substr(key.find('/')));
+  if (!terms) {
+    const Code code = terms.error().code;
+    if (code != Code::E_NOT_PARTY && code != Code::E_SESSION && code != Code::E_KEY_UNKNOWN)
+      return terms.error();
+  }
+  if (terms) object = std::move(*terms);
+  object["confidential"] = true;
+  return terms ? tr("These terms are confidential.\n")
+               : tr("The terms are confidential, and your organisation may not read them.\n");
+}
+
 Result<int> show(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
@@ -63,8 +82,9 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     }
   }
   if (!object) return object.error();
+  CIRCULA_TRY(const auto confidentiality, resolve_confidential_terms(reading.client, *object));
   boost::json::object shown = *object;
-  for (const char* raw : {"value", "bytes", "entry"}) shown.erase(raw);
+  for (const char* raw : {"value", "bytes", "entry", "confidential"}) shown.erase(raw);
   std::string text =
       fields_text(shown, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
   if (certificate) {
@@ -77,7 +97,7 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,
               add_restriction(reading.client, names, text_at(*object, "subject"), *object));
-  text += restriction;
+  text += restriction + confidentiality;
   if (text_at(*object, "kind") == "payout") {
     const std::string warning = payout_freeze_warning(object_at(*object, "fields"), telling_of(names));
     if (!warning.empty())

@@ -4,6 +4,12 @@
 namespace circula::cli {
 namespace {
 
+// Version 1 works under all rules, so it is used unless the body requires version 2.
+std::uint32_t agreement_version_for(const boost::json::object& body) {
+  const boost::json::object& fields = object_at(body, "register");
+  return fields.contains("confidential") || fields.contains("guarantee_period") ? 2 : 1;
+}
+
 constexpr Field kAgreementFields[] = {
     {"FILE", "", "JSON file with the record body; an @alias can replace an oid", "", Form::kBody, kNeeded}};
 constexpr Field kSettleFields[] = {
@@ -30,10 +36,13 @@ constexpr Field kCloseFields[] = {
 constexpr RecordKind kIncomeKinds[] = {
     {"agreement", "Register or end a revenue agreement", 26, "", kCdoFirst, kAgreementFields,
      "agreement.json", nullptr,
+     "From rules 3, \"register\" also accepts \"confidential\": true, and a \"guarantee_period\" of month, "
+     "quarter or year.\n"
      "Example of FILE:\n"
      R"({"register": {"version": 1, "product": "as-…", "currency": "CNY",
   "terms": {"rounding": "largest_remainder", "steps": [
-    {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})"},
+    {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})",
+     &agreement_version_for},
     {"settle", "Settle a milestone and share its revenue", 23, "", kFinanceFirst, kSettleFields,
      "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", nullptr,
      "The exchange settles its own trades, using the acceptance time on the ledger. For a reported deal, "

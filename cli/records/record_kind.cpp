@@ -150,6 +150,7 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   if (const Field* file = whole_body(kind, given)) {
     CIRCULA_TRY(stands_alone(given, file->name, options_of(kind)));
     CIRCULA_TRY(auto body, body_from_file(given.text(argument_name(*file)), names));
+    if (kind.version_for != nullptr) record.version = kind.version_for(body);
     record.body = std::move(body);
     return record;
   }

@@ -49,6 +49,8 @@ Result<void> gather(NodeClient& client, const ledger::ShortId& agreement, std::u
   gathered.states[agreement] = std::move(*state);
   if (gathered.versions.contains({agreement, version})) return {};
   auto terms = fields_of<proto::AgreementVersionState>(client, id + "/" + std::to_string(version));
+  if (terms && !terms->has_terms())
+    terms = fields_of<proto::AgreementVersionState>(client, ledger::terms_key(agreement, version));
   if (!terms) return terms.error();
   gathered.versions[{agreement, version}] = terms->terms();
   return {};

@@ -77,6 +77,17 @@ describePages("whoever sells", (pages) => {
     expect(rows.map((row) => row.split(/\s+/).at(-1))).toEqual(["120.00", "4,116.00", "1,764.00"]);
   }
 
+  test("sees confidential terms, marked as such", async () => {
+    const page = await open({
+      ...answers({ isAgreed: true }),
+      [`/v1/subjects/agreement/${agreement}/1`]: subject(`agreement/${agreement}/1`, {}),
+      [`/v1/subjects/terms/${agreement}/1`]: subject(`terms/${agreement}/1`, { terms }),
+    });
+    await says(page, "These terms are confidential");
+    await page.getByLabel("Price of a unit").fill("6000");
+    await sharesSixThousand(page);
+  });
+
   test("sees who gets what by the agreement in force", async () => {
     const page = await open(answers({ isAgreed: true }));
     await says(page, "An agreement on its income is in force");

@@ -154,7 +154,7 @@ Result<SharedIncome> check_agreement(Execution& execution, const proto::ListingS
 }
 
 SubjectKey live_key(const proto::ListingState& listing) {
-  return unique_key("listing", crypto::sha256(listing.product() + listing.exchange()));
+  return latest_listing_key(listing.product(), listing.exchange());
 }
 
 Result<void> check_only_one(Execution& execution, const proto::ListingState& listing) {
@@ -392,6 +392,10 @@ Result<void> check_purpose(const std::string& code, const std::string& field) {
 bool takes_orders(const proto::ListingState& listing, std::int64_t time_s) {
   return listing.status() == proto::LISTING_STATUS_LISTED && listing.from_s() <= time_s &&
          time_s < end_of(listing);
+}
+
+SubjectKey latest_listing_key(const std::string& product, const std::string& exchange) {
+  return unique_key("listing", crypto::sha256(product + exchange));
 }
 
 bool is_priced(const proto::ListingState& listing) { return listing.model() != proto::PRICING_MODEL_FREE; }

@@ -35,7 +35,11 @@ inline constexpr std::uint16_t kDueListingOver = 1501;
 // The operation `list` of version 1.
 [[nodiscard]] Result<void> open_listing(Execution& execution, const proto::ListingOpen& body);
 // A live listing whose seller and exchange have both signed the record.
-[[nodiscard]] Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id, const std::string& field);
+[[nodiscard]] Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,
+                                                            const std::string& field);
+
+// unique/listing/...: refers to the latest listing of a product at an exchange.
+[[nodiscard]] SubjectKey latest_listing_key(const std::string& product, const std::string& exchange);
 
 // Listed, begun and not over.
 [[nodiscard]] bool takes_orders(const proto::ListingState& listing, std::int64_t time_s);

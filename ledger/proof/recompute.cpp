@@ -7,6 +7,7 @@
 #include <set>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"
@@ -80,6 +81,7 @@ class StatedVersions final : public AgreementSource {
     for (const auto& [path, node] : event.nodes) {
       if (auto good = read(event, path, node, gathered); !good) return good;
     }
+    if (!event.own_products.empty()) replace_other_products(event);
     return {};
   }
 
@@ -97,6 +99,20 @@ class StatedVersions final : public AgreementSource {
   }
 
  private:
+  // Even a visible node may share counters with a withheld one, unless it leads to the reader's income.
+  void replace_other_products(const RecordedEvent& event) {
+    SplitPayee nobody;
+    nobody.share_ppm = kWholePpm;
+    RevenueAgreement placeholder;
+    placeholder.steps = {SplitStep{{nobody}}};
+    for (const auto& [path, node] : event.nodes) {
+      for (const proto::NodeLine& line : node.lines()) {
+        if (!line.royalty_product().empty() && !event.own_products.contains(line.royalty_product()))
+          by_product_[product_name(id_of(line.royalty_product()))] = placeholder;
+      }
+    }
+  }
+
   Result<void> read(const RecordedEvent& event, const std::string& path, const proto::EventNodeState& node,
                     const GatheredAgreements& gathered) {
     const ShortId agreement = id_of(node.agreement());
@@ -190,6 +206,37 @@ Result<void> compare(const std::vector<ExpectedLine>& expected, const proto::Inc
   return differs("lines", "more lines are booked than the event produces");
 }
 
+// The products that pay the income shown among the effects, directly or through royalties. Empty if a node on the
+// way to that income is missing, which confidentiality never causes.
+Result<std::set<std::string>> products_paying_reader(const RecordedEvent& event,
+                                                     std::span<const SubjectEffect> effects) {
+  std::set<std::string> products;
+  const auto add_with_ancestors = [&](const std::string& path) {
+    for (std::string at = path;; at.resize(at.rfind('.'))) {
+      const auto node = event.nodes.find(at);
+      if (node == event.nodes.end()) return false;
+      products.insert(node->second.product());
+      if (at.find('.') == std::string::npos) return true;
+    }
+  };
+  bool is_complete = true;
+  for (const SubjectEffect& each : effects) {
+    if (!each.subject.starts_with("income/")) continue;
+    CIRCULA_TRY(const auto effect, decode_effect(each.effect));
+    CIRCULA_TRY(const auto booked, read_fields<proto::IncomeBooked>(effect, each.subject));
+    for (const proto::IncomeLine& line : booked.lines()) is_complete &= add_with_ancestors(line.path());
+  }
+  // The other nodes of these products change the same counters.
+  for (std::size_t before = 0; before != products.size();) {
+    before = products.size();
+    for (const auto& [path, node] : event.nodes) {
+      if (products.contains(node.product())) is_complete &= add_with_ancestors(path);
+    }
+  }
+  if (!is_complete) products.clear();
+  return products;
+}
+
 }  // namespace
 
 Result<RecordedEvent> read_event(std::span<const SubjectEffect> effects) {
@@ -223,6 +270,9 @@ Result<RecordedEvent> read_event(std::span<const SubjectEffect> effects) {
     if (!listed) return differs(path, "the node belongs to a different event");
   }
   if (auto good = check_values(event); !good) return good.error();
+  if (event.nodes.size() < event.settled.nodes()) {
+    CIRCULA_TRY(event.own_products, products_paying_reader(event, effects));
+  }
   return event;
 }
 
@@ -239,10 +289,13 @@ Result<Distribution> recompute(const RecordedEvent& event, const GatheredAgreeme
   auto computed = distribute({product, event.settled.time_s(), event.settled.gross_minor()}, stated,
                              book_of(event), kRecordDistributionLimits);
   if (!computed) return differs(computed.error().field, computed.error().detail);
-  if (computed->nodes.size() != event.nodes.size() || event.settled.nodes() != event.nodes.size())
+  const bool is_whole = event.own_products.empty();
+  if (is_whole &&
+      (computed->nodes.size() != event.nodes.size() || event.settled.nodes() != event.nodes.size()))
     return differs("event",
                    fmt::format("computed {} nodes, recorded {}", computed->nodes.size(), event.nodes.size()));
   for (const IncomeNode& node : computed->nodes) {
+    if (node.agreement.empty()) continue;  // a placeholder
     const auto recorded = event.nodes.find(node.path);
     if (recorded == event.nodes.end()) return differs(node.path, "the node is missing");
     if (auto same = compare(node, recorded->second); !same) return same.error();

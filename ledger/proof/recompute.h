@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -34,9 +35,12 @@ struct RecordedEvent {
   // What the agreements had counted before.
   std::vector<proto::CounterRead> counters;
   std::vector<proto::CarryRead> carries;
+  // Set if confidential nodes are withheld: ids of the products through which the reader's income passes.
+  std::set<std::string> own_products;
 };
 
-// Agreements as a client has gathered them: subjects agreement/<id> and agreement/<id>/<version>.
+// Agreements as a client has gathered them: subjects agreement/<id> and agreement/<id>/<version>, or
+// terms/<id>/<version> if the version is confidential.
 struct GatheredAgreements {
   std::map<ShortId, proto::AgreementState> states;
   std::map<std::pair<ShortId, std::uint32_t>, proto::AgreementTerms> versions;
@@ -51,7 +55,8 @@ struct GatheredAgreements {
 // Distributes the event again and compares node by node and line by line. The versions that the nodes name
 // must have been in force at the event's time, or be the one that the contract pins. Returns what was
 // computed; E_PROOF with the place ("0.1[2]": node and line) at the first difference, E_NOT_FOUND when an
-// agreement was not gathered.
+// agreement was not gathered. If the event has own_products, the nodes of other products are placeholders that
+// pay nobody.
 [[nodiscard]] Result<Distribution> recompute(const RecordedEvent& event,
                                              const GatheredAgreements& agreements);
 

@@ -16,6 +16,7 @@
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
 #include "node/api/fields.h"
+#include "node/api/terms_access.h"
 
 namespace circula::node::api {
 namespace {
@@ -114,11 +115,11 @@ void add_named_in(const Backend& backend, const SubjectKey& key, Oids& found) {
 // Those named in the terms of any version of an agreement: they reckon with its counters.
 void add_agreement_parties(const Backend& backend, const std::string& agreement, Oids& found) {
   constexpr std::size_t kVersionsMax = 1000;  // far more than an agreement is ever revised
-  const std::string prefix = "agreement/" + agreement;
-  add_named_in(backend, prefix, found);
-  const auto versions = backend.index().subjects(prefix + "/", {}, kVersionsMax);
-  if (!versions) return;
-  for (const SubjectKey& version : *versions) add_named_in(backend, version, found);
+  for (const char* kind : {"agreement/", "terms/"}) {
+    const auto versions = backend.index().subjects(kind + agreement + "/", {}, kVersionsMax);
+    if (!versions) return;
+    for (const SubjectKey& version : *versions) add_named_in(backend, version, found);
+  }
 }
 
 bool runs_node(const ledger::proto::Configuration& configuration, const std::string& oid) {
@@ -280,6 +281,19 @@ bool Caller::has_titles_of(const std::string& registrar) const {
          ledger::successor_of(successors_, registrar, ledger::proto::ORG_KIND_REGISTRAR) == oid_;
 }
 
+bool Caller::may_read_terms(const SubjectKey& key) const {
+  const auto [known, is_new] = reads_terms_.try_emplace(key, false);
+  if (is_new) known->second = is_reader_of_terms(*backend_, *this, key);
+  return known->second;
+}
+
+bool Caller::may_read_private(const SubjectKey& key) const {
+  if (ledger::kind_of(key) == SubjectKind::kTerms) return may_read_terms(key);
+  return may_read(parties_of_subject(*backend_, key)) &&
+         std::ranges::all_of(terms_disclosed_by(*backend_, key),
+                             [this](const SubjectKey& terms) { return may_read_terms(terms); });
+}
+
 bool Caller::may_read_subject(const SubjectKey& key) const {
   // A registrar's successor must answer its requests.
   if (!oid_.empty() && ledger::kind_of(key) == SubjectKind::kTitleRequest) {
@@ -290,7 +304,7 @@ bool Caller::may_read_subject(const SubjectKey& key) const {
     case Visibility::public_:
       return true;
     case Visibility::party:
-      return reads_everything_ || (!oid_.empty() && may_read(parties_of_subject(*backend_, key)));
+      return reads_everything_ || (!oid_.empty() && may_read_private(key));
     case Visibility::regulator:
     case Visibility::operator_:
       return reads_everything_ || runs_node_;

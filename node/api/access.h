@@ -11,9 +11,11 @@
 //   national regulators and auditors read everything.
 //
 // All of it is decided by the executed state, so a key that was revoked a block ago reads nothing.
-// Thread rule: any thread.
+// terms_access.h has the further rules for confidential agreements.
+// Thread rule: any thread, but one at a time for each Caller.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -91,7 +93,11 @@ class Caller {
  private:
   explicit Caller(const Backend& backend) : backend_(&backend) {}
 
+  [[nodiscard]] bool may_read_private(const ledger::SubjectKey& key) const;
+  [[nodiscard]] bool may_read_terms(const ledger::SubjectKey& key) const;
+
   const Backend* backend_;
+  mutable std::map<ledger::SubjectKey, bool> reads_terms_;  // one receipt checks the same terms many times
   std::string oid_;
   ledger::proto::KeyState key_state_;
   ledger::proto::OrgState organisation_;

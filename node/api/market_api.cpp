@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "ledger/format/json_view.h"
+#include "ledger/revenue/cascade_size.h"
 #include "ledger/values/calendar.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
@@ -39,6 +40,11 @@ Answer market_lines(const Backend& backend, const Request& request, const ledger
   if (!asked) return asked.error();
   const Caller caller = Caller::of(backend, request.caller);
   asked->may_read = [&caller](const ledger::SubjectKey& key) { return caller.may_read_subject(key); };
+  asked->may_read_nodes = [&](const ledger::SubjectKey& sale) {
+    if (caller.reads_everything()) return true;
+    const auto nodes = backend.index().subjects(sale + "/", {}, ledger::kCascadeNodesMax);
+    return nodes && !nodes->empty() && std::ranges::all_of(*nodes, asked->may_read);
+  };
   const auto page = views::market_lines(rows, *asked);
   if (!page) return page.error();
   boost::json::object answer{{"from", asked->from}, {"to", asked->to}};

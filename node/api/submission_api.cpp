@@ -3,12 +3,14 @@
 
 #include <fmt/core.h>
 
+#include "ledger/agreements/confidential.h"
 #include "ledger/format/envelope.h"
 #include "ledger/values/text.h"
 #include "node/api/context.h"
 #include "node/api/envelope_answer.h"
 #include "node/api/parameters.h"
 #include "node/api/posted_message.h"
+#include "node/api/terms_access.h"
 #include "node/api/views.h"
 
 namespace circula::node::api {
@@ -88,7 +90,11 @@ json::array usages_view(ledger::Usages usages) {
 json::object dry_run_view(const Backend& backend, const Caller& caller, const ledger::DryRun& run) {
   json::object record;
   put_outcome(record, run.error.code);
-  put_details(record, run.error.detail, run.error.field);
+  const bool has_hidden_terms = std::ranges::any_of(run.of_parties, [&](const ledger::SubjectKey& key) {
+    return ledger::kind_of(key) == ledger::SubjectKind::kTerms && !caller.may_read_subject(key);
+  });
+  const ledger::Error shown = has_hidden_terms ? ledger::without_terms(run.error) : run.error;
+  put_details(record, shown.detail, shown.field);
   json::array requirements, effects;
   for (const ledger::Requirement& one : run.requirements) {
     requirements.push_back(json::object{
@@ -145,6 +151,18 @@ ledger::Result<void> check_expectations_readable(const Caller& caller, const led
   return {};
 }
 
+// Anybody can name itself in an agreement's next version, and would then learn the current version's creditors.
+ledger::Result<void> check_replaced_terms_readable(const Backend& backend, const Caller& caller,
+                                                   const ledger::Envelope& envelope) {
+  for (const ledger::SignedRecord& record : envelope.records()) {
+    const auto terms = terms_replaced_by(backend, record.fields);
+    if (terms && !caller.may_read_subject(*terms))
+      return error(Code::E_NOT_PARTY,
+                   "the agreement is confidential; ask one of its parties to draft the next version");
+  }
+  return {};
+}
+
 void dry_run(const ContextPtr& context, const Request& request, const Respond& respond) {
   Backend& backend = context->backend;
   const auto refuse = [respond, trace = request.trace](const ledger::Error& why) {
@@ -173,6 +191,8 @@ void dry_run(const ContextPtr& context, const Request& request, const Respond& r
                     if (!runs) return refuse(runs.error());
                     const Caller caller = Caller::of(context->backend, key);
                     if (auto open = check_open_to(caller, *runs); !open) return refuse(open.error());
+                    if (auto open = check_replaced_terms_readable(context->backend, caller, *envelope); !open)
+                      return refuse(open.error());
                     json::array records;
                     for (std::size_t n = 0; n < runs->size() && n < envelope->records().size(); ++n) {
                       json::object record = dry_run_view(context->backend, caller, (*runs)[n]);

@@ -98,7 +98,7 @@ std::optional<std::int64_t> value_in(const MarketLinesAsked& asked, const proto:
 
 // Its buyer reads a sale, but not how it was shared.
 bool may_read_value(const MarketLinesAsked& asked, const ledger::SubjectKey& sale) {
-  return asked.may_read(sale) && (asked.roles.empty() || asked.may_read(sale + "/0"));
+  return asked.may_read(sale) && (asked.roles.empty() || asked.may_read_nodes(sale));
 }
 
 Result<MarketLines> sales_lines(const ledger::WriteBehind& rows, const MarketLinesAsked& asked) {

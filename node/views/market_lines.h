@@ -29,7 +29,8 @@ struct MarketLinesAsked {
   std::vector<ledger::proto::OrgKind> roles;
   std::string after;  // where the page before ended
   std::size_t limit = 0;
-  std::function<bool(const ledger::SubjectKey&)> may_read;  // sales are for their parties
+  std::function<bool(const ledger::SubjectKey&)> may_read;        // sales are for their parties
+  std::function<bool(const ledger::SubjectKey&)> may_read_nodes;  // all event nodes of a sale
 };
 
 struct MarketLine {

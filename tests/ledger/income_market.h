@@ -300,7 +300,8 @@ class Market {
     const DayNumber today = day_of(chain_.now_s());
     const auto from = static_cast<DayNumber>(today - draw_.between(0, 60));
     const auto to = static_cast<DayNumber>(from + draw_.between(0, 40));
-    const Period period{start_of_day(from), start_of_day(to)};
+    Period period{start_of_day(from), start_of_day(to)};
+    if (has_guarantee_periods() && !draw_.one_in(4)) period = month_at(period.from);
     const ShortId agreement = *about.agreement;
     // The bank guarantees everything: a party of versions with a guarantee, and of no other.
     return {"close", chain_.close_spec("bank", agreement, period.from, period.to),
@@ -314,6 +315,7 @@ class Market {
               const bool beyond = reaches_beyond_an_end(name, rules->version, period.from);
               const bool again = std::ranges::any_of(
                   closed, [&](const Period& each) { return period.from < each.to && each.from < period.to; });
+              const Closing expected = closing(name, rules->version, period, closed);
               EXPECT_EQ(outcome, rules->guarantees.empty()              ? "E_ROLE"
                                  : period.to <= period.from             ? "E_NO_AGREEMENT"
                                  : period.to > chain_.now_s()           ? "E_PERIOD_OPEN"
@@ -322,13 +324,60 @@ class Market {
                                  : again                                ? "E_CLOSED"
                                  : rules->effective_to_s && *rules->effective_to_s <= period.from
                                      ? "E_NO_AGREEMENT"
-                                     : "E_OK");
+                                     : expected.outcome);
               if (outcome != "E_OK") return;
               closed.push_back(period);
-              const auto top_ups = engine_.close(id_text(id), name, period.from, period.to);
+              if (!expected.measured) return;
+              const auto top_ups =
+                  engine_.close(id_text(id), name, expected.measured->from, expected.measured->to);
               EXPECT_TRUE(top_ups);
               if (top_ups && !top_ups->empty()) ++seen_["top-up"];
             }};
+  }
+
+  static bool has_guarantee_periods() {
+    return has_feature(TestChain::usual_rules(), Feature::kGuaranteePeriods);
+  }
+  static Period month_at(std::int64_t time_s) { return parse_period(month_key(time_s)).value(); }
+
+  struct Closing {
+    const char* outcome = "E_OK";
+    std::optional<Period> measured = {};
+  };
+  // The rule for guarantee periods, for a close that passes all other checks.
+  Closing closing(const std::string& name, std::int64_t version, const Period& period,
+                  const std::vector<Period>& closed) {
+    if (!has_guarantee_periods()) return {"E_OK", period};
+    const auto midnight = [](std::int64_t time_s) { return start_of_day(day_of(time_s)); };
+    Period series{midnight(engine_.version(name, 1)->effective_from_s), 0};
+    std::int64_t floor_s = 0;
+    for (std::int64_t n = 1;; ++n) {
+      const RevenueAgreement *terms = engine_.version(name, n), *next = engine_.version(name, n + 1);
+      const std::int64_t end_s = terms->effective_to_s.value_or(kTimeMax);
+      series.to = midnight(end_s - 1) + kDay;
+      if (next == nullptr) break;
+      series.to = std::min(series.to, midnight(next->effective_from_s));
+      const bool is_kept = std::ranges::all_of(terms->guarantees, [&](const Guarantee& guarantee) {
+        return end_s > next->effective_from_s || parties_of(*next).contains(guarantee.party);
+      });
+      if (is_kept && !terms->guarantees.empty() && !next->guarantees.empty()) continue;
+      if (n >= version) break;
+      if (!terms->guarantees.empty()) floor_s = series.to;
+      series.from = midnight(next->effective_from_s);
+    }
+    if (period.from < floor_s) return {"E_NO_AGREEMENT"};
+    const Period first = month_at(std::max(period.from, series.from));
+    const Period last = month_at(std::min(period.to, series.to) - 1);
+    bool is_whole = true;
+    for (std::int64_t day_s = first.from; day_s < last.to; day_s += kDay) {
+      if (!series.contains(day_s) || period.contains(day_s)) continue;
+      is_whole = false;
+      if (first == last &&
+          std::ranges::any_of(closed, [&](const Period& each) { return each.contains(day_s); }))
+        return {};
+    }
+    if (!is_whole) return {"E_TERMS"};
+    return {"E_OK", Period{std::max(first.from, floor_s), std::min(last.to, series.to)}};
   }
 
   // Whether somebody's guarantee had ended, after the day of `from_s`, when a version began without him.

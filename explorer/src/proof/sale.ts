@@ -3,7 +3,6 @@
 
 import {
   type AgreementStep,
-  AgreementVersionState,
   type BundleFacts,
   contentAs,
   EventSettled,
@@ -12,6 +11,7 @@ import {
   NodeDistributed,
   type NodeLine,
   objectText,
+  provenTerms,
   type RecordEffect,
   readEvent,
   recompute,
@@ -53,8 +53,16 @@ export interface ProvenSale {
   readonly parts: readonly SharedPart[];
   /** The subjects by whose proofs it is computed again. */
   readonly needed: readonly string[];
-  /** Whether the agreements give the same; "partly" when the reader sees too little of it to tell. */
-  readonly again: "same" | "partly" | "missing" | { readonly place: string; readonly detail: string };
+  /**
+   * The result of recomputing. "confidential": the reader's own income matches, and other parts are withheld. "partly": too
+   * little is visible to tell.
+   */
+  readonly again:
+    | "same"
+    | "confidential"
+    | "partly"
+    | "missing"
+    | { readonly place: string; readonly detail: string };
 }
 
 type Subjects = ReadonlyMap<string, BundleFacts>;
@@ -88,15 +96,19 @@ export function saleIn(effects: readonly RecordEffect[], subjects: Subjects): Pr
         })),
       };
     }),
-    needed: subjectsNeeded(nodes.map(({ node }) => node)),
+    needed: subjectsNeeded(
+      nodes.map(({ node }) => node),
+      subjects,
+    ),
     again: computedAgain(effects, subjects),
   };
 }
 
 function computedAgain(effects: readonly RecordEffect[], subjects: Subjects): ProvenSale["again"] {
   try {
-    recompute(readEvent(effects), subjects);
-    return "same";
+    const event = readEvent(effects);
+    recompute(event, subjects);
+    return event.ownProducts ? "confidential" : "same";
   } catch (fault) {
     if (!(fault instanceof LedgerError)) throw fault;
     if (fault.code === "E_NOT_PARTY") return "partly";
@@ -108,8 +120,7 @@ function computedAgain(effects: readonly RecordEffect[], subjects: Subjects): Pr
 type Shared = Parameters<typeof subjectsNeeded>[0] extends Iterable<infer Each> ? Each : never;
 
 function stepsBy(subjects: Subjects, node: Shared, path: string) {
-  const content = subjects.get(`agreement/${toHex(node.agreement)}/${node.version}`)?.value?.content;
-  const terms = content && contentAs(AgreementVersionState, content)?.terms;
+  const terms = provenTerms(node, subjects);
   const isRoyalty = path !== "0" && terms && terms.royalty_steps.length > 0;
   const steps = isRoyalty ? terms.royalty_steps : terms?.steps;
   return (step: number) => steps?.[step];

@@ -53,7 +53,7 @@ export { evaluateDocument } from "./income/document.ts";
 export { evaluate } from "./income/evaluate.ts";
 export { readTerms } from "./income/ledger_terms.ts";
 export type * from "./income/outcome.ts";
-export { type ProvenSubjects, subjectsNeeded } from "./income/proven_agreements.ts";
+export { type ProvenSubjects, provenTerms, subjectsNeeded } from "./income/proven_agreements.ts";
 export { type Recomputed, recompute } from "./income/recompute.ts";
 export { recomputeIncome } from "./income/recompute_income.ts";
 export { type RecordedEvent, readEvent } from "./income/recorded_event.ts";

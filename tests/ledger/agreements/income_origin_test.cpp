@@ -86,11 +86,11 @@ TEST_F(IncomeOrigins, a_guarantee_without_an_exchange_is_measured_and_paid_by_re
   const std::int64_t day_s = start_of_today();
   trade(sale);
   const std::int64_t had = chain_.available("provider");
-  chain_.advance_ms(static_cast<std::uint64_t>(kDay_s) * 2'000);
-  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, day_s + kDay_s));
+  chain_.advance_ms(static_cast<std::uint64_t>(kDay_s) * 34'000);
+  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, day_s + 4 * kDay_s));  // March
   EXPECT_EQ(chain_.income("merchant"), 600) << "500 of the report and 100 of the trade: nothing is owed";
-  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s + kDay_s, day_s + 2 * kDay_s));
-  EXPECT_EQ(chain_.income("merchant"), 1'100) << "500 are owed for a day without income";
+  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s + 4 * kDay_s, day_s + 34 * kDay_s));
+  EXPECT_EQ(chain_.income("merchant"), 1'100) << "500 are owed for a month without income";
   EXPECT_EQ(chain_.available("provider"), had) << "and reported: no account pays for it";
 }
 
@@ -99,8 +99,8 @@ TEST_F(IncomeOrigins, a_guarantee_at_an_exchange_is_measured_by_what_was_posted)
   trade(sale);
   report(sale, 4'000);  // of which the merchant never saw its 400
   const std::int64_t day_s = start_of_today();
-  chain_.advance_ms(static_cast<std::uint64_t>(kDay_s) * 8'000);
-  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, day_s + kDay_s));
+  chain_.advance_ms(static_cast<std::uint64_t>(kDay_s) * 11'000);
+  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, day_s + 4 * kDay_s));  // March
   EXPECT_EQ(chain_.available("merchant"), 500) << "100 by the trade and 400 by the guarantor";
   EXPECT_EQ(chain_.check_books(), "");
 }

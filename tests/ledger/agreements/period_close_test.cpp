@@ -23,7 +23,7 @@ TEST_F(Deals, close_a_period_with_the_top_up_that_is_owed) {
   };
   const ShortId event = chain_.sell("provider", product, id, 1'000);  // 300 on 28 March
   EXPECT_EQ(chain_.submit_name(chain_.refund_spec("provider", "buyer", event, 100)), "E_OK");
-  const std::int64_t to_s = kMarch28 + 30 * kDay;
+  const std::int64_t to_s = kMarch28 + 34 * kDay;  // 1 May
   EXPECT_EQ(close("merchant", kMarch28, to_s), "E_PERIOD_OPEN");
   chain_.set_time_ms(static_cast<std::uint64_t>(to_s) * 1000);
   (void)chain_.sell("provider", product, id, 10'000);  // after the period
@@ -33,7 +33,7 @@ TEST_F(Deals, close_a_period_with_the_top_up_that_is_owed) {
   EXPECT_EQ(close("merchant", kMarch28 + 1, to_s), "E_FORMAT");
   EXPECT_EQ(close("merchant", kMarch28, to_s - 3600), "E_FORMAT");
   EXPECT_EQ(close("merchant", to_s, to_s), "E_NO_AGREEMENT");
-  EXPECT_EQ(close("merchant", kMarch28 - 371 * kDay, to_s), "E_LIMIT");
+  EXPECT_EQ(close("merchant", kMarch28 - 367 * kDay, to_s), "E_LIMIT");
   EXPECT_EQ(close("merchant", kMarch28 - 10 * kDay, kMarch28), "E_NO_AGREEMENT");
   EXPECT_EQ(close("merchant", kMarch28, to_s), "E_OK");
   EXPECT_EQ(chain_.income("vendor-b"), 1'000 + 3'000);
@@ -103,8 +103,15 @@ TEST_F(Deals, add_up_earnings_over_months_and_days) {
   chain_.set_time_ms(static_cast<std::uint64_t>(kMarch28 + 200 * kDay) * 1000);
   const std::int64_t before = chain_.income("vendor-b");
   // 4 April to 11 July: weeks 1 to 14.
-  require_ok(chain_.submit(chain_.close_spec("provider", id, kMarch28 + 7 * kDay, kMarch28 + 105 * kDay)));
-  EXPECT_EQ(chain_.income("vendor-b") - before, 1'000'000 - 300 * (15 * 16 / 2 - 1));
+  RecordSpec close = chain_.close_spec("provider", id, kMarch28 + 7 * kDay, kMarch28 + 105 * kDay);
+  int last_week = 14;
+  if (has_feature(TestChain::usual_rules(), Feature::kGuaranteePeriods)) {  // April to June
+    close = chain_.close_spec("provider", id, kMarch28 + 4 * kDay, kMarch28 + 95 * kDay);
+    last_week = 13;
+  }
+  require_ok(chain_.submit(close));
+  EXPECT_EQ(chain_.income("vendor-b") - before,
+            1'000'000 - 300 * ((last_week + 1) * (last_week + 2) / 2 - 1));
 }
 
 // A guarantor that exists only from version 2 on pays for a period in which version 2 began.
@@ -113,10 +120,10 @@ TEST_F(Deals, close_by_the_last_version_of_the_period) {
   RevenueAgreement terms = two_parts();
   terms.guarantees = {{chain_.oid("vendor-b"), chain_.oid("merchant"), 1'000}};
   chain_.next_version("provider", agreement_, asset_, 2, terms);
-  chain_.advance_ms(5 * 86'400'000ULL);
+  chain_.advance_ms(30 * 86'400'000ULL);
   require_ok(chain_.submit(chain_.close_spec("provider", agreement_, kMarch28, kMarch28 + kDay)));
   EXPECT_EQ(chain_.income("merchant"), 0);
-  require_ok(chain_.submit(chain_.close_spec("provider", agreement_, kMarch28 + kDay, kMarch28 + 8 * kDay)));
+  require_ok(chain_.submit(chain_.close_spec("provider", agreement_, kMarch28 + kDay, kMarch28 + 34 * kDay)));
   EXPECT_EQ(chain_.income("merchant"), -1'000);
 }
 

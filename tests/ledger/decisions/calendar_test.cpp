@@ -199,12 +199,12 @@ TEST_F(PeriodsUnderWay, are_closed_after_four_days_of_the_new_calendar) {
   const auto close = [&](const std::string& date) {
     chain_.set_time_ms(ms_of(date));
     const auto from_s = static_cast<std::int64_t>(ms_of("2023-03-28") / 1000);
-    return chain_.submit_name(chain_.close_spec("provider", sale_.agreement, from_s, from_s + kDay_s));
+    return chain_.submit_name(chain_.close_spec("provider", sale_.agreement, from_s, from_s + 4 * kDay_s));
   };
-  // A week after the day, Wednesday, 5 April: by then three days were worked on.
-  ASSERT_EQ(decide(calendar(2023, {}, days({"2023-03-30", "2023-03-31"}))), "E_OK");
-  EXPECT_EQ(close("2023-04-05"), "E_PERIOD_OPEN");
-  EXPECT_EQ(close("2023-04-06"), "E_OK");
+  // A week after the end of March, only three working days have passed. The fourth is Monday, 10 April.
+  ASSERT_EQ(decide(calendar(2023, {}, days({"2023-04-04", "2023-04-05"}))), "E_OK");
+  EXPECT_EQ(close("2023-04-10"), "E_PERIOD_OPEN");
+  EXPECT_EQ(close("2023-04-11"), "E_OK");
 }
 
 TEST(NoticesUnderWay, keep_the_end_that_they_were_given) {

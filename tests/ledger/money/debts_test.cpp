@@ -84,11 +84,12 @@ TEST_F(Debts, a_guarantee_is_posted_and_what_is_missing_is_owed) {
   (void)chain_.settle_whole("provider", "buyer", id, 1, 1'000);
   EXPECT_EQ(chain_.available("merchant"), 100);
   const std::int64_t day_s = chain_.now_s() - (chain_.now_s() + 8 * 3'600) % kDay_s;
-  days(7);
-  EXPECT_EQ(submit(chain_.close_spec("merchant", sale.agreement, day_s, day_s + kDay_s)), "E_PERIOD_OPEN")
-      << "what was accepted on that day may still be settled";
+  const std::int64_t april_s = day_s + 4 * kDay_s;
+  days(10);
+  EXPECT_EQ(submit(chain_.close_spec("merchant", sale.agreement, day_s, april_s)), "E_PERIOD_OPEN")
+      << "what was accepted on the last day may still be settled";
   days(1);
-  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, day_s + kDay_s));
+  chain_.must(chain_.close_spec("merchant", sale.agreement, day_s, april_s));
   EXPECT_EQ(chain_.available("merchant"), 1'000) << "100 earned; 900 were there of the 1,900 that it lacked";
   EXPECT_EQ(chain_.available("provider"), 0);
   EXPECT_EQ(chain_.balance(AccountKind::kOwed, "provider"), 1'000);

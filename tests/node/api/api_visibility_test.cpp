@@ -77,6 +77,7 @@ class ApiVisibility : public testing::ApiServer {
         {"title_request", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"frozen", {member, proof ? kEverybody : kNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"terms", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"counter", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"income", {member + "/CNY", proof ? kParty : kPartyNotThere}},
         {"period", {hex + "/" + member + "/2023-05-01", proof ? kParty : kPartyNotThere}},

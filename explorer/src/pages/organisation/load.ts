@@ -68,7 +68,7 @@ export async function readOrganisation(oid: string, signal: AbortSignal): Promis
     related<Shape<"ProductState">>("product"),
     related<Required<Shape<"ListingState">>>("listing"),
     related<Shape<"ContractState">>("contract"),
-    related<object>("agreement"),
+    related<object>("agreement", "terms"),
     related<Shape<"DecisionState"> | Shape<"ResolutionState">>("decision", "resolution"),
   ]);
   const nowMs = Number(clock.ledger_time_ms);

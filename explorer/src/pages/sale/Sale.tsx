@@ -131,6 +131,7 @@ function byWay(parts: readonly SharedPart[], oid: string): [SharedPart[], Shared
 function computedAgain({ again, parts, settled }: ProvenSale): ComponentChildren {
   const say = words();
   if (again === "same") return say.same;
+  if (again === "confidential") return say.confidential;
   if (again === "partly") return say.partly(count(parts.length), count(settled.nodes));
   if (again === "missing") return say.missing;
   return <strong>{say.differs(again.place, again.detail)}</strong>;

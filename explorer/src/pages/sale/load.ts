@@ -56,8 +56,14 @@ async function settledSale(
 ): Promise<Pick<LoadedSale, "file" | "checked" | "sale">> {
   const file = await askForText(`/v1/records/${record}/receipt`, { signal });
   const { sale: recorded } = await checkProof(file);
-  const agreements = (recorded?.needed ?? []).map((key) => askForText(`/v1/proofs/${key}`, { signal }));
-  const checked = await checkProof(file, ...(await Promise.all(agreements)));
+  const proofsOf = (keys: readonly string[]) =>
+    Promise.all(keys.map((key) => askForText(`/v1/proofs/${key}`, { signal })));
+  const publicKeys = recorded?.needed ?? [];
+  const agreements = await proofsOf(publicKeys);
+  let checked = await checkProof(file, ...agreements);
+  const confidential = checked.sale?.needed.filter((key) => !publicKeys.includes(key)) ?? [];
+  if (confidential.length > 0)
+    checked = await checkProof(file, ...agreements, ...(await proofsOf(confidential)));
   return { file, checked, sale: checked.sale?.event.startsWith(id) ? checked.sale : undefined };
 }
 

@@ -47,6 +47,8 @@ export const words = inBothLanguages(
     rate: (what: string, rate: string, of: string) => `${what}, ${rate}${of}`,
     of: { gross: " of the whole", net: " after tax", remaining: " of what was left" },
     same: "Computed again by the agreements: every amount is right.",
+    confidential:
+      "Your income was recomputed from the agreements and is correct. Other parts of this sale are confidential.",
     partly: (seen: string, all: string) =>
       `You see ${seen} of ${all} parts of this sale. Who is paid in all of them can have it computed again.`,
     missing: "It could not be computed again: the node did not prove the agreements.",
@@ -87,6 +89,7 @@ export const words = inBothLanguages(
     rate: (what, rate, of) => `${what}，${of}${rate}`,
     of: { gross: "总额的 ", net: "税后的 ", remaining: "余额的 " },
     same: "已按协议重新计算：各项金额均正确。",
+    confidential: "已按协议重新计算您的收益，金额正确。本笔交易的其他部分属于保密内容。",
     partly: (seen, all) =>
       `您可查看本笔交易 ${all} 个部分中的 ${seen} 个。在所有部分均有收入的机构才能重新计算全部金额。`,
     missing: "未能重新计算：节点没有证明相关协议。",

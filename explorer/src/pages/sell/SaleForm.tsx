@@ -97,6 +97,7 @@ export function SaleForm({ oid, market, product }: Props) {
           />
           {sharing.problem && <Problem problem={sharing.problem} again={sharing.again} />}
           <PartTable parts={parts} amount={amount} currency={currency} />
+          {agreed?.isConfidential && <p class="quiet">{say.confidential}</p>}
         </div>
       )}
     </>

@@ -75,6 +75,7 @@ export interface Sharing {
   readonly agreement: string;
   readonly currency: string;
   readonly terms: Shape<"AgreementTerms">;
+  readonly isConfidential: boolean;
 }
 
 /** The agreement that is in force for a product, if there is one. */
@@ -89,9 +90,14 @@ export async function sharingOf(
   const at = periods.findLastIndex(({ from_s }) => Number(from_s) * 1000 <= nowMs);
   const ends = Number(periods[at]?.to_s ?? 0) * 1000;
   if (!found || at < 0 || (ends !== 0 && ends <= nowMs)) return undefined;
-  const path = `/v1/subjects/agreement/${found.id}/${at + 1}`;
-  const { fields } = await ask<Subject<Shape<"AgreementVersionState">>>(path, { signal });
-  return { agreement: found.id, currency: found.fields.currency ?? "", terms: fields.terms ?? {} };
+  const termsIn = async (kind: string) => {
+    const path = `/v1/subjects/${kind}/${found.id}/${at + 1}`;
+    return (await ask<Subject<Shape<"AgreementVersionState">>>(path, { signal })).fields.terms ?? {};
+  };
+  const published = await termsIn("agreement");
+  const isConfidential = !published.steps?.length;
+  const terms = isConfidential ? await termsIn("terms") : published;
+  return { agreement: found.id, currency: found.fields.currency ?? "", terms, isConfidential };
 }
 
 /** Whose signatures are most of right O: one's own, and of the others as few as possible. */

@@ -20,6 +20,7 @@ export const words = inBothLanguages(
     product: "Product",
     price: (currency: string) => `Price of a unit, in ${currency}`,
     exchange: "Exchange",
+    confidential: "These terms are confidential. Buyers cannot see them.",
     agreed: "An agreement on its income is in force, and shares each sale as the table shows.",
     notAgreed:
       "No agreement on its income is in force. Say here how each sale is shared: all who are named sign it together with the offer.",
@@ -77,6 +78,7 @@ export const words = inBothLanguages(
     product: "数据产品和服务",
     price: (currency) => `单价（${currency}）`,
     exchange: "数据交易机构",
+    confidential: "本协议条款保密，购买方无法查看。",
     agreed: "该产品已有生效的收益分配协议，每次出售按表中所列分配。",
     notAgreed: "该产品尚无生效的收益分配协议。请在此填写每次出售的分配方式，所列各方将与挂牌一并签署。",
     fee: "数据交易机构服务费（占价格的百分比）",

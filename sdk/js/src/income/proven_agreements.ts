@@ -2,6 +2,7 @@
 import { toHex } from "../crypto/bytes.ts";
 import {
   AgreementState,
+  type AgreementTerms,
   AgreementVersionState,
   type EventNodeState,
   type EventSettled,
@@ -25,11 +26,37 @@ export interface Shared {
 }
 
 const stateKey = ({ agreement }: Shared) => `agreement/${toHex(agreement)}`;
-const termsKey = (shared: Shared) => `${stateKey(shared)}/${shared.version}`;
+const versionKey = (shared: Shared) => `${stateKey(shared)}/${shared.version}`;
 
-/** The keys of the subjects that it takes to compute these again. */
-export function subjectsNeeded(shared: Iterable<Shared>): string[] {
-  return [...new Set([...shared].flatMap((each) => [stateKey(each), termsKey(each)]))].sort();
+function proven<T extends object>(
+  type: MessageType<T>,
+  key: string,
+  subjects: ProvenSubjects,
+): T | undefined {
+  const content = subjects.get(key)?.value?.content;
+  return content && contentAs(type, content);
+}
+
+/** The public subject of a confidential version contains no terms. */
+function termsKey(shared: Shared, subjects: ProvenSubjects): string {
+  const version = proven(AgreementVersionState, versionKey(shared), subjects);
+  return version && !version.terms
+    ? `terms/${toHex(shared.agreement)}/${shared.version}`
+    : versionKey(shared);
+}
+
+/**
+ * The keys of the subjects required to recompute these nodes or lines. Call it again with the fetched subjects as `known`:
+ * the result then includes the terms of confidential versions.
+ */
+export function subjectsNeeded(shared: Iterable<Shared>, known: ProvenSubjects = new Map()): string[] {
+  const keys = [...shared].flatMap((each) => [stateKey(each), versionKey(each), termsKey(each, known)]);
+  return [...new Set(keys)].sort();
+}
+
+/** The terms of a public or confidential version, if `subjects` contains them. */
+export function provenTerms(shared: Shared, subjects: ProvenSubjects): AgreementTerms | undefined {
+  return proven(AgreementVersionState, termsKey(shared, subjects), subjects)?.terms;
 }
 
 export interface ProvenVersion {
@@ -39,12 +66,8 @@ export interface ProvenVersion {
 
 /** E_NOT_FOUND when a subject is missing, E_PROOF for terms that no ledger accepts. */
 export function versionOf(shared: Shared, subjects: ProvenSubjects, place: string): ProvenVersion {
-  const proven = <T extends object>(type: MessageType<T>, key: string): T | undefined => {
-    const content = subjects.get(key)?.value?.content;
-    return content && contentAs(type, content);
-  };
-  const state = proven(AgreementState, stateKey(shared));
-  const terms = proven(AgreementVersionState, termsKey(shared))?.terms;
+  const state = proven(AgreementState, stateKey(shared), subjects);
+  const terms = provenTerms(shared, subjects);
   const name = `${objectText("agreement", shared.agreement)}@${shared.version}`;
   if (!state || !terms) throw new LedgerError("E_NOT_FOUND", `${name} is needed`, place);
   try {

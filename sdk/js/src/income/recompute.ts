@@ -1,13 +1,15 @@
 // Shares the income of a recorded sale again, and compares: how a vendor verifies a payment up to the sale, without
 // trusting who computed it. What goes in has been proven before.
-import { equalBytes } from "../crypto/bytes.ts";
+import { equalBytes, toHex } from "../crypto/bytes.ts";
 import { EventNodeState, NodeLine } from "../generated/messages.ts";
 import { objectId, objectText } from "../values/object_id.ts";
 import { LedgerError } from "../values/problem.ts";
 import { encode } from "../wire/message.ts";
+import type { RevenueAgreement } from "./agreement.ts";
 import { type Counters, carryKey, newCounters, tierKey, usedKey } from "./counters.ts";
 import { type ProvenSubjects, statedVersions } from "./proven_agreements.ts";
 import { differs, type RecordedEvent } from "./recorded_event.ts";
+import { wholePpm } from "./rounding.ts";
 import { type IncomeNode, shareSale } from "./sale.ts";
 import type { IncomeLine } from "./share_income.ts";
 
@@ -19,24 +21,40 @@ export interface Recomputed {
 
 const recordLimits = { nodes: 64, lines: 256 };
 
+/** Replaces the agreement of a node that is withheld, or that may share counters with a withheld node. */
+const placeholder: RevenueAgreement = {
+  agreement: "",
+  version: 0n,
+  product: "",
+  effective_from: 0n,
+  rounding: "lrm",
+  steps: [{ kind: "split", payees: [{ party: "", ppm: wholePpm }] }],
+};
+
 /**
  * `subjects` has those that `subjectsNeeded(event.nodes.values())` names. Throws E_PROOF with the place of the first
- * difference, such as "0.1[2]" for a node and its line, and E_NOT_FOUND when a subject is missing.
+ * difference, such as "0.1[2]" for a node and its line, and E_NOT_FOUND when a subject is missing. If the event has
+ * `ownProducts`, only their nodes are recomputed and returned.
  */
 export function recompute(event: RecordedEvent, subjects: ProvenSubjects): Recomputed {
   const stated = statedVersions(event, subjects);
   const { product, time_s: time, gross_minor: amount, nodes: count } = event.settled;
   const counters = countersBefore(event);
+  const { ownProducts } = event;
+  const isChecked = (name: string) => ownProducts?.has(toHex(objectId("product", name))) ?? true;
   const nodes = asProof(() =>
     shareSale(
       { product: objectText("product", product), time, amount },
-      (name) => stated.get(name),
+      (name) => (isChecked(name) ? stated.get(name) : placeholder),
       counters,
       recordLimits,
     ),
-  );
-  if (nodes.length !== event.nodes.size || nodes.length !== count) {
-    throw differs("event", `computed ${nodes.length} nodes, recorded ${event.nodes.size}`);
+  ).filter((node) => isChecked(node.product));
+  const recorded = [...event.nodes.values()].filter((node) =>
+    isChecked(objectText("product", node.product)),
+  ).length;
+  if (nodes.length !== recorded || (!ownProducts && nodes.length !== count)) {
+    throw differs("event", `computed ${nodes.length} nodes, recorded ${recorded}`);
   }
   for (const node of nodes) compare(node, event.nodes.get(node.path));
   return { nodes, counters };

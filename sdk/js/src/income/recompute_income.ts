@@ -52,7 +52,17 @@ async function gather(
   shared: Iterable<Shared>,
   subjects: Map<string, { value?: StateValue }>,
 ): Promise<void> {
-  for (const key of subjectsNeeded(shared)) {
+  const versions = [...shared];
+  await fetchMissing(node, subjectsNeeded(versions), subjects);
+  await fetchMissing(node, subjectsNeeded(versions, subjects), subjects);
+}
+
+async function fetchMissing(
+  node: LedgerNode,
+  keys: readonly string[],
+  subjects: Map<string, { value?: StateValue }>,
+): Promise<void> {
+  for (const key of keys) {
     if (subjects.has(key)) continue;
     const { value } = await ask<{ value: string }>(node, `/v1/subjects/${key}`);
     const read = decodeStateValue(key, bytesIn(value, key));

@@ -1,9 +1,11 @@
 // What a SETTLE record says of a sale: its nodes, and what the agreements had counted before it.
+import { toHex } from "../crypto/bytes.ts";
 import {
   type CarryRead,
   type CounterRead,
   type EventNodeState,
   EventSettled,
+  IncomeBooked,
   NodeDistributed,
 } from "../generated/messages.ts";
 import type { RecordEffect } from "../proof/receipt.ts";
@@ -20,6 +22,8 @@ export interface RecordedEvent {
   /** Without those at zero. */
   readonly counters: readonly CounterRead[];
   readonly carries: readonly CarryRead[];
+  /** Present if confidential nodes are withheld: the products, in hex, through which the reader's income passes. */
+  readonly ownProducts?: ReadonlySet<string> | undefined;
 }
 
 const idBytes = 16;
@@ -53,11 +57,42 @@ export function readEvent(effects: readonly RecordEffect[]): RecordedEvent {
     counters.push(...distributed.counters);
     carries.push(...distributed.carries);
   }
-  if (nodes.size < settled.nodes && shown.length < effects.length)
+  const isPartial = nodes.size < settled.nodes && shown.length < effects.length;
+  const income = shown.flatMap(({ content }) => contentAs(IncomeBooked, content)?.lines ?? []);
+  const ownProducts = isPartial ? productsPaying(income, nodes) : undefined;
+  if (isPartial && !ownProducts)
     throw new LedgerError("E_NOT_PARTY", `${nodes.size} of ${settled.nodes} nodes are shown`, "event");
-  const event = { event: sale.subject.slice("event/".length), settled, nodes, counters, carries };
+  const event = {
+    event: sale.subject.slice("event/".length),
+    settled,
+    nodes,
+    counters,
+    carries,
+    ownProducts,
+  };
   if (!hasValues(event)) throw differs("event", "the event contains an invalid id or number");
   return event;
+}
+
+/**
+ * The products that pay these lines, directly or through royalties. Undefined without lines, or if a node on the way to a
+ * line is missing, which confidentiality never causes.
+ */
+function productsPaying(
+  income: IncomeBooked["lines"],
+  nodes: RecordedEvent["nodes"],
+): Set<string> | undefined {
+  const products = new Set<string>();
+  const paths = new Set(income.map(({ path }) => path));
+  for (const path of paths) {
+    const node = nodes.get(path);
+    if (!node) return undefined;
+    products.add(toHex(node.product));
+    if (path.includes(".")) paths.add(path.slice(0, path.lastIndexOf(".")));
+    // The other nodes of these products change the same counters.
+    for (const [other, { product }] of nodes) if (products.has(toHex(product))) paths.add(other);
+  }
+  return products.size > 0 ? products : undefined;
 }
 
 const isId = (bytes: Uint8Array) => bytes.length === idBytes;
