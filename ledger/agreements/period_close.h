@@ -3,7 +3,8 @@
 // the rules of the last version that begins before the period's end. There are no accounts yet: a top-up is a
 // reported line of the party's income, and a negative one of the guarantor's.
 //
-// Events of a closed period that are reported later, and later refunds, do not open it again.
+// Events of a closed period that are reported later, and later refunds, do not open it again. From rules 3,
+// guarantee_period.h restricts the days that can be closed.
 //
 // Invariants: 1. no day of an agreement is closed twice; 2. the lines of one close sum to zero.
 #pragma once
