@@ -7,6 +7,7 @@
 #include "crypto/hash.h"
 #include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
+#include "ledger/approvals/approval.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/found_chain.h"
@@ -139,29 +140,6 @@ void BlockRun::system_entry(Execution& execution, std::uint16_t rule, const Subj
   append(entry, row);
 }
 
-Result<void> BlockRun::check_time(const proto::Record& record) const {
-  if (record.expires_at_ms() <= record.created_at_ms() ||
-      record.expires_at_ms() - record.created_at_ms() > chain_.parameters.record_lifetime_max_ms()) {
-    return error(
-        Code::E_TIME,
-        fmt::format("the record's lifetime must be 1 to {} ms", chain_.parameters.record_lifetime_max_ms()),
-        "expires_at_ms");
-  }
-  if (record.created_at_ms() > time_ms_ + chain_.rules.limits().early_tolerance_ms) {
-    return error(Code::E_EARLY,
-                 fmt::format("the record was created at {}, but ledger time is only {}",
-                             format_time_ms(record.created_at_ms()), format_time_ms(time_ms_)),
-                 "created_at_ms");
-  }
-  if (time_ms_ >= record.expires_at_ms()) {
-    return error(Code::E_EXPIRED,
-                 fmt::format("the record expired at {}; ledger time is {}",
-                             format_time_ms(record.expires_at_ms()), format_time_ms(time_ms_)),
-                 "expires_at_ms");
-  }
-  return {};
-}
-
 // Of what the rule has looked at: the versions of other subjects would tell anybody when they change.
 Result<void> BlockRun::check_expectations(const Execution& execution, const proto::Record& record) const {
   CIRCULA_TRY(check_expectations_conceal_terms(execution, record));
@@ -185,7 +163,7 @@ Result<void> BlockRun::check_expectations(const Execution& execution, const prot
 
 // The order of checks is fixed: time, replay, type, key, policy, expects, references, state, business.
 Result<void> BlockRun::check_first(const SignedRecord& record) const {
-  if (auto good = check_time(record.fields); !good) return good;
+  CIRCULA_TRY(check_record_time(chain_, record.fields, time_ms_));
   if (state_.is_spent({expiry_hour(record.fields.expires_at_ms()), record.id})) {
     return error(Code::E_REPLAY, "the record has already been executed");
   }
@@ -266,6 +244,7 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   if (!done) execution.roll_back();
   if (decides) {
     rows_.add_record(record.id, log_.size());
+    close_approval_of(execution, record.fields, done.has_value());
     spend(execution, record.fields.expires_at_ms());
     state_.changes().spent[{expiry_hour(record.fields.expires_at_ms()), record.id}] = log_.size();
   }

@@ -39,7 +39,6 @@ class BlockRun {
   [[nodiscard]] Result<void> check_first(const SignedRecord& record) const;
   [[nodiscard]] Result<void> run_rule(Execution& execution, const SignedRecord& record) const;
   [[nodiscard]] Result<void> check_room(const Execution& execution) const;
-  [[nodiscard]] Result<void> check_time(const proto::Record& record) const;
   [[nodiscard]] Result<void> check_expectations(const Execution& execution,
                                                 const proto::Record& record) const;
   struct Effects {

@@ -8,6 +8,7 @@
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/period_close.h"
 #include "ledger/agreements/pins.h"
+#include "ledger/approvals/approval.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/freeze_scope.h"
@@ -73,6 +74,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kReportedVersionFamily, Feature::kCheckedReports},
     {&kExclusivityFamily, Feature::kStrictExclusivity},
     {&kPurchasedLicenceFamily, Feature::kPurchasedLicences},
+    {&kApprovalFamily, Feature::kApprovalInbox},
 };
 
 template <std::uint16_t version>

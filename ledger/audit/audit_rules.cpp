@@ -7,6 +7,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/state_tree.h"
+#include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
@@ -150,6 +151,7 @@ AuditRules audit_rules() {
   rules.push_back(make_decisions_rule());
   rules.push_back(make_key_recoveries_rule());
   rules.push_back(make_trade_patterns());
+  rules.push_back(std::make_unique<ApprovalAudit>());
   return rules;
 }
 

@@ -22,6 +22,8 @@ Result<void> check_key_size(const std::string& bytes, const std::string& field) 
                field);
 }
 
+}  // namespace
+
 Result<void> check_record(const proto::Record& record, const std::string& field) {
   if (auto good = check_key_size(record.author(), field + ".author"); !good) return good;
   const std::string* previous = nullptr;
@@ -54,8 +56,6 @@ Result<void> check_record(const proto::Record& record, const std::string& field)
   }
   return {};
 }
-
-}  // namespace
 
 Bytes envelope_signing_bytes(const Digest& chain_id, std::uint32_t count, const Digest& root) {
   Bytes rest;

@@ -37,6 +37,9 @@ struct SignedRecord {
   Digest id;             // RFC 9162 leaf hash of the bytes
 };
 
+// The checks that Envelope::decode() applies to each record's fields: E_CANONICAL, E_LIMIT.
+[[nodiscard]] Result<void> check_record(const proto::Record& record, const std::string& field);
+
 class Envelope {
  public:
   // Faults of form: E_SIZE, E_CANONICAL, E_SUITE, E_SIGNERS, E_LIMIT.

@@ -3,6 +3,7 @@
 #include "ledger/format/canonical.h"
 #include "ledger/members/clock.pb.h"
 #include "ledger/members/identity.h"
+#include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
@@ -56,6 +57,30 @@ void take_unique(Execution& execution, const SubjectKey& key, const SubjectKey& 
   proto::UniqueState state;
   state.set_subject(subject);
   execution.change(key, kEffectUniqueTaken, state, state);
+}
+
+Result<void> check_record_time(const ChainContext& chain, const proto::Record& record,
+                               std::uint64_t time_ms) {
+  if (record.expires_at_ms() <= record.created_at_ms() ||
+      record.expires_at_ms() - record.created_at_ms() > chain.parameters.record_lifetime_max_ms()) {
+    return error(
+        Code::E_TIME,
+        fmt::format("the record's lifetime must be 1 to {} ms", chain.parameters.record_lifetime_max_ms()),
+        "expires_at_ms");
+  }
+  if (record.created_at_ms() > time_ms + chain.rules.limits().early_tolerance_ms) {
+    return error(Code::E_EARLY,
+                 fmt::format("the record was created at {}, but ledger time is only {}",
+                             format_time_ms(record.created_at_ms()), format_time_ms(time_ms)),
+                 "created_at_ms");
+  }
+  if (time_ms >= record.expires_at_ms()) {
+    return error(Code::E_EXPIRED,
+                 fmt::format("the record expired at {}; ledger time is {}",
+                             format_time_ms(record.expires_at_ms()), format_time_ms(time_ms)),
+                 "expires_at_ms");
+  }
+  return {};
 }
 
 std::uint32_t expiry_hour(std::uint64_t expires_at_ms) {

@@ -1,6 +1,7 @@
 // The ledger's own subjects: replay buckets, unique marks, configuration; and record 39 CLOCK.
 #pragma once
 
+#include "ledger/format/envelope.pb.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -22,5 +23,9 @@ void spend(Execution& execution, std::uint64_t expires_at_ms);
 // The effect of that, as the bucket's history has it.
 [[nodiscard]] Bytes spent_effect(const Digest& record_id, std::uint64_t seq);
 [[nodiscard]] std::uint32_t expiry_hour(std::uint64_t expires_at_ms);
+
+// Whether the record is valid at this ledger time: E_TIME, E_EARLY, E_EXPIRED.
+[[nodiscard]] Result<void> check_record_time(const ChainContext& chain, const proto::Record& record,
+                                             std::uint64_t time_ms);
 
 }  // namespace circula::ledger

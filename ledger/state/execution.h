@@ -171,6 +171,8 @@ class Execution {
   }
   [[nodiscard]] bool exists(const SubjectKey& key) { return find(key) != nullptr; }
   [[nodiscard]] std::uint64_t version(const SubjectKey& key);
+  // Whether an unexpired record has been executed. Not available to guards and tasks.
+  [[nodiscard]] bool is_spent(const SpentId& id) { return state_.is_spent(id); }
 
   // Runs the guards of the action (guard.h), and returns the error of the first veto.
   [[nodiscard]] Result<void> permit(Action action, const Target& target, std::string_view field);

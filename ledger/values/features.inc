@@ -118,3 +118,5 @@ CIRCULA_FEATURE(kGuaranteePeriods, 3, "[Guarantees](agreements.md#guarantee-peri
                 "Pay for any range of days that a party closes", "Pay once per calendar month, quarter or year")
 CIRCULA_FEATURE(kGuarantees, 3, "Violations of the [guarantees](../../guarantees.md)",
                 "Reported by the audit", "Fail the audit")
+CIRCULA_FEATURE(kApprovalInbox, 3, "Collecting signatures for a draft",
+                "By exchanging files", "Also in the [approval inbox](approvals.md)")

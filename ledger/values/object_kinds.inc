@@ -15,3 +15,4 @@ CIRCULA_OBJECT(kTitleRequest, "title_request", "tr")
 CIRCULA_OBJECT(kObjection, "objection", "ob")
 CIRCULA_OBJECT(kRegOrder, "reg_order", "ro")
 CIRCULA_OBJECT(kGrant, "grant", "gr")
+CIRCULA_OBJECT(kApproval, "approval", "ap")  // has the id of the record that awaits approval
