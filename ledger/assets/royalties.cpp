@@ -80,7 +80,7 @@ Result<void> record_royalties(Execution& execution, const ShortId& product,
   if (!execution.rules().has(Feature::kSecuredRoyalties)) return {};
   proto::RoyaltiesState state = royalties_state(execution, product);
   const RoyaltyRates before = rates_in(state.royalties());
-  RoyaltyRates rates = before;
+  RoyaltyRates rates = required_royalties(execution, product, 0);
   for (const proto::LicensedInput& one : lineage.licensed) raise_rate(rates, one.input(), one.royalty_ppm());
   for (const proto::ProductInput& input : description.inputs()) {
     if (input.version() == 0) continue;  // an asset

@@ -2,6 +2,7 @@
 import contextlib
 import json
 import os
+import re
 import subprocess
 import tempfile
 from pathlib import Path
@@ -84,6 +85,11 @@ class Market:
         self.submit("provider", "delivery", "complete", contract, "--content", self.file("index"))
         self.submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980_000)
         self.submit("exchange-a", "settle", contract, "--amount", "10000.00", "--invoice", self.file("invoice"))
+        now = re.sub(r"\.\d+", "", self.run("provider", "clock")["ledger_time"])
+        self.agree(["provider", "buyer"], "contract", self.file({"report": {
+            "seller": "@provider", "buyer": "@buyer", "product": product, "signed_at": now, "currency": "CNY",
+            "total_minor": "100", "milestones": [{"n": 1, "amount_minor": "100", "trigger": "delivery"}],
+            "agreement": agreement, "follows_versions": True, "text": {"suite": 1, "digest": "11" * 32}}}))
         account = self.file("ICBC 4711")
         self.submit("vendor-b", "payout-account", "register", "--details", account, "--bank", "ICBC", "--last-four",
                     "4711", "--exchange", "@exchange-a")
@@ -96,7 +102,9 @@ class Market:
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""
         self.agree(["provider", "vendor-b"], "licence", "grant", asset, "--licensee", "@vendor-b", "--acts", "derive",
-                   "--purposes", "research", "--to", "2030-01-01")
+                   "--purposes", "research", "--to", "2030-01-01", "--royalty-ppm", 50_000)
+        self.submit("vendor-b", "product", "--title", "Delay index", "--kind", "index", "--input", asset, "--process",
+                    self.file("process"))
         self.agree(["provider", "vendor-b"], "transfer", asset, "--to", "@vendor-b", "--right", "O", "--ppm", 250_000)
         self.submit("merchant", "objection", "open", asset, "--ground", "ownership", "--note", "it is ours")
         self.submit("regulator", "freeze", "@merchant", "--reason", "an inquiry", "--document", self.file("order"))

@@ -248,6 +248,7 @@ std::string TitleModel::apply_for(const TitleStep& step) {
     const auto use = source.tables.find('U');
     if (use == source.tables.end() || !use->second.contains(step.author)) return "E_SOURCE";
     if (is_frozen(step.source)) return "E_FROZEN";
+    if (rules >= 3 && is_excluded(step.author, step.source)) return "E_EXCLUSIVE";
     if (step.grade < source.grade) return "E_GRADE_LOWERED";
   }
   Title& title = titles[step.number];
@@ -740,6 +741,23 @@ bool TitleModel::is_kept_out(const TitleStep& step, int title) const {
   });
 }
 
+// Deriving requires a chain of licences that includes every exclusive licensee.
+bool TitleModel::is_excluded(const std::string& maker, int title) const {
+  std::set<std::string> exclusive;
+  std::vector<std::set<std::string>> chains(1);
+  for (const auto& [number, licence] : licences) {
+    if (licence.title != title || licence.is_ended || time_s < licence.from_s || licence.to_s <= time_s)
+      continue;
+    if (licence.is_exclusive) exclusive.insert(licence.licensee);
+    if (licence.licensee != maker) continue;
+    chains.emplace_back();
+    for (int next = number; next != 0; next = licences.at(next).above)
+      chains.back().insert(licences.at(next).licensee);
+  }
+  return std::ranges::none_of(chains,
+                              [&](const auto& chain) { return std::ranges::includes(chain, exclusive); });
+}
+
 std::string TitleModel::lend(const TitleStep& step) {
   if (step.seconds <= step.later_s) return "E_TERMS";
   const bool passes_on = step.kind == Kind::kPassOn;
@@ -764,6 +782,12 @@ std::string TitleModel::lend(const TitleStep& step) {
     for (const auto& [holder, ppm] : title.tables.at('O'))
       held += signs_for_title(step, holder, title.grade) ? ppm : 0;
     if (held < (step.yes ? 1'000'000U : 500'001U)) return "E_NO_RIGHT";
+    const auto has_signed = [&](const auto& share) {
+      return signs_for_title(step, share.first, title.grade);
+    };
+    if (rules >= 3 && step.yes && has_letter(title.rights, 'U') &&
+        !std::ranges::all_of(title.tables.at('U'), has_signed))
+      return "E_NO_RIGHT";
   }
   if (!signs_for_title(step, step.licensee, title.grade)) return "E_POLICY";
   if (Outcome held_up = check_held_up(on); held_up != "E_OK") return held_up;

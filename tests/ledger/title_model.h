@@ -213,6 +213,7 @@ class TitleModel {
   [[nodiscard]] Outcome unfreeze(const TitleStep& step);
   [[nodiscard]] Outcome lend(const TitleStep& step);
   [[nodiscard]] Outcome check_above(const TitleStep& step, const Licence& above) const;
+  [[nodiscard]] bool is_excluded(const std::string& maker, int title) const;
   [[nodiscard]] bool is_kept_out(const TitleStep& step, int title) const;
   [[nodiscard]] Outcome end_licence(const TitleStep& step);
   [[nodiscard]] Outcome leave(const TitleStep& step);

@@ -63,6 +63,8 @@ class ApiVisibility : public testing::ApiServer {
         {"order", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"contract", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"licence", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"reported_version", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"purchases", {member, proof ? kParty : kPartyNotThere}},
         {"hold", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"payout", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"deposit", {hex, proof ? kNoPartyAbsence : kNoParty}},
