@@ -30,6 +30,7 @@ Result<void> check_signers(Execution& execution, const RecordType& type, ByteVie
     if (active) continue;
     const bool suspended = active.error().code == Code::E_ORG_SUSPENDED;
     if (!suspended || type.defends == nullptr || !type.defends(body)) return active.error();
+    if (type.defends_since && !execution.rules().has(*type.defends_since)) return active.error();
   }
   return {};
 }

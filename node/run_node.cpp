@@ -125,6 +125,7 @@ int wait_for_end(const Signals& signals, const std::atomic<Restart>& restart, Re
 struct Program {
   const std::string& version;
   const PageFiles& pages;
+  std::string_view words;
 };
 
 // Until a signal; returns whether to start again, or the error that kept it from starting.
@@ -144,6 +145,7 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
   if (!daemon) return told_to_stop() ? Result<Restart>(Restart::kNo) : daemon.error();
 
   api::ApiOptions options;
+  options.words = program.words;
   options.version = program.version;
   options.genesis_file = read_whole(config.genesis).value_or("");
   options.now_ms = [] { return wall_ms(); };
@@ -182,7 +184,8 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
 
 }  // namespace
 
-int run_node(const std::filesystem::path& config_file, const std::string& version, const PageFiles& pages) {
+int run_node(const std::filesystem::path& config_file, const std::string& version, const PageFiles& pages,
+             std::string_view words) {
   // Blocked before any thread starts, so that only sigtimedwait above sees them.
   const auto is_ignored = [](int number) {
     struct sigaction present {};
@@ -218,9 +221,9 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   google::protobuf::SetLogHandler(nullptr);
   Reload files(config_file, config);
   StorageDamage damage(config.data_dir / "damage");
-  auto ended = serve(files, {version, pages}, signals, damage, false);
+  auto ended = serve(files, {version, pages, words}, signals, damage, false);
   while (ended && *ended != Restart::kNo)
-    ended = serve(files, {version, pages}, signals, damage, *ended == Restart::kToSkipAhead);
+    ended = serve(files, {version, pages, words}, signals, damage, *ended == Restart::kToSkipAhead);
   return ended ? 0 : fail(ended.error());
 }
 

@@ -13,6 +13,6 @@ namespace circula::node {
 // standard output when it is ready: "ready http=<url> operator=<url> peers=<host:port>". The exit codes are
 // those of docs/operations/install.md, "Running as a service".
 [[nodiscard]] int run_node(const std::filesystem::path& config_file, const std::string& version,
-                           const PageFiles& pages);
+                           const PageFiles& pages, std::string_view words);
 
 }  // namespace circula::node

@@ -6,6 +6,7 @@
 
 #include "cli/consortium/member_plan.h"
 #include "cli/consortium/node_setup.h"
+#include "cli/display/document_text.h"
 #include "cli/shell/command.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
@@ -267,7 +268,7 @@ Result<int> join(Shell& shell, const Arguments& arguments) {
     return 0;
   }
   shell.terminal().note(ready->text);
-  return node::run_node(ready->config, CIRCULA_VERSION, pages());
+  return node::run_node(ready->config, CIRCULA_VERSION, pages(), document_file("words.json"));
 }
 
 constexpr Option kInitOptions[] = {

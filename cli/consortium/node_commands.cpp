@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/display/document_text.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -20,11 +21,12 @@ constexpr Option kRunOptions[] = {
 };
 
 Result<int> run(Shell& shell, const Arguments& arguments) {
-  if (arguments.has("config")) return node::run_node(arguments.text("config"), CIRCULA_VERSION, pages());
+  if (arguments.has("config"))
+    return node::run_node(arguments.text("config"), CIRCULA_VERSION, pages(), document_file("words.json"));
   auto home = shell.home();
   if (!home) return home.error();
   const std::string config = home->path("node/node.toml");
-  if (exists(config)) return node::run_node(config, CIRCULA_VERSION, pages());
+  if (exists(config)) return node::run_node(config, CIRCULA_VERSION, pages(), document_file("words.json"));
   return error(Code::E_FILE, fmt::format("{} does not exist; create it with `circula node join "
                                          "genesis.json`, or select another file with --config",
                                          config));

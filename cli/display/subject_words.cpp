@@ -81,6 +81,17 @@ std::string account_text(const std::vector<std::string>& parts, const NameOf& na
   return with_remark(sheet_title(sheet, name_of), parts[3]);
 }
 
+// Empty unless the field contains purposes or a category.
+std::string labelled_codes(std::string_view field, const boost::json::value& value) {
+  if (field != "purpose" && field != "purposes" && field != "category") return {};
+  std::vector<std::string> labels;
+  for (const boost::json::value& code : value.is_array() ? value.get_array() : boost::json::array(1, value)) {
+    if (!code.is_string() || code.get_string().empty()) return {};
+    labels.push_back(labelled_code(field == "category" ? "categories" : "purposes", code.get_string()));
+  }
+  return enumerated(labels);
+}
+
 }  // namespace
 
 NameOf names_for_people(Names& names) {
@@ -166,6 +177,8 @@ WordsFor field_words(std::string currency, NameOf name_of) {
     constexpr std::string_view kMinor = "_minor", kPpm = "ppm";
     if (const std::string holders = holders_in(value, name_of); !holders.empty())
       return FieldWords{std::string(name), holders};
+    if (const std::string labels = labelled_codes(name, value); !labels.empty())
+      return FieldWords{std::string(name), labels};
     if (is_point_in_time(name, value)) return FieldWords{};  // the same time stands beside it
     if (const auto ppm = ppm_of(value); ppm && name.ends_with(kPpm))
       return FieldWords{name == kPpm ? "share" : without(kPpm.size() + 1), share_text(*ppm)};

@@ -38,6 +38,11 @@ std::string term_text(std::string_view name, std::string_view list) {
   return word_or(Language::kChinese, list, name, code_text(name));
 }
 
+std::string labelled_code(std::string_view list, std::string_view code) {
+  const std::string label = word_or(output_language(), list, code, "");
+  return label.empty() ? code_text(code) : with_remark(label, code_text(code));
+}
+
 std::string effect_term(const boost::json::object& effect) {
   std::string name = text_at(effect, "name");
   const auto* type =

@@ -11,6 +11,8 @@ namespace circula::cli {
 
 // A name from one of the lists of words.json, such as the status "certified" from "terms".
 [[nodiscard]] std::string term_text(std::string_view name, std::string_view list = "terms");
+// A code from "purposes" or "categories", with its label if it has one: "Scientific research (research)".
+[[nodiscard]] std::string labelled_code(std::string_view list, std::string_view code);
 // The name of an effect, given its ledger::effect_view().
 [[nodiscard]] std::string effect_term(const boost::json::object& effect);
 // "Right to operate (O)"

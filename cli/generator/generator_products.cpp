@@ -1,11 +1,13 @@
 #include "cli/generator/generator_products.h"
 
 #include "cli/generator/generator_deals.h"
+#include "cli/generator/generator_listings.h"
 #include "ledger/assets/certificate.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -56,7 +58,15 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   open.set_agreement(bytes_of(product.item.agreement));
   *open.mutable_offer() = generated_digest("offer " + product.item.title + std::to_string(year.seed));
   const Signers both{&product.item.applicant->cdo(), &product.exchange->officer()};
-  product.listing = object_of(year.diary.write(15, body, both));
+  if (has_feature(year.rules, ledger::Feature::kListingDetails)) {
+    proto::DetailedListing detailed;
+    *detailed.mutable_list()->mutable_offer() = open;
+    *detailed.mutable_list()->mutable_details() =
+        sample_listing_details(sector_of(product.item.portfolio), *product.sample);
+    product.listing = object_of(year.diary.write(15, detailed, both, Code::E_OK, {}, 2));
+  } else {
+    product.listing = object_of(year.diary.write(15, body, both));
+  }
   product.price_version = 1;
   if (++year.truth.counts["listings"] % 8 == 1)
     year.diary.write(15, body, both, Code::E_ALREADY_LISTED, "a product listed twice");

@@ -29,6 +29,8 @@ struct SampleProduct {
   ledger::proto::ProductUnit unit{};  // a month, or a seat for a year
   std::int64_t price_yuan = 0;
   std::size_t depth = 0;  // 1: made from the core asset; otherwise from the sector's product one level lower
+  Bilingual description;
+  Bilingual value_item;  // the data item that buyers pay for
 };
 
 struct SampleSector {
@@ -38,6 +40,9 @@ struct SampleSector {
   bool public_data = false;
   std::array<Bilingual, kAssetRoles> assets;
   std::span<const SampleProduct> products;
+  std::string_view category;
+  Bilingual coverage;
+  Bilingual key_item;  // the data item that identifies a row
 };
 
 // Portfolios with a fixed part in the story. Traders own all but the first two.

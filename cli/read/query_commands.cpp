@@ -62,6 +62,17 @@ Result<std::string> resolve_confidential_terms(NodeClient& client, boost::json::
                : tr("The terms are confidential, and your organisation may not read them.\n");
 }
 
+// Adds the member "details" to a listing that has them, and returns the addition.
+Result<boost::json::object> add_details(NodeClient& client, boost::json::object& listing) {
+  const auto found = client.get("/v1/subjects/listing_details/" + percent_encoded(text_at(listing, "id")));
+  // Nodes up to 0.2.0 have no route for this kind of subject.
+  if (!found && (found.error().code == Code::E_NOT_FOUND || found.error().code == Code::E_NO_ROUTE))
+    return boost::json::object();
+  CIRCULA_TRY(found);
+  listing["details"] = object_at(*found, "fields");
+  return boost::json::object{{"details", listing["details"]}};
+}
+
 Result<int> show(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
@@ -94,6 +105,11 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   const std::string whole = text_at(*object, "id");
   if (whole.starts_with("as-") || whole.starts_with("pd-"))
     text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
+  if (text_at(*object, "kind") == "listing") {
+    CIRCULA_TRY(const auto details, add_details(reading.client, *object));
+    if (!details.empty())
+      text += fields_text(details, shell.terminal().width(), 0, {}, names_for_people(names));
+  }
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,
               add_restriction(reading.client, names, text_at(*object, "subject"), *object));

@@ -180,7 +180,7 @@ std::string licence_words(const Asked& asked, const boost::json::object& grant) 
     std::vector<std::string> items;
     for (const boost::json::value& one : array_at(terms, name)) {
       const std::string code = one.is_string() ? std::string(one.get_string()) : "";
-      items.push_back(name == "acts" ? term_text(code) : code_text(code));
+      items.push_back(name == "acts" ? term_text(code) : labelled_code(name, code));
     }
     return enumerated(items);
   };

@@ -84,13 +84,16 @@ class Matcher {
       if (!period_.contains(posting.day)) return book(posting.day, posting.amount_minor);
     }
     const std::string id = reference_key(posting.id);
-    if (const auto known = by_key_.find(id); known != by_key_.end()) {
+    const auto known = by_key_.find(id);
+    // A payout and its return share an id, but are separate transfers with their own references.
+    if (known != by_key_.end() && (statement_.is_ledger_export || posting.is_correction ||
+                                   posting.reference == known->second->net.reference)) {
       known->second->net.amount_minor += posting.amount_minor;
     } else if (posting.is_correction && !statement_.is_ledger_export) {
       book(posting.day, posting.amount_minor);  // its deposit is part of the opening balance
     } else {
       Movement& movement = movements_.emplace_back(Movement{std::move(posting), {}});
-      by_key_[id] = &movement;
+      by_key_.emplace(id, &movement);
       by_key_[movement.net.reference] = &movement;
     }
   }

@@ -9,6 +9,7 @@
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/market/delivery_mode.pb.h"
 
 namespace circula::cli {
 namespace {
@@ -101,13 +102,50 @@ Result<void> describe_next_version(Making& making) {
   return describe_product(making);
 }
 
+constexpr Field kListing = {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded};
+constexpr Field kDescribeFields[] = {
+    kListing,
+    {"--description", "TEXT", "Describe the product for buyers (at most 2,000 bytes)", "details.description",
+     Form::kName, kNeeded},
+    {"--category", "CODE", "Category, as a code such as transport, finance or energy", "details.category"},
+    {"--data-items", "NAMES", "Names of up to 64 data items, such as time,road,speed", "details.data_items",
+     Form::kTexts},
+    {"--coverage", "TEXT", "Area, period and population covered (at most 200 bytes)", "details.coverage",
+     Form::kName},
+    {"--updates", "FREQUENCY",
+     "Update frequency: real_time, hourly, daily, weekly, monthly, quarterly, yearly, irregular or never",
+     "details.update_frequency"},
+    {"--modes", "MODES", "Offered delivery modes: file, api, report, sandbox, tee, mpc or federated",
+     "details.modes", Form::kEnums},
+    {"--sample-url", "URL", "HTTPS link to sample data", "details.sample_url"},
+    {"--terms-url", "URL", "HTTPS link to the offer document", "details.terms_url"},
+    {"--contact-url", "URL", "HTTPS link to the seller's contact page", "details.contact_url"},
+};
+constexpr auto kDetailFields = std::span(kDescribeFields).subspan<1>();
+
+// A listing without details stays at version 1, which all rules accept.
+Result<void> add_listing_details(Making& making) {
+  boost::json::object details;
+  for (const Field& field : kDetailFields) {
+    if (!making.arguments.has(argument_name(field))) continue;
+    const auto* type = field.form == Form::kEnums ? ledger::proto::DeliveryMode_descriptor() : nullptr;
+    CIRCULA_TRY(details[field.fills.substr(field.fills.find('.') + 1)],
+                field_value(field, type, making.arguments, making.names));
+  }
+  if (details.empty()) return {};
+  boost::json::object list{{"offer", std::move(making.body)}, {"details", std::move(details)}};
+  making.record.version = 2;
+  making.record.body = {{"list", std::move(list)}};
+  return {};
+}
+
 // The newest version, unless --version says another; what has no price is free.
 Result<void> complete_offer(Making& making) {
   CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
   if (!making.body.contains("product_version"))
     making.body["product_version"] = number_at(product, "versions");
   making.body["model"] = number_at(making.body, "price_minor") == 0 ? "free" : "fixed";
-  return {};
+  return add_listing_details(making);
 }
 
 // What the order is placed at: the present price, or what the buyer says that it saw.
@@ -153,7 +191,7 @@ constexpr auto kVersionFields = [] {
   return fields;
 }();
 constexpr Field kRetireFields[] = {kProduct};
-constexpr Field kListFields[] = {
+constexpr Field kOfferFields[] = {
     {"PRODUCT", "", "Id of a certified product (pd-…)", "product", Form::kObject, kNeeded},
     {"--exchange", "@ORG", "List the product at this exchange", "exchange", Form::kOrganisation, kNeeded},
     {"--agreement", "AG", "Share the income under this revenue agreement", "agreement", Form::kObject,
@@ -171,7 +209,12 @@ constexpr Field kListFields[] = {
     {"--to", "TIME", "Stop accepting orders at TIME (default: never)", "to", Form::kTime},
     derived("model"),
 };
-constexpr Field kListing = {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded};
+constexpr auto kListFields = [] {
+  std::array<Field, std::size(kOfferFields) + kDetailFields.size()> fields{};
+  auto* next = std::ranges::copy(kOfferFields, fields.data()).out;
+  for (const Field& field : kDetailFields) *next++ = {field.name, field.value, field.help, "", field.form};
+  return fields;
+}();
 constexpr Field kReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
 constexpr Field kPriceFields[] = {
     kListing,
@@ -213,7 +256,16 @@ constexpr RecordKind kMarketKinds[] = {
      kRetireFields, "pd-3c9x2m"},
     {"listing list", "List a product for sale (seller and exchange)", 15, "list", kCdoFirst, kListFields,
      "pd-3c9x2m --exchange @exchange-a --agreement ag-2n6t5w --price 10000.00 --offer offer.pdf",
-     &complete_offer},
+     &complete_offer, "--description and the other details are public, and require rules 3."},
+    {"listing describe",
+     "Replace a listing's details (seller and exchange)",
+     {15, 2},
+     "describe",
+     kCdoFirst,
+     kDescribeFields,
+     "ls-6w4y8k --description \"Average speed by road\" --category transport --updates hourly",
+     nullptr,
+     "Omitted details are removed. Requires rules 3."},
     {"listing price", "Change a listing's price (seller and exchange)", 15, "price", kCdoFirst, kPriceFields,
      "ls-6w4y8k --price 12000.00", nullptr, kBegunByExchange},
     {"listing suspend", "Suspend a listing (seller or exchange)", 15, "suspend", kCdoFirst,

@@ -122,8 +122,27 @@ constexpr Field kPayoutFields[] = {
     {"--reference", "TEXT", "Your own unique reference, as text or file:PATH, to prevent a duplicate payout",
      "", Form::kReference},
 };
-constexpr Field kEndedFields[] = {{"PAYOUT", "", "Payout id (po-…)", "payout", Form::kObject, kNeeded},
-                                  kBankReference};
+constexpr Field kPayoutId = {"PAYOUT", "", "Payout id (po-…)", "payout", Form::kObject, kNeeded};
+constexpr Field kEndedFields[] = {kPayoutId, kBankReference};
+constexpr Field kTakeOverFields[] = {
+    kPayoutId,
+    {"--approver", "@ORG", "Cosigner: the replaced bank, or a regulator of the exchange", "approver",
+     Form::kOrganisation, kNeeded},
+};
+constexpr Field kResidualFields[] = {
+    {"ORG", "", "Account owner (@alias or oid)", "payee", Form::kOrganisation, kNeeded},
+    kAmount,
+    {"--account", "TEXT", "Bank account, as text or file:PATH; the ledger stores only its digest", "account",
+     Form::kReference, kNeeded},
+    {"--approver", "@ORG", "Cosigner: a regulator of the account owner", "approver", Form::kOrganisation,
+     kNeeded},
+    {"--guarantee-fund", "", "Debit the exchange's guarantee fund; ORG must be the exchange",
+     "guarantee_fund", Form::kFlag},
+    kExchange,
+    kCurrency,
+};
+constexpr Field kRepayFields[] = {
+    {"ORG", "", "Account owner (@alias or oid)", "oid", Form::kOrganisation, kNeeded}, kExchange, kCurrency};
 
 constexpr Field kDepositCorrectFields[] = {
     custom({"DEPOSIT", "", "Id of the deposit (de-…) or of its record", "deposit", Form::kObject, kNeeded}),
@@ -158,7 +177,7 @@ constexpr Field kAccountConfirmFields[] = {
 constexpr Field kAccountWithdrawFields[] = {kAccountName, kExchange, kCurrency, kOwnPayee,
                                             derived("account")};
 
-constexpr VersionedType kDepositV2{18, 2}, kPayoutV2{29, 2};
+constexpr VersionedType kDepositV2{18, 2}, kPayoutV2{29, 2}, kPayoutV3{29, 3};
 
 constexpr RecordKind kMoneyKinds[] = {
     {"funds-in", "Record a deposit (settlement bank)", 18, "", kFinanceFirst, kFundsFields,
@@ -178,7 +197,18 @@ constexpr RecordKind kMoneyKinds[] = {
     {"payout paid", "Record a completed payout (settlement bank)", 29, "paid", kFinanceFirst, kEndedFields,
      "po-8m3q6z --reference T-20230620-4"},
     {"payout returned", "Record a returned payout (settlement bank)", 29, "returned", kFinanceFirst,
-     kEndedFields, "po-8m3q6z --reference T-20230621-9"},
+     kEndedFields, "po-8m3q6z --reference T-20230621-9", nullptr,
+     "Under rules 3, the current settlement bank can also return a payout that is marked as paid."},
+    {"payout take-over", "Take over a replaced bank's payout (settlement bank)", kPayoutV3, "take_over",
+     kFinanceFirst, kTakeOverFields, "po-8m3q6z --approver @regulator", nullptr,
+     "First establish whether the replaced bank has already transferred the money. Requires rules 3."},
+    {"payout residual", "Pay out a former member's money or a guarantee fund", kPayoutV3, "residual",
+     kOfficerFirst, kResidualFields,
+     "@vendor-b --amount 300.00 --account file:account.txt --approver @regulator", &find_exchange,
+     "The exchange and a regulator sign. Requires rules 3."},
+    {"payout repay", "Repay debts from the balance (debtor or exchange)", kPayoutV3, "repay", kFinanceFirst,
+     kRepayFields, "@vendor-b --exchange @exchange-a", &find_exchange,
+     "Repays up to 32 claims, oldest first. Requires rules 3."},
     {"payout-account register", "Register a bank account for payouts (officer)", kPayoutV2, "register",
      kOfficerFirst, kAccountRegisterFields, "--details icbc.txt --bank ICBC --last-four 4711",
      &register_account,

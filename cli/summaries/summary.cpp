@@ -113,6 +113,7 @@ struct SummaryRenderer {
     if (name == "code") return code_text(text);
     if (name == "number") return code_text(text.empty() ? "0" : text);
     if (name == "hex") return code_text(text.substr(0, 16)) + "…";
+    if (name == "purposes" || name == "categories") return label(name, text, code_text(text));
     if (name == "term") return term(text);
     if (name == "org") return organisation(text);
     if (name == "id") return object(text);
@@ -150,10 +151,15 @@ struct SummaryRenderer {
     return text;
   }
 
+  static std::string label(std::string_view list, const std::string& code, const std::string& otherwise) {
+    static const json::value words = json::parse(web_file("documents/words.json").value());
+    const std::string known = text_at(words.at(summary_language()).at(list).as_object(), code);
+    return known.empty() ? otherwise : known;
+  }
+
   [[nodiscard]] std::string term(std::string text) const {
     if (summary_table("phrases").contains("term." + text)) return phrase("term." + text);
-    static const json::value words = json::parse(web_file("documents/words.json").value());
-    std::string known = text_at(words.at(summary_language()).at("terms").as_object(), text);
+    std::string known = label("terms", text, "");
     if (!known.empty()) return known;
     if (code_text(text) != text) return quoted_text(text);
     std::ranges::replace(text, '_', ' ');

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
 import { nodes, status, subject } from "./answers.ts";
-import { type Answers, barriers, describePages, type View } from "./browser.ts";
+import { type Answers, barriers, describePages, problem, type View } from "./browser.ts";
 
 const buyer = "919900000000000106";
 const exchange = "919900000000000018";
@@ -60,6 +60,7 @@ describePages("a draft in a page", (pages) => {
     ...organisation(buyer, "Harbour Data"),
     ...organisation(exchange, "Harbour Exchange"),
     [`/v1/subjects/product/${product}`]: subject(`product/${product}`, { title: "Traffic index" }),
+    [`/v1/subjects/listing_details/${listing}`]: problem(404, "E_NOT_FOUND"),
     [`/v1/subjects/listing/${listing}`]: subject(`listing/${listing}`, {
       ...{ exchange, product, product_version: 1, price_minor: "1000000", price_version: 1, currency: "CNY" },
       ...{ purposes: [], from_s: "1782000000", to_s: "0", status: "listed" },

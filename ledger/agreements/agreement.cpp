@@ -8,6 +8,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/asked_royalties.h"
 #include "ledger/agreements/income.h"
+#include "ledger/agreements/pins.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/registered.h"
@@ -18,7 +19,6 @@
 #include "ledger/money/account.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/currency.h"
-#include "ledger/agreements/pins.h"
 
 namespace circula::ledger {
 namespace {

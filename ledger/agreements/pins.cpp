@@ -12,7 +12,9 @@ namespace {
 constexpr std::uint16_t kEffectPinsCounted = 2620;
 
 // Distinguishes counted contracts from those signed under earlier rules.
-SubjectKey pinning_mark(const ShortId& contract) { return unique_key("pins", crypto::sha256(contract.text())); }
+SubjectKey pinning_mark(const ShortId& contract) {
+  return unique_key("pins", crypto::sha256(contract.text()));
+}
 
 std::uint64_t pin_count(Execution& execution, const SubjectKey& key) {
   return execution.read<proto::PinsState>(key).value_or(proto::PinsState()).pinning_contracts();
@@ -49,13 +51,16 @@ void unpin_versions(Execution& execution, const ShortId& contract, const PinnedV
     const SubjectKey key = pins_key(agreement, version);
     set_pin_count(execution, key, pin_count(execution, key) - 1);
     const auto state = execution.read<proto::AgreementState>(agreement_key(agreement));
-    if (state && version <= state->versions_over()) release_version_parties(execution, agreement, version, open_items);
+    if (state && version <= state->versions_over())
+      release_version_parties(execution, agreement, version, open_items);
   }
 }
 
 void release_version_parties(Execution& execution, const ShortId& agreement, std::uint32_t version,
                              std::map<std::string, int>& open_items) {
-  if (execution.rules().has(Feature::kPinnedParties) && pin_count(execution, pins_key(agreement, version)) != 0) return;
+  if (execution.rules().has(Feature::kPinnedParties) &&
+      pin_count(execution, pins_key(agreement, version)) != 0)
+    return;
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* terms = agreements.version(agreement_name(agreement), version);
   assert(terms != nullptr);

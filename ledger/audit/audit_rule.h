@@ -141,6 +141,8 @@ bool remember_named(const AuditRules& rules, AuditMemory& memory);
 [[nodiscard]] std::unique_ptr<AuditRule> make_frozen_money_rule();
 // I06, I07, I09, I10: money at the settlement banks.
 [[nodiscard]] std::unique_ptr<AuditRule> make_money_rule();
+// I06: payments and returns of payouts.
+[[nodiscard]] std::unique_ptr<AuditRule> make_payout_results_rule();
 // I39: deposits and their corrections.
 [[nodiscard]] std::unique_ptr<AuditRule> make_deposits_rule();
 // I40: how many finance keys have ordered a payout.

@@ -146,6 +146,7 @@ AuditRules audit_rules() {
   rules.push_back(make_frozen_titles_rule());
   rules.push_back(make_frozen_money_rule());
   rules.push_back(make_money_rule());
+  rules.push_back(make_payout_results_rule());
   rules.push_back(make_deposits_rule());
   rules.push_back(make_payout_keys_rule());
   rules.push_back(make_decisions_rule());

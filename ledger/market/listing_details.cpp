@@ -21,7 +21,10 @@ constexpr int kDataItemsMax = 64;
 
 Result<void> check_data_items(const proto::ListingDetails& details, const std::string& field) {
   if (details.data_items_size() > kDataItemsMax)
-    return error(Code::E_LIMIT, fmt::format("at most {} data items are allowed, not {}", kDataItemsMax, details.data_items_size()), field);
+    return error(
+        Code::E_LIMIT,
+        fmt::format("at most {} data items are allowed, not {}", kDataItemsMax, details.data_items_size()),
+        field);
   std::set<std::string_view> seen;
   for (const std::string& item : details.data_items()) {
     const std::string path = fmt::format("{}[{}]", field, seen.size());
@@ -37,13 +40,16 @@ Result<void> check_listing_details(const proto::ListingDetails& details, const s
   if (details.description().find_first_not_of(' ') == std::string::npos)
     return error(Code::E_FORMAT, "a listing's details must include a description", field + ".description");
   if (!details.category().empty() && !check_purpose(details.category(), field))
-    return error(Code::E_FORMAT, "the category must be a code such as transport, with 1 to 32 characters from a-z0-9._-", field + ".category");
+    return error(Code::E_FORMAT,
+                 "the category must be a code such as transport, with 1 to 32 characters from a-z0-9._-",
+                 field + ".category");
   CIRCULA_TRY(check_data_items(details, field + ".data_items"));
   CIRCULA_TRY(check_text(details.coverage(), kCoverageBytesMax, field + ".coverage"));
   int previous = proto::DELIVERY_MODE_UNSPECIFIED;
   for (const int mode : details.modes()) {
     if (mode <= previous)
-      return error(Code::E_FORMAT, "delivery modes must be specified in ascending order, without duplicates", field + ".modes");
+      return error(Code::E_FORMAT, "delivery modes must be specified in ascending order, without duplicates",
+                   field + ".modes");
     previous = mode;
   }
   CIRCULA_TRY(check_web_link(details.sample_url(), field + ".sample_url"));
@@ -54,7 +60,8 @@ Result<void> check_listing_details(const proto::ListingDetails& details, const s
 Result<void> list_with_details(Execution& execution, const proto::DetailedListingOpen& body) {
   CIRCULA_TRY(check_listing_details(body.details(), "list.details"));
   CIRCULA_TRY(open_listing(execution, body.offer()));
-  execution.change(listing_details_key(execution.new_id()), kEffectListingDescribed, body.details(), body.details());
+  execution.change(listing_details_key(execution.new_id()), kEffectListingDescribed, body.details(),
+                   body.details());
   return {};
 }
 

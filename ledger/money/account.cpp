@@ -95,7 +95,8 @@ Result<void> require_settlement_bank(Execution& execution, const Venue& venue, s
   return require_bank(execution, current.bank(), venue, amount_minor);
 }
 
-Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue, std::int64_t amount_minor) {
+Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue,
+                          std::int64_t amount_minor) {
   if (bank != execution.author_oid())
     return error(Code::E_BANK,
                  fmt::format("the record must come from {}, the settlement bank of {}", bank, venue.exchange),

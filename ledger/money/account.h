@@ -43,7 +43,8 @@ struct Venue {
 [[nodiscard]] Result<void> require_settlement_bank(Execution& execution, const Venue& venue,
                                                    std::int64_t amount_minor, std::string_view field);
 // The same for a given bank, which may have been replaced.
-[[nodiscard]] Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue, std::int64_t amount_minor);
+[[nodiscard]] Result<void> require_bank(Execution& execution, const std::string& bank, const Venue& venue,
+                                        std::int64_t amount_minor);
 // The organisation's finance keys, two of them above the parameter two_finance_above_minor: E_POLICY.
 [[nodiscard]] Result<void> require_finance(Execution& execution, std::string_view oid,
                                            std::int64_t amount_minor, std::string_view field);

@@ -2,18 +2,18 @@
 
 #include <fmt/core.h>
 
+#include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/deposit.h"
 #include "ledger/money/payout_accounts.h"
+#include "ledger/money/payout_bank.h"
 #include "ledger/money/payout_limit.h"
 #include "ledger/money/posting.h"
 #include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
-#include "crypto/try.h"
-#include "ledger/money/payout_bank.h"
 
 namespace circula::ledger {
 namespace {
@@ -89,7 +89,8 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
   if (!state) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key), op + ".payout");
   const Venue venue{state->exchange(), state->currency()};
   const bool paid = status == proto::PAYOUT_STATUS_PAID;
-  const bool is_late_return = execution.rules().has(Feature::kLateReturns) && !paid && state->status() == proto::PAYOUT_STATUS_PAID;
+  const bool is_late_return =
+      execution.rules().has(Feature::kLateReturns) && !paid && state->status() == proto::PAYOUT_STATUS_PAID;
   CIRCULA_TRY(require_reporting_bank(execution, id, *state, is_late_return, op + ".payout"));
   CIRCULA_TRY(check_bank_reference(execution, reference, venue, op + ".bank_reference"));
   if (state->status() != proto::PAYOUT_STATUS_ORDERED && !is_late_return)
@@ -135,6 +136,9 @@ Result<void> apply_payout(Execution& execution, const proto::Payout& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+// Only the replaced bank knows that it has not paid, so a suspension must not silence it.
+bool returns_payout(const proto::Payout& body) { return body.has_returned(); }
+
 bool is_unpaid(const proto::PayoutState& payout) { return payout.status() == proto::PAYOUT_STATUS_ORDERED; }
 
 void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskList& list) {
@@ -147,7 +151,7 @@ void payout_tasks(Execution& execution, const proto::PayoutState& payout, TaskLi
 
 constexpr RecordType kFundsRecords[] = {
     record_type<proto::FundsIn, receive>(18, 1, "FUNDS_IN"),
-    record_type<proto::Payout, apply_payout>(29, 1, "PAYOUT"),
+    record_type<proto::Payout, apply_payout, returns_payout>(29, 1, "PAYOUT", Feature::kPayoutHandover),
 };
 constexpr EffectType kFundsEffects[] = {
     effect_type<proto::PayoutOrdered>(kEffectPayoutOrdered, "payout ordered"),
@@ -174,7 +178,8 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   if (auto has = require_account(execution, body.payee(), body.exchange(), "order.payee"); !has) return has;
   if (auto signed_by = require_finance_for_order(execution, body); !signed_by) return signed_by;
   // Somebody must be able to pay it.
-  CIRCULA_TRY(const auto bank, settlement_bank(execution, body.exchange(), body.currency(), "order.exchange"));
+  CIRCULA_TRY(const auto bank,
+              settlement_bank(execution, body.exchange(), body.currency(), "order.exchange"));
   if (!reference.empty()) {
     if (auto first = check_payout_reference(execution, reference); !first) return first;
   }
@@ -197,7 +202,8 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   return postings.commit(std::move(open_items));
 }
 
-std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order, const std::string& bank) {
+std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order,
+                                       const std::string& bank) {
   proto::PayoutState state;
   state.set_payee(order.payee());
   state.set_exchange(order.exchange());

@@ -26,6 +26,7 @@ inline constexpr std::uint16_t kEffectPayoutEnded = 2902;
                                         const SubjectKey& reference = {});
 
 // Creates the record's pending payout, whose amount the caller has debited. Returns the new open items.
-[[nodiscard]] std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order, const std::string& bank);
+[[nodiscard]] std::map<std::string, int> open_payout(Execution& execution, const proto::PayoutOrder& order,
+                                                     const std::string& bank);
 
 }  // namespace circula::ledger

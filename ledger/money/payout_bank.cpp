@@ -14,13 +14,14 @@ std::optional<proto::PayoutBankState> assigned_bank(Execution& execution, const 
 
 }  // namespace
 
-Result<std::string> responsible_bank(Execution& execution, const ShortId& id, const proto::PayoutState& payout,
-                                     std::string_view field) {
+Result<std::string> responsible_bank(Execution& execution, const ShortId& id,
+                                     const proto::PayoutState& payout, std::string_view field) {
   if (const auto assigned = assigned_bank(execution, id)) return assigned->bank();
   const Venue venue{payout.exchange(), payout.currency()};
   CIRCULA_TRY(const auto current, settlement_bank(execution, venue.exchange, venue.currency, field));
   if (payout.ordered_at_s() == 0) return current.bank();
-  const std::string bank = bank_at(bank_appointments(execution), venue, current.bank(), payout.ordered_at_s());
+  const std::string bank =
+      bank_at(bank_appointments(execution), venue, current.bank(), payout.ordered_at_s());
   const bool passes_on = !execution.rules().has(Feature::kPayoutHandover) && bank != current.bank() &&
                          is_former_member(execution, bank);
   return passes_on ? current.bank() : bank;

@@ -16,11 +16,14 @@ namespace circula::ledger {
 namespace {
 
 // The approver is a regulator of `supervised`, and is not the organisation that asks for approval.
-Result<void> require_supervisor(Execution& execution, const std::string& approver, const std::string& supervised,
-                                const std::string& applicant, const std::string& field) {
+Result<void> require_supervisor(Execution& execution, const std::string& approver,
+                                const std::string& supervised, const std::string& applicant,
+                                const std::string& field) {
   CIRCULA_TRY(const auto regulator, active_organisation(execution, approver, field));
   if (approver == applicant || !has_kind(regulator, proto::ORG_KIND_REGULATOR))
-    return error(Code::E_ROLE, fmt::format("{} cannot approve this record; name an independent regulator", approver), field);
+    return error(Code::E_ROLE,
+                 fmt::format("{} cannot approve this record; name an independent regulator", approver),
+                 field);
   const auto target = execution.read<proto::OrgState>(org_key(supervised)).value_or(proto::OrgState());
   if (!supervises(execution.codes(), regulator, target.profile().region(), target.profile().industry()))
     return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", field);
@@ -30,7 +33,8 @@ Result<void> require_supervisor(Execution& execution, const std::string& approve
 Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver& body) {
   const std::string field = "take_over.payout";
   CIRCULA_TRY(const auto payout, execution.find_object<proto::PayoutState>(body.payout(), field));
-  CIRCULA_TRY(require_settlement_bank(execution, {payout.exchange(), payout.currency()}, payout.amount_minor(), field));
+  CIRCULA_TRY(require_settlement_bank(execution, {payout.exchange(), payout.currency()},
+                                      payout.amount_minor(), field));
   if (payout.status() != proto::PAYOUT_STATUS_ORDERED)
     return error(Code::E_STATE, "the payout has already been paid or returned", field);
   const ShortId id = short_id(body.payout());
@@ -38,9 +42,10 @@ Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver&
   CIRCULA_TRY(const std::string former, responsible_bank(execution, id, payout, field));
   if (former == bank)
     return error(Code::E_DUPLICATE, fmt::format("{} is already responsible for the payout", bank), field);
-  CIRCULA_TRY(body.approver() == former
-                  ? require_finance(execution, former, payout.amount_minor(), "take_over.approver")
-                  : require_supervisor(execution, body.approver(), payout.exchange(), bank, "take_over.approver"));
+  CIRCULA_TRY(
+      body.approver() == former
+          ? require_finance(execution, former, payout.amount_minor(), "take_over.approver")
+          : require_supervisor(execution, body.approver(), payout.exchange(), bank, "take_over.approver"));
   std::map<std::string, int> open_items;
   discharge_payout_bank(execution, id, open_items);
   assign_payout_bank(execution, id, bank, open_items);
@@ -51,11 +56,13 @@ Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver&
 Result<void> order_residual_payout(Execution& execution, const proto::ResidualPayout& body) {
   CIRCULA_TRY(check_amount(body.amount_minor(), "residual.amount_minor"));
   CIRCULA_TRY(check_data_digest(body.account(), "residual.account"));
-  CIRCULA_TRY(const auto bank, settlement_bank(execution, body.exchange(), body.currency(), "residual.exchange"));
+  CIRCULA_TRY(const auto bank,
+              settlement_bank(execution, body.exchange(), body.currency(), "residual.exchange"));
   if (body.guarantee_fund() && body.payee() != body.exchange())
     return error(Code::E_ROLE, "a guarantee fund can be paid out only to its exchange", "residual.payee");
   if (!body.guarantee_fund() && !is_former_member(execution, body.payee()))
-    return error(Code::E_STATE, "the payee is not a former member; members order their own payouts", "residual.payee");
+    return error(Code::E_STATE, "the payee is not a former member; members order their own payouts",
+                 "residual.payee");
   const std::string exchange = exchange_in_charge(execution, body.exchange());
   CIRCULA_TRY(execution.require(exchange, kExecutive, "residual.exchange"));
   CIRCULA_TRY(require_supervisor(execution, body.approver(), body.payee(), exchange, "residual.approver"));
@@ -68,8 +75,10 @@ Result<void> order_residual_payout(Execution& execution, const proto::ResidualPa
   *order.mutable_account() = body.account();
   if (const auto usable = check_payout_account(execution, order); !usable)
     return error(usable.error().code, usable.error().detail, "residual.account");
-  Postings postings(execution, {body.exchange(), body.currency()}, proto::MONEY_CAUSE_PAYOUT, execution.new_id());
-  CIRCULA_TRY(postings.take(body.payee(), body.amount_minor(), payout_key(execution.new_id()), "residual.amount_minor",
+  Postings postings(execution, {body.exchange(), body.currency()}, proto::MONEY_CAUSE_PAYOUT,
+                    execution.new_id());
+  CIRCULA_TRY(postings.take(body.payee(), body.amount_minor(), payout_key(execution.new_id()),
+                            "residual.amount_minor",
                             body.guarantee_fund() ? AccountKind::kFund : AccountKind::kSuspense));
   return postings.commit(open_payout(execution, order, bank.bank()));
 }
@@ -77,10 +86,12 @@ Result<void> order_residual_payout(Execution& execution, const proto::ResidualPa
 Result<void> repay_debts(Execution& execution, const proto::DebtRepayment& body) {
   CIRCULA_TRY(settlement_bank(execution, body.exchange(), body.currency(), "repay.exchange"));
   const bool is_debtor = execution.author_oid() == body.oid();
-  CIRCULA_TRY(execution.require(is_debtor ? body.oid() : exchange_in_charge(execution, body.exchange()), kBusiness, "repay.oid"));
+  CIRCULA_TRY(execution.require(is_debtor ? body.oid() : exchange_in_charge(execution, body.exchange()),
+                                kBusiness, "repay.oid"));
   if (!execution.exists(org_key(body.oid())))
     return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.oid()), "repay.oid");
-  Postings postings(execution, {body.exchange(), body.currency()}, proto::MONEY_CAUSE_UNSPECIFIED, execution.new_id());
+  Postings postings(execution, {body.exchange(), body.currency()}, proto::MONEY_CAUSE_UNSPECIFIED,
+                    execution.new_id());
   CIRCULA_TRY(postings.repay(body.oid(), "repay.oid"));
   return postings.commit();
 }

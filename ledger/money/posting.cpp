@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <deque>
 
+#include "crypto/try.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/frozen.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/apportion.h"
-#include "crypto/try.h"
 
 namespace circula::ledger {
 namespace {
@@ -74,7 +74,8 @@ Result<void> Postings::repay(const std::string& oid, const std::string& field) {
   const SubjectKey debts = key(AccountKind::kOwed, oid);
   const std::int64_t taken = take_what_is_there(oid, balance(AccountKind::kOwed, oid), debts);
   if (taken == 0)
-    return error(Code::E_STATE, fmt::format("{} has no debts at this exchange, or no money to repay them", oid), field);
+    return error(Code::E_STATE,
+                 fmt::format("{} has no debts at this exchange, or no money to repay them", oid), field);
   credit(oid, taken, debts);
   return {};
 }

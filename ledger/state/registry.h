@@ -27,6 +27,7 @@ struct RecordType {
   Result<void> (*execute)(Execution&, ByteView body);
   // Whether a suspended organisation signs this too, since it only keeps what it has; null: never.
   bool (*defends)(ByteView body) = nullptr;
+  std::optional<Feature> defends_since = {};  // empty: under all rules
 };
 
 struct EffectType {
@@ -139,8 +140,10 @@ constexpr RecordType record_type(std::uint16_t number, std::uint16_t version, st
 }
 // The same, with bodies that a suspended organisation signs, too.
 template <class Body, Result<void> (*rule)(Execution&, const Body&), bool (*defends)(const Body&)>
-constexpr RecordType record_type(std::uint16_t number, std::uint16_t version, std::string_view name) {
+constexpr RecordType record_type(std::uint16_t number, std::uint16_t version, std::string_view name,
+                                 std::optional<Feature> defends_since = {}) {
   RecordType row = record_type<Body, rule>(number, version, name);
+  row.defends_since = defends_since;
   row.defends = [](ByteView bytes) {
     Body body;
     return body.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) && defends(body);

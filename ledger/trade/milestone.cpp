@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "ledger/agreements/income.h"
+#include "ledger/agreements/pins.h"
 #include "ledger/members/successors.h"
 #include "ledger/trade/licence.h"
-#include "ledger/agreements/pins.h"
 
 namespace circula::ledger {
 namespace {
@@ -33,7 +33,8 @@ proto::ContractStatus status_of(const proto::ContractState& state) {
 void release_parties(Execution& execution, const LiveContract& contract, OpenItems& open_items) {
   for (const std::string& agreement : contract.state.agreements())
     adjust_open_contracts(execution, ShortId::from(crypto::as_bytes(agreement)), -1);
-  unpin_versions(execution, contract.id, {contract.state.agreements(), contract.state.versions()}, open_items);
+  unpin_versions(execution, contract.id, {contract.state.agreements(), contract.state.versions()},
+                 open_items);
   --open_items[contract.state.seller()];
   --open_items[contract.state.buyer()];
   if (contract.state.status() == proto::CONTRACT_STATUS_TERMINATED) terminate_licence(execution, contract.id);

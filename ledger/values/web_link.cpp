@@ -39,8 +39,10 @@ bool is_link_authority(std::string_view host) {
 bool starts_with_link_character(std::string_view rest) {
   const char c = rest.front();
   if (c == '%')
-    return rest.size() >= 3 && rest.substr(1, 2).find_first_not_of("0123456789ABCDEFabcdef") == std::string_view::npos;
-  return is_host_character(c) || (c >= 'A' && c <= 'Z') || std::string_view("._~:/?#@!$&()*+,;=").find(c) != std::string_view::npos;
+    return rest.size() >= 3 &&
+           rest.substr(1, 2).find_first_not_of("0123456789ABCDEFabcdef") == std::string_view::npos;
+  return is_host_character(c) || (c >= 'A' && c <= 'Z') ||
+         std::string_view("._~:/?#@!$&()*+,;=").find(c) != std::string_view::npos;
 }
 
 }  // namespace
@@ -51,10 +53,14 @@ Result<void> check_web_link(std::string_view link, const std::string& field) {
   constexpr std::string_view kScheme = "https://";
   const std::size_t end = std::min(link.find_first_of("/?#", kScheme.size()), link.size());
   if (!link.starts_with(kScheme) || !is_link_authority(link.substr(kScheme.size(), end - kScheme.size())))
-    return error(Code::E_FORMAT, "the link must start with https:// and a lower-case ASCII domain name, as in https://example.com/terms", field);
+    return error(Code::E_FORMAT,
+                 "the link must start with https:// and a lower-case ASCII domain name, as in "
+                 "https://example.com/terms",
+                 field);
   for (std::size_t at = end; at < link.size(); ++at) {
     if (!starts_with_link_character(link.substr(at)))
-      return error(Code::E_FORMAT, fmt::format("the link has an invalid character at byte {}; percent-encode it", at), field);
+      return error(Code::E_FORMAT,
+                   fmt::format("the link has an invalid character at byte {}; percent-encode it", at), field);
   }
   return check_text(link, kWebLinkBytesMax, field);
 }

@@ -12,6 +12,7 @@
 #include "ledger/money/account.pb.h"
 #include "ledger/money/deposit.pb.h"
 #include "ledger/money/funds.pb.h"
+#include "ledger/money/payout_recovery.pb.h"
 #include "ledger/money/settlement_banks.h"
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
@@ -73,6 +74,23 @@ void add_sides(const Backend& backend, const std::string& contract, Oids& found)
   }
 }
 
+// Empty if the venue had no bank at that time.
+std::string appointed_bank(const Backend& backend, const ledger::Venue& venue, std::int64_t time_s) {
+  const auto newest = read<ledger::proto::BankState>(backend, ledger::bank_key(venue));
+  if (!newest) return {};
+  const auto appointed = read<ledger::proto::BankAppointments>(backend, ledger::config_key("banks"))
+                             .value_or(ledger::proto::BankAppointments());
+  return ledger::bank_at(appointed, venue, newest->bank(), time_s);
+}
+
+// The same, or the newest bank if that one has exited.
+std::string bank_of(const Backend& backend, const ledger::Venue& venue, std::int64_t time_s) {
+  const std::string bank = appointed_bank(backend, venue, time_s);
+  const auto organisation = read<ledger::proto::OrgState>(backend, ledger::org_key(bank));
+  const bool has_left = organisation && organisation->status() == ledger::proto::ORG_STATUS_EXITED;
+  return has_left ? appointed_bank(backend, venue, INT64_MAX) : bank;
+}
+
 // An exchange and the bank that keeps its customers' money: both see every move of it.
 void add_venue(const Backend& backend, const ledger::Venue& venue, std::int64_t time_s, Oids& found) {
   found.insert(venue.exchange);
@@ -80,9 +98,10 @@ void add_venue(const Backend& backend, const ledger::Venue& venue, std::int64_t 
 }
 
 void add_payout_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
-  const auto payout = read<ledger::proto::PayoutState>(backend, key);
+  const auto payout = read<ledger::proto::PayoutState>(backend, ledger::payout_key(part(key, 1)));
   if (!payout) return;
   found.insert(payout->payee());
+  if (std::string bank = bank_of_payout(backend, key, *payout); !bank.empty()) found.insert(std::move(bank));
   add_venue(backend, {payout->exchange(), payout->currency()}, payout->ordered_at_s(), found);
 }
 
@@ -138,15 +157,17 @@ std::optional<ledger::proto::KeyState> active_key(const Backend& backend, const 
   return state;
 }
 
-std::string bank_of(const Backend& backend, const ledger::Venue& venue, std::int64_t time_s) {
-  const auto newest = read<ledger::proto::BankState>(backend, ledger::bank_key(venue));
-  if (!newest) return {};
-  const auto appointed = read<ledger::proto::BankAppointments>(backend, ledger::config_key("banks"))
-                             .value_or(ledger::proto::BankAppointments());
-  std::string bank = ledger::bank_at(appointed, venue, newest->bank(), time_s);
-  const auto organisation = read<ledger::proto::OrgState>(backend, ledger::org_key(bank));
-  const bool has_left = organisation && organisation->status() == ledger::proto::ORG_STATUS_EXITED;
-  return has_left ? newest->bank() : bank;
+std::string bank_of_payout(const Backend& backend, const SubjectKey& key,
+                           const ledger::proto::PayoutState& payout) {
+  if (const auto assigned =
+          read<ledger::proto::PayoutBankState>(backend, ledger::payout_bank_key(part(key, 1))))
+    return assigned->bank();
+  const auto voters = read<ledger::proto::Configuration>(backend, ledger::config_key("voters"));
+  const bool awaits_handover = payout.status() == ledger::proto::PAYOUT_STATUS_ORDERED && voters &&
+                               has_feature(ledger::rules_of(*voters), ledger::Feature::kPayoutHandover);
+  const ledger::Venue venue{payout.exchange(), payout.currency()};
+  return awaits_handover ? appointed_bank(backend, venue, payout.ordered_at_s())
+                         : bank_of(backend, venue, payout.ordered_at_s());
 }
 
 std::string organisation_of(const Backend& backend, const crypto::PublicKey& key) {

@@ -26,6 +26,7 @@
 #include "ledger/format/subject.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/account.h"
+#include "ledger/money/funds.pb.h"
 #include "ledger/state/code_book.h"
 #include "ledger/state/index.pb.h"
 #include "node/api/backend.h"
@@ -48,9 +49,9 @@ template <class Fields>
 // The organisation that a key belongs to, active or not; empty: none.
 [[nodiscard]] std::string organisation_of(const Backend& backend, const crypto::PublicKey& key);
 
-// The bank that ends what was ordered at an exchange at a time: the one in charge then, or the present one when
-// that has left; empty: none.
-[[nodiscard]] std::string bank_of(const Backend& backend, const ledger::Venue& venue, std::int64_t time_s);
+// The bank that is responsible for the payout whose id is in the key.
+[[nodiscard]] std::string bank_of_payout(const Backend& backend, const ledger::SubjectKey& key,
+                                         const ledger::proto::PayoutState& payout);
 
 // Visibility of the routes of a subject kind.
 [[nodiscard]] Visibility visibility_of(ledger::SubjectKind kind);

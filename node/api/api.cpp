@@ -157,10 +157,11 @@ views::FollowedLedger followed_ledger(const Backend& backend) {
 }
 
 // All that a node keeps for its readers.
-std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, FollowedNames*& names) {
+std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, std::string_view words,
+                                                   FollowedNames*& names) {
   std::vector<std::unique_ptr<views::View>> all;
   all.push_back(related_view(backend));
-  auto followed_names = std::make_unique<FollowedNames>(backend);
+  auto followed_names = std::make_unique<FollowedNames>(backend, words);
   names = followed_names.get();
   all.push_back(std::move(followed_names));
   all.push_back(std::make_unique<views::MarketView>());
@@ -173,7 +174,7 @@ Context::Context(Backend& node, ApiOptions its_options, SessionTable::Seams seam
     : backend(node),
       options(std::move(its_options)),
       sessions(node.genesis().chain_id(), std::move(seams)),
-      followed(followed_ledger(node), views_of(node, names), options.views_directory,
+      followed(followed_ledger(node), views_of(node, options.words, names), options.views_directory,
                options.on_views_damaged) {}
 
 ledger::proto::Configuration Context::voters() const {

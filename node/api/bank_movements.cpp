@@ -48,9 +48,11 @@ class MovementReader {
                                        const ledger::proto::Record& record) const {
     ledger::proto::Payout payout;
     if (!payout.ParseFromString(record.body())) return damaged_posting(index_);
-    view["kind"] = "payout";
+    view["kind"] = payout.has_returned() ? "return" : "payout";
     view["id"] = ledger::object_text(ledger::ObjectKind::kPayout, ledger::short_id(posted.reference()));
-    view["bank_reference"] = hex_text(crypto::as_bytes(payout.paid().bank_reference().digest()));
+    const auto& reference =
+        payout.has_returned() ? payout.returned().bank_reference() : payout.paid().bank_reference();
+    view["bank_reference"] = hex_text(crypto::as_bytes(reference.digest()));
     return {};
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/members/identity.pb.h"
@@ -109,17 +110,24 @@ ledger::Result<std::string> organisation_name(const Backend& backend, const std:
   return *organisation ? (*organisation)->profile().name() : std::string();
 }
 
-// Rows that were folded without the dictionaries are rebuilt once these are installed.
+// Rows that were folded without the dictionaries are rebuilt once these are installed. Increment the number
+// after changing a released label that listings are found by.
 std::string_view FollowedNames::version() const {
   return check_chinese_dictionaries() ? "names 2" : "names 2 without OpenCC";
 }
 
 bool FollowedNames::follows(SubjectKind kind) const {
   return kind == SubjectKind::kAsset || kind == SubjectKind::kOrg || kind == SubjectKind::kProduct ||
-         kind == SubjectKind::kVoucher;
+         kind == SubjectKind::kVoucher || kind == SubjectKind::kListing ||
+         kind == SubjectKind::kListingDetails;
 }
 
 ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::WriteBehind& rows) {
+  if (change.subject.kind == SubjectKind::kListing || change.subject.kind == SubjectKind::kListingDetails) {
+    CIRCULA_TRY(auto listing, listings_.name_of(backend_, change.key.substr(change.key.find('/') + 1)));
+    if (listing) put(std::move(*listing), rows);
+    return {};
+  }
   const bool is_version = std::ranges::count(change.key, '/') > 1;  // of a product, which has the name
   if (is_version) return {};
   auto name = folded_name(backend_, change.key, change.subject);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "node/api/backend.h"
+#include "node/api/listing_search.h"
 #include "node/api/name_index.h"
 #include "node/views/view.h"
 
@@ -22,7 +23,8 @@ namespace circula::node::api {
 class FollowedNames final : public views::View {
  public:
   // REQUIRES: the backend outlives this.
-  explicit FollowedNames(const Backend& backend) : backend_(backend) {}
+  explicit FollowedNames(const Backend& backend, std::string_view words = {})
+      : backend_(backend), listings_(words) {}
 
   [[nodiscard]] std::string_view version() const override;
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
@@ -36,6 +38,7 @@ class FollowedNames final : public views::View {
   void put(FoldedName name, ledger::WriteBehind& rows);
 
   const Backend& backend_;
+  ListingSearch listings_;
   NameIndex names_;
   bool is_read_ = false;  // names_ has all rows
 };

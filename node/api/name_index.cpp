@@ -116,7 +116,8 @@ class BestPlaces {
   BestPlaces(const std::optional<NamePlace>& after, std::size_t limit) : after_(after), limit_(limit) {}
 
   void see(const Wanted& wanted, const NameView& name) {
-    const auto by_words = how_in_name(wanted, name);
+    auto by_words = how_in_name(wanted, name);
+    if (by_words && name.key.starts_with("listing/")) by_words = NamePlace::How::kDetails;
     const auto by_number = how_in_number(wanted, name.number);
     if (!by_words && !by_number) return;
     const bool is_number = !by_words || (by_number && *by_number < *by_words);

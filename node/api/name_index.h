@@ -22,8 +22,8 @@ namespace circula::node::api {
 // How good something found is: the smaller, the better.
 struct NamePlace {
   // The whole name or number is what was asked for; it begins with it; each word begins one of its own; the
-  // words are parts of it; some of them are only in its owner's name.
-  enum class How : std::uint8_t { kWhole, kBeginning, kWords, kParts, kOwner };
+  // words are parts of it; some of them are only in its owner's name; they are in a listing's details.
+  enum class How : std::uint8_t { kWhole, kBeginning, kWords, kParts, kOwner, kDetails };
 
   How how = How::kParts;
   bool is_over = false;      // no longer in force, or not yet
@@ -36,7 +36,7 @@ struct NamePlace {
 struct FoldedName {
   ledger::SubjectKey key;
   std::string words;
-  std::string owner;  // the name of who applied for the title, or made the product
+  std::string owner;  // the name of who applied for the title, or made the product; a listing's product
   std::string number;
   bool is_over = false;
   bool operator==(const FoldedName&) const = default;

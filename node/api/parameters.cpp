@@ -31,7 +31,7 @@ bool is_of_either(std::string_view kind) { return kind == "right" || kind == "ti
 // The kind whose keys are exactly the objects of `kind`.
 std::string_view owner_of(std::string_view kind) {
   if (is_of_either(kind)) return "asset";
-  if (kind == "counter" || kind == "period" || kind == "terms") return "agreement";
+  if (kind == "counter" || kind == "pins" || kind == "period" || kind == "terms") return "agreement";
   if (kind == "hold") return "contract";
   return kind;
 }

@@ -10,6 +10,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/certificate_number.h"
@@ -164,6 +165,12 @@ ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey
   put("status", fields, "status");
   put("certificate", fields, "certificate");
   put("valid_to_s", fields, "valid_to_s");
+  if (subject.kind == ledger::SubjectKind::kListing) {
+    CIRCULA_TRY(const auto product, listed_product(backend, key));
+    view["title"] = product.title;
+    view["oid"] = product.maker;
+    CIRCULA_TRY(view["name"], organisation_name(backend, product.maker));
+  }
   for (const char* by : {"applicant", "maker"}) {
     const json::value* oid = fields.if_contains(by);
     if (oid == nullptr || !oid->is_string()) continue;

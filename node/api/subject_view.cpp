@@ -55,7 +55,7 @@ void put_fields(json::object& view, const Backend& backend, const SubjectKey& ke
   // Both follow from when the payout was ordered, and do not stand in it.
   ledger::proto::PayoutState payout;
   if (ledger::kind_of(key) == ledger::SubjectKind::kPayout && payout.ParseFromString(subject.fields)) {
-    view["bank"] = bank_of(backend, {payout.exchange(), payout.currency()}, payout.ordered_at_s());
+    view["bank"] = bank_of_payout(backend, key, payout);
     view["paid_to"] = paid_to(backend, payout);
     put_freeze(view, backend, payout);
   }

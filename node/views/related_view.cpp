@@ -50,12 +50,19 @@ const std::vector<SubjectKind>& RelatedView::kinds() {
 }
 
 bool RelatedView::follows(SubjectKind kind) const {
-  return kind == SubjectKind::kOrg || kind == SubjectKind::kBank || std::ranges::count(kinds(), kind) != 0;
+  return kind == SubjectKind::kOrg || kind == SubjectKind::kBank || kind == SubjectKind::kPayoutBank ||
+         std::ranges::count(kinds(), kind) != 0;
 }
 
 ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind& rows) {
   if (std::ranges::count(kinds(), ledger::kind_of(change.key)) != 0) {
     CIRCULA_TRY(put(change.key, change.subject, change.is_new, rows));
+  }
+  if (ledger::kind_of(change.key) ==
+      SubjectKind::kPayoutBank) {  // a takeover leaves the payout itself unchanged
+    const SubjectKey key = ledger::payout_key(change.key.substr(change.key.find('/') + 1));
+    CIRCULA_TRY(const auto payout, seams_.subject(key));
+    if (payout) return put(key, *payout, false, rows);
   }
   for (const RelatedList& concerned : concerned_by(change)) {
     // Most rights are to assets, which nobody orders; and to find a list empty reads in every file of the store.

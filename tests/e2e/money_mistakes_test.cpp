@@ -37,6 +37,23 @@ TEST_F(MoneyMistakes, one_transfer_is_one_deposit_however_it_is_typed) {
   EXPECT_EQ(balance(), "1000");
 }
 
+TEST_F(MoneyMistakes, a_payout_returned_after_payment_reconciles_as_a_separate_transfer) {
+  ASSERT_EQ(deposit("T-1").exit, 0);
+  const std::string payout = value_at(as("buyer", {"submit", "payout", "order", "--exchange", "@exchange-a",
+                                                   "--amount", "4.00", "--account", "account 7", "--json"})
+                                          .out,
+                                      "/id");
+  const auto report = [&](const std::string& result, const std::string& reference) {
+    EXPECT_EQ(as("bank", {"submit", "payout", result, payout, "--reference", reference, "--json"}).exit, 0);
+    return value_at(as("bank", {"show", payout, "--json"}).out, "/last/time").substr(0, 10) + "," + reference;
+  };
+  const std::string paid = report("paid", "T-2"), returned = report("returned", "T-3");
+  EXPECT_EQ(balance(), "1000");
+  write_text(file("bank.csv"), "Date,Reference,Amount\n" + paid + ",-4.00\n" + returned + ",4.00\n");
+  const Ended compared = as("bank", {"reconcile", file("bank.csv"), "--exchange", "@exchange-a"});
+  EXPECT_EQ(compared.exit, 0) << compared.out << compared.err;
+}
+
 // Each ended with "File problem" after the money was gone, and was typed again.
 TEST_F(MoneyMistakes, a_payout_whose_answer_gets_lost_is_not_paid_twice) {
   ASSERT_EQ(deposit("T-1").exit, 0);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "ledger/decisions/resolution.pb.h"
+#include "ledger/money/payout_recovery.pb.h"
 #include "tests/ledger/trade_chain.h"
 
 namespace circula::ledger::testing {
@@ -37,6 +38,16 @@ class BankChain : public TradeChain {
     change.set_before(before.empty() ? "" : oid(before));
     change.set_after(oid(after));
     return decide(proposal, {after});
+  }
+  // `approver` is the name of a key, such as "regulator" or "bank.finance".
+  [[nodiscard]] RecordSpec take_over_spec(const std::string& bank, const ShortId& payout,
+                                          const std::string& approver) const {
+    proto::PayoutRecovery body;
+    body.mutable_take_over()->set_payout(id_text(payout));
+    body.mutable_take_over()->set_approver(oid(approver.substr(0, approver.find('.'))));
+    RecordSpec record = spec(bank + ".finance", kPayout, body, {approver});
+    record.version = 3;
+    return record;
   }
   // Whose word the next records about money are, and in which currency everything is from now on.
   void use(const std::string& bank, const std::string& currency = "CNY") {

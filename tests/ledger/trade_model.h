@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "tests/ledger/test_chain.h"
+
 namespace circula::ledger::testing {
 
 class TradeModel {
@@ -33,6 +35,7 @@ class TradeModel {
     std::string payee;
     std::int64_t amount = 0;
     bool open = true;
+    bool paid = false;
   };
   struct Claim {
     std::string creditor;  // empty: the fund
@@ -46,6 +49,7 @@ class TradeModel {
   std::map<std::string, std::vector<Claim>> claims;
   std::vector<Contract> contracts;
   std::vector<Payout> payouts;
+  bool allows_late_returns = TestChain::usual_rules() >= 3;
   std::map<std::string, bool> references;
 
   // The end of the n-th Monday to Friday after the day, at UTC+8.
@@ -116,7 +120,10 @@ class TradeModel {
     Payout& payout = payouts.at(number);
     if (by != "bank") return "E_BANK";
     if (references.contains(reference)) return "E_BANK_REF";
-    if (!payout.open) return "E_STATE";
+    const bool is_late_return = allows_late_returns && payout.paid && !paid;
+    if (!payout.open && !is_late_return) return "E_STATE";
+    if (is_late_return) bank += payout.amount;
+    payout.paid = paid;
     references[reference] = true;
     payout.open = false;
     if (paid || is(3)) bank -= payout.amount;

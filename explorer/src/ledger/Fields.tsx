@@ -14,6 +14,7 @@ import { Id } from "../components/Id.tsx";
 import { Quoted } from "../components/Quoted.tsx";
 import { language } from "../language.ts";
 import { endInstant, moment } from "../time.ts";
+import { CodeLabel } from "./CodeLabel.tsx";
 import { type KnownNames, Named } from "./Named.tsx";
 import { choiceWord, words } from "./words.ts";
 
@@ -100,6 +101,8 @@ function oneOf(
       return typeof time === "string" ? (field.exclusive ? endInstant : moment)(Date.parse(time)) : text;
     }
     default:
+      if (/^purposes?$/.test(field.path)) return <CodeLabel list="purposes" code={text} />;
+      if (field.path === "category") return <CodeLabel list="categories" code={text} />;
       if (field.kind === "currency" && /^[A-Z]{3}$/.test(text)) return text;
       return isOrganisationCode(text) ? <Named id={text} names={names} /> : <Quoted text={text} />;
   }

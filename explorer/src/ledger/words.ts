@@ -22,6 +22,7 @@ export const words = inBothLanguages(
       active: "active",
       exited: "has left",
       lapsed: "lapsed",
+      listed: "listed",
     },
     organisations: {
       exchange: "data exchange",
@@ -55,6 +56,7 @@ export const words = inBothLanguages(
       active: zh.terms.active,
       exited: zh.terms.exited,
       lapsed: "已失效",
+      listed: zh.terms.listed,
     },
     organisations: {
       exchange: zh.terms.exchange,
@@ -78,6 +80,12 @@ export const words = inBothLanguages(
 export function wordFor(list: Readonly<Record<string, string>>, name: string | undefined): string {
   if (!name) return "—";
   return Object.hasOwn(list, name) ? (list[name] as string) : name.replaceAll("_", " ");
+}
+
+/** The label of a standard purpose or category. */
+export function codeLabel(list: "purposes" | "categories", code: string): string | undefined {
+  const labels: Readonly<Record<string, string>> = ledgerTerms[language()][list];
+  return Object.hasOwn(labels, code) ? labels[code] : undefined;
 }
 
 export const choiceWord = (value: string | undefined) => (value ? choiceLabel(language(), value) : "—");

@@ -15,7 +15,7 @@ const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`${kind}.ht
 
 /** @type {{ coded: string[], ends: string[], en: Record<string, object>, zh: Record<string, object> }} */
 const { coded, ends, en, zh } = JSON.parse(read("words.json"));
-const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes"];
+const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", "purposes", "categories"];
 /** @param {(list: string) => boolean} isWanted */
 const lists = (isWanted) =>
   [en, zh].map((all) => Object.fromEntries(Object.entries(all).filter(([list]) => isWanted(list))));

@@ -16,13 +16,6 @@
 namespace circula::ledger::testing {
 namespace {
 
-Result<void> write_all(Execution& execution, Postings& postings) {
-  std::map<std::string, int> open_items;
-  if (auto written = postings.write(open_items); !written) return written;
-  adjust_open_items(execution, open_items);
-  return {};
-}
-
 // Gives the money to another one and takes it from nobody; or, for the reason "less", gives less than the
 // record says.
 Result<void> correct_wrongly(Execution& execution, const proto::DepositChange& body) {
@@ -42,20 +35,33 @@ Result<void> correct_wrongly(Execution& execution, const proto::DepositChange& b
   state.set_amount_minor(correction.amount_minor());
   pay_in(postings, state, key, key);
   execution.change(key, kEffectDepositCorrected, correction, state);
-  return write_all(execution, postings);
+  return postings.commit();
+}
+
+// Treats every return as a late one, so the books balance although money is created.
+Result<void> return_unchecked(Execution& execution, const proto::PayoutReturned& body) {
+  const SubjectKey key = payout_key(short_id(body.payout()));
+  const auto payout = execution.read<proto::PayoutState>(key).value();
+  Postings postings(execution, {payout.exchange(), payout.currency()}, proto::MONEY_CAUSE_PAYOUT_RETURNED,
+                    execution.new_id());
+  postings.bank_receives(payout.amount_minor(), key);
+  postings.credit(payout.payee(), payout.amount_minor(), key);
+  proto::PayoutEnded effect;
+  effect.set_status(proto::PAYOUT_STATUS_RETURNED);
+  execution.change(key, kEffectPayoutEnded, effect, payout);
+  return postings.commit();
 }
 
 // Asks for no second key.
 Result<void> order_with_one_key(Execution& execution, const proto::Payout& body) {
+  if (body.has_returned()) return return_unchecked(execution, body.returned());
+  if (body.has_paid()) return kFundsFamily.records[1].execute(execution, serialise_canonical(body));
   const proto::PayoutOrder& order = body.order();
   const SubjectKey key = payout_key(execution.new_id());
   Postings postings(execution, {order.exchange(), order.currency()}, proto::MONEY_CAUSE_PAYOUT,
                     execution.new_id());
   if (auto taken = postings.take(order.payee(), order.amount_minor(), key, "order"); !taken) return taken;
-  proto::PayoutOrdered effect;
-  *effect.mutable_order() = order;
-  execution.change(key, kEffectPayoutOrdered, effect, proto::PayoutState());
-  return write_all(execution, postings);
+  return postings.commit(open_payout(execution, order, {}));
 }
 
 constexpr RecordType kWrongDeposits[] = {
@@ -116,6 +122,16 @@ TEST_F(PlantedMoney, is_found_when_a_correction_gives_and_does_not_take) {
 TEST_F(PlantedMoney, is_found_when_a_correction_is_not_what_the_bank_signed) {
   correct(deposit(500), "less");
   EXPECT_EQ(findings(), "I39 differs from its record");
+}
+
+TEST_F(PlantedMoney, is_found_when_a_paid_payout_is_returned_twice) {
+  (void)deposit(500);
+  const ShortId payout = chain_.order_payout("buyer", 100);
+  chain_.must(chain_.paid_spec(payout, "out"));
+  chain_.must(chain_.returned_spec(payout, "back"));
+  ASSERT_EQ(findings(), "");
+  chain_.must(chain_.returned_spec(payout, "again"));
+  EXPECT_EQ(findings(), "I06 was paid or returned twice, or for a different amount");
 }
 
 TEST_F(PlantedMoney, is_found_when_one_key_orders_more_than_the_limit_in_a_day) {

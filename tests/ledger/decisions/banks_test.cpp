@@ -140,6 +140,10 @@ TEST_F(Banks, that_have_left_leave_their_payouts_to_the_present_one) {
   ASSERT_EQ(appoint("bank-2", "bank"), "E_OK");
   next_second();
   EXPECT_EQ(paid("bank", payout), "E_BANK");
+  if (TestChain::usual_rules() >= 3) {
+    EXPECT_EQ(chain_.decide(release).code, Code::E_OPEN_ITEMS);
+    chain_.must(chain_.take_over_spec("bank", payout, "regulator"));
+  }
   ASSERT_EQ(chain_.decide(release).code, Code::E_OK);
   EXPECT_EQ(paid("bank", payout), "E_OK");
 }

@@ -104,7 +104,8 @@ TEST_F(Funds, go_out_when_the_payee_orders_and_the_bank_pays) {
   EXPECT_EQ(chain_.submit_name(chain_.paid_spec(payout, "p1")), "E_OK");
   EXPECT_EQ(chain_.balance(AccountKind::kBank, "exchange"), 100);
   EXPECT_EQ(chain_.submit_name(chain_.paid_spec(payout, "p2")), "E_STATE");
-  EXPECT_EQ(chain_.submit_name(chain_.returned_spec(payout, "p3")), "E_STATE");
+  EXPECT_EQ(chain_.submit_name(chain_.returned_spec(payout, "p3")),
+            TestChain::usual_rules() < 3 ? "E_STATE" : "E_OK");
 }
 
 TEST_F(Funds, come_back_when_the_bank_returns_a_payout) {

@@ -69,6 +69,7 @@ class ApiVisibility : public testing::ApiServer {
         {"payout", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"deposit", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"payout_accounts", {member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
+        {"payout_bank", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"payout_sums", {member + "/CNY", proof ? kParty : kPartyNotThere}},
         {"account",
          {"avail/" + member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},

@@ -14,7 +14,7 @@ using ledger::SubjectKey;
 using ledger::testing::BankChain;
 using ledger::testing::require_ok;
 
-class BankAccess : public ::testing::Test {
+class BankAccess : public ::testing::TestWithParam<std::uint32_t> {
  protected:
   BankAccess() {
     chain_.admit_bank("bank-2");
@@ -36,18 +36,19 @@ class BankAccess : public ::testing::Test {
     backend_.finalise();
   }
 
-  BankChain chain_;
+  BankChain chain_{GetParam()};
   testing::FakeBackend backend_{chain_};
   const SubjectKey account_ =
       ledger::account_key("avail", chain_.oid("buyer"), chain_.oid("exchange"), "CNY");
 };
 
-TEST_F(BankAccess, to_accounts_is_for_the_present_bank_and_to_a_payout_for_its_own) {
+TEST_P(BankAccess, to_accounts_is_for_the_present_bank_and_to_a_payout_for_its_own) {
   const SubjectKey before = ledger::payout_key(chain_.order_payout("buyer", 100));
   EXPECT_EQ(banks_of(account_), "bank");
   EXPECT_EQ(banks_of(before), "bank");
   replace("bank", "bank-2");
-  const SubjectKey after = ledger::payout_key(chain_.order_payout("buyer", 100));
+  const ShortId id = chain_.order_payout("buyer", 100);
+  const SubjectKey after = ledger::payout_key(id);
   EXPECT_EQ(banks_of(account_), "bank-2");
   EXPECT_EQ(banks_of(before), "bank");
   EXPECT_EQ(banks_of(after), "bank-2");
@@ -56,6 +57,11 @@ TEST_F(BankAccess, to_accounts_is_for_the_present_bank_and_to_a_payout_for_its_o
   EXPECT_EQ(banks_of(before), "bank");
   EXPECT_EQ(banks_of(after), "bank-2");
 
+  if (GetParam() >= 3) {
+    EXPECT_EQ(banks_of(ledger::payout_bank_key(id)), "bank-2");
+    chain_.must(chain_.take_over_spec("bank", id, "regulator"));
+    EXPECT_EQ(banks_of(after), "bank bank-2");
+  }
   ledger::proto::Proposal leaves;
   leaves.mutable_release()->set_oid(chain_.oid("bank-2"));
   require_ok(chain_.decide(leaves));
@@ -63,7 +69,7 @@ TEST_F(BankAccess, to_accounts_is_for_the_present_bank_and_to_a_payout_for_its_o
 }
 
 // One payee is not to learn from a correction who the other one was.
-TEST_F(BankAccess, to_a_deposit_is_for_the_present_bank_and_not_for_whose_it_is) {
+TEST_P(BankAccess, to_a_deposit_is_for_the_present_bank_and_not_for_whose_it_is) {
   const ShortId id = chain_.made_by(
       ledger::testing::spec("bank.finance", ledger::testing::kFundsIn, chain_.funds_body("buyer", 100)));
   const SubjectKey deposit = ledger::deposit_key(id);
@@ -78,7 +84,7 @@ TEST_F(BankAccess, to_a_deposit_is_for_the_present_bank_and_not_for_whose_it_is)
   EXPECT_EQ(banks_of(deposit), "bank-2");
 }
 
-TEST_F(BankAccess, to_payout_accounts_is_for_payee_exchange_and_bank) {
+TEST_P(BankAccess, to_payout_accounts_is_for_payee_exchange_and_bank) {
   const SubjectKey accounts =
       ledger::payout_accounts_key(chain_.oid("buyer") + "@" + chain_.oid("exchange"), "CNY");
   for (const auto& [name, may] :
@@ -87,6 +93,8 @@ TEST_F(BankAccess, to_payout_accounts_is_for_payee_exchange_and_bank) {
     EXPECT_EQ(api::Caller::of(backend_, chain_.key(name).public_key()).may_read_subject(accounts), may)
         << name;
 }
+
+INSTANTIATE_TEST_SUITE_P(Rules, BankAccess, ::testing::Values(2U, 3U));
 
 }  // namespace
 }  // namespace circula::node

@@ -15,7 +15,7 @@ using ledger::SubjectKind;
 using ledger::testing::require_ok;
 using Keys = std::vector<std::string>;
 
-class RelatedBanks : public ::testing::Test {
+class RelatedBanks : public ::testing::TestWithParam<std::uint32_t> {
  protected:
   Keys listed(const std::string& bank, SubjectKind kind, bool waits) {
     backend_.finalise();
@@ -35,7 +35,7 @@ class RelatedBanks : public ::testing::Test {
     return all;
   }
 
-  ledger::testing::BankChain chain_;
+  ledger::testing::BankChain chain_{GetParam()};
   testing::FakeBackend backend_{chain_};
   views::Follower follower_{{[this]() -> const ledger::LogIndex& { return backend_.index(); },
                              [this](const ledger::SubjectKey& key) { return backend_.subject(key); },
@@ -44,7 +44,7 @@ class RelatedBanks : public ::testing::Test {
                             {}};
 };
 
-TEST_F(RelatedBanks, find_what_they_are_in_charge_of_now) {
+TEST_P(RelatedBanks, find_what_they_are_in_charge_of_now) {
   chain_.admit_bank("bank-2");
   chain_.fund("buyer", 1'000);
   const ledger::SubjectKey account =
@@ -59,18 +59,25 @@ TEST_F(RelatedBanks, find_what_they_are_in_charge_of_now) {
   EXPECT_FALSE(keeps_account("bank"));
   EXPECT_TRUE(keeps_account("bank-2"));
 
-  const ledger::SubjectKey payout = ledger::payout_key(chain_.order_payout("buyer", 100));
+  const ledger::ShortId id = chain_.order_payout("buyer", 100);
+  const ledger::SubjectKey payout = ledger::payout_key(id);
   EXPECT_EQ(listed("bank-2", SubjectKind::kPayout, true), (Keys{payout}));
   require_ok(chain_.appoint("bank-2", "bank"));
   chain_.advance_ms(1'000);
   chain_.execute({});
   EXPECT_EQ(listed("bank-2", SubjectKind::kPayout, true), (Keys{payout})) << "it still ends that";
+  if (GetParam() >= 3) {
+    chain_.must(chain_.take_over_spec("bank", id, "regulator"));
+    EXPECT_EQ(listed("bank", SubjectKind::kPayout, true), (Keys{payout}));
+  }
   ledger::proto::Proposal leaves;
   leaves.mutable_release()->set_oid(chain_.oid("bank-2"));
   require_ok(chain_.decide(leaves));
   EXPECT_EQ(listed("bank-2", SubjectKind::kPayout, true), Keys{});
   EXPECT_EQ(listed("bank", SubjectKind::kPayout, true), (Keys{payout}));
 }
+
+INSTANTIATE_TEST_SUITE_P(Rules, RelatedBanks, ::testing::Values(2U, 3U));
 
 }  // namespace
 }  // namespace circula::node

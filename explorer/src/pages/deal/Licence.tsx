@@ -1,7 +1,8 @@
 import type { Shape } from "circula";
 import { Facts } from "../../components/Facts.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { choiceWord, wordFor } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
 import { lastMoment } from "../../time.ts";
 import { words } from "./words.ts";
 
@@ -9,7 +10,6 @@ import { words } from "./words.ts";
 export function Licence({ fields: { terms = {}, status } }: { fields: Shape<"LicenceState"> }) {
   const say = words();
   const { acts = [], modes = [], purposes = [], territory = [], to_s, retention_days } = terms;
-  const quoted = (texts: readonly string[]) => texts.map((text) => <Quoted key={text} text={text} />);
   return (
     <section>
       <h2>{say.licence}</h2>
@@ -17,7 +17,10 @@ export function Licence({ fields: { terms = {}, status } }: { fields: Shape<"Lic
         rows={[
           [say.state, wordFor(say.licenceStates, status)],
           [say.mayDo, acts.map(choiceWord).join(" · ")],
-          [say.purposes, purposes.length > 0 && quoted(purposes)],
+          [
+            say.purposes,
+            purposes.length > 0 && listed(purposes.map((code) => <CodeLabel list="purposes" code={code} />)),
+          ],
           [say.territory, territory.length > 0 ? territory.join(" · ") : say.wholeCountry],
           [say.delivery, modes.map(choiceWord).join(" · ")],
           [say.until, to_s && lastMoment(Number(to_s) * 1000)],

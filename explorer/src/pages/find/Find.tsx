@@ -103,6 +103,7 @@ function addressOf({ kind, id }: Found): string | undefined {
   const page = {
     asset: "title",
     product: "title",
+    listing: "listing",
     org: "organisation",
     certificate: "certificate",
     trade_certificate: "certificate",

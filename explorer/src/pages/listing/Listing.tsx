@@ -6,8 +6,8 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
@@ -15,6 +15,7 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { SubjectProof } from "../../proof/Proof.tsx";
 import { day, lastValid } from "../../time.ts";
+import { Details } from "./Details.tsx";
 import { OrderForm } from "./OrderForm.tsx";
 import { words } from "./words.ts";
 
@@ -61,7 +62,9 @@ function Offer({ listing, restriction, nowMs, buyer }: Props) {
         rows={[
           [
             say.purposes,
-            purposes.length > 0 ? listed(purposes.map((one) => <Quoted text={one} />)) : say.anyPurpose,
+            purposes.length > 0
+              ? listed(purposes.map((one) => <CodeLabel list="purposes" code={one} />))
+              : say.anyPurpose,
           ],
           [say.since, day(Number(from_s) * 1000)],
           [say.until, to_s !== "0" && lastValid(to_s)],
@@ -70,6 +73,7 @@ function Offer({ listing, restriction, nowMs, buyer }: Props) {
         ]}
       />
       {offer?.digest && <p class="quiet">{say.termsHow}</p>}
+      <Details listing={listing.id} />
       {isOpen && (
         <OrderForm listing={listing.id} fields={listing.fields} nowMs={Number(nowMs)} buyer={buyer} />
       )}

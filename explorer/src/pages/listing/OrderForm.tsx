@@ -5,6 +5,7 @@ import { money } from "../../amount.ts";
 import { Field } from "../../components/Field.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { codeLabel } from "../../ledger/words.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -73,7 +74,9 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
         <Field name={say.purpose}>
           <select value={purpose} onChange={({ currentTarget }) => setPurpose(currentTarget.value)}>
             {purposes.map((one) => (
-              <option key={one}>{one}</option>
+              <option key={one} value={one}>
+                {codeLabel("purposes", one) ?? one}
+              </option>
             ))}
           </select>
         </Field>

@@ -56,7 +56,7 @@ export const words = inBothLanguages(
     waitsForBank: "waits for the bank",
     ended: {
       paid: (on: string) => `paid since, on ${on}`,
-      returned: (on: string) => `came back on ${on}`,
+      returned: (on: string) => `processed on ${on}; returned`,
     },
   },
   {
@@ -109,7 +109,7 @@ export const words = inBothLanguages(
     waitsForBank: "待银行付款",
     ended: {
       paid: (on) => `其后于${on}付出`,
-      returned: (on) => `于${on}退回`,
+      returned: (on) => `于${on}处理，已退回`,
     },
   },
 );

@@ -175,6 +175,8 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "deposit correct": { defaults: { oid: low, amount_minor: "5.00" } },
       "hold place": { defaults: { amount_minor: "5.00" } },
       "payout order": { defaults: exchange },
+      "payout residual": { defaults: exchange },
+      "payout repay": { defaults: exchange },
       "payout-account register": {
         args: "--details data.txt --last-four 4711",
         values: { account, last_four: "4711" },

@@ -100,12 +100,13 @@ export class Comparison {
     // A correction without its deposit: that deposit is part of the opening balance.
     if (isLedgerExport ? !contains(this.period, day) : posting.isCorrection && !known) {
       this.#book(day, posting.amountMinor);
-    } else if (known) {
+    } else if (known && (isLedgerExport || posting.isCorrection || posting.reference === known.reference)) {
       known.amountMinor += posting.amountMinor;
     } else {
+      // A payout and its return share an id, but are separate transfers with their own references.
       const movement = { ...posting, day, namedBy: [], isMatched: false };
       this.#movements.push(movement);
-      this.#byKey.set(normalized(posting.id), movement).set(posting.reference, movement);
+      this.#byKey.set(normalized(posting.id), known ?? movement).set(posting.reference, movement);
     }
   }
 

@@ -7,7 +7,7 @@ import { amountText } from "../../values/amount.ts";
 import { objectText, parseObjectId } from "../../values/object_id.ts";
 import { isOrganisationCode } from "../../values/organisation_code.ts";
 import { lastValidText, timeText } from "../../values/time.ts";
-import { termWord } from "../../values/words.ts";
+import { termWord, wordOr } from "../../values/words.ts";
 import { isJsonObject, type Json, type JsonObject } from "../../wire/json_text.ts";
 import { codeText, quotedText } from "./quoted.ts";
 
@@ -122,6 +122,8 @@ export class Renderer {
       code: () => codeText(text),
       number: () => codeText(text || "0"),
       hex: () => `${codeText(text.slice(0, 16))}…`,
+      purposes: () => wordOr(this.#language, "purposes", text, codeText(text)),
+      categories: () => wordOr(this.#language, "categories", text, codeText(text)),
       term: () => this.#term(text),
       org: () => this.#organisation(text),
       id: () => this.#object(text),

@@ -1,0 +1,54 @@
+#include "cli/generator/generator_listings.h"
+
+#include <algorithm>
+#include <cctype>
+
+namespace circula::cli {
+namespace {
+
+std::string link_slug(std::string_view name) {
+  std::string slug(name);
+  std::ranges::transform(slug, slug.begin(),
+                         [](unsigned char c) { return c == ' ' ? '-' : static_cast<char>(std::tolower(c)); });
+  return slug;
+}
+
+std::pair<ledger::proto::DeliveryMode, ledger::proto::UpdateFrequency> sample_supply(
+    ledger::proto::ProductKind kind) {
+  using enum ledger::proto::DeliveryMode;
+  using enum ledger::proto::UpdateFrequency;
+  switch (kind) {
+    case ledger::proto::PRODUCT_KIND_API:
+      return {DELIVERY_MODE_API, UPDATE_FREQUENCY_REAL_TIME};
+    case ledger::proto::PRODUCT_KIND_DATASET:
+    case ledger::proto::PRODUCT_KIND_INDEX:
+      return {DELIVERY_MODE_FILE, UPDATE_FREQUENCY_WEEKLY};
+    case ledger::proto::PRODUCT_KIND_REPORT:
+      return {DELIVERY_MODE_REPORT, UPDATE_FREQUENCY_MONTHLY};
+    default:
+      return {DELIVERY_MODE_API, UPDATE_FREQUENCY_DAILY};
+  }
+}
+
+}  // namespace
+
+ledger::proto::ListingDetails sample_listing_details(const SampleSector& sector,
+                                                     const SampleProduct& product) {
+  ledger::proto::ListingDetails details;
+  details.set_description(sample_title(product.description));
+  details.set_category(std::string(sector.category));
+  for (const Bilingual& item : {sector.key_item, Bilingual{"Time", "时间"}, product.value_item})
+    details.add_data_items(sample_title(item));
+  details.set_coverage(sample_title(sector.coverage));
+  const auto [mode, frequency] = sample_supply(product.kind);
+  details.add_modes(ledger::proto::DELIVERY_MODE_FILE);  // as in the generated contracts
+  if (mode != details.modes(0)) details.add_modes(mode);
+  details.set_update_frequency(frequency);
+  const std::string site = "https://" + link_slug(sector.business.english) + ".example.com/";
+  details.set_sample_url(site + link_slug(product.title.english) + "/sample");
+  details.set_terms_url(site + link_slug(product.title.english) + "/terms");
+  details.set_contact_url(site + "contact");
+  return details;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,12 @@
+// The details of generated listings. Their links use the reserved domain example.com.
+#pragma once
+
+#include "cli/generator/generator_vocabulary.h"
+#include "ledger/market/listing_details.pb.h"
+
+namespace circula::cli {
+
+[[nodiscard]] ledger::proto::ListingDetails sample_listing_details(const SampleSector& sector,
+                                                                   const SampleProduct& product);
+
+}  // namespace circula::cli

@@ -1,0 +1,71 @@
+#include "node/api/listing_search.h"
+
+#include <boost/json.hpp>
+
+#include "crypto/try.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/format/json_field.h"
+#include "ledger/market/listing_details.pb.h"
+#include "ledger/values/object_id.h"
+#include "node/api/folded_text.h"
+#include "node/api/stored_fields.h"
+
+namespace circula::node::api {
+
+ledger::Result<ListedProduct> listed_product(const Backend& backend, const ledger::SubjectKey& listing) {
+  namespace proto = ledger::proto;
+  CIRCULA_TRY(const auto state, stored_fields<proto::ListingState>(backend, listing));
+  if (!state) return ListedProduct();
+  const ledger::ObjectId id = ledger::short_id(state->product());
+  CIRCULA_TRY(const auto product, stored_fields<proto::ProductState>(backend, ledger::product_key(id)));
+  CIRCULA_TRY(const auto version, stored_fields<proto::ProductVersionState>(
+                                      backend, ledger::product_key(id, state->product_version())));
+  return product && version ? ListedProduct{version->description().title(), product->maker()}
+                            : ListedProduct();
+}
+
+ListingSearch::ListingSearch(std::string_view words) {
+  if (words.empty()) return;
+  const boost::json::value all = boost::json::parse(words);
+  for (const char* language : {"en", "zh"}) {
+    for (const char* list : {"categories", "purposes", "terms"}) {
+      for (const auto& label : all.at(language).at(list).as_object())
+        labels_[{list, std::string(label.key())}] += " " + std::string(label.value().as_string());
+    }
+  }
+}
+
+std::string ListingSearch::labelled(const std::string& list, const std::string& code) const {
+  const auto found = labels_.find({list, code});
+  return " " + code + (found == labels_.end() ? "" : found->second);
+}
+
+ledger::Result<std::optional<FoldedName>> ListingSearch::name_of(const Backend& backend,
+                                                                 std::string_view id) const {
+  namespace proto = ledger::proto;
+  const ledger::SubjectKey key = ledger::listing_key(id);
+  CIRCULA_TRY(const auto details,
+              stored_fields<proto::ListingDetails>(backend, ledger::listing_details_key(id)));
+  CIRCULA_TRY(const auto listing, stored_fields<proto::ListingState>(backend, key));
+  if (!details || !listing) return std::optional<FoldedName>();
+  FoldedName name{key, {}, {}, {}, listing->status() != proto::LISTING_STATUS_LISTED};
+  if (name.is_over && listing->status() != proto::LISTING_STATUS_SUSPENDED) return std::optional(name);
+
+  std::string text =
+      details->description() + " " + details->coverage() + labelled("categories", details->category());
+  for (const std::string& item : details->data_items()) text += " " + item;
+  for (const std::string& purpose : listing->purposes()) text += labelled("purposes", purpose);
+  const auto add_term = [&](const google::protobuf::EnumDescriptor* type, int value) {
+    if (value != 0) text += labelled("terms", ledger::enum_text(*type->FindValueByNumber(value)));
+  };
+  add_term(proto::UpdateFrequency_descriptor(), details->update_frequency());
+  for (const int mode : details->modes()) add_term(proto::DeliveryMode_descriptor(), mode);
+  // Folding expands some characters elevenfold, which would overflow the length in a stored row.
+  constexpr std::size_t kFoldedBytesMax = 10'000;
+  name.words = folded_text(text).substr(0, kFoldedBytesMax);
+  CIRCULA_TRY(const auto product, listed_product(backend, key));
+  name.owner = folded_text(product.title);
+  return std::optional(std::move(name));
+}
+
+}  // namespace circula::node::api

@@ -1,0 +1,35 @@
+// The text by which a search finds a listing: its details, and the labels of their codes in every language.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "node/api/backend.h"
+#include "node/api/name_index.h"
+
+namespace circula::node::api {
+
+struct ListedProduct {
+  std::string title;  // of the listed version, so it never changes
+  std::string maker;
+};
+[[nodiscard]] ledger::Result<ListedProduct> listed_product(const Backend& backend,
+                                                           const ledger::SubjectKey& listing);
+
+class ListingSearch {
+ public:
+  // `words` is the content of sdk/documents/words.json. If it is empty, codes have no labels.
+  explicit ListingSearch(std::string_view words);
+
+  // Empty if the listing has no details. The name of an ended listing matches no query.
+  [[nodiscard]] ledger::Result<std::optional<FoldedName>> name_of(const Backend& backend,
+                                                                  std::string_view id) const;
+
+ private:
+  [[nodiscard]] std::string labelled(const std::string& list, const std::string& code) const;
+
+  std::map<std::pair<std::string, std::string>, std::string> labels_;  // by list and code
+};
+
+}  // namespace circula::node::api
