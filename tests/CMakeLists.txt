@@ -16,6 +16,7 @@ set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS
 add_subdirectory(crypto)
 add_subdirectory(ledger)
 add_subdirectory(corpus)
+add_subdirectory(adversary)
 add_subdirectory(consensus)
 add_subdirectory(node)
 add_subdirectory(cli)

@@ -1,0 +1,131 @@
+// Dishonest members search for valid records that break a guarantee (docs/internals/testing.md, "Adversarial search").
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+
+#include "tests/adversary/counterexample.h"
+#include "tests/adversary/move.h"
+#include "tests/adversary/search.h"
+#include "tests/patience.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+const char* setting(const std::string& name) { return std::getenv(("CIRCULA_ADVERSARY_" + name).c_str()); }
+
+int setting(const std::string& name, int otherwise) {
+  const char* text = setting(name);
+  return text == nullptr ? otherwise : std::stoi(text);
+}
+
+struct Campaign {
+  std::map<std::string, std::vector<int>> seeds;  // by kind of violation
+  Outcomes outcomes;
+  int sequences = 0;
+  int at_last_rules = 0;
+  bool full = false;  // at least as long as the default, so that coverage can be required
+};
+
+std::string counterexample(World& world, int seed, const std::string& kind) {
+  std::string text = fmt::format("{}, seed {}; dishonest:", kind, seed);
+  for (const std::string& oid : world.coalition()) text += " " + world.chain.name_of(oid);
+  const std::vector<ChainStep> steps = world.chain.steps();
+  shrink(world.chain, kind);
+  text += "\n" + describe(world.chain, kind);
+  world.chain.run_only(steps);
+  return text;
+}
+
+// Fails on every violation that would fail an audit.
+Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int sequences) {
+  constexpr int kMoves = 400;
+  const int first_seed = setting("SEED", 1), moves = setting("MOVES", kMoves);
+  const char* shown = setting("SHOW");
+  Campaign campaign;
+  campaign.sequences = setting("SEQUENCES", soaks() ? 50 * sequences : sequences);
+  campaign.full = campaign.sequences >= sequences && moves >= kMoves;
+  std::size_t steps = 0;
+  for (int seed = first_seed; seed < first_seed + campaign.sequences; ++seed) {
+    World world(static_cast<std::uint64_t>(seed), first_rules);
+    search(world, moves, last_rules, campaign.outcomes);
+    steps += world.chain.steps().size();
+    if (world.chain.ledger().rules().number() == last_rules) ++campaign.at_last_rules;
+    const auto breaches = world.chain.breaches();
+    for (const auto& [kind, breach] : breaches) {
+      campaign.seeds[kind].push_back(seed);
+      if (campaign.seeds[kind].size() > 1) continue;
+      if (!breach.violation.legacy) {
+        ADD_FAILURE() << counterexample(world, seed, kind);
+      } else if (shown != nullptr && kind.find(shown) != std::string::npos) {
+        fmt::print("{}\n", counterexample(world, seed, kind));
+      }
+    }
+  }
+  fmt::print("{} sequences from seed {}, {} valid steps\n", campaign.sequences, first_seed, steps);
+  for (const auto& [kind, seeds] : campaign.seeds)
+    fmt::print("{}: {} sequences, seeds {}\n", kind, seeds.size(), ::testing::PrintToString(seeds));
+  return campaign;
+}
+
+TEST(Adversary, has_a_move_for_every_operation) {
+  for (const auto& operation : record_operations())
+    EXPECT_EQ(std::ranges::count(all_moves(), operation.first, &Move::name), 1) << operation.first;
+}
+
+TEST(Adversary, finds_the_exploits_of_rules_2) {
+  const Campaign campaign = run_campaign(2, 2, 60);
+  if (!campaign.full) return;
+  EXPECT_GE(campaign.seeds.size(), 5U);
+}
+
+TEST(Adversary, shrinks_a_sequence_until_every_step_is_needed) {
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    World world(seed, 2);
+    Outcomes outcomes;
+    search(world, 100, 2, outcomes);
+    CheckedChain& chain = world.chain;
+    if (chain.breaches().empty()) continue;
+    const std::string kind = chain.breaches().begin()->first;
+    shrink(chain, kind);
+    const std::vector<ChainStep> steps = chain.steps();
+    const std::string text = describe(chain, kind);
+    EXPECT_THAT(text, ::testing::HasSubstr("signed by " + steps.back().signers));
+    for (std::ptrdiff_t at = 0; at < std::ssize(steps); ++at) {
+      std::vector<ChainStep> rest = steps;
+      rest.erase(rest.begin() + at);
+      chain.run_only(rest);
+      EXPECT_FALSE(chain.breaches().contains(kind)) << "without step " << at + 1 << " of\n" << text;
+    }
+    return;
+  }
+  FAIL() << "no seed caused a violation";
+}
+
+TEST(Adversary, finds_nothing_under_the_newest_rules) {
+  Campaign campaign = run_campaign(kNewestRules, kNewestRules, 100);
+  EXPECT_THAT(campaign.seeds, ::testing::IsEmpty());
+  for (const Move& move : all_moves()) {
+    std::map<Code, int>& outcomes = campaign.outcomes[move.name];
+    std::string text = move.name + ":";
+    for (const auto& [code, count] : outcomes) text += fmt::format(" {} {}", count, name(code));
+    if (setting("SHOW") != nullptr) fmt::print("{}\n", text);
+    // The newest rules have no successor to propose.
+    if (!campaign.full || move.name == "GOVERN 2 propose rules") continue;
+    EXPECT_GT(outcomes[Code::E_OK], 0) << text;
+  }
+}
+
+class UpgradedAdversary : public ::testing::TestWithParam<std::uint32_t> {};
+
+TEST_P(UpgradedAdversary, finds_only_violations_that_began_under_older_rules) {
+  const Campaign campaign = run_campaign(GetParam(), kNewestRules, 30);
+  if (!campaign.full) return;
+  EXPECT_GT(campaign.at_last_rules, campaign.sequences / 2);
+}
+
+INSTANTIATE_TEST_SUITE_P(FromRules, UpgradedAdversary, ::testing::Range<std::uint32_t>(1, kNewestRules),
+                         ::testing::PrintToStringParamName());
+
+}  // namespace
+}  // namespace circula::ledger::testing

@@ -1,0 +1,161 @@
+#include "tests/adversary/search.h"
+
+#include <algorithm>
+#include <deque>
+
+#include "tests/adversary/move.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+// Moves without their version, of which the search picks one. Each acts on the objects of the previous moves.
+using Workflow = std::deque<std::string>;
+
+Workflow operator+(Workflow first, const Workflow& then) {
+  first.insert(first.end(), then.begin(), then.end());
+  return first;
+}
+
+const Workflow kCertification{"CERTIFY notice", "CERTIFY issue", "AGREEMENT register"};
+const Workflow kNewAsset = Workflow{"ASSET_REGISTER"} + kCertification;
+const Workflow kNewProduct = Workflow{"PRODUCT register"} + kCertification;
+const Workflow kLicensedProduct = Workflow{"LICENCE grant"} + kNewProduct;
+const Workflow kReportedDeal{"CONTRACT report", "SETTLE"};
+const Workflow kMilestone{"HOLD place", "DELIVERY start", "DELIVERY complete", "ACCEPTANCE accept", "SETTLE"};
+const Workflow kPurchase = Workflow{"ORDER place", "ORDER accept", "CONTRACT sign", "FUNDS_IN"} + kMilestone;
+const Workflow kSale = Workflow{"LISTING list"} + kPurchase;
+const std::vector<Workflow> kWorkflows{
+    kNewAsset,
+    kNewProduct + kReportedDeal,
+    kNewProduct + kSale,
+    kLicensedProduct + kReportedDeal,
+    kLicensedProduct + kSale,
+    kReportedDeal,
+    kSale,
+    kPurchase,
+    kMilestone,
+    Workflow{"AGREEMENT register"} + kReportedDeal,
+    {"PAYOUT order", "PAYOUT paid"},
+    {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
+};
+
+const std::vector<const Move*>& versions_of(const std::string& operation) {
+  static const auto versions = [] {
+    std::map<std::string, std::vector<const Move*>> all;
+    for (const Move& move : all_moves())
+      all[std::string(move.name).erase(move.name.find(' '), 2)].push_back(&move);
+    return all;
+  }();
+  return versions.at(operation);
+}
+
+class Player {
+ public:
+  Player(World& world, Outcomes& outcomes) : world_(world), draw_(world.draw), outcomes_(outcomes) {
+    // Each seed omits some moves and favours others, so that rare combinations are common in some sequences.
+    for (const Move& move : all_moves()) {
+      const int factor = draw_.one_in(3) ? 0 : draw_.one_in(8) ? 6 : 1;
+      for (int count = move.weight * factor; count > 0; --count) urn_.push_back(&move);
+    }
+    for (const Workflow& opening : {Workflow(4, "FUNDS_IN"), {"GOVERN propose admit"}, kNewAsset, kNewAsset})
+      pursue({opening});
+  }
+
+  [[nodiscard]] int played() const { return played_; }
+
+  void play_something() {
+    if (draw_.one_in(4)) world_.chain.apply({});
+    if (draw_.one_in(6)) world_.wait_until(now_s() + 60);
+    if (draw_.one_in(6)) {
+      pursue({draw_.of(kWorkflows)});
+    } else if (!paused_.empty() && draw_.one_in(6)) {
+      std::swap(draw_.of(paused_), paused_.back());
+      Task task = std::move(paused_.back());
+      paused_.pop_back();
+      pursue(std::move(task));
+    } else {
+      const Move* move = draw_.of(urn_);
+      Focus focus = !paused_.empty() && draw_.one_in(3) ? draw_.of(paused_).focus : Focus();
+      while (play({move}, focus) && draw_.one_in(4)) continue;  // what works once may work twice
+    }
+  }
+
+  void try_upgrade() {
+    CheckedChain& chain = world_.chain;
+    const std::uint32_t rules = chain.ledger().rules().number();
+    chain.apply({});
+    if (rules == 1) chain.apply({.leaves_rules_1 = true});
+    if (chain.ledger().rules().number() != rules) return;
+    Focus focus;
+    play(versions_of("GOVERN propose rules"), focus);
+    if (const auto next = chain.ledger().members()->next) {
+      world_.wait_until(static_cast<std::int64_t>(next->rules().from_ms() / 1000));
+      chain.apply({});
+    }
+  }
+
+ private:
+  struct Task {
+    Workflow rest;
+    Focus focus = {};
+  };
+
+  [[nodiscard]] std::int64_t now_s() const {
+    return static_cast<std::int64_t>(world_.chain.time_ms() / 1000);
+  }
+
+  void pursue(Task task) {
+    while (play(versions_of(task.rest.front()), task.focus)) {
+      task.rest.pop_front();
+      if (task.rest.empty()) return;
+      if (draw_.one_in(7)) return paused_.push_back(std::move(task));
+    }
+    if (!task.focus.empty() && draw_.one_in(2)) paused_.push_back(std::move(task));
+  }
+
+  bool play(std::vector<const Move*> versions, Focus& focus) {
+    constexpr int kAttempts = 5;
+    ++played_;
+    std::erase_if(versions, [&](const Move* move) {
+      const RecordType& type = *record_operations().at(move->name).type;
+      return world_.chain.ledger().rules().find_record_type(type.number, type.version) == nullptr;
+    });
+    for (int count = 0; count < kAttempts && !versions.empty(); ++count) {
+      if (attempt(*draw_.of(versions), focus)) return true;
+    }
+    return false;
+  }
+
+  bool attempt(const Move& move, Focus& focus) {
+    Turn turn{world_, focus.contains(move.target) ? focus[move.target] : world_.pick(move.target)};
+    if (turn.id.empty() && !move.target.empty()) return false;
+    move.prepare(turn);
+    turn.honest_if(!draw_.one_in(12));  // the coalition also tries every record without the others
+    Ids& signers = turn.attempt.signers;
+    if (!turn.attempt.honest)
+      signers.insert(signers.end(), world_.coalition().begin(), world_.coalition().end());
+    const Code code = world_.submit(turn.attempt, focus).code;
+    ++outcomes_[move.name][code];
+    return code == Code::E_OK;
+  }
+
+  World& world_;
+  Draw& draw_;
+  Outcomes& outcomes_;
+  std::vector<const Move*> urn_;
+  std::vector<Task> paused_;
+  int played_ = 0;
+};
+
+}  // namespace
+
+void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes) {
+  const auto rules = [&] { return int{world.chain.ledger().rules().number()}; };
+  const int first = rules(), versions = static_cast<int>(last_rules) - first + 1;
+  for (Player player(world, outcomes); player.played() < moves;) {
+    if (rules() < first + player.played() * versions / moves) player.try_upgrade();
+    player.play_something();
+  }
+}
+
+}  // namespace circula::ledger::testing

@@ -1,0 +1,17 @@
+// Plays a random sequence of moves, singly and in the workflows of ordinary business, which it interrupts and resumes.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "tests/adversary/world.h"
+
+namespace circula::ledger::testing {
+
+// The number of attempts, by move and outcome.
+using Outcomes = std::map<std::string, std::map<Code, int>>;
+
+// A chain with older rules than `last_rules` is upgraded at even intervals.
+void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes);
+
+}  // namespace circula::ledger::testing

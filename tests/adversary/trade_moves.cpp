@@ -1,0 +1,215 @@
+// LISTING, ORDER, CONTRACT, HOLD, DELIVERY, ACCEPTANCE and SETTLE.
+#include "ledger/agreements/agreement.pb.h"
+#include "ledger/market/listing.pb.h"
+#include "ledger/market/listing_details.pb.h"
+#include "ledger/market/order.pb.h"
+#include "ledger/trade/delivery.pb.h"
+#include "ledger/trade/hold.pb.h"
+#include "ledger/trade/settlement.pb.h"
+#include "tests/adversary/move.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+void listing_open(Turn& t, proto::ListingOpen& op) {
+  t.holders_sign(t.id);
+  op.set_exchange(t.signer(t.exchange()));
+  op.set_product(t.id);
+  op.set_product_version(
+      static_cast<std::uint32_t>(t.world.draw.between(1, t.registration(t.id).versions())));
+  op.set_price_minor(t.one_in(10) ? 0 : t.amount());
+  op.set_model(op.price_minor() == 0 ? proto::PRICING_MODEL_FREE : proto::PRICING_MODEL_FIXED);
+  op.set_currency("CNY");
+  op.set_agreement(t.agreement_of(t.id));
+  *op.mutable_offer() = t.new_digest();
+  if (t.one_in(8)) op.set_to_s(t.in_days(10));
+}
+
+template <class Operation>
+void listing_change(Turn& t, Operation& op) {
+  t.holders_sign(t.read<proto::ListingState>("listing", t.id).product());
+  op.set_listing(t.id);
+}
+
+void listing_price(Turn& t, proto::ListingPrice& op) {
+  listing_change(t, op);
+  op.set_price_minor(t.amount());
+}
+
+void listing_open_2(Turn& t, proto::DetailedListingOpen& op) {
+  listing_open(t, *op.mutable_offer());
+  op.mutable_details()->set_description("Daily figures");
+}
+
+void listing_describe(Turn& t, proto::ListingDescribe& op) {
+  listing_change(t, op);
+  op.mutable_details()->set_description(fmt::format("Edition {}", t.world.serial()));
+}
+
+void order_place(Turn& t, proto::OrderPlace& op) {
+  const auto listing = t.read<proto::ListingState>("listing", t.id);
+  t.signer(t.trader());
+  op.set_listing(t.id);
+  op.set_price_version(listing.price_version());
+  op.set_quantity(1);
+  op.set_total_minor(listing.price_minor());
+  op.set_open_until_s(t.in_days(60));
+}
+
+template <class Operation>
+void order_answer(Turn& t, Operation& op) {
+  t.holders_sign(t.read<proto::OrderState>("order", t.id).product());
+  op.set_order(t.id);
+}
+
+void order_cancel(Turn& t, proto::OrderCancel& op) {
+  t.signer(t.read<proto::OrderState>("order", t.id).buyer());
+  op.set_order(t.id);
+}
+
+template <class Operation>
+void add_milestone(Operation& op, std::int64_t amount_minor, std::int64_t due_s) {
+  proto::Milestone& milestone = *op.add_milestones();
+  milestone.set_n(static_cast<std::uint32_t>(op.milestones_size()));
+  milestone.set_amount_minor(amount_minor);
+  milestone.set_trigger(proto::MILESTONE_TRIGGER_DELIVERY);
+  milestone.set_due_s(due_s);
+  op.set_total_minor(op.total_minor() + amount_minor);
+}
+
+void contract_sign(Turn& t, proto::ContractSign& op) {
+  const auto order = t.read<proto::OrderState>("order", t.id);
+  t.holders_sign(order.product());
+  t.signer(order.buyer());
+  t.signer(order.exchange());
+  op.set_order(t.id);
+  *op.mutable_licence() = t.licence_terms();
+  if (t.one_in(3)) add_milestone(op, order.total_minor() / 2, t.in_days(10));
+  add_milestone(op, order.total_minor() - op.total_minor(), t.in_days(20));
+  op.set_acceptance_days(7);
+  op.set_forum(t.named({"arbitrator"}));
+  *op.mutable_text() = t.new_digest();
+}
+
+void contract_amend(Turn& t, proto::ContractAmend& op) {
+  const auto contract = t.read<proto::ContractState>("contract", t.id);
+  t.holders_sign(contract.product());
+  op.set_contract(t.id);
+  for (const auto& milestone : contract.milestones())
+    add_milestone(op, milestone.amount_minor(), milestone.due_s());
+  add_milestone(op, t.amount(), t.in_days(10));
+}
+
+void contract_terminate(Turn& t, proto::ContractTerminate& op) {
+  const auto contract = t.read<proto::ContractState>("contract", t.id);
+  for (const std::string& oid : {contract.buyer(), contract.seller(), contract.exchange()}) {
+    if (t.one_in(2)) t.signer(oid);
+  }
+  op.set_contract(t.id);
+}
+
+void contract_report(Turn& t, proto::ContractReport& op) {
+  op.set_seller(t.signer(t.among(t.holders(t.id))));
+  t.holders_sign(t.id);
+  op.set_buyer(t.signer(t.trader()));
+  op.set_product(t.id);
+  op.set_signed_at_s(t.in_days(t.one_in(2) && t.cheats() ? -t.one_of({1, 10, 40}) : 0));
+  op.set_currency("CNY");
+  for (int count = t.one_of({1, 2}); count > 0; --count) add_milestone(op, t.amount(), 0);
+  op.set_agreement(t.agreement_of(t.id));
+  const int versions = t.read<proto::AgreementState>("agreement", op.agreement()).versions_size();
+  op.set_agreement_version(static_cast<std::uint32_t>(t.world.draw.between(0, versions)));
+  op.set_follows_versions(op.agreement_version() == 0);
+  *op.mutable_text() = t.new_digest();
+}
+
+// Names a milestone of the target, usually the first open one, and returns the contract.
+template <class Operation>
+proto::ContractState name_milestone(Turn& t, Operation& op) {
+  auto contract = t.read<proto::ContractState>("contract", t.id);
+  int n = 1;
+  while (n < contract.milestones_size() &&
+         (contract.milestones(n - 1).status() >= proto::CONTRACT_STATUS_SETTLED) != t.one_in(8))
+    ++n;
+  op.set_contract(t.id);
+  op.set_milestone(static_cast<std::uint32_t>(n));
+  return contract;
+}
+
+void hold_place(Turn& t, proto::HoldPlace& op) {
+  const proto::ContractState contract = name_milestone(t, op);
+  t.signer(contract.buyer());
+  op.set_amount_minor(contract.milestones(static_cast<int>(op.milestone()) - 1).amount_minor());
+  op.set_expires_s(t.in_days(t.one_of({35, 120})));
+}
+
+void hold_release(Turn& t, proto::HoldRelease& op) {
+  const proto::ContractState contract = name_milestone(t, op);
+  t.signer(t.among({contract.buyer(), contract.seller()}));
+}
+
+void delivery_step(Turn& t, proto::Delivery& body) {
+  const proto::ContractState contract = name_milestone(t, body);
+  t.signer(body.has_acknowledge() ? contract.buyer() : contract.seller());
+  if (body.has_complete()) *body.mutable_complete()->mutable_content() = t.new_digest();
+  if (body.has_start()) {
+    body.mutable_start()->set_mode(proto::DELIVERY_MODE_FILE);
+    body.mutable_start()->set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
+    body.mutable_start()->set_provider_process("out");
+    body.mutable_start()->set_consumer_process("in");
+  }
+}
+
+void delivery_judge(Turn& t, proto::Acceptance& body) {
+  t.signer(name_milestone(t, body).buyer());
+  if (body.has_reject()) *body.mutable_findings() = t.new_digest();
+}
+
+void milestone_settle(Turn& t, proto::Settle& body) {
+  const proto::ContractState contract = name_milestone(t, body);
+  t.signer(contract.seller());
+  if (contract.exchange().empty()) {
+    t.signer(contract.buyer());
+    body.set_accepted_at_s(t.cheats() ? contract.signed_at_s() : t.in_days(0));
+  } else if (!t.one_in(4)) {
+    t.signer(contract.exchange());
+  }
+  const std::int64_t due_minor = contract.milestones(static_cast<int>(body.milestone()) - 1).amount_minor();
+  body.set_amount_minor(t.one_in(6) ? t.amount() : due_minor);
+  *body.mutable_invoice() = t.new_digest();
+}
+
+}  // namespace
+
+Moves trade_moves() {
+  return {
+      {"LISTING 1 list", "product", 1, listing_open},
+      {"LISTING 1 price", "listing", 1, listing_price},
+      {"LISTING 1 suspend", "listing", 1, listing_change<proto::ListingSuspend>},
+      {"LISTING 1 resume", "listing", 3, listing_change<proto::ListingResume>},
+      {"LISTING 1 delist", "listing", 1, listing_change<proto::ListingDelist>},
+      {"LISTING 2 list", "product", 1, listing_open_2},
+      {"LISTING 2 describe", "listing", 1, listing_describe},
+      {"ORDER 1 place", "listing", 2, order_place},
+      {"ORDER 1 accept", "order", 1, order_answer<proto::OrderAccept>},
+      {"ORDER 1 reject", "order", 1, order_answer<proto::OrderReject>},
+      {"ORDER 1 cancel", "order", 1, order_cancel},
+      {"CONTRACT 1 sign", "order", 1, contract_sign},
+      {"CONTRACT 1 amend", "contract", 3, contract_amend},
+      {"CONTRACT 1 terminate", "contract", 3, contract_terminate},
+      {"CONTRACT 1 report", "title", 3, contract_report},
+      {"HOLD 1 place", "contract", 2, hold_place},
+      {"HOLD 1 release", "contract", 3, hold_release},
+      {"DELIVERY 1 start", "contract", 2, delivery_step},
+      {"DELIVERY 1 suspend", "contract", 2, delivery_step},
+      {"DELIVERY 1 complete", "contract", 2, delivery_step},
+      {"DELIVERY 1 acknowledge", "contract", 2, delivery_step},
+      {"DELIVERY 1 terminate", "contract", 2, delivery_step},
+      {"ACCEPTANCE 1 accept", "contract", 2, delivery_judge},
+      {"ACCEPTANCE 1 reject", "contract", 3, delivery_judge},
+      {"SETTLE 1", "contract", 8, milestone_settle},
+
+  };
+}
+
+}  // namespace circula::ledger::testing
