@@ -33,8 +33,8 @@ std::string rows_of(const std::string& text, const ledger::AuditReport& report, 
 }
 
 std::string finding_text(const Terminal& terminal, const ledger::AuditFinding& finding,
-                         const ledger::AuditReport& report) {
-  std::string text = terminal.bad() + " " + finding.rule + tr("  block {}", finding.height);
+                         const ledger::AuditReport& report, const std::string& mark) {
+  std::string text = mark + " " + finding.rule + tr("  block {}", finding.height);
   if (finding.entry) text += tr("  entry {}", *finding.entry);
   if (finding.time_ms > 0) text += "  " + ledger::format_time_ms(finding.time_ms);
   text += "\n" + rows_of(translated(finding.text), report, terminal.width());
@@ -47,11 +47,33 @@ std::string findings_text(const Terminal& terminal, const ledger::AuditReport& r
   const auto& kept = report.findings.kept();
   std::string text;
   for (const ledger::AuditFinding& finding : std::span(kept).first(std::min(kept.size(), kFindingsShown)))
-    text += finding_text(terminal, finding, report);
+    text += finding_text(terminal, finding, report, terminal.bad());
   const std::uint64_t count = report.findings.count();
   text += terminal.bad() +
           tr(" Findings: {}. The audit rules are described in docs/reference/proofs.md.\n", count);
   if (count > kFindingsShown)
+    text += tr("  Only the first {} are shown; use --json for more.\n", kFindingsShown);
+  return text;
+}
+
+std::string guarantees_text(const Terminal& terminal, const ledger::AuditReport& report) {
+  const auto notice = [&](const std::string& sentence) {
+    return terminal.attention() + " " + sentence_rows(sentence, {2, 4, terminal.width()}) + "\n";
+  };
+  if (!report.guarantees.checked)
+    return notice(
+        tr("The guarantees were not checked, because the saved audit lacks their history. Audit from genesis "
+           "by giving --continue a new file name."));
+  const ledger::AuditList& legacy = report.guarantees.legacy;
+  if (legacy.count == 0) return {};
+  std::string text;
+  for (const auto& violation : std::span(legacy.kept).first(std::min(legacy.kept.size(), kFindingsShown)))
+    text += finding_text(terminal, violation, report, terminal.attention());
+  text +=
+      notice(tr("Guarantee violations that rules 1 or 2 permitted: {}. They do not fail the audit; see "
+                "docs/guarantees.md.",
+                legacy.count));
+  if (legacy.count > kFindingsShown)
     text += tr("  Only the first {} are shown; use --json for more.\n", kFindingsShown);
   return text;
 }
@@ -101,6 +123,7 @@ std::string audit_text(const Terminal& terminal, const ledger::AuditReport& repo
             "\n";
   }
   if (observed.count > shown) text += tr("  Further observations: {} (see --json)\n", observed.count - shown);
+  text += guarantees_text(terminal, report);
   if (report.earlier.count > 0)
     text += terminal.attention() + tr(" Findings of earlier audits: {} (see --json)\n", report.earlier.count);
   if (is_one_nodes_word(report)) return text + terminal.bad() + " " + translated(kOneNodesWord) + "\n";

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/encoding.h"
@@ -108,12 +109,18 @@ class ChainAudit {
     std::uint64_t rows = 0;
     memory(rows);
     WriteBatch batch;
+    Bytes guarantees;
     for (; rows > 0 && memory.good(); --rows) {
       Row row;
       memory(row.key, row.value);
+      if (batch.size() == 1 && std::ranges::equal(batch[0].key, row.key)) {  // see keep_end()
+        guarantees.assign(batch[0].value->begin(), batch[0].value->end());
+        batch.clear();
+      }
       batch.put(row.key, row.value);
     }
-    if (!remember_named(rules_, memory)) return error(Code::E_FILE, "the earlier audit cannot be read");
+    if (!remember_named(rules_, memory) || !guarantees_.restore(guarantees))
+      return error(Code::E_FILE, "the earlier audit cannot be read");
     first.set_block_hash(std::string(report_.chain_id.text()));
     IndexWriter held;
     held.add_block(0, first);
@@ -161,7 +168,10 @@ class ChainAudit {
     remember(memory, last);
     report_.continued_from = began;
     report_.earlier = std::move(before);
-    std::uint64_t rows = 0;
+    // The guarantee checks have state on every chain, and 0.2.0 rejects trailing bytes. Their state is therefore an
+    // extra row, placed before the first one and under the same key: 0.2.0 overwrites it when it loads the rows.
+    Bytes guarantees = guarantees_.save();
+    std::uint64_t rows = guarantees.empty() ? 0 : 1;
     const auto each = [&](const RowVisitor& visit) {
       return state_.scan(KeyRange::all(), Direction::kForward, visit);
     };
@@ -170,6 +180,8 @@ class ChainAudit {
     memory(rows);
     auto written = each([&](ByteView key, ByteView value) {
       Row row{{key.begin(), key.end()}, {value.begin(), value.end()}};
+      if (!guarantees.empty()) memory(row.key, guarantees);
+      guarantees.clear();
       memory(row.key, row.value);
       return true;
     });
@@ -322,6 +334,7 @@ class ChainAudit {
     const AuditedEntry audited{at, here.height, here.time_ms, *decoded, record, salt_seed, effects};
     const std::size_t found = report_.findings.kept().size();
     for (const auto& rule : rules_) rule->entry(audited, report_.findings);
+    guarantees_.entry(audited, ledger_->rules().number(), report_.findings);
     if (report_.findings.kept().size() > found)
       report_.findings.explain(found, here.time_ms, about_entry(audited, *ledger_));
     return {};
@@ -337,10 +350,13 @@ class ChainAudit {
     report_.log_size = here.log.size();
     report_.log_root = here.log.root();
     report_.state_root = ledger_->state_root();
-    report_.findings.make_readable([&](std::string& text) {
+    const auto make_readable = [&](std::string& text) {
       text = with_readable_ids(text);
       add_names(text, *ledger_, report_.names);
-    });
+    };
+    report_.findings.make_readable(make_readable);
+    report_.guarantees = guarantees_.report();
+    for (AuditFinding& violation : report_.guarantees.legacy.kept) make_readable(violation.text);
     const bool is_of_voters = std::ranges::none_of(report_.findings.kept(),
                                                    [](const AuditFinding& one) { return one.rule == "I37"; });
     if (options_.keeps_end && !is_broken_ && is_of_voters) {
@@ -352,6 +368,7 @@ class ChainAudit {
   const AuditSource& source_;
   const AuditOptions& options_;
   AuditRules rules_;
+  GuaranteeAudit guarantees_;
   AuditReport report_;
   MemoryStorage state_;
   IndexRows index_{report_.findings};

@@ -10,6 +10,7 @@
 //   I36       configurations: by decision, or by officers after a majority was lost (also an observation);
 //             decisions themselves (audit_rule.h)
 //   I37       final checkpoints
+//   G1 to G6  economic guarantees (audit_guarantees.h)
 // Beside findings there are observations: what breaks no rule and a regulator looks at all the same.
 //
 // An audit can go on from where an earlier one has ended: what it checks is the same, from there on.
@@ -27,6 +28,7 @@
 #include <vector>
 
 #include "crypto/checkpoint.h"
+#include "ledger/audit/audit_guarantees.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_source.h"
@@ -54,6 +56,7 @@ struct AuditReport {
   // finding, but who was not killed has none.
   std::uint64_t torn_tails = 0;
   AuditFindings findings;
+  GuaranteeReport guarantees;
   std::map<std::string, std::string> names;  // of organisations in findings and observations, by their code
 
   // Of an audit that went on from where another one had ended.

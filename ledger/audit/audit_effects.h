@@ -19,6 +19,7 @@ inline constexpr std::uint16_t kLicenceGranted = 1201;
 inline constexpr std::uint16_t kGrant = 1203;
 inline constexpr std::uint16_t kProductVersionOpened = 1401;
 inline constexpr std::uint16_t kProductVersionMade = 1402;
+inline constexpr std::uint16_t kProductRetired = 1403;
 inline constexpr std::uint16_t kListed = 1501;
 inline constexpr std::uint16_t kListingStatus = 1503;
 inline constexpr std::uint16_t kOrderPlaced = 1601;
@@ -29,6 +30,8 @@ inline constexpr std::uint16_t kDeliveryTerminated = 2005;
 inline constexpr std::uint16_t kAgreementOpened = 2601;
 inline constexpr std::uint16_t kAgreementTerms = 2602;
 inline constexpr std::uint16_t kAgreementEnded = 2603;
+inline constexpr std::uint16_t kGuaranteePeriod = 2606;
+inline constexpr std::uint16_t kPayoutBank = 2905;
 }  // namespace effect_number
 
 // Visits each effect on a subject whose key begins with one of these. What does not decode is I04's to find.

@@ -48,6 +48,9 @@ std::string audit_json(const AuditReport& report) {
       {"continued_from", report.continued_from},
       {"earlier_findings", report.earlier.count},
       {"earlier_details", list(report.earlier.kept, "rule")},
+      {"guarantees", json::object{{"checked", report.guarantees.checked},
+                                  {"legacy_violations", report.guarantees.legacy.count},
+                                  {"details", list(report.guarantees.legacy.kept, "rule")}}},
   });
 }
 

@@ -2,6 +2,7 @@
 // licensor received, and share no logic with the rules that produce them.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -12,9 +13,12 @@
 
 namespace circula::ledger {
 
+// G1 to G6.
+inline constexpr std::array<std::string_view, 6> kGuaranteeNames = {
+    "royalties", "freezes", "exclusivity", "minimum_income", "control", "payouts"};
+
 struct Violation {
-  // "royalties", "freezes", "exclusivity", "minimum_income", "control" or "payouts"
-  std::string guarantee;
+  std::string guarantee;    // one of kGuaranteeNames
   std::string cause;        // short and stable, such as "underpaid"
   std::uint64_t entry = 0;  // log index
   std::string text;
@@ -29,7 +33,8 @@ class GuaranteeChecker {
   GuaranteeChecker& operator=(const GuaranteeChecker& other);
   ~GuaranteeChecker();
 
-  // `rules` is the version that executed the entry. `entry.record` and `entry.salt_seed` are not read.
+  // `rules` is the version that executed the entry. Only the signers of `entry.record` are read; if it is null,
+  // the checks of new keys and new money are skipped.
   // REQUIRES: it is called for every entry in log order, starting with genesis.
   [[nodiscard]] std::vector<Violation> entry(const AuditedEntry& entry, std::uint32_t rules);
   void remember(AuditMemory& memory);

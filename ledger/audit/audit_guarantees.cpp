@@ -1,0 +1,44 @@
+#include "ledger/audit/audit_guarantees.h"
+
+#include <algorithm>
+
+#include "ledger/audit/audit_memory.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr std::uint64_t kGuaranteeMemoryVersion = 1;
+
+}  // namespace
+
+void GuaranteeAudit::entry(const AuditedEntry& entry, std::uint32_t rules, AuditFindings& findings) {
+  if (!report_.checked) return;
+  for (Violation& violation : checker_.entry(entry, rules)) {
+    if (violation.legacy) {
+      report_.legacy.add({violation.guarantee + "/" + violation.cause, entry.height, entry.index,
+                          std::move(violation.text), entry.time_ms});
+      continue;
+    }
+    const auto position = std::ranges::find(kGuaranteeNames, violation.guarantee) - kGuaranteeNames.begin();
+    findings.add("G" + std::to_string(position + 1), entry.height, std::move(violation.text), entry.index);
+  }
+}
+
+Bytes GuaranteeAudit::save() {
+  AuditMemory memory;
+  std::uint64_t version = kGuaranteeMemoryVersion;
+  if (report_.checked) memory(version, checker_, report_.legacy);
+  return memory.take();
+}
+
+bool GuaranteeAudit::restore(ByteView saved) {
+  AuditMemory memory(saved);
+  std::uint64_t version = 0;
+  if (!saved.empty()) memory(version);
+  report_.checked = version == kGuaranteeMemoryVersion;
+  if (!report_.checked) return true;
+  memory(checker_, report_.legacy);
+  return memory.good() && memory.at_end();
+}
+
+}  // namespace circula::ledger

@@ -1,0 +1,28 @@
+// Runs the guarantee checks in an audit. Violations are findings G1 to G6; legacy violations are listed separately.
+#pragma once
+
+#include "ledger/audit/guarantee_checker.h"
+
+namespace circula::ledger {
+
+struct GuaranteeReport {
+  bool checked = true;  // false if the audit resumed from a file without the state of the checks
+  AuditList legacy;     // since genesis; `rule` is "<guarantee>/<cause>"
+};
+
+class GuaranteeAudit {
+ public:
+  void entry(const AuditedEntry& entry, std::uint32_t rules, AuditFindings& findings);
+  [[nodiscard]] const GuaranteeReport& report() const { return report_; }
+
+  // Empty if the checks are off.
+  [[nodiscard]] Bytes save();
+  // Turns the checks off if the state is empty or has another layout. Returns false if it is damaged.
+  [[nodiscard]] bool restore(ByteView saved);
+
+ private:
+  GuaranteeChecker checker_;
+  GuaranteeReport report_;
+};
+
+}  // namespace circula::ledger
