@@ -46,29 +46,6 @@ void read_hints(const boost::json::object& object, DraftFile& draft) {
   }
 }
 
-Result<void> check_signatures(const DraftFile& draft) {
-  CIRCULA_TRY(auto required, draft.required());
-  const Bytes bytes = draft.signing_bytes();
-  for (const auto& [key, signature] : draft.signatures) {
-    const std::string hex = crypto::to_hex(key.view());
-    if (!std::binary_search(required.begin(), required.end(), key)) {
-      return error(Code::E_SIG,
-                   fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
-                   "signatures");
-    }
-    const crypto::VerifyJob job{key, bytes, signature};
-    if (!crypto::verify_batch({&job, 1})[0]) {
-      return error(
-          Code::E_SIG,
-          fmt::format(
-              "invalid signature by {}: the draft was altered after signing, or belongs to another chain",
-              draft.describe(key)),
-          "signatures");
-    }
-  }
-  return {};
-}
-
 }  // namespace
 
 void DraftFile::add_proof(std::string_view bundle) {
@@ -245,6 +222,47 @@ Result<DraftFile> merge_drafts(const DraftFile& left, const DraftFile& right) {
   merged.oid_hints.insert(right.oid_hints.begin(), right.oid_hints.end());
   for (const std::string& proof : right.proofs) merged.add_proof(proof);
   return merged;
+}
+
+Result<void> check_signatures(const DraftFile& draft) {
+  CIRCULA_TRY(auto required, draft.required());
+  const Bytes bytes = draft.signing_bytes();
+  for (const auto& [key, signature] : draft.signatures) {
+    const std::string hex = crypto::to_hex(key.view());
+    if (!std::binary_search(required.begin(), required.end(), key)) {
+      return error(Code::E_SIG,
+                   fmt::format("unexpected signature by {}: no record lists this key as a signer", hex),
+                   "signatures");
+    }
+    const crypto::VerifyJob job{key, bytes, signature};
+    if (!crypto::verify_batch({&job, 1})[0]) {
+      return error(
+          Code::E_SIG,
+          fmt::format(
+              "invalid signature by {}: the draft was altered after signing, or belongs to another chain",
+              draft.describe(key)),
+          "signatures");
+    }
+  }
+  return {};
+}
+
+bool has_edited_view(const DraftFile& draft, const std::string& text) {
+  const auto view_of = [](const std::string& file) {
+    const auto json = ledger::parse_json(file);
+    const auto* view = json && json->is_object() ? json->get_object().if_contains("view") : nullptr;
+    return view == nullptr ? boost::json::value() : *view;
+  };
+  const boost::json::value view = view_of(text);
+  return !view.is_null() && view != view_of(write_draft(draft));
+}
+
+ledger::Error edited_view_error(const std::string& path) {
+  return error(Code::E_DRAFT,
+               fmt::format("not signed: the readable \"view\" in {} was edited and differs from the bytes "
+                           "to be signed; inspect the real contents with `circula draft show`, then run "
+                           "`circula draft merge` on this file alone to regenerate the view",
+                           path));
 }
 
 }  // namespace circula::cli

@@ -68,4 +68,11 @@ struct DraftFile {
 // Puts the signatures of both together. E_DRAFT when they are of different records or chains.
 [[nodiscard]] ledger::Result<DraftFile> merge_drafts(const DraftFile& left, const DraftFile& right);
 
+// E_SIG if invariant 2 does not hold.
+[[nodiscard]] ledger::Result<void> check_signatures(const DraftFile& draft);
+
+// Whether the unsigned `view` in the draft's file differs from the records, which could mislead a signer.
+[[nodiscard]] bool has_edited_view(const DraftFile& draft, const std::string& text);
+[[nodiscard]] ledger::Error edited_view_error(const std::string& path);
+
 }  // namespace circula::cli

@@ -10,6 +10,8 @@
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
+#include "cli/summaries/telling.h"
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
@@ -41,6 +43,23 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   return text;
 }
 
+std::string awaited_draft_rows(Names& names, const boost::json::object& subject) {
+  if (text_at(subject, "kind") != "approval") return {};
+  const boost::json::object& fields = object_at(subject, "fields");
+  const auto bytes = crypto::from_hex(text_at(fields, "draft"));
+  const std::string id = text_at(subject, "id");
+  ledger::proto::Record record;
+  if (!bytes || !ledger::parse_object_name(id) ||
+      !record.ParseFromString(std::string(crypto::as_text(*bytes))))
+    return {};
+  Shell& shell = names.client().shell();
+  const std::string summary =
+      tr("Draft from {}: {}", names.described(code_text(text_at(fields, "requester"))),
+         words_of(record, telling_of(names)).says);
+  return "    " + sentence_rows(summary, {4, 6, shell.terminal().width()}) + "\n  " +
+         tr("  Next: {}\n", shell.next_command({"approval", "give", id}));
+}
+
 }  // namespace
 
 std::string tasks_text(Names& names, const boost::json::array& subjects) {
@@ -49,7 +68,8 @@ std::string tasks_text(Names& names, const boost::json::array& subjects) {
     for (const boost::json::value& item : array_at(object_in(subject), "tasks")) {
       const boost::json::object& task = object_in(item);
       by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
-                          task_rows(names, text_at(object_in(subject), "id"), task));
+                          task_rows(names, text_at(object_in(subject), "id"), task) +
+                              awaited_draft_rows(names, object_in(subject)));
     }
   }
   std::string text;

@@ -40,10 +40,6 @@ constexpr Option kOutputOption[] = {
     {"-o,--output", "FILE", "Write the draft to FILE (default: KIND.draft.json)"},
 };
 constexpr Option kWait = {"--wait", "STATUS", "Wait until the record is final (default), ordered or pending"};
-constexpr Option kAgain = {"--again", "",
-                           "Submit a second record even if an identical one is recent or still in the outbox",
-                           Take::kFlag};
-constexpr Option kAnyway = {"--anyway", "", "Submit even if the dry run predicts a refusal", Take::kFlag};
 constexpr Option kTimeout = {"--timeout", "SECONDS", "Stop waiting after SECONDS (default: 30)"};
 constexpr Option kWaitOptions[] = {kWait, kAgain, kAnyway, kTimeout};
 

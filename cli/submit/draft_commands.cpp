@@ -4,7 +4,6 @@
 
 #include "cli/drafts/draft_file.h"
 #include "cli/drafts/rules_plan.h"
-#include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
@@ -43,12 +42,6 @@ Result<Content> content_of(const TextFile& file, Result<Content> (*read)(std::st
   if (!content)
     return error(content.error().code, file.path + ": " + content.error().detail, content.error().field);
   return content;
-}
-
-std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer) {
-  constexpr std::size_t kLabelColumns = 9;
-  return (has_signed ? terminal.good() : terminal.attention()) + " " +
-         align_left(has_signed ? tr("signed") : tr("missing"), kLabelColumns) + signer + "\n";
 }
 
 Result<int> show_rules_plan(Shell& shell, const TextFile& file) {

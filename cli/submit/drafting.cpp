@@ -11,6 +11,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
+#include "cli/submit/inbox.h"
 #include "cli/summaries/shown_draft.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -230,7 +231,12 @@ Result<int> answer_draft(Shell& shell, const Drafted& drafted, const std::string
                             {"oid", hint == drafted.draft.oid_hints.end() ? std::string{} : hint->second}});
   }
   text += forecast_text(drafted.dry_run, informant.telling(), shell.terminal().width());
-  text += tr("  Next: {}\n", shell.next_command({"sign", path}));
+  auto client = NodeClient::make(shell);
+  const bool suits_inbox = required.size() > 1 && file.records.size() == 1 &&
+                           file.records.front().size() <= ledger::kApprovalDraftBytesMax && client &&
+                           check_has_inbox(*client);
+  text += tr("  Next: {}\n", suits_inbox ? shell.next_command({"approval", "ask", path})
+                                         : shell.next_command({"sign", path}));
   boost::json::object answer = std::move(intro.more);
   answer["draft"] = path;
   answer["record"] = crypto::to_hex(drafted.draft.record_ids().front().view());

@@ -20,7 +20,6 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/genesis_file.h"
-#include "ledger/format/json_text.h"
 #include "node/chain/recovery.h"
 
 namespace circula::cli {
@@ -145,15 +144,6 @@ Result<int> sign_recovery(Shell& shell, const Arguments& arguments, const std::s
   return 0;
 }
 
-Result<void> check_own_chain(const Home& home, const Digest& chain_id) {
-  const std::string& chain = home.settings.chain_id;
-  if (chain.empty())
-    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
-  if (chain == crypto::to_hex(chain_id.view())) return {};
-  return error(Code::E_CHAIN, fmt::format("the draft is for chain {}, but this home uses chain {}",
-                                          crypto::to_hex(chain_id.view()), chain));
-}
-
 // Which officers count is for the chain to say, when the plan is submitted.
 Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::string& text) {
   if (arguments.has("submit"))
@@ -174,28 +164,10 @@ Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::stri
   return 0;
 }
 
-// The readable part of a draft is for people, and nobody signs it: they must not go by one that says
-// otherwise.
-bool reads_otherwise(const DraftFile& draft, const std::string& text) {
-  const auto view_of = [](const std::string& file) {
-    const auto json = ledger::parse_json(file);
-    const auto* view = json && json->is_object() ? json->get_object().if_contains("view") : nullptr;
-    return view == nullptr ? boost::json::value() : *view;
-  };
-  const boost::json::value view = view_of(text);
-  return !view.is_null() && view != view_of(write_draft(draft));
-}
-
 // Also with --yes, which was typed before anybody could know.
 Result<void> ask_despite_view(Shell& shell, const std::string& shown, const std::string& path) {
   Terminal& terminal = shell.terminal();
-  if (!terminal.has_person()) {
-    return error(Code::E_DRAFT,
-                 fmt::format("not signed: the readable \"view\" in {} was edited and differs from the bytes "
-                             "to be signed; inspect the real contents with `circula draft show`, then run "
-                             "`circula draft merge` on this file alone to regenerate the view",
-                             path));
-  }
+  if (!terminal.has_person()) return edited_view_error(path);
   const std::string warning =
       tr("The readable \"view\" in {} was edited. Your signature covers the contents shown above, which "
          "differ from that view.",
@@ -217,7 +189,7 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
   std::string shown = informant.rows_of(records);
   if (!shown.empty()) shown += "\n";
   for (const auto& record : records) shown += text_view(record_view(record), shell.terminal().width());
-  CIRCULA_TRY(reads_otherwise(draft, text) ? ask_despite_view(shell, shown, arguments.text("FILE"))
+  CIRCULA_TRY(has_edited_view(draft, text) ? ask_despite_view(shell, shown, arguments.text("FILE"))
                                            : ask(shell, shown));
   CIRCULA_TRY(auto keys, keys_to_sign(shell, home, arguments, wanted));
   boost::json::array signed_by;

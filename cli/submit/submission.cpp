@@ -417,4 +417,13 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
   return text;
 }
 
+Result<void> check_own_chain(const Home& home, const Digest& chain_id) {
+  const std::string& chain = home.settings.chain_id;
+  if (chain.empty())
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
+  if (chain == crypto::to_hex(chain_id.view())) return {};
+  return error(Code::E_CHAIN, fmt::format("the draft is for chain {}, but this home uses chain {}",
+                                          crypto::to_hex(chain_id.view()), chain));
+}
+
 }  // namespace circula::cli

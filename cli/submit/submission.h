@@ -8,6 +8,7 @@
 
 #include "cli/client/node_client.h"
 #include "cli/drafts/draft_file.h"
+#include "cli/shell/command.h"
 #include "cli/submit/outbox.h"
 #include "cli/summaries/telling.h"
 
@@ -16,8 +17,17 @@ namespace circula::cli {
 // Signs with every key of the home that the draft asks for.
 [[nodiscard]] Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft);
 
+// E_CHAIN if the home belongs to another chain.
+[[nodiscard]] Result<void> check_own_chain(const Home& home, const Digest& chain_id);
+
 // E_DRAFT when others must sign, too.
 [[nodiscard]] Result<void> check_own_keys(const Home& home, const DraftFile& draft, const Telling& telling);
+
+inline constexpr Option kAgain = {
+    "--again", "", "Submit a second record even if an identical one is recent or still in the outbox",
+    Take::kFlag};
+inline constexpr Option kAnyway = {"--anyway", "", "Submit even if the dry run predicts a refusal",
+                                   Take::kFlag};
 
 struct SubmitOptions {
   std::string wait = "final";  // final, ordered, pending

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/shell/columns.h"
 #include "cli/shell/language.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/quoted_text.h"
@@ -113,6 +114,12 @@ Result<void> confirm_words(Shell& shell, const Telling& telling, const DraftFile
   CIRCULA_TRY(auto agreed, shell.terminal().confirm_typed(words, question));
   if (!agreed) return declined("nothing was sent");
   return {};
+}
+
+std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer) {
+  constexpr std::size_t kLabelColumns = 9;
+  return (has_signed ? terminal.good() : terminal.attention()) + " " +
+         align_left(has_signed ? tr("signed") : tr("missing"), kLabelColumns) + signer + "\n";
 }
 
 }  // namespace circula::cli

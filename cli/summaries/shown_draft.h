@@ -19,6 +19,8 @@ namespace circula::cli {
 // Who has one of the keys that must sign: "@vendor-b, with the key 26e6554ca6133388…".
 [[nodiscard]] std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling);
 
+[[nodiscard]] std::string signature_row(const Terminal& terminal, bool has_signed, const std::string& signer);
+
 // The shell's node, to be asked for names and balances; without one, what the home knows.
 class Informant {
  public:

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { fromView, type Json, type MessageType, recordTypes } from "circula";
+import { buildRecord, fromView, type Json, type MessageType, Org, recordTypes, toHex } from "circula";
 import { expect, test } from "vitest";
 import type { Contract } from "../src/ledger/deal/contract.ts";
 import type { Choice, Given } from "../src/pages/tasks/choice.ts";
@@ -169,6 +169,18 @@ describePages("tasks", (pages) => {
     await page.getByRole("link", { name: "Repay loan (currently blocked: E_FROZEN)" }).click();
     await page.locator("h1", { hasText: "repay loan by 31 May 2026, or lender may enforce" }).waitFor();
     await page.getByText("circula draft").waitFor();
+  });
+
+  test("shows a draft from the approval inbox, and how to sign it", async () => {
+    const key = `approval/ap-${"0".repeat(26)}`;
+    const draft = toHex(buildRecord(Org, { reinstate: { oid: reader } }, { author: new Uint8Array(32) }));
+    const waiting = { ...subject(key, { draft }), tasks: [task("sign_draft", [reader])] };
+    const page = await open({ width: 390 }, withSubjects(waiting));
+    await page.getByRole("link", { name: "Sign or decline the draft" }).click();
+    await page.getByText(new RegExp(`^Reinstate .*${reader}`)).waitFor();
+    await page.getByText(`circula approval give ${waiting.id}`).waitFor();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    expect(await barriers(page)).toEqual([]);
   });
 
   test("offers to revoke a pending recovery key", async () => {

@@ -16,8 +16,6 @@ namespace {
 constexpr std::uint16_t kEffectApprovalGiven = 4002;
 constexpr std::uint16_t kEffectApprovalQuota = 4004;
 
-// A draft of this size fits in one subject together with 32 signers and a reason.
-constexpr std::size_t kApprovalDraftBytesMax = 12'000;
 constexpr std::size_t kDeclineReasonBytesMax = 200;
 // Both limits are per requester, so that no member can fill an inbox for the others.
 constexpr int kRequestedApprovalsMax = 256;

@@ -18,6 +18,9 @@ inline constexpr std::uint16_t kRecordApproval = 40;
 inline constexpr std::uint16_t kEffectApprovalAsked = 4001;
 inline constexpr std::uint16_t kEffectApprovalClosed = 4003;
 
+// A draft of this size fits in one subject together with 32 signers and a reason.
+inline constexpr std::size_t kApprovalDraftBytesMax = 12'000;
+
 [[nodiscard]] inline ShortId approval_id(const Digest& record_id) {
   return ShortId::from(record_id.view().first(ShortId::kSize));
 }

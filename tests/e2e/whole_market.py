@@ -38,13 +38,14 @@ class Market:
         return self.run(who, "submit", *words).get("id")
 
     def agree(self, parties, *words):
-        """The first party begins a draft, each signs it, the first sends it."""
+        """The first party creates a draft, and the others sign it in the approval inbox."""
         draft = self.directory / "draft.json"
         draft.unlink(missing_ok=True)
         self.run(parties[0], "draft", *words, "-o", draft)
-        for party in parties:
-            self.run(party, "sign", draft, "--yes")
-        return self.submit(parties[0], draft)
+        result = self.run(parties[0], "approval", "ask", draft, "--yes")
+        for party in parties[1:]:
+            result = self.run(party, "approval", "give", result["id"], "--yes")
+        return result.get("id")
 
     def certify(self, what, *more):
         self.submit("registrar", "certify", "notice", what)

@@ -1,4 +1,12 @@
 export type * from "./client/answers.ts";
+export {
+  type ApprovalProgress,
+  approvalId,
+  askApproval,
+  declineApproval,
+  fetchApproval,
+  giveApproval,
+} from "./client/approvals.ts";
 export { fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export { marketReport, taxReport } from "./client/reports.ts";

@@ -78,6 +78,8 @@ class ApiVisibility : public testing::ApiServer {
         {"data", {digest, proof ? kEverybody : kNotThere}},
         {"voucher", {"SJ3512026070042", proof ? kEverybody : kNotThere}},
         {"title_request", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"approval", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"approval_quota", {member, proof ? kParty : kPartyNotThere}},
         {"frozen", {member, proof ? kEverybody : kNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"terms", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},

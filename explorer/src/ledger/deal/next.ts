@@ -23,6 +23,7 @@ const partyFields = [
   "applicant",
   "maker",
   "proposed_by",
+  "requester",
 ] as const;
 
 /** Fields with the same meaning in every kind of subject. */

@@ -9,6 +9,7 @@ import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { AwaitedDraft } from "./AwaitedDraft.tsx";
 import { ChoiceForm } from "./ChoiceForm.tsx";
 import type { Choice } from "./choice.ts";
 import { choicesOf } from "./choices.ts";
@@ -42,7 +43,9 @@ export function OneTask({ task, nowMs, by }: Props) {
       <Particulars task={task} />
       {about.kind === "title_request" && <Requested request={about.fields} />}
       {(about.kind === "decision" || about.kind === "resolution") && <Proposed hex={about.hex} />}
-      {record ? (
+      {about.kind === "approval" ? (
+        <AwaitedDraft id={task.id} hex={about.fields.draft} isSigned={next.action === "submit_draft"} />
+      ) : record ? (
         <>
           <DraftToSign by={by} records={[record]} onAccepted={() => setDone(true)} />
           {!isDone && (

@@ -15,6 +15,7 @@ export type About =
   | { readonly kind: "recovery"; readonly fields: Shape<"PendingRecovery"> }
   | { readonly kind: "title_request"; readonly fields: Shape<"TitleRequestState"> }
   | { readonly kind: "objection"; readonly fields: Shape<"ObjectionState"> }
+  | { readonly kind: "approval"; readonly fields: { readonly draft: string } }
   | { readonly kind: "title"; readonly applicants: readonly string[]; readonly rights: readonly string[] }
   | { readonly kind: "decision" | "resolution"; readonly hex: string };
 

@@ -30,10 +30,10 @@ test("every title, label, help text and choice has a Chinese version", () => {
   expect(all.filter((text) => !chinese.test(text))).toEqual([]);
 });
 
-test("every record body has a form, except those of `circula decide` and `circula clock`", () => {
+test("every record body has a form, except those of `circula decide`, `clock` and `approval`", () => {
   const covered = recordKinds().map((kind) => recordForm(kind).body.name);
   const names = recordTypes.map(({ body }) => body.name);
-  expect(names.filter((name) => !covered.includes(name))).toEqual(["Resolution", "ClockMove"]);
+  expect(names.filter((name) => !covered.includes(name))).toEqual(["Resolution", "ClockMove", "Approval"]);
   const form = { body: ClockMove, fields: fieldsOf(ClockMove) };
   expect(bodyFromForm(form, { to_ms: "1970-01-02T00:00:00Z" })).toEqual({ to_ms: 86_400_000n });
   expect(() => recordForm("toString" as RecordKind)).toThrow("unknown record kind");

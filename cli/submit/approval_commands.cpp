@@ -1,0 +1,257 @@
+// approval ask|give|decline: collects a draft's signatures in the approval inbox (ledger/approvals/approval.h).
+//
+// The last signature is stored on the ledger before the draft is submitted. After a crash between the two steps, any
+// signer can therefore finish with `approval give`.
+#include <fmt/core.h>
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/client/proven_answer.h"
+#include "cli/shell/command.h"
+#include "cli/shell/key_store.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "cli/shell/problem.h"
+#include "cli/shell/text_view.h"
+#include "cli/shell/typed_text.h"
+#include "cli/submit/drafting.h"
+#include "cli/submit/inbox.h"
+#include "cli/submit/submission.h"
+#include "cli/summaries/shown_draft.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+struct InboxSession {
+  Shell& shell;
+  const Arguments& arguments;
+  Home home;
+  NodeClient client;
+  Digest chain_id;
+  SubmitOptions options;
+};
+
+Result<InboxSession> open_inbox(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto home, shell.home());
+  const auto chain_id = crypto::fixed_from_hex<Digest>(home.settings.chain_id, "chain id");
+  if (!chain_id)
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
+  CIRCULA_TRY(policy_if_named(shell));
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  CIRCULA_TRY(check_has_inbox(client));
+  return InboxSession{shell,           arguments,
+                      std::move(home), std::move(client),
+                      *chain_id,       {.again = arguments.has("again"), .anyway = arguments.has("anyway")}};
+}
+
+Result<InboxDraft> named_approval(InboxSession& session) {
+  Names names(session.client, session.home);
+  CIRCULA_TRY(const auto id, names.object(session.arguments.text("APPROVAL"), "approval"));
+  return fetch_approval(session.client, session.chain_id, id);
+}
+
+// The wanted keys that the home contains, restricted by --key.
+Result<std::vector<StoredKey>> inbox_keys(const InboxSession& session, const std::vector<PublicKey>& wanted) {
+  CIRCULA_TRY(auto keys, list_keys(session.home));
+  const std::string chosen = session.arguments.text("key");
+  std::erase_if(keys, [&](const StoredKey& key) {
+    return std::ranges::count(wanted, key.key) == 0 ||
+           (!chosen.empty() && chosen != key.name && chosen != crypto::to_hex(key.key.view()));
+  });
+  return keys;
+}
+
+Result<void> review_inbox_draft(Shell& shell, const DraftFile& draft, std::string_view question) {
+  CIRCULA_TRY(const auto records, draft.decode());
+  CIRCULA_TRY(const auto required, draft.required());
+  Informant informant(shell, draft);
+  std::string shown =
+      informant.rows_of(records) + "\n" + text_view(record_view(records.front()), shell.terminal().width());
+  for (const PublicKey& key : required)
+    shown += signature_row(shell.terminal(), draft.signatures.contains(key), informant.signer(draft, key));
+  CIRCULA_TRY(const bool agreed, shell.terminal().confirm(shown, question));
+  if (!agreed) return declined("nothing was sent");
+  return {};
+}
+
+// Returns the home's keys that the draft requires, all of which have then signed.
+Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile& draft) {
+  CIRCULA_TRY(const auto required, draft.required());
+  CIRCULA_TRY(auto keys, inbox_keys(session, required));
+  if (keys.empty())
+    return error(
+        Code::E_DRAFT,
+        fmt::format(
+            "no key in {} is a required signer; select a signer's context with --ctx, or a key with --key",
+            session.home.path("keys")));
+  CIRCULA_TRY(check_before_sending(session.client, draft, session.options));
+  CIRCULA_TRY(review_inbox_draft(session.shell, draft, tr("Approve this? A signature cannot be withdrawn.")));
+  for (const StoredKey& stored : keys) {
+    if (draft.signatures.contains(stored.key)) continue;
+    CIRCULA_TRY(const auto key, open_key_file(session.shell, stored.path));
+    CIRCULA_TRY(draft.sign(key));
+  }
+  return keys;
+}
+
+boost::json::array inbox_signatures(const Signatures& signatures) {
+  boost::json::array list;
+  for (const auto& [key, signature] : signatures)
+    list.push_back(boost::json::object{{"public_key", crypto::to_hex(key.view())},
+                                       {"signature", crypto::to_hex(signature.view())}});
+  return list;
+}
+
+// Reuses an identical record that an interrupted command left in the outbox.
+Result<OutboxEntry> approval_outbox_entry(InboxSession& session, const DraftFile& record) {
+  CIRCULA_TRY(const auto envelope, record.seal());
+  if (const auto path = find_in_outbox(session.home, envelope, session.chain_id)) {
+    for (const OutboxEntry& entry : read_outbox(session.home, session.chain_id).entries) {
+      if (entry.path == *path) return entry;
+    }
+  }
+  CIRCULA_TRY(check_before_sending(session.client, record, session.options));
+  return put_in_outbox(session.home, envelope, session.chain_id);
+}
+
+// Returns the submission of an APPROVAL record that is final and has succeeded.
+Result<boost::json::object> send_approval(InboxSession& session, const std::string& author,
+                                          std::string_view operation, const boost::json::object& fields) {
+  Names names(session.client, session.home);
+  RecordInput input{ledger::kRecordApproval, 1, {}, {"officer", "cdo"}};
+  input.body[operation] = fields;
+  DraftingOptions drafting;
+  drafting.author_key = author;
+  drafting.dry_run = false;
+  CIRCULA_TRY(auto record, draft_record(session.shell, session.client, names, input, drafting));
+  CIRCULA_TRY(sign_with_own_keys(session.shell, session.home, record.draft));
+  CIRCULA_TRY(const auto entry, approval_outbox_entry(session, record.draft));
+  CIRCULA_TRY(auto sent, send_entry(session.shell, session.client, session.home, entry, session.options));
+  close_entry(session.shell, entry, sent);
+  CIRCULA_TRY(outcome_of(sent.answer));
+  add_words(*entry.envelope, telling_of(names), sent.answer);
+  return std::move(sent.answer);
+}
+
+// `sent` is the result of send_approval(), or empty if there was no new signature.
+Result<int> report_waiting_draft(InboxSession& session, const DraftFile& draft, boost::json::object sent) {
+  const std::string id = approval_text(draft);
+  std::string text =
+      sent.empty() ? std::string() : submission_text(session.shell.terminal(), session.home, sent);
+  text += tr("The draft is waiting in the approval inbox as {}.\n", id);
+  CIRCULA_TRY(const auto missing, draft.missing());
+  const Informant informant(session.shell, draft);
+  boost::json::array keys;
+  for (const PublicKey& key : missing) {
+    keys.emplace_back(crypto::to_hex(key.view()));
+    text += tr("  Still to sign: {}\n", informant.signer(draft, key));
+  }
+  text +=
+      tr("  Each remaining signer runs: {}\n", session.shell.terminal().command({"approval", "give", id}));
+  sent["id"] = id;
+  sent["missing"] = std::move(keys);
+  session.shell.answer("approval", sent, text);
+  return 0;
+}
+
+Result<int> run_approval_ask(Shell& shell, const Arguments& arguments) {
+  const std::string path = arguments.text("DRAFT");
+  CIRCULA_TRY(const auto text, read_text(path));
+  auto draft = read_draft(text);
+  if (!draft) return error(draft.error().code, path + ": " + draft.error().detail, draft.error().field);
+  if (draft->records.size() != 1)
+    return error(
+        Code::E_DRAFT,
+        fmt::format("the draft has {} records, but the inbox accepts one; exchange it as a file instead",
+                    draft->records.size()));
+  if (has_edited_view(*draft, text)) return edited_view_error(path);
+  CIRCULA_TRY(auto session, open_inbox(shell, arguments));
+  CIRCULA_TRY(check_own_chain(session.home, draft->chain_id));
+  CIRCULA_TRY(const auto keys, review_and_sign(session, *draft));
+  if (draft->seal()) return submit_draft(shell, session.client, *draft, session.options);
+  CIRCULA_TRY(auto sent, send_approval(session, keys.front().name, "ask",
+                                       {{"draft", crypto::to_hex(draft->records.front())},
+                                        {"signatures", inbox_signatures(draft->signatures)}}));
+  return report_waiting_draft(session, *draft, std::move(sent));
+}
+
+Result<int> run_approval_give(Shell& shell, const Arguments& arguments) {
+  // A node could complete a short id with a draft of its own choice.
+  if (shell.terminal().style().yes && !ledger::parse_object_name(pasted_id(arguments.text("APPROVAL"))))
+    return error(
+        Code::E_USAGE,
+        "--yes requires the approval's full id, which identifies the draft; `circula tasks` prints it");
+  CIRCULA_TRY(auto session, open_inbox(shell, arguments));
+  CIRCULA_TRY(const auto found, named_approval(session));
+  DraftFile draft = found.draft;
+  // Resubmitting is idempotent, and fetches the receipt.
+  if (ledger::is_submitted(found.state) && draft.seal())
+    return submit_draft(shell, session.client, draft, session.options);
+  CIRCULA_TRY(ledger::check_approval_open(found.state, Names(session.client, session.home).time_ms(), {}));
+  CIRCULA_TRY(review_and_sign(session, draft));
+  Signatures added = draft.signatures;
+  std::erase_if(added, [&](const auto& row) { return found.draft.signatures.contains(row.first); });
+  boost::json::object sent;
+  if (!added.empty()) {
+    const std::string id = approval_text(draft);
+    CIRCULA_TRY(sent, send_approval(session, crypto::to_hex(added.begin()->first.view()), "give",
+                                    {{"approval", id}, {"signatures", inbox_signatures(added)}}));
+    // Others may have signed in the meantime.
+    CIRCULA_TRY(auto latest, fetch_approval(session.client, session.chain_id, id));
+    draft.signatures.merge(latest.draft.signatures);
+  }
+  if (draft.seal()) return submit_draft(shell, session.client, draft, session.options);
+  return report_waiting_draft(session, draft, std::move(sent));
+}
+
+Result<int> run_approval_decline(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(auto session, open_inbox(shell, arguments));
+  CIRCULA_TRY(const auto found, named_approval(session));
+  CIRCULA_TRY(ledger::check_approval_open(found.state, Names(session.client, session.home).time_ms(), {}));
+  CIRCULA_TRY(const auto missing, found.draft.missing());
+  CIRCULA_TRY(const auto keys, inbox_keys(session, missing));
+  CIRCULA_TRY(review_inbox_draft(shell, found.draft, tr("Decline this?")));
+  CIRCULA_TRY(
+      const auto sent,
+      send_approval(session, keys.empty() ? arguments.text("key") : keys.front().name, "decline",
+                    {{"approval", approval_text(found.draft)}, {"reason", arguments.text("reason")}}));
+  shell.answer("submission", sent, submission_text(shell.terminal(), session.home, sent));
+  return 0;
+}
+
+constexpr Option kInboxId = {"APPROVAL", "", "Approval id (ap-…)", Take::kValue, true};
+constexpr Option kInboxKey = {"--key", "KEY", "Sign only with this key from the home (name or public key)"};
+constexpr Option kApprovalAskOptions[] = {
+    {"DRAFT", "", "Draft file", Take::kValue, true}, kInboxKey, kAgain, kAnyway};
+constexpr Option kApprovalGiveOptions[] = {kInboxId, kInboxKey, kAgain, kAnyway};
+constexpr Option kApprovalDeclineOptions[] = {
+    kInboxId,
+    {"--reason", "TEXT", "Give the other signers this reason (up to 200 bytes)", Take::kValue, true},
+    kInboxKey,
+    kAnyway};
+
+const Command kApprovalCommands[] = {
+    {"approval ask", "Sign a draft and request the other signatures", kApprovalAskOptions, &run_approval_ask,
+     "contract.draft.json",
+     "The draft appears in the other signers' tasks. If it needs no other signature, it is submitted "
+     "immediately. "
+     "Requires rules 3."},
+    {"approval give", "Review and sign a draft from the inbox", kApprovalGiveOptions, &run_approval_give,
+     "ap-7k2m4q",
+     "The draft is submitted with the last signature. If the command is interrupted, any signer can safely "
+     "repeat it. "
+     "Requires rules 3."},
+    {"approval decline", "Decline a draft from the inbox", kApprovalDeclineOptions, &run_approval_decline,
+     "ap-7k2m4q --reason \"wrong price\"",
+     "Declining removes the draft from all signers' tasks. It does not cancel a signature that you gave on a "
+     "draft "
+     "file. Requires rules 3."},
+};
+
+}  // namespace
+
+std::span<const Command> approval_commands() { return kApprovalCommands; }
+
+}  // namespace circula::cli

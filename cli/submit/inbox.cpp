@@ -1,0 +1,42 @@
+#include "cli/submit/inbox.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "crypto/try.h"
+
+namespace circula::cli {
+
+Result<void> check_has_inbox(NodeClient& client) {
+  CIRCULA_TRY(const auto voters, client.get("/v1/subjects/config/voters"));
+  const auto rules = number_at(object_at(object_at(voters, "fields"), "rules"), "number");
+  if (has_feature(rules, ledger::Feature::kApprovalInbox)) return {};
+  return error(Code::E_TYPE,
+               "the approval inbox requires rules 3; on this chain, each signer runs `circula sign` on the "
+               "draft file");
+}
+
+std::string approval_text(const DraftFile& draft) {
+  return ledger::object_text(ledger::ObjectKind::kApproval, ledger::approval_id(draft.record_ids().front()));
+}
+
+Result<InboxDraft> fetch_approval(NodeClient& client, const Digest& chain_id, const std::string& id) {
+  CIRCULA_TRY(const auto subject, client.get("/v1/subjects/approval/" + id));
+  InboxDraft found;
+  CIRCULA_TRY(ledger::message_from_json(object_at(subject, "fields"), found.state, {}, Code::E_PROOF));
+  found.draft.chain_id = chain_id;
+  found.draft.records.emplace_back(found.state.draft().begin(), found.state.draft().end());
+  if (approval_text(found.draft) != id)
+    return error(Code::E_PROOF,
+                 fmt::format("the node returned a draft that does not match {}; use another node", id));
+  for (const ledger::proto::ApprovalSigner& signer : found.state.signers()) {
+    if (signer.public_key().size() != PublicKey::kSize || signer.signature().size() != Signature::kSize)
+      continue;
+    found.draft.signatures[PublicKey::from(crypto::as_bytes(signer.public_key()))] =
+        Signature::from(crypto::as_bytes(signer.signature()));
+  }
+  CIRCULA_TRY(check_signatures(found.draft));
+  return found;
+}
+
+}  // namespace circula::cli
