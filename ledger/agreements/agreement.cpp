@@ -283,9 +283,6 @@ Result<void> check_cascades(Execution& execution, const Candidate& candidate, co
 
 // Organisations that a version binds cannot leave until it is over.
 using Bound = std::map<std::string, int>;
-void count_parties(const RevenueAgreement& terms, int by, Bound& bound) {
-  for (const std::string& oid : parties_of(terms)) bound[oid] += by;
-}
 
 // REQUIRES: the agreement has this version.
 RevenueAgreement terms_of_version(Execution& execution, const ShortId& agreement, int version) {
@@ -344,7 +341,7 @@ void write_version(Execution& execution, const proto::AgreementRegister& body, c
   period.set_to_s(body.effective_to_s());
 
   Bound bound;
-  count_parties(candidate.terms, 1, bound);
+  for (const std::string& oid : parties_of(candidate.terms)) ++bound[oid];
   close_versions(execution, candidate.id, candidate.state, bound);
 
   proto::AgreementVersionOpened opened;
