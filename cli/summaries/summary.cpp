@@ -105,7 +105,7 @@ struct SummaryRenderer {
 
   [[nodiscard]] std::string format(std::string_view name, const json::value& value) const {
     if (value.is_array() || name.ends_with(';')) return list(name, value);
-    const std::string text = scalar_of(value);
+    std::string text = scalar_of(value);
     std::int64_t number = 0;
     std::from_chars(text.data(), text.data() + text.size(), number);
     if (name.empty()) return quoted_text(text);
