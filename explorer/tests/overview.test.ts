@@ -105,6 +105,12 @@ describePages("what each sees first", (pages) => {
     await field.setInputFiles({ name: "audit.json", mimeType: "application/json", buffer });
     await page.getByText("had no findings").waitFor();
     await page.getByText("Blocks since then: 10.").waitFor();
+    await page.getByText("did not check the economic guarantees").waitFor();
+    const details = [{ rule: "royalties/underpaid", height: 7, text: "a sale paid no royalty" }];
+    const checked = Buffer.from(JSON.stringify({ ...file, guarantees: { checked: true, details } }));
+    await field.setInputFiles({ name: "checked.json", mimeType: "application/json", buffer: checked });
+    await page.getByText("royalties/underpaid").waitFor();
+    expect(await page.getByText("did not check the economic guarantees").count()).toBe(0);
     await field.setInputFiles({
       name: "other.json",
       mimeType: "application/json",

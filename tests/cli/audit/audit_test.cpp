@@ -3,6 +3,7 @@
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/scratch_directory.h"
+#include "tests/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -46,6 +47,28 @@ TEST(AuditCommand, holds_an_exported_chain_against_the_genesis_that_it_is_given)
   const CommandRun forged = run({"audit", file, "--genesis", scratch / "other.json"});
   EXPECT_EQ(forged.exit, 4);
   EXPECT_NE(forged.err.find("E_CHAIN"), std::string::npos) << forged.err;
+}
+
+// tests/vectors/audit was written by 0.2.0: a chain on which a rival derives from exclusively licensed data, and its saved audit.
+TEST(AuditCommand, keeps_reporting_a_legacy_violation_without_failing) {
+  const ledger::test::ScratchDirectory scratch;
+  for (const char* pass : {"from genesis", "resumed"}) {
+    const CommandRun audit =
+        run({"audit", paths::source("tests/vectors/audit/chain.export"), "--continue", scratch / "saved"});
+    EXPECT_EQ(audit.exit, 0) << pass << audit.err;
+    EXPECT_NE(audit.out.find("exclusivity/derived  block"), std::string::npos) << pass << audit.out;
+  }
+}
+
+TEST(AuditCommand, resumes_a_released_audit_and_warns_that_guarantees_are_unchecked) {
+  const ledger::test::ScratchDirectory scratch;
+  const std::string released = ledger::test::read_text(paths::source("tests/vectors/audit/saved.audit"));
+  ledger::test::write_text(scratch / "saved", released);
+  const CommandRun audit =
+      run({"audit", paths::source("tests/vectors/audit/chain.export"), "--continue", scratch / "saved"});
+  EXPECT_EQ(audit.exit, 0) << audit.err;
+  EXPECT_NE(audit.out.find("The guarantees were not checked"), std::string::npos) << audit.out;
+  EXPECT_TRUE(ledger::test::read_text(scratch / "saved") == released) << "the released layout has changed";
 }
 
 TEST(AuditReportInDocument, lists_at_most_1000_findings_and_observations) {

@@ -40,13 +40,17 @@ constexpr RecordType kDeedRecords[] = {record_type<proto::Resolution, carry_out_
 void set_next_deed(Deed deed) { deed_to_come() = std::move(deed); }
 void forget_deeds() { planted_deeds().clear(); }
 
-const RuleBook& book_of_deeds() {
+const Family& family_of_deeds() {
   static const Family planted = {"planted", kDeedRecords, kResolutionFamily.effects,
                                  kResolutionFamily.subjects, kResolutionFamily.due_rules};
+  return planted;
+}
+
+const RuleBook& book_of_deeds() {
   static const std::vector<const Family*> families = [] {
     const auto honest = rule_book().find(2)->families();
     std::vector<const Family*> all(honest.begin(), honest.end());
-    std::ranges::replace(all, &kResolutionFamily, &planted);
+    std::ranges::replace(all, &kResolutionFamily, &family_of_deeds());
     return all;
   }();
   static const Rules rules(2, families);

@@ -57,7 +57,7 @@ export function Audit() {
 }
 
 function Result({
-  of: { height, time_ms, findings, earlier_findings, details, observed, names },
+  of: { height, time_ms, findings, earlier_findings, details, observed, guarantees, names },
 }: {
   of: AuditResult;
 }) {
@@ -93,6 +93,15 @@ function Result({
       </p>
       {details.length > 0 && (
         <Table caption={say.findings} columns={columns} rows={details} file="audit-findings" />
+      )}
+      {!guarantees?.checked && <p>{say.guaranteesUnchecked}</p>}
+      {guarantees && guarantees.details.length > 0 && (
+        <Table
+          caption={say.legacyViolations}
+          columns={columns}
+          rows={guarantees.details}
+          file="audit-guarantees"
+        />
       )}
       {observed.length > 0 && (
         <Table caption={say.patterns} columns={columns} rows={observed} file="audit-patterns" />

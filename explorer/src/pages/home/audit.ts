@@ -16,6 +16,8 @@ export interface AuditResult {
   readonly details: readonly AuditFinding[];
   readonly observed: readonly AuditFinding[];
   readonly earlier_findings: number;
+  /** Absent from the reports of 0.2.0. */
+  readonly guarantees?: { readonly checked: boolean; readonly details: readonly AuditFinding[] };
   readonly names: Readonly<Record<string, string>>;
 }
 
