@@ -8,12 +8,14 @@
 #include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
 #include "ledger/approvals/approval.h"
+#include "ledger/decisions/stops.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/found_chain.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/quorum.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -29,6 +31,7 @@ Result<void> check_signers(Execution& execution, const RecordType& type, ByteVie
     field = "signers";
     if (active) continue;
     const bool suspended = active.error().code == Code::E_ORG_SUSPENDED;
+    if (suspended && type.name == "GOVERN" && has_protected_vote(execution, signer.oid)) continue;
     if (!suspended || type.defends == nullptr || !type.defends(body)) return active.error();
     if (type.defends_since && !execution.rules().has(*type.defends_since)) return active.error();
   }
@@ -58,17 +61,6 @@ bool is_active(const ChainContext& chain, const proto::Record& record) {
                      }) ||
          (chain.rules.has(Feature::kAutomaticActivation) &&
           rules_1().find_record_type(record.type(), record.version()) == nullptr);
-}
-
-// The members can stop a type of records that a fault of the program makes dangerous.
-Result<void> check_not_stopped(const ChainContext& chain, std::uint32_t type, std::uint64_t time_ms) {
-  const auto& stops = chain.stops.stops();
-  const auto stop = std::ranges::find(stops, type, &proto::Stop::type);
-  if (stop == stops.end() || time_ms >= stop->until_ms()) return {};
-  return error(Code::E_STOPPED,
-               fmt::format("the members have stopped records of type {} until {}", type,
-                           format_time_ms(stop->until_ms())),
-               "type");
 }
 
 // Whether a rule's fault is that somebody may not do this, which is decided before what the author saw.
@@ -179,7 +171,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
                  fmt::format("record type {} version {} is not active", fields.type(), fields.version()),
                  "type");
   }
-  if (auto going = check_not_stopped(chain_, fields.type(), time_ms_); !going) return going;
+  CIRCULA_TRY(check_not_stopped(chain_, fields, time_ms_));
   if (auto good = check_canonical(crypto::as_bytes(fields.body()), *type->body(), {}, Code::E_FORMAT);
       !good) {
     return error(Code::E_FORMAT, good.error().detail, record_field(good.error()));

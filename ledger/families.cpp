@@ -26,6 +26,7 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/organisation.h"
+#include "ledger/members/pending_upgrade.h"
 #include "ledger/members/record_key.h"
 #include "ledger/money/account.h"
 #include "ledger/money/deposit.h"
@@ -75,6 +76,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kExclusivityFamily, Feature::kStrictExclusivity},
     {&kPurchasedLicenceFamily, Feature::kPurchasedLicences},
     {&kApprovalFamily, Feature::kApprovalInbox},
+    {&kPendingUpgradeFamily, Feature::kExpiringUpgrades},
 };
 
 template <std::uint16_t version>

@@ -5,25 +5,38 @@
 #include <span>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/block_run.h"
 #include "ledger/chain_context.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/govern.pb.h"
+#include "ledger/members/pending_upgrade.h"
 
 namespace circula::ledger {
 namespace {
 
-Result<Members> members_in(BlockState& state) {
-  auto now = read_config<proto::Configuration>(state, "voters");
-  if (!now) return now.error();
-  Members members{std::move(*now), std::nullopt};
-  if (!state.subject(config_key("voters/next"))) return members;
-  auto next = read_config<proto::NextVoters>(state, "voters/next");
-  if (!next) return next.error();
-  if (next->has_configuration()) members.next = std::move(*next->mutable_configuration());
-  return members;
+using OptionalUpgrade = std::optional<proto::RulesInForce>;
+
+Result<OptionalUpgrade> pending_upgrade_in(BlockState& state, std::uint32_t rules, const Genesis& genesis,
+                                           std::uint64_t time_ms) {
+  if (!has_feature(rules, Feature::kExpiringUpgrades) || !state.subject(config_key("upgrade")))
+    return OptionalUpgrade();
+  CIRCULA_TRY(const auto upgrade, read_config<proto::RulesInForce>(state, "upgrade"));
+  return is_upgrade_pending(upgrade, rules, genesis.message(), time_ms) ? OptionalUpgrade(upgrade)
+                                                                        : std::nullopt;
+}
+
+// A membership change precedes a pending upgrade.
+Result<Members> members_in(BlockState& state, const Genesis& genesis, std::uint64_t time_ms) {
+  CIRCULA_TRY(const auto now, read_config<proto::Configuration>(state, "voters"));
+  if (state.subject(config_key("voters/next"))) {
+    CIRCULA_TRY(const auto next, read_config<proto::NextVoters>(state, "voters/next"));
+    if (next.has_configuration()) return Members{now, next.configuration()};
+  }
+  CIRCULA_TRY(const auto upgrade, pending_upgrade_in(state, rules_of(now), genesis, time_ms));
+  return Members{now, upgrade ? std::optional(with_rules(now, *upgrade)) : std::nullopt};
 }
 
 Result<std::optional<Digest>> state_root_in(Storage& index, std::uint64_t height) {
@@ -166,7 +179,7 @@ Result<void> Ledger::execute_genesis() try {
 
 Result<Members> Ledger::members() const try {
   BlockState state(*state_);
-  return members_in(state);
+  return members_in(state, genesis_, position().time_ms);
 } catch (const StorageFault& fault) {
   return fault.error;
 }
@@ -196,6 +209,9 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
     if (!secret) return secret.error();
     block_state.changes().secret = *secret;
   }
+  CIRCULA_TRY(const auto upgrade, pending_upgrade_in(block_state, rules->number(), genesis_, before.time_ms));
+  const bool upgrade_expires =
+      upgrade && !is_upgrade_pending(*upgrade, rules->number(), genesis_.message(), header.time_ms);
   BlockRun run(block_state, *chain, before.log, header.height, header.time_ms);
 
   auto due = state_->due_until(header.time_ms, rules->limits().due_rows_per_block);
@@ -228,10 +244,11 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   ExecutedBlock executed{header.height,       before.log.size(), header.time_ms,
                          run.log().size(),    run.log().root(),  *root,
                          run.take_outcomes(), std::nullopt};
-  if (block_state.changes().subjects.contains(config_key("voters/next"))) {
-    auto members = members_in(block_state);
-    if (!members) return members.error();
-    executed.members = std::move(*members);
+  const auto& changed = block_state.changes().subjects;
+  if (upgrade_expires || changed.contains(config_key("voters/next")) ||
+      changed.contains(config_key("upgrade"))) {
+    CIRCULA_TRY(auto members, members_in(block_state, genesis_, header.time_ms));
+    executed.members = std::move(members);
   }
   std::span<const RecordOutcome> outcomes(executed.outcomes);
   for (std::uint32_t number = 0; number < block.bodies.size(); ++number) {

@@ -7,6 +7,7 @@
 #include "cli/shell/language.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
@@ -28,7 +29,12 @@ bool is_active_regulator(Names& names, const std::string& oid) {
 
 // Whether its agreement counts among those of the voters that are asked for.
 bool may_help(const Council::Voter& voter, const Demand& demand) {
-  return voter.counts && voter.oid != demand.apart_from && (!demand.only_exchanges || voter.is_exchange);
+  return (voter.counts || demand.counts_suspended) && voter.oid != demand.apart_from &&
+         (!demand.only_exchanges || voter.is_exchange);
+}
+
+bool council_has(const Council& council, ledger::Feature feature) {
+  return has_feature(ledger::rules_of(council.members), feature);
 }
 
 std::string named(const boost::json::value& value) {
@@ -92,6 +98,9 @@ Demand demand_of(const Council& council, const ledger::proto::Proposal& proposal
   demand.voters = proposal.has_stop() ? (voters + 1) / 2 : ledger::decision_quorum(voters);
   demand.regulator = proposal.has_stop();
   demand.may_be_vetoed = !proposal.has_stop();
+  demand.counts_suspended = council_has(council, ledger::Feature::kProtectedVotes);
+  if (council_has(council, ledger::Feature::kNoSelfVeto))
+    demand.recused = proposal.has_release() ? proposal.release().oid() : proposal.standing().oid();
   return demand;
 }
 
@@ -115,6 +124,7 @@ Demand demand_of(const Council& council, const MemberDifference& change, bool si
   demand.voters = ledger::decision_quorum(static_cast<std::uint32_t>(council.voters.size()));
   demand.may_be_vetoed = true;
   demand.is_attested = silent;
+  demand.counts_suspended = council_has(council, ledger::Feature::kProtectedVotes);
   return demand;
 }
 
@@ -190,6 +200,10 @@ std::string earliest_text(Names& names, const Council& council, const Demand& de
   const bool is_attested = demand.is_attested && may_object.size() < council.vetoers.size();
   if (!demand.may_be_vetoed || is_attested || may_object.empty() || window_ends_ms <= council.time_ms)
     return missing(names, council, demand, agreed).empty() ? "at once" : "as soon as they agree";
+  if (contains(may_object, demand.recused))
+    return fmt::format(
+        "{} at the earliest, when the veto window ends; {} cannot veto a proposal about itself",
+        ledger::format_time_ms(window_ends_ms), names.display(demand.recused));
   return fmt::format("{} at the earliest, since {} may veto until then; at once if they all sign",
                      ledger::format_time_ms(window_ends_ms), names_text(names, may_object));
 }

@@ -38,7 +38,9 @@ struct Demand {
   bool only_exchanges = false;      // of the voters
   std::string apart_from;           // whose own vote does not count
   bool regulator = false;           // one of them
+  bool counts_suspended = false;    // voters of suspended organisations
   bool may_be_vetoed = false;
+  std::string recused;       // cannot veto, because the proposal is about it
   bool is_attested = false;  // one regulator that agrees ends the time to object
 };
 [[nodiscard]] Demand demand_of(const Council& council, const ledger::proto::Proposal& proposal);

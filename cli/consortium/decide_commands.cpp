@@ -219,7 +219,8 @@ Result<int> show_decision(const Session& session, const Arguments& arguments) {
     const std::string& own = session.home.settings.oid;
     if (!contains(decision->agreed, own))
       text += tr("  To agree: {}\n", session.shell.next_command({"decide", "agree", id}));
-    if (decision->demand.may_be_vetoed && contains(session.council.vetoers, own))
+    if (decision->demand.may_be_vetoed && decision->demand.recused != own &&
+        contains(session.council.vetoers, own))
       text += tr("  To veto: {}\n", session.shell.next_command({"decide", "veto", id, "--reason", "…"}));
   }
   session.shell.answer("decision", decision_json(*decision, session.council, session.names), text);

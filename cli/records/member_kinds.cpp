@@ -132,7 +132,7 @@ constexpr RecordKind kMemberKinds[] = {
      "officer2 --replaces HEX --overlap-until 2023-07-01", &replace_key},
     {"key revoke", "Revoke a key", 2, "revoke", kOfficerFirst, kKeyRevokeFields,
      "HEX --reason \"laptop lost\" --compromised-since 2023-05-01T08:00:00+08:00"},
-    {"key recover", "Replace a lost officer key (two exchange officers)", 2, "recover", kOfficerFirst,
+    {"key recover", "Replace a lost officer key (exchange and approvers)", 2, "recover", kOfficerFirst,
      kRecoverFields, "@vendor-b --public-key HEX --possession HEX"},
 };
 

@@ -7,6 +7,7 @@
 #include "ledger/audit/audit_decided.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_roll.h"
+#include "ledger/decisions/matter.h"
 #include "ledger/decisions/resolution.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
@@ -151,6 +152,7 @@ class Decisions final : public AuditRule {
   [[nodiscard]] bool is_decided(const Decision& decision, const proto::Configuration& members,
                                 const SubjectKey& key, const Effect& effect) {
     if (key == config_key("voters/next")) return says_next(decision, members, effect);
+    if (key == config_key("upgrade")) return matches_upgrade(decision, effect);
     const auto previous = values_.find(key);
     return says(decision.proposal, key, effect,
                 previous == values_.end() ? std::nullopt : std::optional(previous->second),
@@ -221,10 +223,13 @@ class Decisions final : public AuditRule {
   }
 
   [[nodiscard]] std::uint32_t voters_for(const Decision& decision, std::string_view but_for = {}) const {
+    const bool counts_suspended =
+        but_for.empty() && has_feature(rules_of(roll_.members()), Feature::kProtectedVotes);
     return static_cast<std::uint32_t>(
         std::ranges::count_if(roll_.members().members(), [&](const proto::Member& member) {
           return votes(member) && member.oid() != but_for && decision.agreed.contains(member.oid()) &&
-                 roll_.is_active(member.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK});
+                 (counts_suspended ||
+                  roll_.is_active(member.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}));
         }));
   }
   [[nodiscard]] bool regulator_agrees(const Decision& decision) const {
@@ -269,6 +274,12 @@ class Decisions final : public AuditRule {
         voters_for(decision, change.joining[0].oid()) > 0)
       return {};
     return check_enough(entry, decision);
+  }
+
+  // A resolution schedules an upgrade, and an empty change of nodes cancels it.
+  static bool matches_upgrade(const Decision& decision, const Effect& effect) {
+    if (decision.is_about_nodes()) return decision.members.ByteSizeLong() == 0 && effect.fields.empty();
+    return decision.proposal.has_rules() && effect.fields == canonical_text(decision.proposal.rules());
   }
 
   // What consensus is to carry out.

@@ -5,6 +5,7 @@
 
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.h"
+#include "ledger/members/pending_upgrade.h"
 
 namespace circula::ledger {
 
@@ -21,12 +22,12 @@ Result<void> check_rules(Execution& execution, const proto::RulesInForce& next) 
     return error(Code::E_TOO_SOON,
                  fmt::format("the new rules must start at least {} ms after the decision", lead_ms),
                  "rules.from_ms");
-  // Until they begin no member changes.
   const std::uint64_t within_ms = lead_ms + execution.parameters().record_lifetime_max_ms();
   if (next.from_ms() > now_ms + within_ms)
     return error(Code::E_TIME,
                  fmt::format("the new rules must start at most {} ms after the decision", within_ms),
                  "rules.from_ms");
+  if (execution.rules().has(Feature::kExpiringUpgrades)) return {};
   const auto under_way = execution.read<proto::NextVoters>(config_key("voters/next"));
   if (under_way && under_way->has_configuration())
     return error(Code::E_STATE, "another configuration change is in progress", "rules");
@@ -34,6 +35,7 @@ Result<void> check_rules(Execution& execution, const proto::RulesInForce& next) 
 }
 
 void change_rules(Execution& execution, const proto::RulesInForce& rules) {
+  if (execution.rules().has(Feature::kExpiringUpgrades)) return schedule_upgrade(execution, rules);
   const auto now = execution.read<proto::Configuration>(config_key("voters"));
   proto::NextVoters next;
   *next.mutable_configuration() = with_rules(*now, rules);

@@ -65,10 +65,6 @@ std::string taken_on_by(const Proposal& proposal) {
   return proposal.has_release() ? proposal.release().successor() : std::string();
 }
 
-proto::Configuration members_now(Execution& execution) {
-  return execution.read<proto::Configuration>(config_key("voters")).value_or(proto::Configuration());
-}
-
 bool has_a_say(Execution& execution, const proto::Configuration& now, const std::string& oid) {
   return std::ranges::find(now.members(), oid, &proto::Member::oid) != now.members().end() ||
          is_active_kind(execution, oid, {proto::ORG_KIND_REGULATOR});

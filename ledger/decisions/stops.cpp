@@ -1,12 +1,17 @@
-// Types of records that nobody can write for a while.
+#include "ledger/decisions/stops.h"
+
 #include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/decisions/matter.h"
+#include "ledger/members/identity.pb.h"
 #include "ledger/state/registry.h"
+#include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
+
+constexpr std::uint32_t kUnstoppableRegOrder = 33;
 
 // The end of the present stop; 0 when there is none.
 std::uint64_t stopped_until_ms(const proto::Stops& stops, std::uint32_t type, std::uint64_t time_ms) {
@@ -18,7 +23,26 @@ proto::Stops stops_now(Execution& execution) {
   return execution.read<proto::Stops>(config_key("stops")).value_or(proto::Stops());
 }
 
+// A stop needs only half of the voters and has no veto window, so it must not disable supervision.
+bool is_exempt_from_stops(const proto::Record& record) {
+  constexpr std::uint32_t kOrg = 1, kKey = 2;
+  if (proto::Org body; record.type() == kOrg)
+    return body.ParseFromString(record.body()) && (body.has_suspend() || body.has_reinstate());
+  if (proto::Key body; record.type() == kKey) return body.ParseFromString(record.body()) && body.has_revoke();
+  return record.type() == kUnstoppableRegOrder;
+}
+
 }  // namespace
+
+Result<void> check_not_stopped(const ChainContext& chain, const proto::Record& record,
+                               std::uint64_t time_ms) {
+  const std::uint64_t until_ms = stopped_until_ms(chain.stops, record.type(), time_ms);
+  if (until_ms == 0 || (chain.rules.has(Feature::kStopExemptions) && is_exempt_from_stops(record))) return {};
+  return error(Code::E_STOPPED,
+               fmt::format("the members have stopped records of type {} until {}", record.type(),
+                           format_time_ms(until_ms)),
+               "type");
+}
 
 Result<void> check_stop(Execution& execution, const proto::StopChange& change) {
   constexpr std::uint32_t kGovern = 37, kClock = 39;
@@ -26,6 +50,8 @@ Result<void> check_stop(Execution& execution, const proto::StopChange& change) {
     return error(Code::E_TYPE, fmt::format("unknown record type {}", change.type()), "stop.type");
   if (change.type() == kGovern || change.type() == kClock)
     return error(Code::E_TYPE, "GOVERN and CLOCK records cannot be stopped", "stop.type");
+  if (execution.rules().has(Feature::kStopExemptions) && change.type() == kUnstoppableRegOrder)
+    return error(Code::E_TYPE, "regulatory orders cannot be stopped", "stop.type");
   const std::uint64_t now_ms = execution.time_ms();
   const std::uint64_t until_ms = stopped_until_ms(stops_now(execution), change.type(), now_ms);
   if (until_ms != change.before_ms())

@@ -7,7 +7,6 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::size_t kProfileNameBytesMax = 120;
 constexpr std::uint32_t kLevelMax = 5;  // of a department: a township
 
 }  // namespace

@@ -8,6 +8,8 @@
 
 namespace circula::ledger {
 
+inline constexpr std::size_t kProfileNameBytesMax = 120;
+
 // What a profile's fields alone decide: E_FORMAT, E_PI_FIELD.
 [[nodiscard]] Result<void> check_profile(std::uint32_t rules, const proto::OrgProfile& profile,
                                          const std::string& field);

@@ -23,18 +23,18 @@ void add_decision_tasks(Execution& execution, const State& decision, TaskList& l
     const auto outcome = decide(execution, trial);
     return !outcome && outcome.error().code == Code::E_QUORUM;
   };
-  const auto can_vote = [&](const std::string& oid, std::initializer_list<proto::OrgKind> kinds) {
-    return !std::ranges::binary_search(decision.agreed(), oid) && is_active_kind(execution, oid, kinds);
+  const auto has_agreed = [&](const std::string& oid) {
+    return std::ranges::binary_search(decision.agreed(), oid);
   };
   std::set<std::string> voters, regulators;
-  const auto nodes =
-      execution.read<proto::Configuration>(config_key("voters")).value_or(proto::Configuration());
+  const proto::Configuration nodes = members_now(execution);
   for (const proto::Member& node : nodes.members()) {
-    if (votes(node) && can_vote(node.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}))
-      voters.insert(node.oid());
+    if (!has_agreed(node.oid()) && has_valid_vote(execution, node)) voters.insert(node.oid());
   }
   for (const std::string& oid : execution.chain().chain.regulators()) {
-    if (can_vote(oid, {proto::ORG_KIND_REGULATOR})) regulators.insert(oid);
+    if (!has_agreed(oid) && is_active_kind(execution, oid, {proto::ORG_KIND_REGULATOR}) &&
+        !is_recused(execution, decision, oid))
+      regulators.insert(oid);
   }
 
   const auto outcome = decide(execution, decision);

@@ -6,11 +6,14 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/note.h"
+#include "crypto/try.h"
 #include "ledger/format/decided.pb.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/decision_tasks.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/node_limits.h"
+#include "ledger/members/pending_upgrade.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
@@ -21,10 +24,6 @@ namespace {
 const SubjectKey kVotersKey = config_key("voters");
 const SubjectKey kNextKey = config_key("voters/next");
 const SubjectKey kChangedKey = config_key("voters/changed");
-
-proto::Configuration members_now(Execution& execution) {
-  return execution.read<proto::Configuration>(kVotersKey).value_or(proto::Configuration());
-}
 
 bool agrees(const proto::DecisionState& decision, std::string_view oid) {
   return std::ranges::binary_search(decision.agreed(), oid);
@@ -96,6 +95,7 @@ bool has_log_line_of_its_own(Execution& execution, const proto::Member& member,
 // Who joins may run such a node, and brings an identity of its own. Asked again when the decision counts.
 Result<void> check_joining(Execution& execution, const proto::Configuration& now,
                            const proto::Configuration& next) {
+  CIRCULA_TRY(check_node_limits(execution, now, next));
   std::set<std::string> once;
   for (const proto::Member& member : next.members()) {
     const proto::Member* before = find_member(now, member.node_id());
@@ -178,8 +178,11 @@ void enact(Execution& execution, const ShortId& id, proto::DecisionState& decisi
            const proto::Configuration& members) {
   decision.set_status(proto::DECISION_STATUS_ENACTED);
   proto::NextVoters next;
-  const MemberDifference change = difference(members_now(execution), members);
-  if (!change.empty()) {
+  const proto::Configuration now = members_now(execution);
+  if (difference(now, members).empty()) {
+    withdraw_upgrade(execution);
+  } else {
+    charge_new_learners(execution, now, members);
     *next.mutable_configuration() = members;
     next.set_decision(std::string(id.text()));
   }

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/format/organisation_profile.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
@@ -102,6 +103,11 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
   // Codes that it got under the first rules stay good for it: a regulator could not even change them.
   const std::uint32_t rules = same_scope ? 1 : execution.rules().number();
   if (auto good = check_profile(rules, body.profile(), "update.profile"); !good) return good;
+  if (execution.rules().has(Feature::kStrictRenames) &&
+      body.profile().name() != organisation->profile().name()) {
+    CIRCULA_TRY(check_name(execution.rules().number(), body.profile().name(), kProfileNameBytesMax,
+                           "update.profile.name"));
+  }
   if (auto good = check_parent(execution, body.oid(), body.profile(), "update.profile.parent"); !good)
     return good;
   if (!same_scope && has_given_scope(execution.rules().number(), *organisation)) {

@@ -27,12 +27,37 @@ bool is_active_kind(Execution& execution, const std::string& oid,
          std::ranges::any_of(kinds, [&](proto::OrgKind kind) { return has_kind(*organisation, kind); });
 }
 
+proto::Configuration members_now(Execution& execution) {
+  return execution.read<proto::Configuration>(config_key("voters")).value_or(proto::Configuration());
+}
+
+bool has_protected_vote(Execution& execution, const std::string& oid) {
+  if (!execution.rules().has(Feature::kProtectedVotes)) return false;
+  const proto::Configuration now = members_now(execution);
+  return std::ranges::any_of(now.members(),
+                             [&](const proto::Member& node) { return votes(node) && node.oid() == oid; });
+}
+
+bool has_valid_vote(Execution& execution, const proto::Member& node) {
+  return votes(node) &&
+         (execution.rules().has(Feature::kProtectedVotes) ||
+          is_active_kind(execution, node.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK}));
+}
+
+bool removes_only_nodes_of(const proto::Configuration& now, const proto::MemberChange& change,
+                           const std::string& oid) {
+  return change.add().empty() && change.promote().empty() && !change.remove().empty() &&
+         std::ranges::all_of(change.remove(), [&](std::uint32_t node_id) {
+           const proto::Member* node = find_member(now, node_id);
+           return node != nullptr && node->oid() == oid;
+         });
+}
+
 Result<void> check_voters_agree(Execution& execution, const proto::Configuration& now,
                                 const AgreedOids& agreed, std::uint32_t needed) {
   const auto count =
       static_cast<std::uint32_t>(std::ranges::count_if(now.members(), [&](const proto::Member& member) {
-        return votes(member) && std::ranges::binary_search(agreed, member.oid()) &&
-               is_active_kind(execution, member.oid(), {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_BANK});
+        return std::ranges::binary_search(agreed, member.oid()) && has_valid_vote(execution, member);
       }));
   if (count >= needed) return {};
   return error(Code::E_QUORUM, fmt::format("approved by {} of {} voters, but the quorum is {}", count,

@@ -12,8 +12,10 @@
 #include <set>
 #include <string>
 
+#include "crypto/try.h"
 #include "ledger/format/genesis.pb.h"
 #include "ledger/members/govern.pb.h"
+#include "ledger/members/identity.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -31,13 +33,24 @@ using AgreedOids = google::protobuf::RepeatedPtrField<std::string>;  // ascendin
 [[nodiscard]] bool is_active_kind(Execution& execution, const std::string& oid,
                                   std::initializer_list<proto::OrgKind> kinds);
 
-// So many voters agree, counting those of active exchanges and banks: E_QUORUM.
+// The configuration in config/voters.
+[[nodiscard]] proto::Configuration members_now(Execution& execution);
+
+// Whether the organisation operates a voter, under rules that prevent a regulator from taking its vote away.
+[[nodiscard]] bool has_protected_vote(Execution& execution, const std::string& oid);
+// Whether the node's operator is part of the quorum for proposals.
+[[nodiscard]] bool has_valid_vote(Execution& execution, const proto::Member& node);
+
+// Requires approvals for `needed` valid votes: E_QUORUM.
 [[nodiscard]] Result<void> check_voters_agree(Execution& execution, const proto::Configuration& now,
                                               const AgreedOids& agreed, std::uint32_t needed);
 
 // The time to object is over, or every active regulator with a veto agrees: E_TOO_SOON.
 [[nodiscard]] Result<void> check_no_objection(Execution& execution, const AgreedOids& agreed,
                                               std::uint64_t window_ends_ms);
+
+[[nodiscard]] bool removes_only_nodes_of(const proto::Configuration& now, const proto::MemberChange& change,
+                                         const std::string& oid);
 
 // What both kinds of decisions have in common: DecisionState, about nodes, and ResolutionState, about the rest.
 
@@ -69,13 +82,29 @@ bool add_agreement(Execution& execution, State& decision, const HasASay& has_a_s
   return agreed.size() > before;
 }
 
-// The author ends it: E_ROLE, E_POLICY.
+// Whether the proposal releases the organisation, changes its roles, or only removes nodes that it operates.
+template <class State>
+[[nodiscard]] bool is_recused(Execution& execution, const State& decision, const std::string& oid) {
+  if (!execution.rules().has(Feature::kNoSelfVeto)) return false;
+  if constexpr (requires { decision.proposal(); }) {
+    return decision.proposal().release().oid() == oid || decision.proposal().standing().oid() == oid;
+  } else {
+    return removes_only_nodes_of(members_now(execution), decision.members(), oid);
+  }
+}
+
+// Records the author's veto: E_ROLE, E_POLICY, E_ORG_SUSPENDED, E_SCOPE.
 template <class State>
 [[nodiscard]] Result<void> put_veto(Execution& execution, State& decision, const std::string& reason) {
   if (!std::ranges::binary_search(execution.chain().chain.regulators(), execution.author_oid()))
     return error(Code::E_ROLE, "only a regulator of the whole chain can veto a decision", "author");
   if (auto signed_by = execution.require(execution.author_oid(), kOfficer, "author"); !signed_by)
     return signed_by;
+  // A suspended regulator gets this far if it also operates a voter.
+  CIRCULA_TRY(active_organisation(execution, execution.author_oid(), "author"));
+  if (is_recused(execution, decision, execution.author_oid()))
+    return error(Code::E_SCOPE, "a regulator cannot veto a proposal about its own membership, roles or nodes",
+                 "author");
   decision.set_status(proto::DECISION_STATUS_VETOED);
   decision.set_vetoed_by(execution.author_oid());
   decision.set_reason(reason);

@@ -3,7 +3,10 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/key_approval.h"
+#include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/text.h"
 
@@ -167,10 +170,11 @@ Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
   if (key->revoked_at_s() != 0)
     return error(Code::E_KEY_REVOKED, "the key has already been revoked", "revoke.public_key");
   if (key->usage() == proto::KEY_USAGE_OFFICER) {
-    if (auto kept =
-            keep_an_officer(*organisation, body.public_key(), 0, execution.time_s(), "revoke.public_key");
-        !kept && !may_take_the_last(execution, key->oid(), *organisation))
-      return kept;
+    auto kept = keep_an_officer(*organisation, body.public_key(), 0, execution.time_s(), "revoke.public_key");
+    if (!kept && !may_take_the_last(execution, key->oid(), *organisation)) return kept;
+    if (!kept && has_protected_vote(execution, key->oid())) {
+      CIRCULA_TRY(require_key_approvals(execution, key->oid(), *organisation));
+    }
     write_officers(execution, key->oid(), *organisation);
   }
   proto::KeyRevoked effect;
@@ -219,7 +223,14 @@ Result<void> recover(Execution& execution, const proto::KeyRecover& body) {
       !good)
     return good;
   if (auto room = make_room(*organisation, execution.time_s(), "recover.oid"); !room) return room;
-  const std::uint64_t begins_ms = execution.time_ms() + execution.parameters().key_recovery_delay_ms();
+  std::uint64_t delay_ms = execution.parameters().key_recovery_delay_ms();
+  if (execution.rules().has(Feature::kApprovedKeyRecovery)) {
+    CIRCULA_TRY(require_key_approvals(execution, body.oid(), *organisation));
+    // Regulators veto this decision by revoking the key.
+    if (std::ranges::any_of(organisation->kinds(), is_institution))
+      delay_ms = std::max<std::uint64_t>(delay_ms, execution.parameters().veto_window_ms());
+  }
+  const std::uint64_t begins_ms = execution.time_ms() + delay_ms;
   const auto not_before_s = static_cast<std::int64_t>((begins_ms + 999) / 1000);
   const std::int64_t from_s = not_before_s > execution.time_s() ? not_before_s : 0;
   add_officer(*organisation, body.public_key(), from_s, 0);

@@ -45,8 +45,8 @@ class UnauthorisedRecovery : public Consortium {
 
 TEST_F(UnauthorisedRecovery, is_reported_by_every_node_and_the_audit_and_can_be_cancelled) {
   up_ = true;
-  const std::string cluster =
-      must("", "up --voters 1 --learners 1 --profile production --clock scripted --json --dir " + net());
+  const std::string cluster = must(
+      "", "up --rules 2 --voters 1 --learners 1 --profile production --clock scripted --json --dir " + net());
   const std::string voter = value_at(cluster, "/nodes/0/url"), learner = value_at(cluster, "/nodes/1/url");
   const auto all_report = [&](const std::string& key) {
     return eventually([&] { return reported_key(voter) == key && reported_key(learner) == key; });
@@ -70,6 +70,23 @@ TEST_F(UnauthorisedRecovery, is_reported_by_every_node_and_the_audit_and_can_be_
   expect_observed(missed, "it became an officer key");
   must("regulator", "submit key revoke " + missed + " --reason unauthorised");
   expect_observed(missed, "and was revoked");
+}
+
+class ApprovedRecovery : public UnauthorisedRecovery {};
+
+TEST_F(ApprovedRecovery, is_drafted_with_enough_voters_as_signers) {
+  bring_up();
+  must("exchange-a", "key new second");
+  must("exchange-a", "submit key add second");
+  must("bank", "key new rescue");
+  const std::string oid = value_at(read_text(net() + "/homes/bank/settings.json"), "/oid");
+  const std::string key = must("bank", "key show rescue --json --possession " + oid), draft = file("r.json");
+  must("exchange-a", "draft key recover @bank --public-key " + value_at(key, "/key") + " --possession " +
+                         value_at(key, "/possession") + " --key officer -o " + draft + " --signer " +
+                         value_at(must("exchange-a", "key show second --json"), "/key"));
+  for (const char* officer : {"exchange-a", "exchange-b", "exchange-c"}) sign(officer, draft);
+  must("exchange-a", "submit " + draft);
+  must("bank", "submit org update --name Recovered --key rescue");
 }
 
 }  // namespace

@@ -122,6 +122,19 @@ TEST_F(PlantedDecisions, are_good_when_they_follow_the_rules) {
   EXPECT_EQ(findings(), "");
 }
 
+TEST_F(PlantedDecisions, are_found_if_they_schedule_another_upgrade) {
+  plant([this](Execution& execution) {
+    proto::ResolutionState state = ten_days(execution);
+    proto::RulesInForce upgrade;
+    upgrade.set_number(execution.rules().number() + 1U);
+    *state.mutable_proposal()->mutable_rules() = upgrade;
+    write_alone(execution, state);
+    upgrade.set_from_ms(execution.time_ms());
+    change_rules(execution, upgrade);
+  });
+  EXPECT_TRUE(findings().ends_with("differs from the members' decision")) << findings();
+}
+
 TEST_F(PlantedDecisions, are_found_without_two_thirds_of_the_voters) {
   decide([this](auto& state) { agree(state, {"exchange", "regulator"}); });
   EXPECT_EQ(findings(), "the decision was enacted with only 1 of 3 voters");

@@ -47,15 +47,16 @@ const Family& family_of_deeds() {
 }
 
 const RuleBook& book_of_deeds() {
-  static const std::vector<const Family*> families = [] {
-    const auto honest = rule_book().find(2)->families();
+  const auto families_of = [](std::uint32_t rules) {
+    const auto honest = rule_book().find(rules)->families();
     std::vector<const Family*> all(honest.begin(), honest.end());
     std::ranges::replace(all, &kResolutionFamily, &family_of_deeds());
     return all;
-  }();
-  static const Rules rules(2, families);
-  static const Rules* const both[] = {rule_book().find(1), &rules};
-  static const RuleBook book(both);
+  };
+  static const auto families_2 = families_of(2), families_3 = families_of(3);
+  static const Rules rules_2(2, families_2), rules_3(3, families_3);
+  static const Rules* const versions[] = {rule_book().find(1), &rules_2, &rules_3};
+  static const RuleBook book(versions);
   return book;
 }
 

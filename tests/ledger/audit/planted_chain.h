@@ -9,7 +9,7 @@
 namespace circula::ledger::testing {
 
 using Deed = std::function<void(Execution&)>;
-// Rules 2 by which a record that enacts a decision does the next deed instead, and the same once more when it is audited.
+// Rules by which a record that enacts a decision does the next deed instead, and the same once more when it is audited.
 [[nodiscard]] const RuleBook& book_of_deeds();
 // The replacement for kResolutionFamily in that book.
 [[nodiscard]] const Family& family_of_deeds();

@@ -1,7 +1,6 @@
-// When a decision brings the next rules. Rules 3 are of these tests alone.
+// The resolution that upgrades a chain from rules 2.
 #include <gtest/gtest.h>
 
-#include "ledger/families.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.pb.h"
 #include "tests/ledger/decided_chain.h"
@@ -12,9 +11,9 @@ namespace {
 
 class NextRules : public ::testing::Test {
  protected:
-  static TestChain::Options options(const RuleBook& book) {
+  static TestChain::Options options() {
     TestChain::Options options = DecidedChain::options(proto::PROFILE_PRODUCTION);
-    options.book = &book;
+    options.rules = 2;
     return options;
   }
   Code decide(std::uint64_t from_ms, std::uint32_t number = 3) {
@@ -24,10 +23,7 @@ class NextRules : public ::testing::Test {
     return chain_.decide(proposal).code;
   }
 
-  const Rules third_{3, rule_book().newest().families()};
-  const Rules* const all_[3] = {rule_book().find(1), rule_book().find(2), &third_};
-  const RuleBook book_{all_};
-  DecidedChain chain_{options(book_)};
+  DecidedChain chain_{options()};
 };
 
 TEST_F(NextRules, begin_a_week_to_some_weeks_after_the_decision) {

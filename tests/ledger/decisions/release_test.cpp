@@ -182,9 +182,9 @@ TEST_F(Leaving, hands_the_members_of_an_exchange_on) {
 
   must(spec("exchange-2", testing::kKey,
             testing::addition(chain_, "second", oid("exchange-2"), proto::KEY_USAGE_OFFICER)));
-  EXPECT_EQ(
-      submit(spec("exchange-2", testing::kKey, testing::recovery(chain_, "new", oid("seller")), {"second"})),
-      "E_OK");
+  EXPECT_EQ(submit(spec("exchange-2", testing::kKey, testing::recovery(chain_, "new", oid("seller")),
+                        {"second", "bank"})),
+            "E_OK");
   const RecordSpec exit = spec("seller", kOrg, testing::exit_of(oid("seller")), {"exchange-2"});
   EXPECT_EQ(submit(exit), "E_OPEN_ITEMS");
   proto::Payout payout;

@@ -7,6 +7,7 @@
 #include "ledger/format/signing.h"
 #include "ledger/members/govern.pb.h"
 #include "tests/ledger/decided_chain.h"
+#include "tests/ledger/identity_records.h"
 #include "tests/ledger/proposals.h"
 #include "tests/ledger/record_numbers.h"
 
@@ -135,14 +136,13 @@ TEST_F(Decisions, stop_a_type_of_records_for_a_while) {
   ASSERT_EQ(chain_.vote("bank").code, Code::E_OK);
   EXPECT_EQ(chain_.state().status(), proto::DECISION_STATUS_ENACTED) << "two voters and a regulator: at once";
 
-  proto::Org body;
-  body.mutable_suspend()->set_oid(chain_.oid("provider"));
-  const auto suspend = [&] { return chain_.submit(spec("regulator", testing::kOrg, body)).code; };
-  EXPECT_EQ(suspend(), Code::E_STOPPED);
+  const proto::Org body = testing::registration(chain_, "member", testing::test_oid(500));
+  const auto admit_member = [&] { return chain_.submit(spec("exchange", testing::kOrg, body)).code; };
+  EXPECT_EQ(admit_member(), Code::E_STOPPED);
   chain_.advance_ms(kDayMs - 1);
-  EXPECT_EQ(suspend(), Code::E_STOPPED);
+  EXPECT_EQ(admit_member(), Code::E_STOPPED);
   chain_.advance_ms(1);
-  EXPECT_EQ(suspend(), Code::E_OK) << "nobody has to lift it";
+  EXPECT_EQ(admit_member(), Code::E_OK) << "nobody has to lift it";
 }
 
 TEST_F(Decisions, lift_a_stop_early) {
@@ -153,9 +153,8 @@ TEST_F(Decisions, lift_a_stop_early) {
   lift.mutable_stop()->set_before_ms(until_ms);
   ASSERT_EQ(chain_.propose(lift, {"exchange-2"}).code, Code::E_OK);
   ASSERT_EQ(chain_.vote("regulator").code, Code::E_OK);
-  proto::Org body;
-  body.mutable_suspend()->set_oid(chain_.oid("provider"));
-  EXPECT_EQ(chain_.submit(spec("regulator", testing::kOrg, body)).code, Code::E_OK);
+  const proto::Org body = testing::registration(chain_, "member", testing::test_oid(500));
+  EXPECT_EQ(chain_.submit(spec("exchange", testing::kOrg, body)).code, Code::E_OK);
 }
 
 // Two removals that are proposed side by side each say that two voters remain. The clock stands still.

@@ -28,7 +28,8 @@ TEST_F(Stops, are_of_several_types_and_forgotten_when_they_are_over) {
   ASSERT_EQ(decide(stop(kOrg, now_ms + 5'000)), "E_OK");
   EXPECT_EQ(stopped(), (std::vector<std::uint32_t>{kOrg, kPayout}));
   EXPECT_EQ(chain_.submit_name(chain_.payout_spec("buyer", 1)), "E_STOPPED");
-  EXPECT_EQ(chain_.submit_name(spec("regulator", kOrg, suspension(chain_.oid("provider")))), "E_STOPPED");
+  EXPECT_EQ(chain_.submit_name(spec("exchange", kOrg, registration(chain_, "member", test_oid(500)))),
+            "E_STOPPED");
   EXPECT_EQ(decide(stop(kOrg, now_ms + 5'000, now_ms + 5'000)), "E_DUPLICATE");
   EXPECT_EQ(decide(stop(99, now_ms + 1'000)), "E_TYPE");
   EXPECT_EQ(decide(stop(kClock, now_ms + 1'000)), "E_TYPE");

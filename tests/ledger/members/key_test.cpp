@@ -146,9 +146,10 @@ TEST_F(Keys, of_officers_are_rotated_any_number_of_times) {
 // revoking the new one.
 class Recoveries : public ::testing::Test {
  protected:
-  std::string by(const std::string& author, const proto::Key& body,
-                 const std::vector<std::string>& signers = {}) {
-    return outcome(chain_, spec(author, kKey, body, signers));
+  std::string by(const std::string& author, const proto::Key& body, std::vector<std::string> signers = {}) {
+    if (body.has_recover() && chain_.ledger().rules().has(Feature::kApprovedKeyRecovery))
+      signers.emplace_back("regulator");
+    return outcome(chain_, spec(author, kKey, body, std::move(signers)));
   }
   void SetUp() override {
     admit(chain_, "member", member_);
