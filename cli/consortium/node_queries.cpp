@@ -12,8 +12,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/time_option.h"
-#include "cli/submit/drafting.h"
-#include "cli/submit/submission.h"
+#include "cli/submit/quiet_submission.h"
 #include "crypto/encoding.h"
 #include "ledger/values/calendar.h"
 
@@ -110,29 +109,6 @@ Result<int> clock(Shell& shell, const Arguments&) {
   return 0;
 }
 
-// Ledger time moves by at most 40 days in one block, so a longer way takes several records.
-constexpr std::uint64_t kStepMaxMs = 40ULL * 24 * 3600 * 1000;
-
-Result<void> move_clock(Shell& shell, NodeClient& client, const Home& home, const Digest& chain_id,
-                        std::uint64_t to_ms) {
-  const std::vector<std::string> usages{"officer", "cdo"};
-  auto stored = key_for(home, usages);
-  if (!stored) return stored.error();
-  auto key = open_key_file(shell, stored->path);
-  if (!key) return key.error();
-  auto draft = clock_draft(chain_id, key->public_key(), to_ms);
-  if (!draft) return draft.error();
-  if (auto done = draft->sign(*key); !done) return done.error();
-  auto envelope = draft->seal();
-  if (!envelope) return envelope.error();
-  auto entry = put_in_outbox(home, *envelope, chain_id);
-  if (!entry) return entry.error();
-  auto sent = send_entry(shell, client, home, *entry, {});
-  if (!sent) return sent.error();
-  close_entry(shell, *entry, *sent);
-  return outcome_of(sent->answer);
-}
-
 Result<int> advance(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
@@ -161,7 +137,7 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
   if (!chain)
     return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
   while (at_ms < to_ms) {
-    at_ms = std::min(at_ms + kStepMaxMs, to_ms);
+    at_ms = std::min(at_ms + kClockStepMaxMs, to_ms);
     auto moved = move_clock(shell, *client, *home, *chain, at_ms);
     if (!moved) return moved.error();
   }

@@ -1,15 +1,17 @@
-// rules, rules plan: how a chain goes over to new rules. Officers sign the plan, `circula sign`, and any node
-// takes it, `circula submit`.
+// The commands that show and upgrade the rules version of a chain.
 #include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/consortium/rules_readiness.h"
+#include "cli/consortium/rules_upgrade.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/time_option.h"
 #include "cli/submit/rules_submission.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/officers.h"
 #include "ledger/values/calendar.h"
@@ -27,36 +29,10 @@ Result<void> check_next_rules(const boost::json::object& status, std::uint64_t n
   if (number != in_force + 1)
     return error(Code::E_STATE, fmt::format("the chain uses rules {}, so the next version must be {}, not {}",
                                             in_force, in_force + 1, number));
-  if (number > ledger::kNewestRules)
-    return error(Code::E_FORMAT_VERSION,
-                 fmt::format("this binary supports up to rules {}; install a version that supports rules {}",
-                             ledger::kNewestRules, number));
-  if (number > ledger::kProductionRules && !flag_at(status, "rehearsal"))
-    return error(Code::E_STATE, ledger::unapproved_rules_text(number));
+  CIRCULA_TRY(check_rules_available(status, number));
+  if (has_feature(in_force, ledger::Feature::kUpgradeByResolution))
+    return error(Code::E_STATE, "a plan can only upgrade from rules 1; use `circula rules upgrade`");
   return {};
-}
-
-// What becomes of each node whose program does not have the rules, as far as is known.
-boost::json::array nodes_not_ready(const boost::json::object& status,
-                                   const ledger::proto::RulesInForce& rules) {
-  boost::json::array rows;
-  for (const boost::json::value& item : array_at(status, "nodes")) {
-    const boost::json::object& node = object_in(item);
-    if (number_at(node, "rules") >= rules.number()) continue;
-    const bool is_silent = text_at(node, "program").empty();
-    const std::string what =
-        !flag_at(node, "up")
-            ? fmt::format("is down: install circula {} or newer before restarting it", rules.program())
-        : is_silent
-            ? fmt::format(
-                  "runs a version older than 0.2: the upgrade waits until it runs circula {} or newer",
-                  rules.program())
-            : fmt::format(
-                  "runs an outdated version: it will stop with exit code 9 and need circula {} or newer",
-                  rules.program());
-    rows.push_back(boost::json::object{{"node_id", number_at(node, "node_id")}, {"what", what}});
-  }
-  return rows;
 }
 
 // When they begin. The chain gives everybody some time to get ready, and nodes take no plan for a later month.
@@ -86,10 +62,7 @@ Result<std::uint64_t> begin_of_rules(NodeClient& client, const boost::json::obje
 }
 
 Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
-  const auto number = crypto::u64_from_decimal(arguments.text("NUMBER"));
-  if (!number)
-    return error(Code::E_USAGE, fmt::format("the rules version must be a number such as 2, not \"{}\"",
-                                            arguments.text("NUMBER")));
+  CIRCULA_TRY(const auto number, parse_rules_number(arguments.text("NUMBER")));
   auto from = time_option(arguments, "from");
   if (!from) return from.error();
   if (*from < 0) return error(Code::E_USAGE, "--from must not be before 1970 (UTC)");
@@ -97,7 +70,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   if (!client) return client.error();
   auto status = client->get("/v1/status");
   if (!status) return status.error();
-  if (auto next = check_next_rules(*status, *number); !next) return next.error();
+  if (auto next = check_next_rules(*status, number); !next) return next.error();
   auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*status, "chain_id"), "chain id");
   if (!chain)
     return error(Code::E_FORMAT,
@@ -108,7 +81,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   if (!from_ms) return from_ms.error();
 
   RulesPlan plan{*chain, {}, {}};
-  plan.rules.set_number(static_cast<std::uint32_t>(*number));
+  plan.rules.set_number(static_cast<std::uint32_t>(number));
   plan.rules.set_program(std::string(ledger::kAgreedRulesProgram));
   plan.rules.set_from_ms(*from_ms);
   auto path = place_for_draft(arguments.text("output"), "rules.json");
@@ -116,11 +89,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   if (auto written = write_text(*path, write_rules_plan(plan)); !written) return written.error();
 
   boost::json::array not_ready = nodes_not_ready(*status, plan.rules);
-  std::string text = rules_plan_text(plan);
-  for (const boost::json::value& node : not_ready) {
-    text += "  " + shell.terminal().attention() + tr(" node {} ", text_at(object_in(node), "node_id")) +
-            translated(text_at(object_in(node), "what")) + "\n";
-  }
+  std::string text = rules_plan_text(plan) + not_ready_text(shell.terminal(), not_ready);
   text +=
       tr("{}: officers of two thirds of the voters and of each regulator with a veto must sign\n  {}\nThen "
          "submit the plan to any node:\n  {}\n",
@@ -138,12 +107,24 @@ constexpr Option kRulesPlanOptions[] = {
     {"-o,--output", "FILE", "Write the plan to FILE (default: rules.json)"},
 };
 
+constexpr Option kRulesUpgradeOptions[] = {
+    {"NUMBER", "", "Target rules version (default: the newest)"},
+    {"--from", "TIME", "Upgrade no earlier than TIME (default: as soon as the chain allows)"},
+    {"--signer", "ORG", "Add an officer of ORG as a signer", Take::kList},
+    {"--drafts", "DIR", "Keep the files to be signed in DIR (default: the current directory)"},
+    {"--timeout", "TIME", "Wait this long for each version to take effect (default: 2m)"},
+};
+
 const Command kRulesCommands[] = {
     {"rules",
      "Show the rules version and any pending upgrade",
      {},
      [](Shell& shell, const Arguments&) { return show_rules(shell); },
      "--json"},
+    {"rules upgrade", "Upgrade the chain to the newest rules", kRulesUpgradeOptions, &upgrade_rules, "--yes",
+     "Signs with this home's officer key or, in a local cluster, with those of all members. If other "
+     "signatures are required, it writes a file and lists the signers. Run it again to continue. An upgrade "
+     "is irreversible; see docs/operations/upgrades.md."},
     {"rules plan", "Draft a rules upgrade for officers to sign", kRulesPlanOptions, &plan_rules,
      "2 -o rules.json",
      "An upgrade of the rules is irreversible, and older binaries cannot follow the chain afterwards. See "

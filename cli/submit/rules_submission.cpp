@@ -25,8 +25,10 @@ std::string agreed_text(Names& names, const boost::json::object& agreed) {
     organisations.insert(names.described(text_at(object_in(officer), "oid")));
   std::string signed_for;
   for (const std::string& one : organisations) signed_for += (signed_for.empty() ? "" : ", ") + one;
-  return rules_row(tr("agreed"), tr("rules {} from {}, signed by {}", text_at(agreed, "number"),
-                                    text_at(agreed, "from"), signed_for)) +
+  const std::string number = text_at(agreed, "number"), from = text_at(agreed, "from");
+  return rules_row(tr("agreed"), signed_for.empty()
+                                     ? tr("rules {} from {}, decided by the members", number, from)
+                                     : tr("rules {} from {}, signed by {}", number, from, signed_for)) +
          rules_row(tr("waits for"), shown_sentence(translated(text_at(agreed, "waits_for"))));
 }
 
@@ -38,8 +40,8 @@ std::string next_text(Shell& shell, NodeClient& client, const boost::json::objec
   if (!status) return {};
   if (next > ledger::kProductionRules && !flag_at(*status, "rehearsal"))
     return rules_row(tr("next"), translated(ledger::unapproved_rules_text(next)));
-  return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", next,
-                                  shell.next_command({"rules", "plan", std::to_string(next)})));
+  return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", number_at(rules, "known"),
+                                  shell.next_command({"rules", "upgrade"})));
 }
 
 Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::json::object>& rules) {

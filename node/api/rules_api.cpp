@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "ledger/members/pending_upgrade.h"
 #include "node/api/context.h"
 #include "node/api/posted_message.h"
 #include "node/api/views.h"
@@ -31,8 +32,20 @@ json::object plan_view(const Backend& backend, const NodeStatus::AgreedRules& pl
   return view;
 }
 
+// The replica knows only the next configuration change, so it does not report an upgrade queued behind another.
+std::optional<NodeStatus::AgreedRules> queued_upgrade(const Backend& backend, const NodeStatus& status) {
+  const auto subject = backend.subject(ledger::config_key("upgrade"));
+  ledger::proto::RulesInForce upgrade;
+  if (!subject || !*subject || !upgrade.ParseFromString((*subject)->fields) ||
+      !ledger::is_upgrade_pending(upgrade, status.rules_in_force, backend.genesis().message(),
+                                  status.ledger_time_ms))
+    return std::nullopt;
+  return NodeStatus::AgreedRules{upgrade, "a membership change in progress"};
+}
+
 json::object rules_view(const Backend& backend) {
-  const NodeStatus status = backend.status();
+  NodeStatus status = backend.status();
+  if (!status.agreed_rules) status.agreed_rules = queued_upgrade(backend, status);
   return {{"in_force", status.rules_in_force},
           {"known", status.rules},
           {"agreed", status.agreed_rules ? json::value(plan_view(backend, *status.agreed_rules)) : nullptr}};

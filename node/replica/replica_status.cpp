@@ -48,8 +48,12 @@ NodeStatus Replica::status() const {
   status.term = raft_ ? raft_->term().value : log_.tip().term;
   status.rules = options_.rules;
   status.rules_in_force = ledger::rules_of(members_->before(log_.executed_height() + 1));
-  if (agreed_rules_ && agreed_rules_->number() > status.rules_in_force)
+  if (const auto& next = members_->next(); next && ledger::rules_of(*next) > status.rules_in_force) {
+    const std::string reason = rules_wait_for(next->rules());
+    status.agreed_rules = {next->rules(), reason.empty() ? "the block that activates the rules" : reason};
+  } else if (agreed_rules_ && agreed_rules_->number() > status.rules_in_force) {
     status.agreed_rules = {*agreed_rules_, plan_waits_for()};
+  }
   status.committed_height = log_.committed_height();
   status.executed_height = log_.executed_height();
   status.is_far_behind = is_far_behind();

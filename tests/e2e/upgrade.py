@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Chains of the released program go over to this one and then to rules 2, as docs/operations/upgrades.md tells operators.
+"""Upgrades released chains to this binary and its rules, following docs/operations/upgrades.md.
 
-First five voters under load and faults, then the market that the released program left. Program and market lie beside
-the source directory; without them the test is skipped. It ends only what it started.
+It covers five voters under load and faults, then each release's sample market under load. The test is skipped unless
+the releases are beside the source directory. It stops only the processes that it started.
 """
 import contextlib
 import http.client
@@ -19,7 +19,8 @@ import threading
 import time
 from pathlib import Path
 
-RELEASED = Path(__file__).resolve().parents[3] / "shared/released/2e88c48"
+RELEASED = Path(__file__).resolve().parents[3] / "shared/released"
+RULES_1_RELEASE, RULES_2_RELEASE = RELEASED / "2e88c48", RELEASED / "42b35b3"
 PATIENCE = 120  # seconds; no verdict depends on how fast the machine is
 circula = os.environ["CIRCULA_BINARY"]
 
@@ -108,9 +109,15 @@ class Cluster:
     def submit_plan(self, plan):
         run("submit", plan, "--url", ",".join(self.urls()))
 
-    def wait_for_rules_2(self, nodes):
+    def wait_for_rules(self, number, nodes):
         for node in nodes:
-            eventually(f"rules 2 are in force at node {node}", lambda: self.ask(node, "/v1/rules")["in_force"] == 2)
+            eventually(f"rules {number} are in force at node {node}",
+                       lambda: self.ask(node, "/v1/rules")["in_force"] == number)
+
+    def upgrade_to_rules_3(self):
+        result = answer("rules", "upgrade", "--yes", "--home", self.home("regulator"))
+        assert (result["status"], result["in_force"]) == ("complete", 3), result
+        self.wait_for_rules(3, self.ports)
 
     def audit(self, *nodes):
         """Executes everything again from genesis; the nodes must have come to one state."""
@@ -199,9 +206,9 @@ def go_over_without_leader(cluster):
     leader = cluster.leader()
     cluster.stop(leader, signal.SIGKILL)
     cluster.submit_plan(plan)
-    cluster.wait_for_rules_2(set(cluster.ports) - {leader})
+    cluster.wait_for_rules(2, set(cluster.ports) - {leader})
     run("up", "--dir", cluster.directory)
-    cluster.wait_for_rules_2({leader})
+    cluster.wait_for_rules(2, {leader})
 
 
 def check_acknowledged(cluster, writers):
@@ -228,10 +235,10 @@ def refuse_old_program(cluster, released):
     before = stored()
     done = subprocess.run([released, "node", "run", "--config", place / "node.toml"], capture_output=True, text=True,
                           timeout=PATIENCE)
-    assert done.returncode == 9 and "rules 2" in done.stderr, (done.returncode, done.stderr)
+    assert done.returncode == 9 and "rules 3" in done.stderr, (done.returncode, done.stderr)
     assert stored() == before, "the released program has changed a directory that it does not know"
     versions = {file.parent.name: content for file, content in before.items() if file.name == "VERSION"}
-    assert len(versions) == 4 and all(b"rules 2" in version for version in versions.values()), versions
+    assert len(versions) == 4 and all(b"rules 3" in version for version in versions.values()), versions
     print("ok    the released program refuses the directories, and touches nothing", flush=True)
 
 
@@ -243,6 +250,8 @@ def upgrade_under_load(directory, released):
             records_go_on(writers)
             upgrade_one_by_one(cluster, writers)
             go_over_without_leader(cluster)
+            records_go_on(writers)
+            cluster.upgrade_to_rules_3()
             records_go_on(writers)
         check_acknowledged(cluster, writers)
     cluster.audit(1, 5)
@@ -280,23 +289,27 @@ def trade(cluster, scratch):
                      "--home", cluster.home("vendor-b"))
     assert account["lines"][-1]["reference"] == event, account
     run("verify", proof, "--policy", cluster.directory / "policy.txt")
-    print("ok    a trade under rules 2, from the order to a proven account", flush=True)
+    print("ok    a trade under rules 3, from the order to a proven account", flush=True)
 
 
-def upgrade_market(directory, scratch):
-    with tarfile.open(RELEASED / "cluster.tar.xz") as archive:
+def upgrade_market(release, rules, scratch):
+    directory = scratch / release.name
+    with tarfile.open(release / "cluster.tar.xz") as archive:
         archive.extractall(directory)
     with running(directory) as cluster:
-        early = subprocess.run([circula, "rules", "plan", "2", "--from", "2023-08-01", "-o", scratch / "early.json",
-                                "--home", cluster.home("regulator")], capture_output=True, text=True, timeout=PATIENCE)
-        assert early.returncode != 0 and "or later, to give the members time" in early.stderr, early
-        cluster.submit_plan(cluster.plan_rules_2())
-        for node in cluster.ports:
-            eventually(f"node {node} waits for the time of the plan",
-                       lambda: (cluster.ask(node, "/v1/rules")["agreed"] or {}).get("waits_for") == "the scheduled time")
-        run("clock", "advance", "--by", "7d", "--home", cluster.home("exchange-a"))
-        cluster.wait_for_rules_2(cluster.ports)
-        trade(cluster, scratch)
+        cluster.wait_for_rules(rules, cluster.ports)
+        if rules == 1:
+            early = subprocess.run([circula, "rules", "plan", "2", "--from", "2023-08-01", "-o", scratch / "early.json",
+                                    "--home", cluster.home("regulator")], capture_output=True, text=True, timeout=PATIENCE)
+            assert early.returncode != 0 and "or later, to give the members time" in early.stderr, early
+        writers = [Writer(cluster, member, circula) for member in ("provider", "buyer", "merchant")]
+        with writing(writers):
+            records_go_on(writers)
+            cluster.upgrade_to_rules_3()
+            records_go_on(writers)
+        check_acknowledged(cluster, writers)
+        if rules == 1:
+            trade(cluster, scratch)
     cluster.audit(1, 5)
 
 
@@ -311,10 +324,11 @@ def main():
     os.environ.update(CIRCULA_HOME=str(scratch / "home"), LC_ALL="C.UTF-8")
     try:
         released = scratch / "circula-released"
-        released.write_bytes(lzma.decompress((RELEASED / "circula.xz").read_bytes()))
+        released.write_bytes(lzma.decompress((RULES_1_RELEASE / "circula.xz").read_bytes()))
         released.chmod(0o755)
         upgrade_under_load(scratch / "voters", str(released))
-        upgrade_market(scratch / "market", scratch)
+        upgrade_market(RULES_1_RELEASE, 1, scratch)
+        upgrade_market(RULES_2_RELEASE, 2, scratch)
     finally:
         shutil.rmtree(scratch)
     return 0

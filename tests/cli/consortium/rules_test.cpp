@@ -45,8 +45,8 @@ class NewRules : public node::testing::ApiServer {
 TEST_F(NewRules, are_planned_signed_and_handed_to_a_node) {
   const std::string before = ask({"rules"}).out;
   EXPECT_TRUE(before.starts_with(
-      "in force   rules 1; the node supports up to rules 2\nagreed     no pending upgrade\n"
-      "next       rules 2: start the upgrade with `circula rules plan 2 "))
+      "in force   rules 1; the node supports up to rules 3\nagreed     no pending upgrade\n"
+      "next       rules 3: start the upgrade with `circula rules upgrade "))
       << before;
   (void)planned();
   const CommandRun first = sign("exchange", plan_);
@@ -128,7 +128,7 @@ TEST_F(NewRules, are_the_next_ones_that_this_program_has) {
   backend.finalise();
   EXPECT_NE(refused("2").find("the chain uses rules 2, so the next version must be 3, not 2"),
             std::string::npos);
-  EXPECT_NE(refused("3").find("this binary supports up to rules 2"), std::string::npos);
+  EXPECT_NE(refused("3").find("use `circula rules upgrade`"), std::string::npos);
 }
 
 TEST_F(NewRules, are_signed_unaltered_and_for_the_home_s_own_chain) {

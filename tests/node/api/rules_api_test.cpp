@@ -1,5 +1,6 @@
 // How officers hand over a plan for new rules, and see where it stands.
 #include "crypto/encoding.h"
+#include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/canonical.h"
 #include "tests/node/api_server.h"
 
@@ -17,6 +18,19 @@ class ApiRules : public testing::ApiServer {
 
 TEST_F(ApiRules, none_are_agreed_at_first) {
   EXPECT_EQ(get("/v1/rules").json(), json::parse(R"({"in_force": 1, "known": 2, "agreed": null})"));
+}
+
+TEST_F(ApiRules, show_a_decided_upgrade_that_the_replica_has_queued) {
+  chain.upgrade_to(3);
+  ledger::proto::Resolution body;
+  *body.mutable_propose()->mutable_rules() = chain.signed_rules({}, 4);
+  auto record = ledger::testing::spec("exchange", 37, body, {"regulator"});
+  record.version = 2;
+  ledger::testing::require_ok(chain.submit(record));
+  backend.finalise();
+  const json::value agreed = get("/v1/rules").json().at("agreed");
+  EXPECT_EQ(agreed.at("number"), 4);
+  EXPECT_EQ(text(agreed, "waits_for"), "a membership change in progress");
 }
 
 TEST_F(ApiRules, are_taken_when_enough_officers_have_signed) {

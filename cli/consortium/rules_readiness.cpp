@@ -1,0 +1,58 @@
+#include "cli/consortium/rules_readiness.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/shell/language.h"
+#include "crypto/encoding.h"
+#include "ledger/format/genesis.h"
+
+namespace circula::cli {
+
+Result<std::uint64_t> parse_rules_number(const std::string& text) {
+  if (const auto number = crypto::u64_from_decimal(text)) return *number;
+  return error(Code::E_USAGE, fmt::format("the rules version must be a number such as 2, not \"{}\"", text));
+}
+
+Result<void> check_rules_available(const boost::json::object& status, std::uint64_t number) {
+  if (number > ledger::kNewestRules)
+    return error(Code::E_FORMAT_VERSION,
+                 fmt::format("this binary supports up to rules {}; install a version that supports rules {}",
+                             ledger::kNewestRules, number));
+  if (number > ledger::kProductionRules && !flag_at(status, "rehearsal"))
+    return error(Code::E_STATE, ledger::unapproved_rules_text(number));
+  return {};
+}
+
+boost::json::array nodes_not_ready(const boost::json::object& status,
+                                   const ledger::proto::RulesInForce& rules) {
+  boost::json::array rows;
+  for (const boost::json::value& item : array_at(status, "nodes")) {
+    const boost::json::object& node = object_in(item);
+    if (number_at(node, "rules") >= rules.number()) continue;
+    const bool is_silent = text_at(node, "program").empty();
+    const std::string what =
+        !flag_at(node, "up")
+            ? fmt::format("is down: install circula {} or newer before restarting it", rules.program())
+        : is_silent
+            ? fmt::format(
+                  "runs a version older than 0.2: the upgrade waits until it runs circula {} or newer",
+                  rules.program())
+            : fmt::format(
+                  "runs an outdated version: it will stop with exit code 9 and need circula {} or newer",
+                  rules.program());
+    rows.push_back(boost::json::object{{"node_id", number_at(node, "node_id")}, {"what", what}});
+  }
+  return rows;
+}
+
+std::string not_ready_text(const Terminal& terminal, const boost::json::array& nodes) {
+  std::string text;
+  for (const boost::json::value& node : nodes) {
+    text += "  " + terminal.attention() + tr(" node {} ", text_at(object_in(node), "node_id")) +
+            translated(text_at(object_in(node), "what")) + "\n";
+  }
+  return text;
+}
+
+}  // namespace circula::cli

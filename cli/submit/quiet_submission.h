@@ -1,0 +1,20 @@
+// Submissions that are one step of a longer command, and print no result of their own.
+#pragma once
+
+#include "cli/client/node_client.h"
+#include "cli/drafts/draft_file.h"
+
+namespace circula::cli {
+
+// Sends a fully signed draft through the home's outbox, waits for finality and returns its outcome.
+[[nodiscard]] Result<void> submit_quietly(Shell& shell, NodeClient& client, const Home& home,
+                                          const DraftFile& draft);
+
+// Ledger time advances by at most 40 days in one block.
+inline constexpr std::uint64_t kClockStepMaxMs = 40ULL * 24 * 3600 * 1000;
+
+// Submits one CLOCK record. The home must belong to a founding exchange.
+[[nodiscard]] Result<void> move_clock(Shell& shell, NodeClient& client, const Home& home,
+                                      const Digest& chain_id, std::uint64_t to_ms);
+
+}  // namespace circula::cli
