@@ -348,6 +348,16 @@ class TitleDraw {
     if (step.on == 0 && !chance(2)) return {};
     step.author = stranger();
     step.text = 1 + static_cast<int>(below(2));
+    // Independent draws would rarely repeat an objection that was withdrawn or rejected.
+    const int earlier = some(model_.objections, [](const TitleModel::Objection& objection) {
+      return objection.status != TitleModel::Heard::kOpen;
+    });
+    if (earlier != 0 && chance(50)) {
+      const TitleModel::Objection& repeated = model_.objections.at(earlier);
+      step.on = repeated.title;
+      step.author = repeated.objector;
+      step.text = repeated.ground;
+    }
     sign_as_executive(step, step.author, 2);
     return step;
   }
