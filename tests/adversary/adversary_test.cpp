@@ -19,6 +19,13 @@ int setting(const std::string& name, int otherwise) {
   return text == nullptr ? otherwise : std::stoi(text);
 }
 
+// Moves that the search attempts, but that need not succeed.
+const std::set<std::string> kUnreached{
+    "GOVERN 2 propose rules",  // the newest rules have no successor; upgraded chains use this move
+    "GOVERN 2 enact",          // an approved resolution enacts itself, unless it is temporarily invalid
+    "PAYOUT 3 repay",          // money stays beside debts only after a record has made 32 repayments
+};
+
 struct Campaign {
   std::map<std::string, std::vector<int>> seeds;  // by kind of violation
   Outcomes outcomes;
@@ -47,7 +54,7 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
   campaign.full = campaign.sequences >= sequences && moves >= kMoves;
   std::size_t steps = 0;
   for (int seed = first_seed; seed < first_seed + campaign.sequences; ++seed) {
-    World world(static_cast<std::uint64_t>(seed), first_rules);
+    World world(static_cast<std::uint64_t>(seed), first_rules, setting("COLLUDERS", 2));
     search(world, moves, last_rules, campaign.outcomes);
     steps += world.chain.steps().size();
     if (world.chain.ledger().rules().number() == last_rules) ++campaign.at_last_rules;
@@ -110,8 +117,7 @@ TEST(Adversary, finds_nothing_under_the_newest_rules) {
     std::string text = move.name + ":";
     for (const auto& [code, count] : outcomes) text += fmt::format(" {} {}", count, name(code));
     if (setting("SHOW") != nullptr) fmt::print("{}\n", text);
-    // The newest rules have no successor to propose.
-    if (!campaign.full || move.name == "GOVERN 2 propose rules") continue;
+    if (!campaign.full || kUnreached.contains(move.name)) continue;
     EXPECT_GT(outcomes[Code::E_OK], 0) << text;
   }
 }

@@ -109,7 +109,7 @@ void agreement_register(Turn& t, Operation& op) {
   terms.set_rounding(t.one_of({proto::ROUNDING_LARGEST_REMAINDER, proto::ROUNDING_CARRY}));
   draw_steps(t, seller, *terms.mutable_steps());
   if (t.one_in(6)) draw_steps(t, seller, *terms.mutable_royalty_steps());
-  if (t.one_in(3)) {
+  if (t.one_in(2)) {
     proto::Guarantee& guarantee = *terms.add_guarantees();
     guarantee.set_party(seller);
     guarantee.set_guarantor(t.trader());
@@ -145,12 +145,14 @@ void refund_sale(Turn& t, proto::Refund& body) {
 void period_close(Turn& t, proto::PeriodClose& body) {
   const auto agreement = t.read<proto::AgreementState>("agreement", t.id);
   t.signer(t.among(t.holders(agreement.product())));
-  const Seconds within = agreement.versions(0).from_s() + t.world.draw.below(t.one_of({10, 60})) * kDay;
+  const Seconds within =
+      agreement.versions().rbegin()->from_s() + t.world.draw.between(-2, t.one_of({10, 10, 40})) * kDay;
   Period period = parse_period(month_key(within)).value();
   if (t.cheats()) {
     if (!t.one_in(4)) period.from = start_of_day(day_of(within));
     if (!t.one_in(4)) period.to = period.from + t.one_of({1, 1, 7, 30, 91}) * kDay;
   }
+  if (period.to < t.in_days(15)) t.world.wait_until(period.to + t.one_of({0, 8}) * kDay);
   body.set_agreement(t.id);
   body.set_from_s(period.from);
   body.set_to_s(period.to);
@@ -164,7 +166,7 @@ Moves agreement_moves() {
       {"AGREEMENT 2 register", "title", 3, agreement_register_2},
       {"AGREEMENT 1 end", "agreement", 1, agreement_end},
       {"REFUND 1", "event", 4, refund_sale},
-      {"PERIOD_CLOSE 1", "agreement", 10, period_close},
+      {"PERIOD_CLOSE 1", "agreement", 5, period_close},
   };
 }
 

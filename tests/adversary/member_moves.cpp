@@ -33,7 +33,11 @@ void org_suspend(Turn& t, proto::OrgSuspend& op) {
 
 void org_reinstate(Turn& t, proto::OrgReinstate& op) {
   t.signer(t.one_in(4) ? t.exchange() : t.regulator());
-  op.set_oid(t.id);
+  Ids suspended = t.world.objects("org");
+  std::erase_if(suspended, [&](const std::string& oid) {
+    return t.read<proto::OrgState>(org_key(oid)).status() != proto::ORG_STATUS_SUSPENDED;
+  });
+  op.set_oid(t.among(suspended));
 }
 
 void org_exit(Turn& t, proto::OrgExit& op) {
@@ -62,6 +66,7 @@ void key_revoke(Turn& t, proto::Key& body) {
 void key_recover(Turn& t, proto::Key& body) {
   const std::string author = t.signer(t.among(t.world.coalition()));
   const std::string owner = t.anybody();
+  for (const std::string& oid : t.world.coalition()) t.signer(oid);
   t.honest_if(false);
   body = recovery(t.world.chain, t.world.new_key(owner, author), owner);
 }
@@ -109,14 +114,14 @@ Moves member_moves() {
       {"ORG 1 register", "", 1, org_register},
       {"ORG 1 update", "", 1, org_update},
       {"ORG 1 suspend", "", 1, org_suspend},
-      {"ORG 1 reinstate", "org", 4, org_reinstate},
+      {"ORG 1 reinstate", "", 1, org_reinstate},
       {"ORG 1 exit", "org", 2, org_exit},
       {"KEY 1 add", "", 1, key_add},
       {"KEY 1 rotate", "", 1, key_rotate},
       {"KEY 1 revoke", "", 1, key_revoke},
-      {"KEY 1 recover", "", 3, key_recover},
+      {"KEY 1 recover", "", 6, key_recover},
       {"CLOCK 1", "", 8, clock_advance},
-      {"APPROVAL 1 ask", "", 1, approval_ask},
+      {"APPROVAL 1 ask", "", 2, approval_ask},
       {"APPROVAL 1 give", "approval", 2, approval_give},
       {"APPROVAL 1 decline", "approval", 2, approval_decline},
   };

@@ -27,7 +27,7 @@ void funds_deposit(Turn& t, proto::FundsIn& body) {
   t.signer(t.bank_of(body.exchange()));
   body.set_guarantee_fund(t.one_in(8));
   body.set_oid(body.guarantee_fund() ? body.exchange() : t.trader());
-  body.set_amount_minor(t.one_of({1'000'000, 5'000'000}));
+  body.set_amount_minor(t.one_of({1'000'000, 9'000'000, 9'000'000}));
   *body.mutable_bank_reference() = t.new_digest();
   body.set_value_date_s(t.in_days(0));
 }
@@ -103,7 +103,7 @@ Moves money_moves() {
       {"PAYOUT 1 paid", "payout", 2, payout_end<proto::PayoutPaid>},
       {"PAYOUT 1 returned", "payout", 2, payout_end<proto::PayoutReturned>},
       {"PAYOUT 2 order", "", 2, payout_order<proto::ReferencedPayoutOrder>},
-      {"PAYOUT 2 register", "", 1, account_register},
+      {"PAYOUT 2 register", "", 2, account_register},
       {"PAYOUT 2 confirm", "", 2, account_confirm},
       {"PAYOUT 2 withdraw", "", 1, name_account<proto::PayoutAccountWithdrawal>},
       {"PAYOUT 3 take_over", "payout", 4, payout_take_over},

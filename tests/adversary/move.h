@@ -41,7 +41,7 @@ struct Turn {
   [[nodiscard]] std::string among(const Ids& oids);
   [[nodiscard]] std::string trader();
   [[nodiscard]] std::string anybody();
-  [[nodiscard]] std::string exchange() { return named({one_in(6) ? "exchange-2" : "exchange"}); }
+  [[nodiscard]] std::string exchange() { return named({one_in(12) ? "exchange-2" : "exchange"}); }
   [[nodiscard]] std::string regulator() { return named({one_in(6) ? "regulator-2" : "regulator"}); }
   [[nodiscard]] std::int64_t amount() { return one_of({1, 999, 100'000, 1'000'000, 1'000'000}); }
   [[nodiscard]] proto::DataDigest new_digest() { return data_digest(std::to_string(world.serial())); }

@@ -11,10 +11,12 @@ template <class Operation>
 void rights_give(Turn& t, Operation& op) {
   op.set_subject(t.id);
   op.set_right(t.one_of({proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE, proto::RIGHT_KIND_OPERATION}));
-  op.set_from(t.signer(t.among(t.holders(t.id, "HUO"[op.right() - 1]))));
+  const Ids holders = t.holders(t.id, "HUO"[op.right() - 1]);
+  op.set_from(t.signer(t.among(holders)));
   op.set_ppm(t.one_of({1U, 400'000U, 1'000'000U}));
   proto::Holder& recipient = *op.add_to();
-  recipient.set_oid(t.signer(t.trader()));
+  recipient.set_oid(
+      t.signer(std::is_same_v<Operation, proto::RightsSurrender> ? t.among(holders) : t.trader()));
   recipient.set_ppm(op.ppm());
   if (t.one_in(2)) t.signer(t.registration(t.id).registrar());
 }
@@ -84,15 +86,20 @@ proto::ProductDescription made_of(Turn& t, const std::string& title) {
   return made;
 }
 
-void product_register(Turn& t, proto::ProductRegister& op) {
-  Ids makers = t.holders(t.id, 'U');
-  const auto title = t.read<proto::TitleState>("title", t.id);
-  for (const proto::LentRight& lent : title.lent()) makers.push_back(lent.licensee());
+// Holders of right U, licensees and buyers.
+Ids users_of(Turn& t, const std::string& id) {
+  Ids users = t.holders(id, 'U');
+  const auto title = t.read<proto::TitleState>("title", id);
+  for (const proto::LentRight& lent : title.lent()) users.push_back(lent.licensee());
   for (const std::string& contract : t.world.objects("licence")) {
     const auto bought = t.read<proto::LicenceState>("licence", contract);
-    if (bought.product() == t.id) makers.push_back(bought.licensee());
+    if (bought.product() == id) users.push_back(bought.licensee());
   }
-  t.signer(t.one_in(4) ? t.trader() : t.among(makers));
+  return users;
+}
+
+void product_register(Turn& t, proto::ProductRegister& op) {
+  t.signer(t.one_in(4) ? t.trader() : t.among(users_of(t, t.id)));
   *op.mutable_description() = made_of(t, t.id);
 }
 
@@ -107,7 +114,13 @@ void by_maker(Turn& t, Operation& op) {
 void product_version(Turn& t, proto::ProductVersion& op) {
   by_maker(t, op);
   op.set_version(t.registration(t.id).versions() + 1);
-  *op.mutable_description() = made_of(t, t.world.pick("title"));
+  // A few draws for an input that the maker may use.
+  std::string input = t.world.pick("title");
+  for (int count = 0;
+       count < 4 && (input == t.id || std::ranges::count(users_of(t, input), t.attempt.signers.front()) == 0);
+       ++count)
+    input = t.world.pick("title");
+  *op.mutable_description() = made_of(t, input);
   t.honest_if(t.agreement_of(t.id).empty());  // new inputs would require new terms
 }
 
@@ -121,7 +134,7 @@ void freeze_target(Turn& t, proto::RegFreeze& op) {
     op.set_with_products(t.one_in(2));
     return;
   }
-  const std::string owner = t.anybody();
+  const std::string owner = t.one_in(4) ? t.anybody() : t.among(t.world.coalition());
   t.honest_if(t.world.colludes(owner));
   op.set_organisation(owner);
   if (t.one_in(2)) {
@@ -142,7 +155,7 @@ void freeze_lift(Turn& t, proto::RegUnfreeze& op) {
 Moves rights_moves() {
   return {
       {"RIGHTS 1 transfer", "title", 6, rights_give<proto::RightsTransfer>},
-      {"RIGHTS 1 surrender", "title", 3, rights_give<proto::RightsSurrender>},
+      {"RIGHTS 1 surrender", "title", 6, rights_give<proto::RightsSurrender>},
       {"LICENCE 1 grant", "title", 8, licence_grant},
       {"LICENCE 1 revoke", "grant", 4, licence_revoke},
       {"LICENCE 2 end", "licence", 2, by_buyer<proto::LicenceEnd>},
@@ -150,8 +163,8 @@ Moves rights_moves() {
       {"PRODUCT 1 register", "title", 3, product_register},
       {"PRODUCT 1 version", "product", 10, product_version},
       {"PRODUCT 1 retire", "product", 2, by_maker<proto::ProductRetire>},
-      {"REG_ORDER 1 freeze", "title", 8, freeze_target},
-      {"REG_ORDER 1 unfreeze", "reg_order", 8, freeze_lift},
+      {"REG_ORDER 1 freeze", "title", 4, freeze_target},
+      {"REG_ORDER 1 unfreeze", "reg_order", 4, freeze_lift},
 
   };
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <utility>
 
 #include "tests/adversary/move.h"
 
@@ -35,6 +36,8 @@ const std::vector<Workflow> kWorkflows{
     kPurchase,
     kMilestone,
     Workflow{"AGREEMENT register"} + kReportedDeal,
+    Workflow{"PRODUCT version"} + kReportedDeal,
+    {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},
     {"PAYOUT order", "PAYOUT paid"},
     {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
 };
@@ -57,7 +60,7 @@ class Player {
       const int factor = draw_.one_in(3) ? 0 : draw_.one_in(8) ? 6 : 1;
       for (int count = move.weight * factor; count > 0; --count) urn_.push_back(&move);
     }
-    for (const Workflow& opening : {Workflow(4, "FUNDS_IN"), {"GOVERN propose admit"}, kNewAsset, kNewAsset})
+    for (const Workflow& opening : {Workflow(6, "FUNDS_IN"), {"GOVERN propose admit"}, kNewAsset, kNewAsset})
       pursue({opening});
   }
 
@@ -65,8 +68,9 @@ class Player {
 
   void play_something() {
     if (draw_.one_in(4)) world_.chain.apply({});
-    if (draw_.one_in(6)) world_.wait_until(now_s() + 60);
-    if (draw_.one_in(6)) {
+    if (draw_.one_in(2)) lift_obstacle();
+    world_.chain.advance_ms(1000);
+    if (draw_.one_in(5)) {
       pursue({draw_.of(kWorkflows)});
     } else if (!paused_.empty() && draw_.one_in(6)) {
       std::swap(draw_.of(paused_), paused_.back());
@@ -75,7 +79,7 @@ class Player {
       pursue(std::move(task));
     } else {
       const Move* move = draw_.of(urn_);
-      Focus focus = !paused_.empty() && draw_.one_in(3) ? draw_.of(paused_).focus : Focus();
+      Focus focus;
       while (play({move}, focus) && draw_.one_in(4)) continue;  // what works once may work twice
     }
   }
@@ -108,9 +112,31 @@ class Player {
     while (play(versions_of(task.rest.front()), task.focus)) {
       task.rest.pop_front();
       if (task.rest.empty()) return;
-      if (draw_.one_in(7)) return paused_.push_back(std::move(task));
+      if (draw_.one_in(4)) interfere(task);
+      if (draw_.one_in(16)) return paused_.push_back(std::move(task));
     }
-    if (!task.focus.empty() && draw_.one_in(2)) paused_.push_back(std::move(task));
+    if (!task.focus.empty() && draw_.one_in(3)) paused_.push_back(std::move(task));
+  }
+
+  // A regulator steps in, or a member does something else with the object of the workflow's next move.
+  void interfere(const Task& task) {
+    std::vector<const Move*> moves = versions_of("REG_ORDER freeze");
+    if (!draw_.one_in(6)) {
+      const std::string& target = versions_of(task.rest.front()).front()->target;
+      std::ranges::copy_if(urn_, std::back_inserter(moves),
+                           [&](const Move* move) { return move->target == target; });
+    }
+    Focus focus = task.focus;
+    play(moves, focus);
+  }
+
+  // Stops, suspensions and freezes must end eventually, or most later moves would fail.
+  void lift_obstacle() {
+    const Code obstacle = std::exchange(last_outcome_, Code::E_OK);
+    Focus focus;
+    if (obstacle == Code::E_STOPPED) world_.wait_until(now_s() + kDay);
+    if (obstacle == Code::E_ORG_SUSPENDED) play(versions_of("ORG reinstate"), focus);
+    if (obstacle == Code::E_FROZEN) play(versions_of("REG_ORDER unfreeze"), focus);
   }
 
   bool play(std::vector<const Move*> versions, Focus& focus) {
@@ -132,11 +158,11 @@ class Player {
     move.prepare(turn);
     turn.honest_if(!draw_.one_in(12));  // the coalition also tries every record without the others
     Ids& signers = turn.attempt.signers;
-    if (!turn.attempt.honest)
+    if (!turn.attempt.honest && draw_.one_in(2))
       signers.insert(signers.end(), world_.coalition().begin(), world_.coalition().end());
-    const Code code = world_.submit(turn.attempt, focus).code;
-    ++outcomes_[move.name][code];
-    return code == Code::E_OK;
+    last_outcome_ = world_.submit(turn.attempt, focus).code;
+    ++outcomes_[move.name][last_outcome_];
+    return last_outcome_ == Code::E_OK;
   }
 
   World& world_;
@@ -145,6 +171,7 @@ class Player {
   std::vector<const Move*> urn_;
   std::vector<Task> paused_;
   int played_ = 0;
+  Code last_outcome_ = Code::E_OK;
 };
 
 }  // namespace

@@ -25,15 +25,16 @@ EnvelopePtr with_blank_signatures(TestChain& chain, const RecordSpec& record) {
 
 }  // namespace
 
-World::World(std::uint64_t seed, std::uint32_t rules)
+World::World(std::uint64_t seed, std::uint32_t rules, int colluders)
     : draw(seed), chain(rules, seed % 2 == 0 ? proto::PROFILE_PRODUCTION : proto::PROFILE_REHEARSAL) {
   // Names the institutions that a resolution can admit later.
   for (const char* name : {"bank-2", "regulator-2"})
     (void)chain.organisation_entry(name, test_oid(serial()), {}, "");
   const Ids traders{"provider", "vendor-b", "merchant", "buyer"};
   const Ids institutions{"exchange", "exchange-2", "registrar-2", "bank", "regulator", "regulator-2"};
-  for (int size = draw.one_in(4) ? 1 : 2; std::ssize(coalition_) < size;) {
-    const std::string& oid = chain.oid(draw.of(draw.one_in(2) ? traders : institutions));
+  for (int size = draw.one_in(4) ? 1 : std::clamp(colluders, 1, 10); std::ssize(coalition_) < size;) {
+    const std::string& oid =
+        chain.oid(draw.of(draw.below(4) < (coalition_.empty() ? 1 : 3) ? institutions : traders));
     if (!colludes(oid)) coalition_.push_back(oid);
   }
   for (const char* name : {"exchange", "exchange-2"}) {  // exchanges have two officers

@@ -24,7 +24,8 @@ struct Attempt {
 
 class World {
  public:
-  World(std::uint64_t seed, std::uint32_t rules);
+  // The coalition has one member in a quarter of the seeds, and otherwise `colluders` (1 to 10).
+  World(std::uint64_t seed, std::uint32_t rules, int colluders = 2);
 
   // Executes the record if it is valid, and then moves the focus to the objects that it changed.
   Error submit(Attempt attempt, Focus& focus);
