@@ -231,6 +231,7 @@ TEST_F(Inbox, limits_all_requests_of_an_organisation) {
 }
 
 TEST_F(Inbox, audit_detects_a_wrong_draft_or_outcome) {
+  ASSERT_EQ(ask(draft), "E_OK");
   RecordEntry result{};
   const auto findings_of = [&](std::uint16_t type, const google::protobuf::Message& fields) {
     const Entry entry = result;
