@@ -33,7 +33,7 @@ class StrandedMoney : public ::testing::Test {
   }
   std::string paid(const std::string& bank, const ShortId& payout) {
     chain_.use(bank);
-    return submit(chain_.paid_spec(payout, "paid " + std::to_string(++references_)));
+    return submit(chain_.paid_spec(payout, "sent " + std::to_string(++references_)));
   }
   std::string returned(const std::string& bank, const ShortId& payout) {
     chain_.use(bank);
@@ -226,7 +226,8 @@ TEST_F(StrandedMoney, a_guarantee_fund_is_paid_only_to_its_exchange_and_not_whil
   for (int part = 0; part < 2; ++part) chain_.feed_guarantee_fund(90'000'000);
   chain_.upgrade_to(3);
   EXPECT_EQ(submit(residual("buyer", 1, true)), "E_ROLE");
-  EXPECT_EQ(paid("bank", chain_.made_by(residual("exchange", 170'000'000, true))), "E_OK");
+  for (int part = 0; part < 2; ++part)  // together above the threshold of I40
+    EXPECT_EQ(paid("bank", chain_.made_by(residual("exchange", 85'000'000, true))), "E_OK");
   EXPECT_EQ(chain_.balance(AccountKind::kFund, "exchange"), 10'000'000);
   freeze("exchange");
   EXPECT_EQ(submit(residual("exchange", 1, true)), "E_FROZEN");
