@@ -78,6 +78,15 @@ TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
       return report ? std::move(*report) : ledger::AuditReport();
     };
     const ledger::AuditReport whole = audit({});
+    for (const auto& rule : ledger::audit_rules()) {
+      const std::string name = rule->memory_name();
+      if (name.empty()) continue;
+      ledger::Bytes label;
+      crypto::put_u64be(label, name.size());
+      crypto::put_bytes(label, name);
+      EXPECT_TRUE(std::ranges::search(whole.end, label).empty())
+          << "0.2.0 cannot read the memory of " << name;
+    }
     const auto blocks = chain.blocks;
     chain.blocks.resize(blocks.size() / 2);
     if (chain.blocks.empty()) continue;
