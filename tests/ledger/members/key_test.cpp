@@ -261,10 +261,10 @@ void choose_first(google::protobuf::Message& body) {
 
 // Browsers are signed in with one. It is refused before a rule sees the body, so the shortest one is enough.
 TEST(AuditKeys, sign_no_type_of_record_alone_or_beside_an_officer) {
-  TestChain chain({.rules = 2});
+  TestChain chain({.rules = TestChain::rules_from(2)});
   const proto::Key body = addition(chain, "exchange.audit", chain.oid("exchange"), proto::KEY_USAGE_AUDIT);
   ASSERT_EQ(outcome(chain, spec("exchange", kKey, body)), "E_OK");
-  for (const Family* family : rule_book().newest().families()) {
+  for (const Family* family : chain.ledger().rules().families()) {
     for (const RecordType& type : family->records) {
       const auto shortest = new_message(*type.body());
       choose_first(*shortest);
