@@ -1,4 +1,5 @@
 #include <fmt/core.h>
+#include <algorithm>
 #include <map>
 
 #include "ledger/audit/audit_effects.h"
@@ -10,12 +11,15 @@ namespace circula::ledger {
 namespace {
 
 // I06: each payout is paid at most once and returned at most once, in that order, and changes the balance at the
-// bank by exactly its amount. An audit continued from 0.2.0 skips the payouts ordered before it was saved.
+// bank by exactly its amount. Payouts ordered before rules 3 are skipped, so that 0.2.0 can continue
+// a saved audit of its chains.
 class PayoutResults final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     each_effect(entry, {"payout/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.type == kEffectPayoutOrdered) {
+        if (std::ranges::count(entry.effects, payout_bank_key(id_in_key(key)), &AppliedEffect::subject) == 0)
+          return;
         payouts_[key].amount_minor = read_effect<proto::PayoutOrdered>(effect).order().amount_minor();
         return;
       }

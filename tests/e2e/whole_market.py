@@ -74,6 +74,7 @@ class Market:
         listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
                              "--agreement", agreement, "--price", "10000.00", "--purposes", "research", "--offer",
                              self.file("offer"))
+        self.agree(["provider", "exchange-a"], "listing", "describe", listing, "--description", "Speed by road")
         order = self.submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01")
         self.submit("provider", "order", "accept", order)
         contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "derive",

@@ -61,7 +61,8 @@ Result<void> order_with_one_key(Execution& execution, const proto::Payout& body)
   Postings postings(execution, {order.exchange(), order.currency()}, proto::MONEY_CAUSE_PAYOUT,
                     execution.new_id());
   if (auto taken = postings.take(order.payee(), order.amount_minor(), key, "order"); !taken) return taken;
-  return postings.commit(open_payout(execution, order, {}));
+  const auto bank = settlement_bank(execution, order.exchange(), order.currency(), "order").value();
+  return postings.commit(open_payout(execution, order, bank.bank()));
 }
 
 constexpr RecordType kWrongDeposits[] = {
@@ -72,16 +73,17 @@ const RuleBook& wrong_book() {
   static const RecordType payouts[] = {kFundsFamily.records[0],
                                        record_type<proto::Payout, order_with_one_key>(29, 1, "PAYOUT")};
   static const Family funds = {"funds", payouts, kFundsFamily.effects, kFundsFamily.subjects, {}};
-  static const std::vector<const Family*> families = [] {
-    const auto honest = rule_book().find(2)->families();
+  const auto planted = [](std::uint32_t rules) {
+    const auto honest = rule_book().find(rules)->families();
     std::vector<const Family*> all(honest.begin(), honest.end());
     std::ranges::replace(all, &kDepositFamily, &deposits);
     std::ranges::replace(all, &kFundsFamily, &funds);
     return all;
-  }();
-  static const Rules rules(2, families);
-  static const Rules* const both[] = {rule_book().find(1), &rules};
-  static const RuleBook book(both);
+  };
+  static const std::vector<const Family*> families_2 = planted(2), families_3 = planted(3);
+  static const Rules rules_2(2, families_2), rules_3(3, families_3);
+  static const Rules* const versions[] = {rule_book().find(1), &rules_2, &rules_3};
+  static const RuleBook book(versions);
   return book;
 }
 
@@ -125,6 +127,7 @@ TEST_F(PlantedMoney, is_found_when_a_correction_is_not_what_the_bank_signed) {
 }
 
 TEST_F(PlantedMoney, is_found_when_a_paid_payout_is_returned_twice) {
+  chain_.upgrade_to(3);
   (void)deposit(500);
   const ShortId payout = chain_.order_payout("buyer", 100);
   chain_.must(chain_.paid_spec(payout, "out"));
