@@ -23,8 +23,7 @@ bool mentions_organisation(std::string_view text) {
 bool may_quote_terms(const Error& found) {
   // Execution::require() already withholds missing signers from outsiders.
   if (found.code == Code::E_POLICY) return false;
-  return found.code == Code::E_ROYALTY_BELOW || found.code == Code::E_DUP_ID ||
-         found.code == Code::E_AMOUNT || mentions_organisation(found.detail);
+  return found.code == Code::E_DUP_ID || found.code == Code::E_AMOUNT || mentions_organisation(found.detail);
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace circula::ledger {
 
 [[nodiscard]] bool touched_confidential_terms(const Execution& execution);
 
-// Replaces the error's text if it could quote a rate, a counter or a payee. The code and field are kept.
+// Replaces the error's text if it could quote a counter, an amount or a payee. The code and field are kept.
 [[nodiscard]] Error without_terms(Error found);
 
 // An expectation reveals whether the rule read its subject. E_REF if that can depend on confidential terms.

@@ -206,6 +206,15 @@ Result<void> compare(const std::vector<ExpectedLine>& expected, const proto::Inc
   return differs("lines", "more lines are booked than the event produces");
 }
 
+// Every node except the root results from one royalty line.
+bool has_withheld_nodes(const RecordedEvent& event) {
+  std::size_t implied = 1;
+  for (const auto& [path, node] : event.nodes) {
+    for (const proto::NodeLine& line : node.lines()) implied += line.royalty_product().empty() ? 0 : 1;
+  }
+  return event.nodes.size() < implied && implied <= event.settled.nodes();
+}
+
 // The products that pay the income shown among the effects, directly or through royalties. Empty if a node on the
 // way to that income is missing, which confidentiality never causes.
 Result<std::set<std::string>> products_paying_reader(const RecordedEvent& event,
@@ -270,7 +279,7 @@ Result<RecordedEvent> read_event(std::span<const SubjectEffect> effects) {
     if (!listed) return differs(path, "the node belongs to a different event");
   }
   if (auto good = check_values(event); !good) return good.error();
-  if (event.nodes.size() < event.settled.nodes()) {
+  if (has_withheld_nodes(event)) {
     CIRCULA_TRY(event.own_products, products_paying_reader(event, effects));
   }
   return event;

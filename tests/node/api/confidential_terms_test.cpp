@@ -27,7 +27,8 @@ class ConfidentialTerms : public testing::ApiServer {
         terms.steps.begin() + 1,
         ledger::PercentStep{
             partner_, 271'828, ledger::ShareBase::kGross, 0, {}, ledger::FeeCap{"fee", 1'000'000}});
-    agreement_ = chain.made_by(made::confidential(chain.agreement_spec("vendor-b", middle_, terms)));
+    agreement_ = chain.made_by(made::confidential(
+        chain.by_cdos(made::kAgreement, chain.agreement_body(middle_, terms), {"vendor-b"})));
 
     terms = made::all_to(chain.oid("provider"));
     terms.steps.insert(terms.steps.begin(), royalties({middle_, source_}));
@@ -183,7 +184,7 @@ TEST_F(ConfidentialTerms, are_not_quoted_in_errors_for_outsiders) {
     EXPECT_EQ(reply.body.find(remote), std::string::npos);
   }
   EXPECT_EQ(
-      ledger::without_terms(ledger::error(ledger::Code::E_ROYALTY_BELOW, "pays 5 ppm")).detail.find("ppm"),
+      ledger::without_terms(ledger::error(ledger::Code::E_AMOUNT, "tier counter fee")).detail.find("fee"),
       std::string::npos);
 }
 
@@ -222,11 +223,7 @@ TEST_F(ConfidentialTerms, are_served_to_the_holder_and_the_listing_exchange) {
 
 TEST_F(ConfidentialTerms, hide_the_split_by_role_in_market_lines) {
   const auto lines = [&](const std::string& name) {
-    return get("/v1/market/lines?figure=sales&role=provider", name)
-        .json()
-        .at("subjects")
-        .as_array()
-        .size();
+    return get("/v1/market/lines?figure=sales&role=provider", name).json().at("subjects").as_array().size();
   };
   EXPECT_EQ(lines("merchant"), 1U);
   EXPECT_EQ(lines("provider"), 0U);

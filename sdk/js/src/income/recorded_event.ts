@@ -59,7 +59,8 @@ export function readEvent(effects: readonly RecordEffect[]): RecordedEvent {
   }
   const isPartial = nodes.size < settled.nodes && shown.length < effects.length;
   const income = shown.flatMap(({ content }) => contentAs(IncomeBooked, content)?.lines ?? []);
-  const ownProducts = isPartial ? productsPaying(income, nodes) : undefined;
+  const ownProducts =
+    isPartial && hasWithheldNodes(nodes, settled) ? productsPaying(income, nodes) : undefined;
   if (isPartial && !ownProducts)
     throw new LedgerError("E_NOT_PARTY", `${nodes.size} of ${settled.nodes} nodes are shown`, "event");
   const event = {
@@ -72,6 +73,13 @@ export function readEvent(effects: readonly RecordEffect[]): RecordedEvent {
   };
   if (!hasValues(event)) throw differs("event", "the event contains an invalid id or number");
   return event;
+}
+
+/** Every node except the root results from one royalty line. */
+function hasWithheldNodes(nodes: RecordedEvent["nodes"], settled: EventSettled): boolean {
+  const lines = [...nodes.values()].flatMap((node) => node.lines);
+  const implied = 1 + lines.filter(({ kind }) => kind === "royalty").length;
+  return nodes.size < implied && implied <= settled.nodes;
 }
 
 /**
