@@ -16,15 +16,19 @@ constexpr ObjectKindRow kObjectKinds[] = {
 };
 
 // Subjects that belong to an object of another kind, whose id is the first of their key.
-constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {{"listing_details", ObjectKind::kListing},
-                                                                  {"payout_bank", ObjectKind::kPayout},
-                                                                  {"pins", ObjectKind::kAgreement},
-                                                                  {"right", ObjectKind::kAsset},
-                                                                  {"title", ObjectKind::kAsset},
-                                                                  {"counter", ObjectKind::kAgreement},
-                                                                  {"period", ObjectKind::kAgreement},
-                                                                  {"terms", ObjectKind::kAgreement},
-                                                                  {"hold", ObjectKind::kContract}};
+constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
+    {"listing_details", ObjectKind::kListing},
+    {"payout_bank", ObjectKind::kPayout},
+    {"pins", ObjectKind::kAgreement},
+    {"right", ObjectKind::kAsset},
+    {"title", ObjectKind::kAsset},
+    {"counter", ObjectKind::kAgreement},
+    {"period", ObjectKind::kAgreement},
+    {"terms", ObjectKind::kAgreement},
+    {"hold", ObjectKind::kContract},
+    {"reported_version", ObjectKind::kContract},
+    {"royalties", ObjectKind::kProduct},
+};
 
 }  // namespace
 

@@ -32,7 +32,8 @@ bool is_of_either(std::string_view kind) { return kind == "right" || kind == "ti
 std::string_view owner_of(std::string_view kind) {
   if (is_of_either(kind)) return "asset";
   if (kind == "counter" || kind == "pins" || kind == "period" || kind == "terms") return "agreement";
-  if (kind == "hold") return "contract";
+  if (kind == "hold" || kind == "reported_version") return "contract";
+  if (kind == "royalties") return "product";
   return kind;
 }
 

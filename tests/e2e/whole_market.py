@@ -88,10 +88,11 @@ class Market:
         self.submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980_000)
         self.submit("exchange-a", "settle", contract, "--amount", "10000.00", "--invoice", self.file("invoice"))
         now = re.sub(r"\.\d+", "", self.run("provider", "clock")["ledger_time"])
-        self.agree(["provider", "buyer"], "contract", self.file({"report": {
+        reported = self.agree(["provider", "buyer"], "contract", self.file({"report": {
             "seller": "@provider", "buyer": "@buyer", "product": product, "signed_at": now, "currency": "CNY",
             "total_minor": "100", "milestones": [{"n": 1, "amount_minor": "100", "trigger": "delivery"}],
             "agreement": agreement, "follows_versions": True, "text": {"suite": 1, "digest": "11" * 32}}}))
+        self.run("buyer", "show", f"reported_version/{reported[:11]}")
         account = self.file("ICBC 4711")
         self.submit("vendor-b", "payout-account", "register", "--details", account, "--bank", "ICBC", "--last-four",
                     "4711", "--exchange", "@exchange-a")
