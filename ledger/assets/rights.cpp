@@ -114,6 +114,7 @@ Result<void> check_shares(const proto::RightState& table, const Move& move) {
 template <class Effect>
 Result<void> write_move(Execution& execution, const Move& move, std::uint16_t effect_type) {
   const ShortId subject = short_id(move.subject);
+  CIRCULA_TRY(permit_recipients(execution, subject, move.right, move.to, move.field + ".to"));
   std::map<std::string, std::uint32_t> shares;
   std::map<std::string, int> open_items;
   const proto::RightState before = right_table(execution, subject, move.right);
@@ -124,10 +125,6 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
   }
   for (const proto::Holder& part : move.to) {
     std::uint32_t& share = shares[part.oid()];
-    if (share == 0 && move.right == proto::RIGHT_KIND_USE) {
-      CIRCULA_TRY(
-          execution.permit(Action::kAcquireUse, Target::title(subject).by(part.oid()), move.field + ".to"));
-    }
     if (share == 0) open_items[part.oid()] = 1;
     share += part.ppm();
   }
@@ -306,6 +303,17 @@ Result<void> count_surrender(Execution& execution, const Registered& subject,
   if (auto good = check_again(execution, subject, move, table); !good) return good;
   if (auto good = check_co_holders(table, move); !good) return good;
   return write_move<proto::RightSurrendered>(execution, move, kEffectRightSurrendered);
+}
+
+Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,
+                               const Holders& recipients, const std::string& field) {
+  if (right != proto::RIGHT_KIND_USE) return {};
+  const proto::RightState table = right_table(execution, subject, right);
+  for (const proto::Holder& recipient : recipients) {
+    if (held_ppm(table, recipient.oid()) > 0) continue;
+    CIRCULA_TRY(execution.permit(Action::kAcquireUse, Target::title(subject).by(recipient.oid()), field));
+  }
+  return {};
 }
 
 char right_letter(proto::RightKind right) {

@@ -47,6 +47,11 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
 // The ppm sum to 1,000,000.
 [[nodiscard]] bool is_whole(const google::protobuf::RepeatedPtrField<proto::Holder>& holders);
 
+// Runs the guards for each recipient that would become a holder of right U.
+[[nodiscard]] Result<void> permit_recipients(
+    Execution& execution, const ShortId& subject, proto::RightKind right,
+    const google::protobuf::RepeatedPtrField<proto::Holder>& recipients, const std::string& field);
+
 // What was agreed counts now: what must hold is asked again, and the fault is in `field`.
 [[nodiscard]] Result<void> count_transfer(Execution& execution, const Registered& subject,
                                           const proto::RightsTransfer& body, const std::string& field);

@@ -1,6 +1,7 @@
 // A pending request does not outlive the rights of its signers.
 #include "ledger/assets/rights.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/lending_records.h"
 #include "tests/ledger/title_safeguards.h"
 
 namespace circula::ledger::testing {
@@ -85,9 +86,13 @@ TEST_P(PendingRequests, a_suspended_holders_requests_are_not_approved) {
 }
 
 TEST_P(PendingRequests, guards_block_the_registrars_task) {
-  const SubjectKey request = title_request_key(chain.made_by(transfer(asset, 1)));
+  const SubjectKey request = title_request_key(chain.made_by(transfer(asset, 1, proto::RIGHT_KIND_USE)));
   upgrade();
   EXPECT_EQ(task_code(request), "E_OK");
+  proto::Licence exclusive = licence_body(chain, asset, "buyer");
+  exclusive.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_SOLE);
+  chain.must(spec("provider", kLicence, exclusive, {"buyer"}));
+  EXPECT_EQ(task_code(request), if_guarded("E_EXCLUSIVE"));
   chain.must(objection(asset));
   EXPECT_EQ(task_code(request), "E_OBJECTION_OPEN");
   freeze(asset);
