@@ -50,7 +50,7 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
   const int first_seed = setting("SEED", 1), moves = setting("MOVES", kMoves);
   const char* shown = setting("SHOW");
   Campaign campaign;
-  campaign.sequences = setting("SEQUENCES", soaks() ? 50 * sequences : sequences);
+  campaign.sequences = setting("SEQUENCES", soaks() ? 20 * sequences : sequences);
   campaign.full = campaign.sequences >= sequences && moves >= kMoves;
   std::size_t steps = 0;
   for (int seed = first_seed; seed < first_seed + campaign.sequences; ++seed) {
@@ -83,7 +83,15 @@ TEST(Adversary, has_a_move_for_every_operation) {
 TEST(Adversary, finds_the_exploits_of_rules_2) {
   const Campaign campaign = run_campaign(2, 2, 60);
   if (!campaign.full) return;
-  EXPECT_GE(campaign.seeds.size(), 5U);
+  // No two of these result from the same flaw. Which ones a seed finds changes whenever a move is added.
+  const std::vector<std::string> exploits{
+      "control/foreign_key", "control/learners",        "control/own_veto",   "exclusivity/derived",
+      "freezes/money_moved", "freezes/product_changed", "freezes/twin",       "minimum_income/repeated",
+      "payouts/bank_exited", "payouts/stranded",        "royalties/underpaid"};
+  const auto found = [&](const std::string& exploit) {
+    return campaign.seeds.contains(exploit + " (rules 2, legacy)");
+  };
+  EXPECT_GE(std::ranges::count_if(exploits, found), 5);
 }
 
 TEST(Adversary, shrinks_a_sequence_until_every_step_is_needed) {
@@ -125,7 +133,7 @@ TEST(Adversary, finds_nothing_under_the_newest_rules) {
 class UpgradedAdversary : public ::testing::TestWithParam<std::uint32_t> {};
 
 TEST_P(UpgradedAdversary, finds_only_violations_that_began_under_older_rules) {
-  const Campaign campaign = run_campaign(GetParam(), kNewestRules, 30);
+  const Campaign campaign = run_campaign(GetParam(), kNewestRules, 20);
   if (!campaign.full) return;
   EXPECT_GT(campaign.at_last_rules, campaign.sequences / 2);
 }

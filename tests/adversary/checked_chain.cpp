@@ -70,13 +70,13 @@ std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first, const S
     std::vector<Violation> violations = checker_.entry(audited, ledger().rules().number());
     AuditFindings findings;
     for (const auto& rule : audit_) rule->entry(audited, findings);
-    if (violations.empty()) {
-      for (const AuditFinding& finding : findings.kept())
-        violations.push_back({"audit", finding.rule, index, finding.text});
+    for (const AuditFinding& finding : findings.kept()) {
+      // The checker has already reported the guarantees, with their causes.
+      if (!finding.rule.starts_with('G')) violations.push_back({"audit", finding.rule, index, finding.text});
     }
     for (const Violation& violation : violations) {
-      const std::string kind =
-          (violation.legacy ? "legacy " : "") + violation.guarantee + "/" + violation.cause;
+      const std::string kind = fmt::format("{}/{} (rules {}{})", violation.guarantee, violation.cause,
+                                           ledger().rules().number(), violation.legacy ? ", legacy" : "");
       breaches_.try_emplace(kind, Breach{violation, steps_.size() + 1});
     }
     return true;

@@ -33,7 +33,7 @@ class CheckedChain : public TestChain {
 
   // The steps that succeeded.
   [[nodiscard]] const std::vector<ChainStep>& steps() const { return steps_; }
-  // The first violation of each kind: "royalties/underpaid", "legacy royalties/underpaid" or "audit/I29".
+  // The first violation of each kind, such as "royalties/underpaid (rules 2, legacy)" or "audit/I29 (rules 3)".
   [[nodiscard]] const std::map<std::string, Breach>& breaches() const { return breaches_; }
 
  private:

@@ -26,7 +26,9 @@ void funds_deposit(Turn& t, proto::FundsIn& body) {
   name_venue(t, body);
   t.signer(t.bank_of(body.exchange()));
   body.set_guarantee_fund(t.one_in(8));
-  body.set_oid(body.guarantee_fund() ? body.exchange() : t.trader());
+  const std::string buyer = t.read<proto::LicenceState>("licence", t.world.pick("licence")).licensee();
+  body.set_oid(buyer.empty() || t.one_in(4) ? t.trader() : buyer);
+  if (body.guarantee_fund()) body.set_oid(body.exchange());
   body.set_amount_minor(t.one_of({1'000'000, 9'000'000, 9'000'000}));
   *body.mutable_bank_reference() = t.new_digest();
   body.set_value_date_s(t.in_days(0));

@@ -70,7 +70,8 @@ struct Turn {
 struct Move {
   // `build` takes the record's body, or the message of the operation within it.
   template <class Operation>
-  Move(std::string operation, std::string target_kind, int frequency, void (*build)(Turn&, Operation&))
+  Move(std::string operation, std::string target_kind, std::size_t frequency,
+       void (*build)(Turn&, Operation&))
       : name(std::move(operation)),
         target(std::move(target_kind)),
         weight(frequency),
@@ -84,7 +85,7 @@ struct Move {
 
   std::string name;    // type, version and operation: "GOVERN 2 propose bank"
   std::string target;  // a subject prefix; empty if the move has no target
-  int weight;          // relative frequency outside workflows
+  std::size_t weight;  // relative frequency outside workflows
   const google::protobuf::Descriptor* message;
   std::function<void(Turn&, google::protobuf::Message&)> fill;
 };

@@ -18,7 +18,7 @@ void rights_give(Turn& t, Operation& op) {
   recipient.set_oid(
       t.signer(std::is_same_v<Operation, proto::RightsSurrender> ? t.among(holders) : t.trader()));
   recipient.set_ppm(op.ppm());
-  if (t.one_in(2)) t.signer(t.registration(t.id).registrar());
+  if (!t.one_in(3)) t.signer(t.registration(t.id).registrar());
 }
 
 void licence_grant(Turn& t, proto::LicenceGrant& op) {

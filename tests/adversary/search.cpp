@@ -55,11 +55,11 @@ const std::vector<const Move*>& versions_of(const std::string& operation) {
 class Player {
  public:
   Player(World& world, Outcomes& outcomes) : world_(world), draw_(world.draw), outcomes_(outcomes) {
-    // Each seed omits some moves and favours others, so that rare combinations are common in some sequences.
-    for (const Move& move : all_moves()) {
-      const int factor = draw_.one_in(3) ? 0 : draw_.one_in(8) ? 6 : 1;
-      for (int count = move.weight * factor; count > 0; --count) urn_.push_back(&move);
-    }
+    // Each seed favours different moves and workflows, so that rare combinations are common in some sequences.
+    const auto factor = [&]() -> std::size_t { return draw_.one_in(3) ? 0 : draw_.one_in(6) ? 6 : 1; };
+    for (const Move& move : all_moves()) urn_.insert(urn_.end(), move.weight * factor(), &move);
+    for (const Workflow& workflow : kWorkflows)
+      workflows_.insert(workflows_.end(), 1 + 3 * factor(), &workflow);
     for (const Workflow& opening : {Workflow(6, "FUNDS_IN"), {"GOVERN propose admit"}, kNewAsset, kNewAsset})
       pursue({opening});
   }
@@ -70,8 +70,8 @@ class Player {
     if (draw_.one_in(4)) world_.chain.apply({});
     if (draw_.one_in(2)) lift_obstacle();
     world_.chain.advance_ms(1000);
-    if (draw_.one_in(5)) {
-      pursue({draw_.of(kWorkflows)});
+    if (draw_.one_in(4)) {
+      pursue({*draw_.of(workflows_)});
     } else if (!paused_.empty() && draw_.one_in(6)) {
       std::swap(draw_.of(paused_), paused_.back());
       Task task = std::move(paused_.back());
@@ -112,7 +112,7 @@ class Player {
     while (play(versions_of(task.rest.front()), task.focus)) {
       task.rest.pop_front();
       if (task.rest.empty()) return;
-      if (draw_.one_in(4)) interfere(task);
+      if (draw_.one_in(5)) interfere(task);
       if (draw_.one_in(16)) return paused_.push_back(std::move(task));
     }
     if (!task.focus.empty() && draw_.one_in(3)) paused_.push_back(std::move(task));
@@ -121,7 +121,7 @@ class Player {
   // A regulator steps in, or a member does something else with the object of the workflow's next move.
   void interfere(const Task& task) {
     std::vector<const Move*> moves = versions_of("REG_ORDER freeze");
-    if (!draw_.one_in(6)) {
+    if (!draw_.one_in(10)) {
       const std::string& target = versions_of(task.rest.front()).front()->target;
       std::ranges::copy_if(urn_, std::back_inserter(moves),
                            [&](const Move* move) { return move->target == target; });
@@ -169,6 +169,7 @@ class Player {
   Draw& draw_;
   Outcomes& outcomes_;
   std::vector<const Move*> urn_;
+  std::vector<const Workflow*> workflows_;
   std::vector<Task> paused_;
   int played_ = 0;
   Code last_outcome_ = Code::E_OK;

@@ -181,6 +181,7 @@ void milestone_settle(Turn& t, proto::Settle& body) {
 
 }  // namespace
 
+// Only exchange contracts have a licence, and it shares their id.
 Moves trade_moves() {
   return {
       {"LISTING 1 list", "product", 1, listing_open},
@@ -195,18 +196,18 @@ Moves trade_moves() {
       {"ORDER 1 reject", "order", 1, order_answer<proto::OrderReject>},
       {"ORDER 1 cancel", "order", 1, order_cancel},
       {"CONTRACT 1 sign", "order", 1, contract_sign},
-      {"CONTRACT 1 amend", "contract", 3, contract_amend},
-      {"CONTRACT 1 terminate", "contract", 3, contract_terminate},
+      {"CONTRACT 1 amend", "licence", 3, contract_amend},
+      {"CONTRACT 1 terminate", "licence", 3, contract_terminate},
       {"CONTRACT 1 report", "title", 3, contract_report},
-      {"HOLD 1 place", "contract", 2, hold_place},
-      {"HOLD 1 release", "contract", 3, hold_release},
-      {"DELIVERY 1 start", "contract", 2, delivery_step},
-      {"DELIVERY 1 suspend", "contract", 2, delivery_step},
-      {"DELIVERY 1 complete", "contract", 2, delivery_step},
-      {"DELIVERY 1 acknowledge", "contract", 2, delivery_step},
-      {"DELIVERY 1 terminate", "contract", 2, delivery_step},
-      {"ACCEPTANCE 1 accept", "contract", 2, delivery_judge},
-      {"ACCEPTANCE 1 reject", "contract", 3, delivery_judge},
+      {"HOLD 1 place", "licence", 2, hold_place},
+      {"HOLD 1 release", "licence", 3, hold_release},
+      {"DELIVERY 1 start", "licence", 2, delivery_step},
+      {"DELIVERY 1 suspend", "licence", 2, delivery_step},
+      {"DELIVERY 1 complete", "licence", 2, delivery_step},
+      {"DELIVERY 1 acknowledge", "licence", 2, delivery_step},
+      {"DELIVERY 1 terminate", "licence", 2, delivery_step},
+      {"ACCEPTANCE 1 accept", "licence", 2, delivery_judge},
+      {"ACCEPTANCE 1 reject", "licence", 3, delivery_judge},
       {"SETTLE 1", "contract", 8, milestone_settle},
 
   };
