@@ -22,6 +22,7 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"pins", ObjectKind::kAgreement},
     {"right", ObjectKind::kAsset},
     {"title", ObjectKind::kAsset},
+    {"unfrozen", ObjectKind::kAsset},
     {"counter", ObjectKind::kAgreement},
     {"period", ObjectKind::kAgreement},
     {"terms", ObjectKind::kAgreement},

@@ -26,7 +26,7 @@ bool is_lower_hex(std::string_view text) {
 }
 
 // What stands on assets and products alike.
-bool is_of_either(std::string_view kind) { return kind == "right" || kind == "title"; }
+bool is_of_either(std::string_view kind) { return kind == "right" || kind == "title" || kind == "unfrozen"; }
 
 // The kind whose keys are exactly the objects of `kind`.
 std::string_view owner_of(std::string_view kind) {
@@ -68,6 +68,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   if (is_of_either(kind) && text.starts_with("pd-")) kind = "product";
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
+  if (kind == "unfrozen" && crypto::fixed_from_hex<Digest>(text)) return std::string(text);
   const std::string expected = std::string(ledger::prefix(object)) + "-";
   const Error malformed = error(Code::E_REQUEST,
                                 fmt::format("\"{}\" is not a valid {} id; expected {} followed by 26 "

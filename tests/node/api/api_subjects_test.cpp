@@ -236,6 +236,8 @@ TEST_F(ApiSubjects, an_asset_is_found_by_its_name_and_a_unique_beginning_of_it) 
     EXPECT_EQ(get("/v1/proofs/right/" + id + "/O?history=1").status, 200);
   }
   EXPECT_EQ(text(get("/v1/subjects/right/" + name + "/O").json(), "id"), name + "/O");
+  for (const std::string& target : {name, std::string(64, 'a')})
+    EXPECT_EQ(get("/v1/proofs/unfrozen/" + target).status, 200) << "keyed by a title or by a digest";
   for (const std::string& prefix :
        {std::string("asset/"), std::string("asset/as-"), "asset/" + name.substr(0, 4), "asset/" + name,
         "asset/" + hex.substr(0, 3)}) {
