@@ -53,7 +53,7 @@ class Market:
                     *more)
 
     def fill(self):
-        """REQUIRES: rules 2."""
+        self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
         self.dispute(asset)
         self.close_month(agreement)
