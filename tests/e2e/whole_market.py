@@ -70,7 +70,7 @@ class Market:
                                        {"party": "@vendor-b", "share_ppm": 300_000}]}}]
         terms = {"rounding": "largest_remainder", "steps": steps}
         agreement = self.agree(["provider", "vendor-b", "exchange-a"], "agreement", self.file(
-            {"register": {"version": 1, "product": product, "currency": "CNY", "terms": terms}}))
+            {"register": {"version": 1, "product": product, "currency": "CNY", "terms": terms, "confidential": True}}))
         listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
                              "--agreement", agreement, "--price", "10000.00", "--purposes", "research", "--offer",
                              self.file("offer"))

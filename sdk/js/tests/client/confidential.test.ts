@@ -71,7 +71,7 @@ describe.skipIf(!program)("confidential agreements (CIRCULA_BIN names a program)
       signed_at_s: now,
       currency: "CNY",
       total_minor: 100_000,
-      milestones: [{ n: 1, amount_minor: 100_000, trigger: "delivery", due_s: now + 86_400 }],
+      milestones: [{ n: 1, amount_minor: 100_000, trigger: "delivery" }],
       follows_versions: true,
       text: { suite: 1, digest: "ab".repeat(32) },
     };
