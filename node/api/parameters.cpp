@@ -28,15 +28,6 @@ bool is_lower_hex(std::string_view text) {
 // What stands on assets and products alike.
 bool is_of_either(std::string_view kind) { return kind == "right" || kind == "title" || kind == "unfrozen"; }
 
-// The kind whose keys are exactly the objects of `kind`.
-std::string_view owner_of(std::string_view kind) {
-  if (is_of_either(kind)) return "asset";
-  if (kind == "counter" || kind == "pins" || kind == "period" || kind == "terms") return "agreement";
-  if (kind == "hold" || kind == "reported_version") return "contract";
-  if (kind == "royalties") return "product";
-  return kind;
-}
-
 // The whole hexadecimal digits that the first characters of a base32 id fix.
 std::string hex_of_base32_prefix(std::string_view text) {
   constexpr std::string_view kAlphabet = "0123456789abcdefghjkmnpqrstvwxyz";
@@ -69,11 +60,13 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
   if (kind == "unfrozen" && crypto::fixed_from_hex<Digest>(text)) return std::string(text);
+  const std::string owner(
+      std::ranges::find(ledger::object_kinds(), object, &ledger::ObjectKindRow::kind)->name);
   const std::string expected = std::string(ledger::prefix(object)) + "-";
   const Error malformed = error(Code::E_REQUEST,
                                 fmt::format("\"{}\" is not a valid {} id; expected {} followed by 26 "
                                             "characters (or at least the first 6), or 32 hexadecimal digits",
-                                            text, owner_of(kind), expected),
+                                            text, owner, expected),
                                 "id");
   if (!text.starts_with(expected)) return malformed;
   if (auto whole = ledger::parse_object_id(object, text)) return crypto::to_hex(whole->view());
@@ -82,7 +75,6 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
       !crypto::is_base32_prefix(start)) {
     return malformed;
   }
-  const std::string owner(owner_of(kind));
   CIRCULA_TRY(auto keys,
               backend.index().subjects(owner + "/" + hex_of_base32_prefix(start), {}, kPrefixCandidatesMax));
   std::erase_if(keys, [&](const SubjectKey& key) {
