@@ -33,6 +33,7 @@
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_recovery.h"
 #include "ledger/money/payout_request.h"
+#include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/delivery.h"
@@ -104,7 +105,7 @@ constexpr Rules kRules2 = make_rules(2, kFamilies2);
 constexpr Rules kRules3 = make_rules(3, kFamilies3);
 constexpr const Rules* kAllRules[] = {&kRules1, &kRules2, &kRules3};
 constexpr RuleBook kBook{kAllRules};
-static_assert(kRules3.number() == kNewestRules);
+static_assert(kRules3.number() == kNewestRules && kVersions.rules == kNewestRules);
 
 }  // namespace
 
