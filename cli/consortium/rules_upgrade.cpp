@@ -198,9 +198,11 @@ class UpgradeStep {
     CIRCULA_TRY(const auto home, open_home(cluster.home(exchange->name), ""));
     CIRCULA_TRY(confirm(tr("Advance the scripted clock to {}. Earlier deadlines will pass.\n",
                            ledger::format_time_ms(to_ms))));
+    CIRCULA_TRY(auto client, NodeClient::make(request_.shell));
+    client.use_keys_of(home);  // ordinary members cannot fetch the receipt
     for (std::uint64_t time_ms = now_ms(); time_ms < to_ms;) {
       time_ms = std::min(to_ms, time_ms + kClockStepMaxMs);
-      CIRCULA_TRY(move_clock(request_.shell, request_.client, home, request_.chain_id, time_ms));
+      CIRCULA_TRY(move_clock(request_.shell, client, home, request_.chain_id, time_ms));
     }
     return true;
   }

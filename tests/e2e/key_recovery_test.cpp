@@ -66,6 +66,9 @@ TEST_F(UnauthorisedRecovery, is_reported_by_every_node_and_the_audit_and_can_be_
   }
 
   const std::string missed = recover("arbitrator");
+  ASSERT_TRUE(all_report(missed));
+  const Ended unconfirmed = as("provider", {"rules", "upgrade"});
+  EXPECT_NE(unconfirmed.err.find("does not cancel this key recovery"), std::string::npos) << unconfirmed.err;
   must("exchange-a", "clock advance --by 73h -y");
   expect_observed(missed, "it became an officer key");
   must("regulator", "submit key revoke " + missed + " --reason unauthorised");
@@ -75,7 +78,7 @@ TEST_F(UnauthorisedRecovery, is_reported_by_every_node_and_the_audit_and_can_be_
 class ApprovedRecovery : public UnauthorisedRecovery {};
 
 TEST_F(ApprovedRecovery, is_drafted_with_enough_voters_as_signers) {
-  bring_up();
+  bring_up({"--clock", "scripted"});
   must("exchange-a", "key new second");
   must("exchange-a", "submit key add second");
   must("bank", "key new rescue");
@@ -86,6 +89,7 @@ TEST_F(ApprovedRecovery, is_drafted_with_enough_voters_as_signers) {
                          value_at(must("exchange-a", "key show second --json"), "/key"));
   for (const char* officer : {"exchange-a", "exchange-b", "exchange-c"}) sign(officer, draft);
   must("exchange-a", "submit " + draft);
+  must("exchange-a", "clock advance --by 1m -y");  // the key becomes valid on a whole second
   must("bank", "submit org update --name Recovered --key rescue");
 }
 

@@ -52,6 +52,13 @@ TEST_F(RulesUpgrade, completes_in_a_local_cluster) {
   EXPECT_FALSE(std::filesystem::exists(file("drafts")));
 }
 
+TEST_F(RulesUpgrade, advances_a_local_scripted_clock_unless_a_time_is_given) {
+  bring_up({"--rules", "1", "--clock", "scripted", "--profile", "production", "--time",
+            "2027-03-01T09:00:00+08:00"});
+  EXPECT_EQ(progress({"--yes", "--from", "2027-03-20"}), "scheduled 1");
+  EXPECT_EQ(progress(), "complete 3");
+}
+
 TEST_F(RulesUpgrade, collects_signatures_by_file_and_resumes) {
   bring_up({"--rules", "1", "--clock", "scripted", "--profile", "production"});
   use_remote_home("exchange-a");

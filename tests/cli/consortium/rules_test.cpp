@@ -45,8 +45,8 @@ class NewRules : public node::testing::ApiServer {
 TEST_F(NewRules, are_planned_signed_and_handed_to_a_node) {
   const std::string before = ask({"rules"}).out;
   EXPECT_TRUE(before.starts_with(
-      "in force   rules 1; the node supports up to rules 3\nagreed     no pending upgrade\n"
-      "next       rules 3: start the upgrade with `circula rules upgrade "))
+      "in force   rules 1; the node supports up to rules 2\nagreed     no pending upgrade\n"
+      "next       rules 2: start the upgrade with `circula rules upgrade "))
       << before;
   (void)planned();
   const CommandRun first = sign("exchange", plan_);
