@@ -72,12 +72,12 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
   // Extend this list when a new command needs another verb.
   const std::regex summary(
       "(Abandon|Accept|Acknowledge|Add|Admit|Advance|Agree|Apply|Approve|Assemble|Back|Calculate|"
-      "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Create|Decide|Double|Download|Draft|"
-      "Enact|End|Explain|Export|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Measure|"
-      "Merge|Move|Object|Place|Plan|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|Refund|"
-      "Refuse|Register|Reinstate|Reject|Release|Replace|Reply|Report|Request|Reserve|Restart|Resume|"
+      "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Create|Decide|Decline|Double|Download|Draft|"
+      "Enact|End|Explain|Export|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|Measure|"
+      "Merge|Move|Object|Pay|Place|Plan|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|Refund|"
+      "Refuse|Register|Reinstate|Reject|Release|Repay|Replace|Reply|Report|Request|Reserve|Restart|Resume|"
       "Retire|Review|Revoke|Run|Search|Select|Set|Settle|Show|Sign|Start|Stop|Submit|Summarise|"
-      "Surrender|Suspend|Transfer|Update|Verify|Veto|Withdraw|Write)"
+      "Surrender|Suspend|Take|Transfer|Update|Upgrade|Verify|Veto|Withdraw|Write)"
       ",? [^0-9]*[^0-9.]");
   std::set<std::string> summaries;
   for (const Command& command : all_commands()) summaries.emplace(command.summary);

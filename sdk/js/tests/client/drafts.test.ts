@@ -100,7 +100,7 @@ describe.skipIf(!program)("`circula sign` (CIRCULA_BIN names a program)", () => 
     const sentences = signElsewhere(file, rest.chain_id);
     expect(readFileSync(file, "utf8")).toBe(written);
     for (const record of readDraft(written).records) expect(sentences).toContain(recordSentence(record));
-    expect(view).toHaveLength(recordTypes.length);
+    expect(view).toHaveLength(readDraft(written).records.length);
   });
 
   it("says of each operation what recordSentence() says", () => {
