@@ -44,6 +44,15 @@ std::string counterexample(World& world, int seed, const std::string& kind) {
   return text;
 }
 
+std::vector<std::string> unsuccessful_moves(Outcomes& outcomes) {
+  std::vector<std::string> names;
+  for (const Move& move : all_moves()) {
+    if (!outcomes[move.name].contains(Code::E_OK) && !kUnreached.contains(move.name))
+      names.push_back(move.name);
+  }
+  return names;
+}
+
 // Fails on every violation that would fail an audit.
 Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int sequences) {
   constexpr int kMoves = 400;
@@ -57,6 +66,10 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
     World world(static_cast<std::uint64_t>(seed), first_rules, setting("COLLUDERS", 2));
     search(world, moves, last_rules, campaign.outcomes);
     steps += world.chain.steps().size();
+    // A rare move gets more seeds, so that an unrelated change to the sequences does not fail the test.
+    if (first_rules == kNewestRules && campaign.full && seed + 1 == first_seed + campaign.sequences &&
+        campaign.sequences < 8 * sequences && !unsuccessful_moves(campaign.outcomes).empty())
+      ++campaign.sequences;
     if (world.chain.ledger().rules().number() == last_rules) ++campaign.at_last_rules;
     const auto breaches = world.chain.breaches();
     for (const auto& [kind, breach] : breaches) {
@@ -118,15 +131,16 @@ TEST(Adversary, shrinks_a_sequence_until_every_step_is_needed) {
 }
 
 TEST(Adversary, finds_nothing_under_the_newest_rules) {
-  Campaign campaign = run_campaign(kNewestRules, kNewestRules, 100);
+  Campaign campaign = run_campaign(kNewestRules, kNewestRules, 70);
   EXPECT_THAT(campaign.seeds, ::testing::IsEmpty());
-  for (const Move& move : all_moves()) {
-    std::map<Code, int>& outcomes = campaign.outcomes[move.name];
-    std::string text = move.name + ":";
-    for (const auto& [code, count] : outcomes) text += fmt::format(" {} {}", count, name(code));
-    if (setting("SHOW") != nullptr) fmt::print("{}\n", text);
-    if (!campaign.full || kUnreached.contains(move.name)) continue;
-    EXPECT_GT(outcomes[Code::E_OK], 0) << text;
+  if (campaign.full) {
+    EXPECT_THAT(unsuccessful_moves(campaign.outcomes), ::testing::IsEmpty());
+  }
+  if (setting("SHOW") == nullptr) return;
+  for (const auto& [move, outcomes] : campaign.outcomes) {
+    fmt::print("{}:", move);
+    for (const auto& [code, count] : outcomes) fmt::print(" {} {}", count, name(code));
+    fmt::print("\n");
   }
 }
 

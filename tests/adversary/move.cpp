@@ -1,5 +1,7 @@
 #include "tests/adversary/move.h"
 
+#include <algorithm>
+#include <memory>
 #include <stdexcept>
 
 #include "ledger/agreements/agreement.pb.h"
