@@ -93,6 +93,7 @@ std::string describe(const CheckedChain& chain, const std::string& kind) {
                         brief(body.at("name"), chain), fields.version(), step.signers,
                         brief(body.at("fields"), chain));
     const ShortId id = ShortId::from(record.id.view().first(ShortId::kSize));
+    names[crypto::to_hex(id.view())] = fmt::format("#{}", number);
     for (const ObjectKindRow& row : object_kinds())
       names[object_text(row.kind, id)] = fmt::format("#{}", number);
   }

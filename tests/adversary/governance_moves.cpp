@@ -48,10 +48,13 @@ void support(Turn& t, Operation& op) {
 }
 
 void veto_proposal(Turn& t, proto::GovernVeto& op) {
-  t.signer(t.regulator());
+  const std::string regulator = t.signer(t.regulator());
   op.set_decision(t.id);
+  const auto resolution = t.read<proto::ResolutionState>("resolution", t.id);
+  t.honest_if(resolution.proposal().release().oid() != regulator &&
+              resolution.proposal().standing().oid() != regulator);
   t.honest_if(t.world.colludes(t.read<proto::DecisionState>("decision", t.id).proposed_by()) ||
-              t.world.colludes(t.read<proto::ResolutionState>("resolution", t.id).proposed_by()));
+              t.world.colludes(resolution.proposed_by()));
 }
 
 void propose_rules(Turn& t, proto::RulesInForce& op) {

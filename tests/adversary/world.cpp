@@ -52,14 +52,15 @@ std::string World::new_key(const std::string& owner, const std::string& holder) 
   return keys_[owner].back().name;
 }
 
-std::vector<std::string> World::keys_of(const std::string& owner, bool honest) {
+std::vector<std::string> World::keys_of(const std::string& owner, bool honest, int per_usage) {
   const auto now_s = static_cast<std::int64_t>(chain.time_ms() / 1000);
   std::vector<std::string> names;
+  std::map<proto::KeyUsage, int> counts;
   const auto add = [&](const std::string& name, const std::string& holder) {
     if (honest ? holder != owner : !colludes(holder)) return;
     const auto key = chain.read<proto::KeyState>(key_key(chain.key(name).public_key()));
     if (key && key->revoked_at_s() == 0 && key->not_before_s() <= now_s &&
-        (key->not_after_s() == 0 || now_s < key->not_after_s()))
+        (key->not_after_s() == 0 || now_s < key->not_after_s()) && ++counts[key->usage()] <= per_usage)
       names.push_back(name);
   };
   const std::string name = chain.name_of(owner);
@@ -74,7 +75,8 @@ ChainStep World::sign(const Attempt& attempt) {
   std::set<std::string> asked;
   for (const std::string& oid : attempt.signers) {
     if (!asked.insert(oid).second) continue;
-    const std::vector<std::string> own = keys_of(oid, attempt.honest);
+    // A needless signature would keep the record that added its key in a shrunk sequence.
+    const std::vector<std::string> own = keys_of(oid, attempt.honest, attempt.record.type == kKey ? 2 : 1);
     if (own.empty()) continue;
     step.signers += (keys.empty() ? "" : ", ") + chain.name_of(oid);
     if (!attempt.honest && !colludes(oid)) step.signers += " (impersonated)";

@@ -31,7 +31,8 @@ class World {
   Error submit(Attempt attempt, Focus& focus);
   void wait_until(std::int64_t time_s);
   // The names of the owner's valid keys that are available for an honest or a dishonest record.
-  [[nodiscard]] std::vector<std::string> keys_of(const std::string& owner, bool honest = true);
+  [[nodiscard]] std::vector<std::string> keys_of(const std::string& owner, bool honest = true,
+                                                 int per_usage = 2);
   // Returns the name of a new key, which signs once the ledger has registered it.
   [[nodiscard]] std::string new_key(const std::string& owner, const std::string& holder);
 
