@@ -1,6 +1,6 @@
 // Statements under confidential agreements on a real node. The provider's data pay royalties to vendor-b's, and both pay
 // royalties to the merchant's.
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ask } from "../../src/client/node.ts";
@@ -99,11 +99,12 @@ describe.skipIf(!program)("confidential agreements (CIRCULA_BIN names a program)
   ])("let %s recompute its %i lines", async (member, lines) => {
     const node = await openSession({ url: market.url }, (await market.signer(member)).seed, market.chainId);
     const policy = await (await fetch(`${market.url}/v1/policy`)).text();
-    const bundle = await ask(node, `/v1/proofs/income/${market.oid(member)}/CNY?history=1`);
-    const statement = verify(JSON.stringify(bundle), policy);
+    const proof = join(market.directory, `${member}.bundle.json`);
+    const printed = run(member, "statement", "--from", "2020-01-01", "--recompute", "--proof", proof);
+    expect(printed).toContain(`Recomputed ${lines} lines`);
+    const statement = verify(readFileSync(proof), policy);
     if (statement.kind !== "bundle" || !statement.facts) throw new Error("the statement is not proven");
     expect(await recomputeIncome(node, statement.facts)).toBe(lines);
-    expect(run(member, "statement", "--year", "this", "--recompute")).toMatch(/recomputed/i);
   });
 
   it("are marked as confidential by circula show", () => {
