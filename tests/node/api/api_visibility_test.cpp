@@ -70,6 +70,7 @@ class ApiVisibility : public testing::ApiServer {
         {"deposit", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"payout_accounts", {member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
         {"payout_bank", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"pins", {hex + "/1", proof ? kEverybody : kNotThere}},
         {"payout_sums", {member + "/CNY", proof ? kParty : kPartyNotThere}},
         {"account",
          {"avail/" + member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
