@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -146,6 +147,7 @@ Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDesc
 // grade at least, or important data would lose its protection by being registered again.
 Result<void> check_sources(Execution& execution, const proto::AssetDescription& description,
                            const std::string& applicant) {
+  std::set<std::string> sources;
   for (int item = 0; item < description.sources_size(); ++item) {
     const std::string field = "description.sources[" + std::to_string(item) + "].asset";
     const proto::AssetSource& source = description.sources(item);
@@ -167,8 +169,9 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
       return error(Code::E_GRADE_LOWERED,
                    fmt::format("the grade must be at least {}, the grade of a source", found->grade()),
                    "description.grade");
+    sources.insert(source.asset());
   }
-  return {};
+  return check_freezes_reach(execution, sources, "description.sources");
 }
 
 namespace {

@@ -50,16 +50,21 @@ std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Rea
   return std::nullopt;
 }
 
-// Appends the assets that an asset names as sources. Their depth is unlimited, so the list stops at the size of the
-// largest product lineage.
-void append_source_assets(Execution& execution, const ShortId& id, std::vector<ShortId>& upstream) {
-  const auto asset = execution.read<proto::AssetState>(asset_key(id));
-  if (!asset) return;
-  for (const proto::AssetSource& source : asset->description().sources()) {
-    if (source.asset().empty() || upstream.size() >= kProductAncestorsMax) continue;
+void append_sources(const proto::AssetDescription& description, std::vector<ShortId>& upstream) {
+  for (const proto::AssetSource& source : description.sources()) {
+    if (source.asset().empty()) continue;
     const ShortId named = short_id(source.asset());
     if (std::ranges::find(upstream, named) == upstream.end()) upstream.push_back(named);
   }
+}
+
+// Adds indirect sources, breadth first. Earlier rules did not limit their depth, so the search stops beyond the limit.
+std::vector<ShortId> with_all_sources(Execution& execution, std::vector<ShortId> upstream) {
+  for (std::size_t next = 0; next < upstream.size() && upstream.size() <= kProductAncestorsMax; ++next) {
+    if (const auto asset = execution.read<proto::AssetState>(asset_key(upstream[next])))
+      append_sources(asset->description(), upstream);
+  }
+  return upstream;
 }
 
 // The titles from which the target inherits freezes: a version's ancestors, then source assets, breadth first.
@@ -77,12 +82,9 @@ std::vector<ShortId> upstream_titles(Execution& execution, const Target& target)
     for (const std::string& ancestor : made->ancestors()) upstream.push_back(short_id(ancestor));
   }
   if (!all_derivatives) return upstream;
-  append_source_assets(execution, target.id, upstream);
-  for (std::size_t next = 0; next < upstream.size(); ++next) {
-    const ShortId id = upstream[next];  // a copy, because the list grows
-    append_source_assets(execution, id, upstream);
-  }
-  return upstream;
+  if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))
+    append_sources(asset->description(), upstream);
+  return with_all_sources(execution, std::move(upstream));
 }
 
 std::optional<Veto> freeze_guard(Execution& execution, const Target& target) {
@@ -158,6 +160,17 @@ constexpr SubjectFields kUnfrozenSubjects[] = {
 
 const Family kFreezeGuardFamily = {"freeze guard", {}, {}, {}, {}, kFreezeGuards};
 const Family kUnfrozenFamily = {"unfrozen", {}, kUnfrozenEffects, kUnfrozenSubjects, {}};
+
+Result<void> check_freezes_reach(Execution& execution, const std::set<std::string>& inputs,
+                                 const std::string& field) {
+  if (!execution.rules().has(Feature::kFrozenDerivatives)) return {};
+  std::vector<ShortId> upstream(inputs.size());
+  std::ranges::transform(inputs, upstream.begin(), short_id);
+  if (with_all_sources(execution, std::move(upstream)).size() <= kProductAncestorsMax) return {};
+  return error(Code::E_LIMIT,
+               "at most 256 upstream titles are allowed, including the sources of assets; use fewer inputs",
+               field);
+}
 
 void record_lifting(Execution& execution, const proto::RegFreeze& freeze) {
   if (!execution.rules().has(Feature::kCureAfterFreeze) || (!freeze.has_subject() && !freeze.has_data()))

@@ -13,6 +13,10 @@ namespace circula::ledger {
 extern const Family kFreezeGuardFamily;
 extern const Family kUnfrozenFamily;
 
+// Refuses a new asset or product version with more upstream titles than the guards search.
+[[nodiscard]] Result<void> check_freezes_reach(Execution& execution, const std::set<std::string>& inputs,
+                                               const std::string& field);
+
 // Stores the time at which a freeze on a title or on data is lifted.
 void record_lifting(Execution& execution, const proto::RegFreeze& freeze);
 // The latest stored lifting of a freeze that covered the title or version, or 0.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/product.h"
 #include "ledger/assets/registered.h"
@@ -179,11 +180,13 @@ Result<Lineage> trace_lineage(Execution& execution, const ShortId& product, cons
   // An input may be made of this product in another version: it owes itself nothing.
   std::erase_if(lineage.licensed,
                 [&](const proto::LicensedInput& licensed) { return licensed.input() == product.text(); });
-  if (lineage.ancestors.size() <= kProductAncestorsMax) return lineage;
-  return error(
-      Code::E_LIMIT,
-      fmt::format("at most 256 upstream assets and products are allowed, not {}", lineage.ancestors.size()),
-      field + ".inputs");
+  if (lineage.ancestors.size() > kProductAncestorsMax)
+    return error(
+        Code::E_LIMIT,
+        fmt::format("at most 256 upstream assets and products are allowed, not {}", lineage.ancestors.size()),
+        field + ".inputs");
+  CIRCULA_TRY(check_freezes_reach(execution, lineage.ancestors, field + ".inputs"));
+  return lineage;
 }
 
 }  // namespace circula::ledger

@@ -103,6 +103,19 @@ TEST_P(TitleEscapes, derived_assets_and_their_products_inherit_a_freeze) {
     EXPECT_EQ(found.cause.value().restricted, shown_key(asset_key(asset)));
 }
 
+TEST_P(TitleEscapes, a_chain_of_copies_cannot_outgrow_a_freeze) {
+  ShortId last = asset;
+  for (int copy = 0; copy < 256; ++copy) last = derived_asset(last, "copy " + std::to_string(copy));
+  upgrade();
+  proto::AssetRegister further = asset_body("further");
+  further.mutable_description()->mutable_sources(0)->set_how(proto::SOURCE_KIND_DERIVED);
+  further.mutable_description()->mutable_sources(0)->set_asset(id_text(last));
+  EXPECT_EQ(submit(spec("provider.cdo", kAssetRegister, further)), if_guarded("E_LIMIT"));
+  EXPECT_EQ(submit(chain.product_spec("provider", last, "index")), if_guarded("E_LIMIT"));
+  freeze(asset, true);
+  EXPECT_EQ(submit(licence(last)), if_guarded("E_FROZEN"));
+}
+
 TEST_P(TitleEscapes, a_frozen_title_gets_no_twin) {
   const ShortId twin = registered(chain, "vendor-b", asset_body("roads"));
   chain.must(chain.notice_spec(twin));
