@@ -31,7 +31,7 @@ TEST(SubjectKey, takes_nothing_else) {
       std::string(), std::string("org"), std::string("org/"), std::string("org/a/b"), "asset/" + id + "0",
       "asset/" + std::string(32, 'F'), "asset//" + id, "asset/" + id + "/", "asset/" + digest, "/" + id,
       "right/" + id, "right/" + id + "/o", "right/" + id + "/HU", "agreement/" + id + "/01",
-      "agreement/" + id + "/1/2", "event/" + id + "/", "counter/" + id, "income/x", "income/x/CNYX",
+      "agreement/" + id + "/1/period/2", "event/" + id + "/", "counter/" + id, "income/x", "income/x/CNYX",
       "replay/x", "unique/" + digest, "serial/GD/20x3", std::string("config/a b"), std::string("config/\n"),
       std::string("config/\x7f"), std::string("config/\xc3\xa9"), "config/" + std::string(249, 'a'),
       "Asset/" + id,
