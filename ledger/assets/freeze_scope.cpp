@@ -113,7 +113,12 @@ std::optional<Veto> frozen_twin_guard(Execution& execution, const Target& target
       target.kind == Target::Kind::kData ? std::vector{target.digest} : listed_digests(execution, target.id);
   for (const std::string& data : digests) {
     for (const ShortId& twin : listed_titles(execution, data)) {
-      if (auto found = freeze_of_title(execution, twin, Reach::kItself)) return found;
+      // A mere application must not extend its source's freeze to somebody else's data.
+      const auto listed = read_registered(execution, twin);
+      auto found = listed && !listed->certificate().empty()
+                       ? freeze_guard(execution, Target::title(twin))
+                       : freeze_of_title(execution, twin, Reach::kItself);
+      if (found) return found;
     }
   }
   return std::nullopt;

@@ -33,7 +33,7 @@ class RoyaltiesCheck {
 class FreezesCheck {
  public:
   void check(const CheckedEntry& entry, const GuaranteeFacts& facts, const ViolationSink& sink);
-  void remember(AuditMemory& memory) { memory(orders_); }
+  void remember(AuditMemory& memory) { memory(orders_, derived_); }
 
  private:
   struct Order {
@@ -50,6 +50,8 @@ class FreezesCheck {
                                     const GuaranteeFacts& facts) const;
 
   std::map<std::string, std::map<SubjectKey, Order>> orders_;  // in force, by title, digest or organisation
+  // Certified assets with sources, by digest and id; true if older rules certified them, and may not have listed them.
+  std::map<std::string, std::map<std::string, bool>> derived_;
 };
 
 class ExclusivityCheck {

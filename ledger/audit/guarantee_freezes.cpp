@@ -34,6 +34,12 @@ void FreezesCheck::check(const CheckedEntry& entry, const GuaranteeFacts& facts,
     orders_[target].erase(key);
     if (orders_[target].empty()) orders_.erase(target);
   });
+  entry.each<proto::CertificateIssued>(effect_number::kCertificateIssued,
+                                       [&](const auto&, const auto& issued) {
+                                         const std::string id = id_in_field(issued.asset());
+                                         if (!facts.inputs({id, 0}).empty())
+                                           derived_[facts.title(id).digest][id] = entry.is_legacy();
+                                       });
   if (orders_.empty()) return;
   check_money(entry, sink);
   check_titles(entry, facts, sink);
@@ -99,15 +105,22 @@ void FreezesCheck::check_titles(const CheckedEntry& entry, const GuaranteeFacts&
 
 void FreezesCheck::check_twins(const std::string& id, const GuaranteeFacts& facts,
                                const ViolationSink& sink) const {
+  const auto report = [&](const std::string& frozen, const SubjectKey& order, bool inherited) {
+    sink.add("twin",
+             fmt::format("{} was certified for the same data as {}, which is frozen by {}",
+                         facts.title(id).key, facts.title(frozen).key, order),
+             inherited);
+  };
+  for (const auto& [other, is_legacy] : value_or_empty(derived_, facts.title(id).digest)) {
+    if (other == id || orders_.contains(other)) continue;
+    if (const SubjectKey order = order_on({other, 0}, facts); !order.empty()) report(other, order, is_legacy);
+  }
   for (const auto& [target, orders] : orders_) {
     if (!facts.are_twins(id, target)) continue;
     // Older rules did not list a frozen application under its digest.
     const bool inherited = !facts.title(target).certified &&
                            std::ranges::all_of(orders, [](const auto& order) { return order.second.legacy; });
-    sink.add("twin",
-             fmt::format("{} was certified for the same data as {}, which is frozen by {}",
-                         facts.title(id).key, facts.title(target).key, orders.begin()->first),
-             inherited);
+    report(target, orders.begin()->first, inherited);
   }
 }
 

@@ -129,6 +129,18 @@ TEST_P(TitleEscapes, a_frozen_title_gets_no_twin) {
   EXPECT_EQ(submit(chain.issue_spec(twin, "vendor-b")), guarded() ? "E_OK" : "E_STATE");
 }
 
+TEST_P(TitleEscapes, a_title_that_inherits_a_freeze_gets_no_twin) {
+  derived_asset(asset, "copy");
+  const ShortId twin = registered(chain, "vendor-b", asset_body("copy"));
+  chain.must(chain.notice_spec(twin));
+  const ShortId order = freeze(asset, true);
+  upgrade();
+  EXPECT_EQ(task_code(asset_key(twin)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(adoption("copy")), if_guarded("E_FROZEN"));
+  lift(order);
+  EXPECT_EQ(task_code(asset_key(twin)), "E_OK");
+}
+
 TEST_P(TitleEscapes, a_frozen_application_gets_no_twin_after_its_refusal) {
   const ShortId application = registered(chain, "provider", asset_body("rails"));
   upgrade();

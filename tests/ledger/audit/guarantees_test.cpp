@@ -215,6 +215,16 @@ TEST_F(GuaranteeChecks, find_an_adopted_twin) {
   EXPECT_EQ(violated(), "freezes/twin exclusivity/twin");
 }
 
+TEST_F(GuaranteeChecks, find_the_twin_of_a_title_that_inherits_a_freeze) {
+  proto::AssetRegister copy = asset_body("rails");
+  copy.mutable_description()->mutable_sources(0)->set_how(proto::SOURCE_KIND_DERIVED);
+  copy.mutable_description()->mutable_sources(0)->set_asset(id_text(asset_));
+  (void)certified(chain_, "provider", copy);
+  freeze_asset(true);
+  adopt("rails", "SJ3512026070041");
+  EXPECT_EQ(violated(), "freezes/twin");
+}
+
 TEST_F(GuaranteeChecks, find_a_version_that_sheds_a_freeze) {
   const ShortId product = certified_product("provider", of_asset(asset_));
   const ShortId agreement = chain_.agree("provider", product, all_for("provider"));
