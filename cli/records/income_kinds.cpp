@@ -36,7 +36,8 @@ constexpr Field kCloseFields[] = {
 constexpr RecordKind kIncomeKinds[] = {
     {"agreement", "Register or end a revenue agreement", 26, "", kCdoFirst, kAgreementFields,
      "agreement.json", nullptr,
-     "From rules 3, \"register\" also accepts \"confidential\": true, and a \"guarantee_period\" of month, "
+     "From rules 3, \"register\" also accepts a Boolean \"confidential\" and a \"guarantee_period\" of "
+     "month, "
      "quarter or year. Example of FILE:\n"
      R"({"register": {"version": 1, "product": "as-…", "currency": "CNY",
   "terms": {"rounding": "largest_remainder", "steps": [
