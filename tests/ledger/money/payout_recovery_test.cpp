@@ -5,6 +5,7 @@
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/money/deposit.pb.h"
 #include "ledger/money/posting.h"
+#include "ledger/tasks.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/bank_chain.h"
 
@@ -174,9 +175,19 @@ TEST_F(StrandedMoney, an_older_payout_needs_a_takeover_after_its_bank_has_exited
   const ShortId first = pending_at_replaced_bank(), second = pending_at_replaced_bank();
   ASSERT_EQ(release("bank-2"), Code::E_OK);
   EXPECT_EQ(paid("bank", first), "E_OK");
+  const auto task = [&] {
+    const auto read = [&](const SubjectKey& key) { return chain_.ledger().subject(key); };
+    const std::vector keys{payout_key(second)};
+    const Task next =
+        find_tasks(chain_.genesis(), read, chain_.time_ms(), keys, {}).value().at(0).tasks.at(0);
+    return chain_.name_of(next.actors.at(0)) + " " + std::string(next.action);
+  };
+  EXPECT_EQ(task(), "bank pay");
   chain_.upgrade_to(3);
+  EXPECT_EQ(task(), "bank take_over");
   EXPECT_EQ(paid("bank", second), "E_BANK");
   chain_.must(chain_.take_over_spec("bank", second, "regulator"));
+  EXPECT_EQ(task(), "bank pay");
   EXPECT_EQ(paid("bank", second), "E_OK");
 }
 
