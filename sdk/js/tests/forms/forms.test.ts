@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import {
+  AgreementV2,
   bodyFromForm,
   ClockMove,
   choiceLabel,
@@ -30,12 +31,21 @@ test("every title, label, help text and choice has a Chinese version", () => {
   expect(all.filter((text) => !chinese.test(text))).toEqual([]);
 });
 
-test("every record body has a form, except those of `circula decide`, `clock` and `approval`", () => {
+test("every record body has a form, from a command or from its descriptor", () => {
   const covered = recordKinds().map((kind) => recordForm(kind).body.name);
   const names = recordTypes.map(({ body }) => body.name);
-  expect(names.filter((name) => !covered.includes(name))).toEqual(["Resolution", "ClockMove", "Approval"]);
+  expect(names.filter((name) => !covered.includes(name))).toEqual([
+    "AgreementV2",
+    "Resolution",
+    "ClockMove",
+    "Approval",
+  ]);
   const form = { body: ClockMove, fields: fieldsOf(ClockMove) };
   expect(bodyFromForm(form, { to_ms: "1970-01-02T00:00:00Z" })).toEqual({ to_ms: 86_400_000n });
+  const agreement = { body: AgreementV2, fields: fieldsOf(AgreementV2) };
+  expect(bodyFromForm(agreement, { register: { confidential: true } })).toMatchObject({
+    register: { confidential: true },
+  });
   expect(() => recordForm("toString" as RecordKind)).toThrow("unknown record kind");
 });
 
