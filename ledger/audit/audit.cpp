@@ -241,22 +241,21 @@ class ChainAudit {
   // Members and rules change by steps to what an executed record authorised; from rules 1 on to the next ones
   // officers do.
   void change_configuration(const Block& block, const Members& members) {
-    if (const auto next = *parse_canonical<proto::Configuration>(block.frame.configuration);
-        !next.rules().approvals().empty())
-      return change_rules(block.frame.header, next);
-    const bool authorised = members.next && serialise_canonical(next_step(configuration_, *members.next)) ==
-                                                block.frame.configuration;
-    if (!authorised) find("I36", "no executed record authorises this configuration");
-    follow(*parse_canonical<proto::Configuration>(block.frame.configuration));
-  }
-
-  void change_rules(const BlockHeader& header, const proto::Configuration& next) {
-    const auto agreed = check_agreed_rules(*ledger_, next.rules(), header.time_ms);
-    if (!agreed) find("I36", fmt::format("the rules upgrade was not approved: {}", agreed.error().detail));
-    report_.findings.observe("rules", header.height,
-                             fmt::format("rules {} are in force from this block on", next.rules().number()),
-                             ledger_->position().log.size());
-    follow(next);
+    auto next = *parse_canonical<proto::Configuration>(block.frame.configuration);
+    const BlockHeader& header = block.frame.header;
+    if (!next.rules().approvals().empty()) {
+      const auto agreed = check_agreed_rules(*ledger_, next.rules(), header.time_ms);
+      if (!agreed) find("I36", fmt::format("the rules upgrade was not approved: {}", agreed.error().detail));
+    } else if (!members.next ||
+               serialise_canonical(next_step(configuration_, *members.next)) != block.frame.configuration) {
+      find("I36", "no executed record authorises this configuration");
+    }
+    if (rules_of(next) != rules_of(configuration_)) {
+      report_.findings.observe("rules", header.height,
+                               fmt::format("rules {} are in force from this block on", rules_of(next)),
+                               ledger_->position().log.size());
+    }
+    follow(std::move(next));
   }
 
   // No decision authorises it, but officers do; and whoever reads the audit is told.

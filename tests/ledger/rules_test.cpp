@@ -6,6 +6,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/format/recovery.h"
 #include "ledger/officers.h"
+#include "tests/ledger/audit_sample.h"
 #include "tests/ledger/record_numbers.h"
 #include "tests/ledger/test_chain.h"
 
@@ -175,6 +176,15 @@ TEST(Resolution, brings_the_next_rules_by_officers_of_the_voters_and_each_regula
   chain.configure(step);
   EXPECT_EQ(chain.ledger().rules().number(), 3);
   EXPECT_FALSE(chain.ledger().members()->next) << "carried out";
+}
+
+TEST(RulesUpgrades, are_each_observed_by_the_audit) {
+  TestChain chain({.rules = 1});
+  chain.upgrade_to(3);
+  const AuditFindings found = testing::audit_of(chain).value().findings;
+  EXPECT_EQ(found.count(), 0U);
+  ASSERT_EQ(found.observed().count, 2U);
+  EXPECT_EQ(found.observed().kept[1].text, "rules 3 are in force from this block on");
 }
 
 TEST(Resolution, is_no_record_of_rules_1) {
