@@ -12,6 +12,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
+#include "cli/shell/quoted_text.h"
 #include "cli/shell/text_view.h"
 #include "cli/shell/typed_text.h"
 #include "cli/submit/drafting.h"
@@ -73,6 +74,20 @@ Result<void> review_inbox_draft(Shell& shell, const DraftFile& draft, std::strin
     shown += signature_row(shell.terminal(), draft.signatures.contains(key), informant.signer(draft, key));
   CIRCULA_TRY(const bool agreed, shell.terminal().confirm(shown, question));
   if (!agreed) return declined("nothing was sent");
+  return {};
+}
+
+// A draft's signers are fixed, so one that omits a required signer would fail after all the others have signed.
+Result<void> check_lists_all_signers(InboxSession& session, const DraftFile& draft) {
+  if (session.options.anyway) return {};
+  const auto dry = dry_run(session.client, draft, Freshness::kLatest);
+  if (!dry) return {};
+  for (const boost::json::value& item : array_at(*dry, "requirements")) {
+    if (flag_at(object_in(item), "met")) continue;
+    return error(Code::E_DRAFT,
+                 fmt::format("the draft omits a required signer from {}; create a new draft, or use --anyway",
+                             code_text(text_at(object_in(item), "oid"))));
+  }
   return {};
 }
 
@@ -169,6 +184,7 @@ Result<int> run_approval_ask(Shell& shell, const Arguments& arguments) {
   if (has_edited_view(*draft, text)) return edited_view_error(path);
   CIRCULA_TRY(auto session, open_inbox(shell, arguments));
   CIRCULA_TRY(check_own_chain(session.home, draft->chain_id));
+  CIRCULA_TRY(check_lists_all_signers(session, *draft));
   CIRCULA_TRY(const auto keys, review_and_sign(session, *draft));
   if (draft->seal()) return submit_draft(shell, session.client, *draft, session.options);
   CIRCULA_TRY(auto sent, send_approval(session, keys.front().name, "ask",

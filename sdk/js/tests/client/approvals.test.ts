@@ -88,6 +88,25 @@ describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", ()
     expect(run("provider", "approval", "ask", file, "-y")).toContain(id.replace("ap-", "as-"));
   });
 
+  it("refuses a draft that omits a required signer", () => {
+    const words = [
+      "certify",
+      "adopt",
+      "--title",
+      "Buses",
+      "--content",
+      "policy.txt",
+      "--extract",
+      "policy.txt",
+    ];
+    words.push("--applicant", "@provider", "--national-no", "SJ3512026070042", "--use", "@provider=1000000");
+    words.push("--valid-to", `${new Date().getFullYear() + 2}-01-01`);
+    run("exchange-a", "draft", ...words, "--no-dry-run", "-o", "incomplete.json");
+    expect(() => run("exchange-a", "approval", "ask", "incomplete.json", "-y")).toThrow(
+      "omits a required signer",
+    );
+  });
+
   it("submits when the last two signers approve concurrently", async () => {
     const { draft, id } = await requested("Trams");
     await Promise.all([give("buyer", draft), give("vendor-b", draft)]);
