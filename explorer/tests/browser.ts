@@ -155,13 +155,20 @@ export function startBrowser(): Promise<Browser> {
       "--disable-component-update",
       "--disable-sync",
       "--disable-quic",
+      // A name for the test server that pages do not recognise as this computer.
+      "--host-resolver-rules=MAP ledger.example 127.0.0.1",
+      "--no-proxy-server",
     ],
   });
 }
 
 /** Open pages keep polling their node, which slows down later tests. */
 export async function closePages(browser: Browser): Promise<void> {
-  await Promise.all(browser.contexts().map((context) => context.close()));
+  for (const context of browser.contexts()) {
+    // A route handler that is still fetching would reject outside any test, and fail the whole run.
+    for (const routed of [context, ...context.pages()]) await routed.unrouteAll({ behavior: "ignoreErrors" });
+    await context.close();
+  }
 }
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");

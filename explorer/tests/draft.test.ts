@@ -120,13 +120,7 @@ describePages("a draft in a page", (pages) => {
   test("is signed elsewhere in a rehearsal on another computer: the page takes no key", async () => {
     const here = await order(answers);
     expect(await takesKeys(here)).toBe(1);
-    const { origin } = new URL(here.url());
-    // The same server under a name that is not this computer's own.
-    await here.context().route("http://ledger.example/**", async (route) => {
-      const { pathname, search } = new URL(route.request().url());
-      await route.fulfill({ response: await route.fetch({ url: `${origin}${pathname}${search}` }) });
-    });
-    await here.goto(`http://ledger.example/#/listing/${listing}`);
+    await here.goto(`http://ledger.example:${new URL(here.url()).port}/#/listing/${listing}`);
     await here.evaluate(() => sessionStorage.setItem("circula-session", "token"));
     await here.reload();
     await here.getByRole("button", { name: "Order", exact: true }).click();
