@@ -28,6 +28,12 @@ export function to(page: string, ...rest: (string | Record<string, string>)[]): 
   return `#/${[page, ...path].join("/")}${query ? `?${new URLSearchParams(query)}` : ""}`;
 }
 
+/** The sign-in page, which then returns to the current one. */
+export function signInLink(): string {
+  const { page } = readAddress(location.hash);
+  return page === "" || page === "sign-in" ? to("sign-in") : to("sign-in", { next: location.hash });
+}
+
 export function useAddress(): Address {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {

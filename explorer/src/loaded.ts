@@ -38,8 +38,8 @@ export function useLoaded<Value>(
   useEffect(() => {
     const stop = new AbortController();
     let next: ReturnType<typeof setTimeout> | undefined;
-    const turn = async () => {
-      if (!document.hidden) {
+    const turn = async (isRefresh: boolean) => {
+      if (!(isRefresh && document.hidden)) {
         try {
           const value = await load(stop.signal);
           if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal) });
@@ -49,9 +49,9 @@ export function useLoaded<Value>(
           setState((before) => ({ ...before, problem: fault.problem }));
         }
       }
-      if (everyMs && !stop.signal.aborted) next = setTimeout(turn, everyMs);
+      if (everyMs && !stop.signal.aborted) next = setTimeout(turn, everyMs, true);
     };
-    void turn();
+    void turn(false);
     return () => {
       stop.abort();
       clearTimeout(next);

@@ -13,7 +13,7 @@ export const contentPolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
   "worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
-const { PATH: searchPath = "" } = process.env;
+const { PATH: searchPath = "", CIRCULA_WAIT_MS: waitSetting } = process.env;
 
 export const chromiumPath = searchPath
   .split(":")
@@ -58,6 +58,9 @@ export interface Pages {
 
 /** Nothing takes as long as this, except on a machine that builds something beside it. */
 export const slowMachineMs = 300_000;
+
+/** The limit for one browser action. Lower it while writing tests, so that a wrong locator fails quickly. */
+export const waitMs = Number(waitSetting ?? slowMachineMs / 2);
 
 const types: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -133,7 +136,7 @@ async function servePages(folder: string): Promise<ServedPages> {
         const isAnswer = message.text().startsWith("Failed to load resource");
         if (message.type() === "error" && !isAnswer) complaints.push(`${at}: ${message.text()}`);
       });
-      page.setDefaultTimeout(slowMachineMs);
+      page.setDefaultTimeout(waitMs);
       await page.goto(`${origin}/${at}`);
       await page.locator("main h1").first().waitFor();
       return page;

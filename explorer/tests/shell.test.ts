@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { Who } from "../src/api_types.ts";
 import { words } from "../src/ledger/words.ts";
-import { linksFor } from "../src/shell/links.ts";
+import { homeOf, memberLinks, publicLinks } from "../src/shell/links.ts";
+import { pages as routes } from "../src/shell/pages.ts";
 import { nodes, status } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";
 
@@ -17,10 +18,10 @@ const member: Who = {
 };
 const answers = { "/v1/status": status, "/v1/nodes": nodes };
 
-test("the header leads organisations of every kind to the market", () => {
-  const kinds = Object.keys(words.en.organisations) as Who["kinds"];
-  const without = kinds.filter((kind) => !linksFor({ ...member, kinds: [kind] }).includes("market"));
-  expect(without).toEqual([]);
+test.each(Object.keys(words.en.organisations) as Who["kinds"])("every link of a %s has a page", (kind) => {
+  const who = { ...member, kinds: [kind] };
+  const links = [homeOf(who), ...memberLinks(who), ...publicLinks];
+  expect(links.filter((link) => link !== "overview" && !(link in routes))).toEqual([]);
 });
 
 describePages("the shell", (pages) => {

@@ -7,7 +7,7 @@ import { newDraft, publicKey, readDraft, writeDraft } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { build } from "vite";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { barriers, chromiumPath, slowMachineMs, startBrowser } from "./browser.ts";
+import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "./browser.ts";
 
 const proofs = join(import.meta.dirname, "../../tests/vectors/proofs");
 const proof = (name: string) => join(proofs, name);
@@ -41,7 +41,7 @@ describe.skipIf(!chromiumPath)(
     async function open(files: readonly string[], language = "en-GB"): Promise<Page> {
       const context = await browser.newContext({ locale: language, offline: true });
       const page = await context.newPage();
-      page.setDefaultTimeout(slowMachineMs);
+      page.setDefaultTimeout(waitMs);
       page.on("pageerror", (fault) => complaints.push(fault.message));
       page.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
       page.on("request", (request) => {

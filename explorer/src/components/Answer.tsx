@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Loaded } from "../loaded.ts";
+import { Banner } from "./Banner.tsx";
 import { Loading } from "./Loading.tsx";
 import { Problem } from "./Problem.tsx";
 import { words } from "./words.ts";
@@ -7,21 +8,17 @@ import { words } from "./words.ts";
 interface Props<Value> {
   readonly of: Loaded<Value>;
   readonly children: (value: Value) => ComponentChildren;
-  /** The page has its sentence, and this is a section of it. */
+  /** Set if the page header is rendered elsewhere. */
   readonly isPart?: boolean;
 }
 
-/** What a page is about, and until it is there, or instead of it, a sentence that says why. */
+/** Renders loaded data, a loading indicator or the error. */
 export function Answer<Value>({ of, children, isPart }: Props<Value>) {
   const { value, problem, again, isCutShort } = of;
   return (
     <>
       {problem && <Problem problem={problem} again={again} isWholePage={value === undefined && !isPart} />}
-      {isCutShort && (
-        <p class="problem" role="status">
-          {words().cutShort}
-        </p>
-      )}
+      {isCutShort && <Banner tone="warning" title={words().cutShort} />}
       {value === undefined ? !problem && <Loading /> : children(value)}
     </>
   );

@@ -1,31 +1,49 @@
-import type { ComponentChildren } from "preact";
+import { type ComponentChildren, cloneElement, isValidElement, toChildArray } from "preact";
+import { useId } from "preact/hooks";
+import { words } from "./words.ts";
+
+/** Field passes these to its first child. A custom control must forward them to its input. */
+export interface ControlProps {
+  readonly id?: string;
+  readonly "aria-describedby"?: string;
+  readonly "aria-invalid"?: boolean;
+}
 
 interface Props {
-  readonly name: ComponentChildren;
-  /** What is wrong with what was filled in, and how to mend it. */
-  readonly mistake?: string | undefined;
-  /** One input. */
+  readonly label: ComponentChildren;
+  readonly hint?: ComponentChildren;
+  readonly optional?: boolean | undefined;
+  /** The fault and its fix. */
+  readonly error?: string | undefined;
+  /** The control, optionally followed by a unit or a button. */
   readonly children: ComponentChildren;
 }
 
-/** A field of a form, within `class="fields"`. */
-export function Field({ name, mistake, children }: Props) {
+export function Field({ label, hint, optional, error, children }: Props) {
+  const id = useId();
+  const [control, ...rest] = toChildArray(children);
+  const props: ControlProps = { id, "aria-describedby": `${id}-notes`, "aria-invalid": Boolean(error) };
   return (
     <div class="field">
-      {/* biome-ignore lint/a11y/noLabelWithoutControl: the input is among the children */}
-      <label>
-        <span class="field-name">{name}</span>
-        {children}
-      </label>
-      <Mistake>{mistake}</Mistake>
+      <div>
+        <label for={id}>{label}</label> {optional && <span class="quiet">{words().optional}</span>}
+      </div>
+      <div class="control">
+        {isValidElement(control) ? cloneElement(control, props) : control}
+        {rest}
+      </div>
+      <div id={`${id}-notes`}>
+        <FieldError>{error}</FieldError>
+        {hint && <p class="quiet">{hint}</p>}
+      </div>
     </div>
   );
 }
 
-/** Read out as soon as it appears. */
-export function Mistake({ children }: { children: string | undefined }) {
+/** Stays in the document while empty, so that screen readers announce a new error. */
+export function FieldError({ children }: { children: string | undefined }) {
   return (
-    <p class="mistake" role="status">
+    <p class="field-error" role="status">
       {children}
     </p>
   );

@@ -1,3 +1,4 @@
+import { Copy } from "lucide-preact";
 import { useRef, useState } from "preact/hooks";
 import { words } from "./words.ts";
 
@@ -30,8 +31,8 @@ export function Id({ value, href }: Props) {
       <span class="id-whole" aria-hidden="true" ref={whole}>
         {value}
       </span>
-      <button type="button" class="id-copy" onClick={copy} aria-label={say.copyIt(value)}>
-        {copied ? say.copied : say.copy}
+      <button type="button" class="link" onClick={copy} aria-label={say.copyIt(value)}>
+        {copied ? say.copied : <Copy />}
       </button>
     </span>
   );

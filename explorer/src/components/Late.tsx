@@ -1,13 +1,11 @@
+import { Badge } from "./Badge.tsx";
 import { words } from "./words.ts";
 
-/** A deadline that has passed: marked by word and sign, since not everybody sees colours. */
+/** A deadline that has passed. */
 export function Late({ until }: { until: string }) {
   return (
     <span>
-      {until}{" "}
-      <strong>
-        <span aria-hidden="true">⚠{"\ufe0e"}</span> {words().late}
-      </strong>
+      {until} <Badge tone="overdue">{words().late}</Badge>
     </span>
   );
 }

@@ -1,32 +1,46 @@
 import { useEffect, useState } from "preact/hooks";
+import { signInLink } from "../address.ts";
 import { ask } from "../api.ts";
 import type { ProblemDetails } from "../api_types.ts";
 import { language } from "../language.ts";
+import { Banner } from "./Banner.tsx";
+import { Button } from "./Button.tsx";
+import { PageHeader } from "./PageHeader.tsx";
 import { words } from "./words.ts";
 
 interface Props {
   readonly problem: ProblemDetails;
   readonly again?: () => void;
-  /** It stands where the page's sentence would. */
+  /** The error replaces the page, including its header. */
   readonly isWholePage?: boolean;
 }
 
-/** What went wrong, in a sentence, and the way out. */
+/** An error from the node, with its remedy. */
 export function Problem({ problem, again, isWholePage }: Props) {
   const { sentence, remedy } = useExplanation(problem);
+  const say = words();
+  if (problem.code === "E_SESSION") return <SignInRequired isPart={!isWholePage} />;
+  const retry = again && <Button onClick={again}>{say.tryAgain}</Button>;
   return (
-    <section class="problem" role="alert">
-      {isWholePage ? <h1>{sentence}</h1> : <p class="problem-sentence">{sentence}</p>}
-      {remedy && <p>{remedy}</p>}
-      {again && (
-        <p>
-          <button type="button" onClick={again}>
-            {words().tryAgain}
-          </button>
-        </p>
-      )}
-      {problem.code.startsWith("E_") && <p class="quiet">{words().code(problem.code)}</p>}
-    </section>
+    <div class="problem stack">
+      {isWholePage && <PageHeader title={sentence} />}
+      <Banner tone="down" title={!isWholePage && sentence} actions={retry}>
+        {remedy && <p>{remedy}</p>}
+        {problem.code.startsWith("E_") && <p class="quiet">{say.code(problem.code)}</p>}
+      </Banner>
+    </div>
+  );
+}
+
+export function SignInRequired({ isPart }: { isPart?: boolean }) {
+  const say = words();
+  return (
+    <>
+      {!isPart && <PageHeader title={say.signInRequired} />}
+      <Banner tone="info" actions={<Button href={signInLink()}>{say.signIn}</Button>}>
+        {say.signInWhy}
+      </Banner>
+    </>
   );
 }
 
@@ -41,8 +55,8 @@ function useExplanation({ code, title, detail, remedy }: ProblemDetails): Explan
   const usual: Readonly<Record<string, Explanation>> = {
     NO_ANSWER: { sentence: say.noAnswer, remedy: say.noAnswerRemedy },
     NOT_THE_NODE: { sentence: say.notTheNode(title), remedy: say.notTheNodeRemedy },
-    E_SESSION: { sentence: say.signIn, remedy: say.signInHow },
-    E_NOT_PARTY: { sentence: say.notParty },
+    E_SESSION: { sentence: say.signInRequired },
+    E_NOT_PARTY: { sentence: say.notParty, remedy: say.notPartyRemedy },
     E_NOT_FOUND: { sentence: say.notFound, remedy: detail && asSentence(detail) },
   };
   const known = Object.hasOwn(usual, code) ? usual[code] : undefined;

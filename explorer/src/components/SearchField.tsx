@@ -1,4 +1,6 @@
+import { Search } from "lucide-preact";
 import { to } from "../address.ts";
+import { Button } from "./Button.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -25,20 +27,12 @@ export function SearchField({
     if (what) location.hash = to(page, what);
   };
   return (
-    <search>
+    <search aria-label={hint}>
       <form class={isLarge ? "search search-large" : "search"} onSubmit={search}>
-        {isLarge && <label for="what">{hint}</label>}
-        <span>
-          <input
-            id={isLarge ? "what" : undefined}
-            name="what"
-            type="search"
-            aria-label={isLarge ? undefined : hint}
-            placeholder={isLarge ? undefined : hint}
-            maxLength={mostCharacters}
-          />
-          <button type="submit">{button}</button>
-        </span>
+        <input name="what" type="search" aria-label={hint} placeholder={hint} maxLength={mostCharacters} />
+        <Button submit icon={Search} label={button} kind={isLarge ? "primary" : undefined}>
+          {isLarge && button}
+        </Button>
       </form>
     </search>
   );

@@ -1,123 +1,127 @@
+import { ArrowDown, ArrowUp, ChevronsUpDown, Download } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { csvText, downloadText, textCell } from "../download.ts";
+import { Button } from "./Button.tsx";
+import { EmptyState } from "./EmptyState.tsx";
+import { isPhone, usePaged } from "./Pager.tsx";
+import { type Column, type Sorting, textOf, useArranged } from "./table_rows.ts";
 import { words } from "./words.ts";
 
-export interface Column<Row> {
-  readonly title: string;
-  readonly show: (row: Row) => ComponentChildren;
-  /** Figures stand at the right, so that their digits are aligned. */
-  readonly figures?: boolean;
-  /** The cell in the CSV file; without it the column is not there. */
-  readonly csv?: (row: Row) => string;
-}
+export type { Column };
 
 interface Props<Row> {
   readonly caption: ComponentChildren;
+  /** The first column identifies the row. */
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];
-  /** A last row, a cell for each column. */
+  /** A footer with one cell per column. It covers all rows, so it is hidden while they are filtered. */
   readonly total?: readonly ComponentChildren[];
-  /** The name of the CSV file without its ending; none without it. */
+  /** Adds a CSV download of all rows, with this file name and no extension. */
   readonly file?: string;
   /** The content of the CSV file, if it has other columns than the table. */
   readonly csv?: () => string;
-  /** What stands in the place of rows when there are none. */
-  readonly empty?: string;
-  /** How many rows stand there before somebody asks for more. */
-  readonly atFirst?: number;
+  /** A message, or an <EmptyState>, for a table without rows. */
+  readonly empty?: ComponentChildren;
+  readonly actions?: ComponentChildren;
+  readonly pageSize?: number;
+  /** Required if cells contain inputs. */
+  readonly rowKey?: (row: Row) => string;
 }
 
-/** A browser stands still while it draws ten thousand rows, so more come in steps; the CSV file has all. */
-const mostAtFirst = 200;
-const timesMore = 5;
-
-/**
- * Rows to compare; the first column names the row. On a phone a row of more than two cells stands as lines of its own,
- * below its name, with a title before each cell.
- */
-export function Table<Row>({
-  caption,
-  columns,
-  rows,
-  total,
-  file,
-  csv,
-  empty,
-  atFirst = mostAtFirst,
-}: Props<Row>) {
-  const side = (column: Column<Row> | undefined) => (column?.figures ? "figures" : undefined);
-  const [most, setMost] = useState(atFirst);
+/** Pages, sorts and filters its rows. On a phone, a row of more than two cells becomes a list. */
+export function Table<Row>(props: Props<Row>) {
+  const { caption, columns, rows, total, file, csv, empty = words().noRows, actions, rowKey } = props;
+  const pageSize = props.pageSize ?? (isPhone() && columns.length > 2 ? 6 : 20);
+  const [filter, setFilter] = useState("");
+  const [sorting, setSorting] = useState<Sorting>();
+  const matching = useArranged(rows, columns, filter, sorting);
+  const { items, pager } = usePaged(matching, pageSize, JSON.stringify([filter, sorting]));
   const name = useId();
-  const shown = rows.slice(0, most);
+  const say = words();
+  const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
   const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvOf(columns, rows));
-  if (rows.length === 0 && empty) {
-    return (
-      <figure class="table">
-        <figcaption>{caption}</figcaption>
-        <p class="quiet">{empty}</p>
-      </figure>
-    );
-  }
-  // The caption stands outside, since a table may not have links in its own. The roles are named because browsers forget
-  // them for tables that a style sheet lays out as blocks.
+  // The roles are explicit because browsers drop them when a table is laid out as blocks.
+  // biome-ignore-start lint/a11y/noRedundantRoles: see above
+  const cell = (column: Column<Row>, content: ComponentChildren) => (
+    <td role="cell" data-title={column.title} class={classOf(column)}>
+      <div>{content}</div>
+    </td>
+  );
   return (
-    <figure class="table">
-      {/* biome-ignore-start lint/a11y/noRedundantRoles: see above */}
-      <figcaption id={name}>{caption}</figcaption>
-      <table role="table" aria-labelledby={name} class={columns.length > 2 ? "wide" : undefined}>
-        <thead role="rowgroup">
-          <tr role="row">
-            {columns.map((column) => (
-              <th key={column.title} role="columnheader" scope="col" class={side(column)}>
-                {column.title}
-              </th>
+    <figure class="table card">
+      <figcaption class="spread">
+        <h2 id={name}>{caption}</h2>
+        <div class="actions">
+          {(isLong || filter) && (
+            <input
+              type="text"
+              aria-label={say.filter}
+              placeholder={say.filter}
+              maxLength={200}
+              value={filter}
+              onInput={(event) => setFilter(event.currentTarget.value)}
+            />
+          )}
+          {actions}
+          {file && rows.length > 0 && (
+            <Button icon={Download} label={say.download} onClick={save}>
+              CSV
+            </Button>
+          )}
+        </div>
+      </figcaption>
+      {filter && <p class="quiet">{say.matching(count(matching.length), count(rows.length))}</p>}
+      {rows.length === 0 && (typeof empty === "string" ? <EmptyState title={empty} /> : empty)}
+      {items.length > 0 && (
+        <table role="table" aria-labelledby={name} class={columns.length > 2 ? "wide" : undefined}>
+          <thead role="rowgroup">
+            <tr role="row">
+              {columns.map((column, index) => {
+                const order = sorting?.column === index ? sorting.order : undefined;
+                const next = order === "ascending" ? "descending" : "ascending";
+                const sort = () =>
+                  setSorting(order === "descending" ? undefined : { column: index, order: next });
+                const Icon = order ? sortIcons[order] : ChevronsUpDown;
+                return (
+                  <th role="columnheader" scope="col" class={classOf(column)} aria-sort={order}>
+                    {isLong && textOf(column) ? (
+                      <button type="button" class="link" onClick={sort}>
+                        {column.title} <Icon />
+                      </button>
+                    ) : (
+                      column.title
+                    )}
+                  </th>
+                );
+              })}
+            </tr>
+          </thead>
+          <tbody role="rowgroup">
+            {items.map((row) => (
+              <tr role="row" key={rowKey?.(row)}>
+                {columns.map((column) => cell(column, column.show(row)))}
+              </tr>
             ))}
-          </tr>
-        </thead>
-        <tbody role="rowgroup">
-          {shown.map((row) => (
-            <tr role="row">
-              {columns.map((column) => (
-                <td key={column.title} role="cell" data-title={column.title} class={side(column)}>
-                  {column.show(row)}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-        {total && rows.length > 0 && (
-          <tfoot role="rowgroup">
-            <tr role="row">
-              {total.map((cell, at) => (
-                <td role="cell" data-title={columns[at]?.title} class={side(columns[at])}>
-                  {cell}
-                </td>
-              ))}
-            </tr>
-          </tfoot>
-        )}
-      </table>
-      {/* biome-ignore-end lint/a11y/noRedundantRoles: see above */}
-      {shown.length < rows.length && (
-        <p>
-          {words().first(count(shown.length), count(rows.length))}{" "}
-          <button type="button" onClick={() => setMost(most * timesMore)}>
-            {words().showMore}
-          </button>
-        </p>
+          </tbody>
+          {total && !filter && (
+            <tfoot role="rowgroup">
+              <tr role="row">{columns.map((column, index) => cell(column, total[index]))}</tr>
+            </tfoot>
+          )}
+        </table>
       )}
-      {file && rows.length > 0 && (
-        <p class="table-download">
-          <button type="button" onClick={save}>
-            {words().download}
-          </button>
-        </p>
-      )}
+      {pager}
     </figure>
   );
+  // biome-ignore-end lint/a11y/noRedundantRoles: see above
 }
+
+const sortIcons = { ascending: ArrowUp, descending: ArrowDown };
+
+const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
+  `${figures ? "figures" : ""} ${isMinor ? "minor" : ""}`;
 
 function csvOf<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string {
   const saved = columns.filter((column) => column.csv);

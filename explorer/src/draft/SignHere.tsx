@@ -62,7 +62,7 @@ export function SignHere({ draft, keys, take, askInstead, onSigned }: Props) {
       )}
       {keys.length > 0 && (
         <p>
-          <button type="submit" class="main-button" disabled={isBusy}>
+          <button type="submit" class="primary" disabled={isBusy}>
             {isBusy ? say.signing : say.sign}
           </button>
         </p>

@@ -63,7 +63,7 @@ export function Signing({ prepared, draft, prefer, again, onSend, ...signing }: 
           {isComplete ? (
             <p>
               {say.complete}{" "}
-              <button type="button" class="main-button" onClick={() => onSend(sealDraft(draft))}>
+              <button type="button" class="primary" onClick={() => onSend(sealDraft(draft))}>
                 {say.send}
               </button>
             </p>

@@ -11,7 +11,7 @@ import {
 import type { ComponentChildren } from "preact";
 import { money, share } from "../amount.ts";
 import { Id } from "../components/Id.tsx";
-import { Quoted } from "../components/Quoted.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { language } from "../language.ts";
 import { endInstant, moment } from "../time.ts";
 import { CodeLabel } from "./CodeLabel.tsx";
@@ -104,7 +104,7 @@ function oneOf(
       if (/^purposes?$/.test(field.path)) return <CodeLabel list="purposes" code={text} />;
       if (field.path === "category") return <CodeLabel list="categories" code={text} />;
       if (field.kind === "currency" && /^[A-Z]{3}$/.test(text)) return text;
-      return isOrganisationCode(text) ? <Named id={text} names={names} /> : <Quoted text={text} />;
+      return isOrganisationCode(text) ? <Named id={text} names={names} /> : <UserText text={text} />;
   }
 }
 

@@ -1,5 +1,5 @@
 import { to } from "../address.ts";
-import { Quoted } from "../components/Quoted.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { titleSubject, useName } from "./names.ts";
 
 const mostCharacters = 80;
@@ -18,7 +18,7 @@ function Named({ subject, id, page }: { subject: string; id: string; page: strin
   const name = useName(subject);
   return (
     <a href={to(page, id)} title={id}>
-      {name ? <Quoted text={name} most={mostCharacters} /> : id}
+      {name ? <UserText text={name} most={mostCharacters} /> : id}
     </a>
   );
 }

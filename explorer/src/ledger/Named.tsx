@@ -1,6 +1,6 @@
 import { fromHex, objectText } from "circula";
 import { Id } from "../components/Id.tsx";
-import { Quoted } from "../components/Quoted.tsx";
+import { UserText } from "../components/UserText.tsx";
 
 /** What ids are called, as far as that is known already: those of `Names` in the SDK are proven. */
 export interface KnownNames {
@@ -27,5 +27,5 @@ interface Props {
 /** The name that something has in the ledger, or its id where no proof names it. */
 export function Named({ id, names, text = id }: Props) {
   const name = names.nameOf(id);
-  return name === undefined ? <Id value={text} /> : <Quoted text={name} most={80} />;
+  return name === undefined ? <Id value={text} /> : <UserText text={name} most={80} />;
 }

@@ -14,15 +14,16 @@ const asked = new Map<string, Promise<string | undefined>>();
 
 /** `subject` is "org/…", "asset/…" or "product/…". Undefined until it is known, and for what has no name. */
 export function useName(subject: string): string | undefined {
-  const [name, setName] = useState<string>();
+  const [loaded, setLoaded] = useState<{ subject: string; name: string | undefined }>();
   useEffect(() => {
     let isWanted = true;
-    nameOf(subject).then((found) => isWanted && setName(found));
+    nameOf(subject).then((name) => isWanted && setLoaded({ subject, name }));
     return () => {
       isWanted = false;
     };
   }, [subject]);
-  return name;
+  // A table reuses its cells for other rows, which must not show the previous name.
+  return loaded?.subject === subject ? loaded.name : undefined;
 }
 
 export function nameOf(subject: string): Promise<string | undefined> {

@@ -8,19 +8,20 @@ const { en, zh } = ledgerTerms;
 export const words = inBothLanguages(
   {
     kinds: { ...en.subjects, record: "record" },
+    status: "Status",
     yes: "yes",
     no: "no",
     rights: { holding: en.rights.H, use: en.rights.U, operation: en.rights.O },
     states: {
-      applied: "applied for",
-      notice: "in public notice",
-      certified: "in force",
+      applied: "applied",
+      notice: "public notice",
+      certified: "certified",
       suspended: "suspended",
       cancelled: "deregistered",
       refused: "refused",
       revoked: "revoked",
       active: "active",
-      exited: "has left",
+      exited: "exited",
       lapsed: "lapsed",
       listed: "listed",
     },
@@ -42,6 +43,7 @@ export const words = inBothLanguages(
   },
   {
     kinds: { ...zh.subjects, record: "记录" },
+    status: "状态",
     yes: "是",
     no: "否",
     rights: { holding: zh.rights.H, use: zh.rights.U, operation: zh.rights.O },

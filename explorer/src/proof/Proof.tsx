@@ -1,5 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Subject } from "../api_types.ts";
+import { Badge } from "../components/Badge.tsx";
+import { Banner } from "../components/Banner.tsx";
 import { downloadText } from "../download.ts";
 import type { History } from "../ledger/history.ts";
 import { trustThisNode } from "./check.ts";
@@ -68,20 +70,21 @@ function State({ proof, trust }: { proof: ProofState; trust: () => void }) {
     case "matches":
       return (
         <details>
-          <summary>{say.matches}</summary>
+          <summary>
+            <Badge tone="valid">{say.matches}</Badge>
+          </summary>
           <Steps {...proof} />
         </details>
       );
     case "differs":
       return (
-        <>
-          <p class="proof-differs-sentence">{say.differs}</p>
+        <Banner tone="down" title={say.differs}>
           <p>{proof.checked.contradicts ? say.altered : say.differsWhy}</p>
           <details>
             <summary>{say.howChecked}</summary>
             <Steps {...proof} />
           </details>
-        </>
+        </Banner>
       );
   }
 }
@@ -125,7 +128,7 @@ function Steps({ file, checked }: Extract<ProofState, { file: string }>) {
     if (details) downloadText(`${name}.details`, "text/plain", details);
   };
   return (
-    <>
+    <div class="card stack">
       <ProofSteps steps={checked.steps} />
       {(kind === "bundle" || kind === "receipt") && <p>{say.doesNotShow[kind]}</p>}
       <p>
@@ -135,6 +138,6 @@ function Steps({ file, checked }: Extract<ProofState, { file: string }>) {
         </button>
       </p>
       <OtherNode />
-    </>
+    </div>
   );
 }

@@ -1,13 +1,15 @@
 import type { ComponentType } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type PageProps, useAddress } from "../address.ts";
-import { ApiProblem, ask } from "../api.ts";
-import type { Who } from "../api_types.ts";
+import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
+import { PageHeader } from "../components/PageHeader.tsx";
 import { chooseLanguage, type Language, language, locale } from "../language.ts";
-import { forgetSession, sessionToken } from "../session.ts";
 import { Header } from "./Header.tsx";
+import { LedgerLine } from "./LedgerLine.tsx";
+import { homeOf } from "./links.ts";
 import { pages } from "./pages.ts";
+import { useWho } from "./use_who.ts";
 import { words } from "./words.ts";
 
 export function App() {
@@ -15,7 +17,8 @@ export function App() {
   const [spoken, setSpoken] = useState(language());
   const { who, isKnown } = useWho(address.page);
   const main = useRef<HTMLElement>(null);
-  const page = usePage(address.page === "" && who ? "overview" : address.page);
+  const route = address.page === "" || address.page === "overview" ? homeOf(who) : address.page;
+  const page = usePage(route);
   const place = [address.page, ...address.path].join("/");
 
   useEffect(() => {
@@ -38,20 +41,20 @@ export function App() {
 
   // With another language everything is drawn anew, so that no component has to listen for it.
   return (
-    <div key={spoken} class="sheet">
+    <div key={spoken} class={who ? "shell member" : "shell visitor"}>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         {words().toContent}
       </button>
-      <Header who={who} page={address.page} speak={speak} />
-      <main id="main" tabIndex={-1} ref={main}>
+      <Header who={who} route={route} speak={speak} />
+      <main id="main" class="stack" tabIndex={-1} ref={main}>
         {page.state === "missing" && <NoPage />}
         {page.state === "failed" && <OutOfDate />}
         {(page.state === "loading" || !isKnown) && <Loading />}
         {page.state === "ready" && isKnown && <page.Page key={place} {...address} who={who} />}
       </main>
       <footer class="quiet">
-        {words().notProof}
-        <div class="address">{location.href}</div>
+        <LedgerLine />
+        <div class="print-only">{location.href}</div>
       </footer>
     </div>
   );
@@ -82,44 +85,19 @@ function usePage(name: string): PageState {
   return page.state === "ready" && page.name !== name ? { state: "loading" } : page;
 }
 
-/** Asked again on each page, because a session may have ended, or begun. */
-function useWho(page: string): { who: Who | undefined; isKnown: boolean } {
-  const token = sessionToken();
-  const [answer, setAnswer] = useState<{ token?: string | undefined; who?: Who }>({});
-  useEffect(() => {
-    if (!token) return setAnswer({});
-    ask<Who>("/v1/whoami").then(
-      (who) => setAnswer({ token, who }),
-      (fault) => {
-        const hasEnded = fault instanceof ApiProblem && fault.problem.code === "E_SESSION";
-        if (hasEnded) forgetSession();
-        setAnswer(hasEnded ? {} : { token });
-      },
-    );
-  }, [token, page]);
-  return { who: answer.who, isKnown: answer.token === token };
-}
-
 function NoPage() {
-  return (
-    <>
-      <h1>{words().noPage}</h1>
-      <p>
-        <a href="#/">{words().noPageWayOut}</a>
-      </p>
-    </>
-  );
+  const say = words();
+  return <PageHeader title={say.noPage} actions={<Button href="#/">{say.links.overview}</Button>} />;
 }
 
 function OutOfDate() {
+  const say = words();
   return (
-    <>
-      <h1>{words().outOfDate}</h1>
-      <p>
-        <button type="button" onClick={() => location.reload()}>
-          {words().reload}
-        </button>
-      </p>
-    </>
+    <PageHeader
+      title={say.loadFailed}
+      actions={<Button onClick={() => location.reload()}>{say.reload}</Button>}
+    >
+      {say.loadFailedWhy}
+    </PageHeader>
   );
 }

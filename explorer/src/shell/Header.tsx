@@ -1,70 +1,59 @@
-import { to } from "../address.ts";
-import { ask } from "../api.ts";
+import { Menu } from "lucide-preact";
+import { useEffect, useState } from "preact/hooks";
+import { signInLink, to } from "../address.ts";
 import type { Who } from "../api_types.ts";
-import { Quoted } from "../components/Quoted.tsx";
+import { Button } from "../components/Button.tsx";
 import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
-import { forgetSession } from "../session.ts";
-import { LedgerLine } from "./LedgerLine.tsx";
-import { linksFor } from "./links.ts";
+import { Account } from "./Account.tsx";
+import { homeOf, type Link, linkIcons, memberLinks, publicLinks } from "./links.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly who: Who | undefined;
-  readonly page: string;
+  readonly route: string;
   readonly speak: (language: Language) => void;
 }
 
-export function Header({ who, page, speak }: Props) {
+export function Header({ who, route, speak }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => setOpen(false), [location.hash]);
   const say = words();
-  return (
-    <header class="head">
-      <div class="head-line">
-        <a class="mark" href="#/">
-          Circula
-        </a>
-        <nav aria-label={say.pages}>
-          {linksFor(who).map((name) => (
-            <a key={name} href={to(name)} aria-current={name === page ? "page" : undefined}>
-              {say.links[name]}
-            </a>
-          ))}
-        </nav>
-        {(page !== "" || who) && <SearchField />}
-        <OtherLanguage speak={speak} />
-        {who && <SignedIn who={who} />}
-      </div>
-      <LedgerLine />
-    </header>
-  );
-}
-
-function OtherLanguage({ speak }: { speak: (language: Language) => void }) {
-  const other =
-    language() === "en"
-      ? ({ code: "zh", name: "中文" } as const)
-      : ({ code: "en", name: "English" } as const);
-  return (
-    <button type="button" class="language" lang={other.code} onClick={() => speak(other.code)}>
-      {other.name}
-    </button>
-  );
-}
-
-function SignedIn({ who }: { who: Who }) {
-  const signOut = async () => {
-    // The session ends here whatever the node says; there it ends within the hour.
-    await ask("/v1/session", { method: "DELETE" }).catch(() => undefined);
-    forgetSession();
-    location.hash = "#/";
-    location.reload();
+  const other = language() === "en" ? "zh" : "en";
+  const link = (name: Link) => {
+    const Icon = linkIcons[name];
+    const isCurrent = route === (name === "overview" ? homeOf(who) : name);
+    return (
+      <a key={name} href={to(name)} aria-current={isCurrent ? "page" : undefined}>
+        <Icon />
+        {say.links[name]}
+      </a>
+    );
   };
   return (
-    <span class="who">
-      <Quoted text={who.name} most={60} />{" "}
-      <button type="button" onClick={signOut}>
-        {words().signOut}
+    <header class={isOpen ? "top-bar is-open" : "top-bar"}>
+      <a class="mark" href="#/">
+        Circula
+      </a>
+      <nav class="menu" aria-label={say.menu}>
+        {who && memberLinks(who).map(link)}
+        {who && <p class="quiet">{say.public}</p>}
+        {publicLinks.map(link)}
+      </nav>
+      <SearchField />
+      <button type="button" class="link" lang={other} onClick={() => speak(other)}>
+        {other === "zh" ? "中文" : "English"}
       </button>
-    </span>
+      {who ? <Account who={who} /> : <Button href={signInLink()}>{say.signIn}</Button>}
+      <button
+        type="button"
+        class="menu-toggle"
+        aria-label={say.menu}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        <Menu />
+      </button>
+    </header>
   );
 }

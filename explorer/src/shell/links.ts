@@ -1,16 +1,104 @@
+// The navigation of each role. An organisation of several kinds gets the links of all of them.
+import {
+  Activity,
+  ArrowDownToLine,
+  ArrowUpFromLine,
+  BadgeCheck,
+  Building2,
+  CalendarCheck,
+  ChartColumn,
+  Coins,
+  Database,
+  FilePlus,
+  FileText,
+  FolderOpen,
+  Handshake,
+  History,
+  House,
+  KeyRound,
+  ListTodo,
+  Package,
+  ScrollText,
+  Server,
+  ShieldAlert,
+  ShoppingCart,
+  Signature,
+  Store,
+  Tag,
+  Users,
+  Wallet,
+} from "lucide-preact";
 import type { Who } from "../api_types.ts";
 
-type Link = "income" | "tasks" | "sell" | "month" | "market" | "case" | "nodes";
+/** Every link by its route, in menu order. */
+export const linkIcons = {
+  overview: House,
+  tasks: ListTodo,
+  inbox: Signature,
+  case: FolderOpen,
+  month: CalendarCheck,
+  data: Database,
+  products: Package,
+  members: Users,
+  listings: Tag,
+  orders: ShoppingCart,
+  licences: KeyRound,
+  income: Coins,
+  statements: FileText,
+  balance: Wallet,
+  settlements: Handshake,
+  deposits: ArrowDownToLine,
+  payouts: ArrowUpFromLine,
+  organisations: Building2,
+  titles: ScrollText,
+  "regulatory-orders": ShieldAlert,
+  records: History,
+  new: FilePlus,
+  catalogue: Store,
+  certificate: BadgeCheck,
+  market: ChartColumn,
+  activity: Activity,
+  nodes: Server,
+} as const;
 
-/** The few pages that somebody comes for. */
-export function linksFor(who: Who | undefined): readonly Link[] {
-  const isOneOf = (...kinds: string[]) => who?.kinds.some((kind) => kinds.includes(kind));
-  if (!who) return ["market", "nodes"];
-  if (isOneOf("regulator")) return ["case", "tasks", "market", "nodes"];
-  if (isOneOf("auditor")) return ["case", "market", "nodes"];
-  if (isOneOf("exchange")) return ["tasks", "month", "market", "nodes"];
-  if (isOneOf("provider", "merchant", "department")) return ["income", "tasks", "sell", "market", "nodes"];
-  // Who advises gets a share of the income, and the others pay or decide.
-  if (isOneOf("assessor", "broker")) return ["income", "tasks", "market", "nodes"];
-  return ["tasks", "market", "nodes"];
+export type Link = keyof typeof linkIcons;
+
+export const publicLinks: readonly Link[] = ["catalogue", "certificate", "market", "activity", "nodes"];
+
+const payee: Link[] = ["income", "statements", "balance", "payouts"];
+const seller: Link[] = [...payee, "data", "products", "listings", "orders", "licences"];
+const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders"];
+
+const linksByKind: Readonly<Record<string, readonly Link[]>> = {
+  exchange: ["month", "members", "listings", "settlements", "deposits", "payouts", "income"],
+  registrar: ["titles", "records"],
+  bank: ["deposits", "payouts", "records"],
+  regulator: supervisor,
+  auditor: supervisor,
+  arbitrator: ["records"],
+  provider: seller,
+  merchant: seller,
+  department: [...seller, "records"],
+  buyer: ["orders", "licences", "balance"],
+  assessor: [...payee, "records"],
+  broker: payee,
+};
+
+export function memberLinks(who: Who): Link[] {
+  const own = ["tasks", "inbox", "new", ...who.kinds.flatMap((kind) => linksByKind[kind] ?? [])];
+  if (homeOf(who) !== "tasks") own.push("overview");
+  return (Object.keys(linkIcons) as Link[]).filter((link) => own.includes(link));
+}
+
+const homes: readonly (readonly [route: string, ...kinds: string[]])[] = [
+  ["regulator-home", "regulator", "auditor"],
+  ["exchange-home", "exchange"],
+  ["vendor-home", "provider", "merchant", "broker"],
+  ["buyer-home", "buyer"],
+];
+
+/** The route that "#/" shows. Other institutions start at their queue. */
+export function homeOf(who: Who | undefined): string {
+  if (!who) return "catalogue";
+  return homes.find(([, ...kinds]) => who.kinds.some((kind) => kinds.includes(kind)))?.[0] ?? "tasks";
 }

@@ -5,25 +5,28 @@ type Page = () => Promise<{ default: ComponentType<PageProps> }>;
 
 /** The first part of an address, and the page that it opens. Each is loaded when somebody goes there. */
 export const pages: Readonly<Record<string, Page>> = {
-  "": () => import("../pages/home/Home.tsx"),
   account: () => import("../pages/account/Account.tsx"),
+  "buyer-home": () => import("../pages/home/Overview.tsx"),
   case: () => import("../pages/case/Case.tsx"),
+  catalogue: () => import("../pages/home/Home.tsx"),
   certificate: () => import("../pages/certificate/Certificate.tsx"),
   deal: () => import("../pages/deal/Deal.tsx"),
+  design: () => import("../pages/design/Design.tsx"),
   draft: () => import("../pages/draft/DraftPage.tsx"),
+  "exchange-home": () => import("../pages/home/Overview.tsx"),
   find: () => import("../pages/find/Find.tsx"),
   income: () => import("../pages/income/Income.tsx"),
   listing: () => import("../pages/listing/Listing.tsx"),
   market: () => import("../pages/market/Market.tsx"),
   month: () => import("../pages/month/Month.tsx"),
   nodes: () => import("../pages/nodes/Nodes.tsx"),
-  // What the first address shows to whoever is signed in.
-  overview: () => import("../pages/home/Overview.tsx"),
   organisation: () => import("../pages/organisation/Organisation.tsx"),
   payout: () => import("../pages/payout/Payout.tsx"),
+  "regulator-home": () => import("../pages/home/Overview.tsx"),
   sale: () => import("../pages/sale/Sale.tsx"),
   sell: () => import("../pages/sell/Sell.tsx"),
   "sign-in": () => import("../pages/sign-in/SignIn.tsx"),
   tasks: () => import("../pages/tasks/Tasks.tsx"),
   title: () => import("../pages/title/Title.tsx"),
+  "vendor-home": () => import("../pages/home/Overview.tsx"),
 };

@@ -1,7 +1,7 @@
 import type { ChangedPassage, DocumentFacts } from "circula";
 import { count } from "../amount.ts";
-import { Quoted } from "../components/Quoted.tsx";
 import { Table } from "../components/Table.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { ReceiptContent } from "./ReceiptContent.tsx";
@@ -33,7 +33,7 @@ export function DocumentContent({ facts, beside }: { facts: DocumentFacts; besid
 /** What it says in place of what is proven. */
 export function Changes({ of }: { of: readonly ChangedPassage[] }) {
   const say = words();
-  const shown = (text: string) => (text ? <Quoted text={text} most={200} /> : say.nothingThere);
+  const shown = (text: string) => (text ? <UserText text={text} most={200} /> : say.nothingThere);
   return (
     <>
       <h1>{say.reasons.changed.what}</h1>

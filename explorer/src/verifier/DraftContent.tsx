@@ -159,7 +159,7 @@ function Signing({ draft, onSigned }: { draft: Draft; onSigned: (draft: Draft) =
         </label>
       )}
       {pem && (
-        <button type="submit" class="main-button" disabled={state.busy}>
+        <button type="submit" class="primary" disabled={state.busy}>
           {state.busy ? say.signing : say.sign}
         </button>
       )}

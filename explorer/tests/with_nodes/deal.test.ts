@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
-import { barriers, chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
+import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { newPerson, type Person } from "./people.ts";
 
 /** A folder for the picture of the manual. */
@@ -61,7 +61,7 @@ describe.skipIf(!program || !chromiumPath)(
       market.run("verify", "--page", "-o", verifier);
       const context = await browser.newContext({ locale: "en-GB", offline: true });
       const page = await context.newPage();
-      page.setDefaultTimeout(slowMachineMs);
+      page.setDefaultTimeout(waitMs);
       await page.goto(pathToFileURL(verifier).href);
       await page.setInputFiles("input[type=file]", draft);
       await page.getByRole("heading", { name: /You are asked to sign an order/ }).waitFor();

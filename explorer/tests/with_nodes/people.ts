@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import type { Rehearsal } from "../../../sdk/js/tests/client/rehearsal.ts";
-import { slowMachineMs } from "../browser.ts";
+import { waitMs } from "../browser.ts";
 
 export interface Person {
   readonly page: Page;
@@ -34,7 +34,7 @@ export async function newPerson(
   const run = (...words: string[]) => market.run(...words, "--home", home);
   const context = await browser.newContext({ locale: "en-GB", viewport: { width: 1000, height: 750 } });
   const page = await context.newPage();
-  page.setDefaultTimeout(slowMachineMs);
+  page.setDefaultTimeout(waitMs);
   page.on("pageerror", (fault) => complain(`${member}: ${fault.message}`));
   page.on("console", (message) => {
     // The browser reports each answer that is not 2xx; pages show those themselves.

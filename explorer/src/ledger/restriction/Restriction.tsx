@@ -1,4 +1,6 @@
 import type { ComponentChildren } from "preact";
+import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
 import { Id } from "../../components/Id.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
@@ -10,7 +12,7 @@ export function RestrictionNotice({ of: { code, detail, freeze } }: { of: Restri
   const say = words();
   const causes: Readonly<Record<string, string>> = say.causes;
   return (
-    <div class="restriction" role="status">
+    <Banner tone={freeze ? "frozen" : "warning"}>
       <p>
         {freeze
           ? say.frozenBy(
@@ -29,7 +31,7 @@ export function RestrictionNotice({ of: { code, detail, freeze } }: { of: Restri
         {" · "}
         {say.unverified}
       </p>
-    </div>
+    </Banner>
   );
 }
 
@@ -40,5 +42,9 @@ export function RestrictionMark({ subject, children }: { subject: string; childr
   if (problem) return <span class="quiet">{say.unknown}</span>;
   if (!value) return null;
   if (!value.found) return <>{children}</>;
-  return <strong class="restriction-mark">{value.found.freeze ? say.frozen : say.blocked}</strong>;
+  return (
+    <Badge tone={value.found.freeze ? "frozen" : "warning"}>
+      {value.found.freeze ? say.frozen : say.blocked}
+    </Badge>
+  );
 }

@@ -1,8 +1,8 @@
 import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Cases } from "./Cases.tsx";
@@ -42,7 +42,7 @@ function Choice({ what, ids }: { what: string; ids: readonly string[] }) {
     <>
       <Sentence title={say.title}>{ids.length > 0 ? say.which : say.unknown}</Sentence>
       <p>
-        <Quoted text={what} />
+        <UserText text={what} />
       </p>
       {ids.length === 0 && <p>{say.unknownHow}</p>}
       <ul>
@@ -71,7 +71,7 @@ function Papers({ record, file, reads }: { record: CaseRecord; file: string; rea
   return (
     <article>
       <p class="page-name">
-        {say.title} <Quoted text={name} />
+        {say.title} <UserText text={name} />
       </p>
       <Sentence title={`${say.title}: ${name}`} at={String(record.nowMs)}>
         <Headline of={record} />

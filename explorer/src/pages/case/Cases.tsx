@@ -1,10 +1,10 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { shortDay } from "../../time.ts";
@@ -58,7 +58,7 @@ function Standing({ of: { orders } }: { of: OpenCases }) {
     },
     {
       title: say.reason,
-      show: ({ fields }) => <Quoted text={fields.freeze?.reason ?? ""} />,
+      show: ({ fields }) => <UserText text={fields.freeze?.reason ?? ""} />,
       csv: ({ fields }) => fields.freeze?.reason ?? "",
     },
     {

@@ -1,5 +1,5 @@
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { choiceWord, wordFor } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
@@ -45,7 +45,7 @@ function objectionColumns(nameOf: CaseRecord["nameOf"]): Column<Objection>[] {
       title: say.ground,
       show: ({ fields: { ground, note } }) => (
         <span>
-          {choiceWord(ground)} {note && <Quoted text={note} />}
+          {choiceWord(ground)} {note && <UserText text={note} />}
         </span>
       ),
       csv: ({ fields: { ground, note } }) => `${ground}: ${note}`,
@@ -59,7 +59,7 @@ function objectionColumns(nameOf: CaseRecord["nameOf"]): Column<Objection>[] {
       title: say.outcome,
       show: ({ fields: { status, reason } }) => (
         <span>
-          {wordFor(say.outcomes, status)} {reason && <Quoted text={reason} />}
+          {wordFor(say.outcomes, status)} {reason && <UserText text={reason} />}
         </span>
       ),
       csv: ({ fields: { status, reason } }) => `${status}: ${reason}`,
@@ -87,7 +87,7 @@ function orderColumns(nameOf: CaseRecord["nameOf"]): Column<Order>[] {
     },
     {
       title: say.reason,
-      show: ({ fields }) => <Quoted text={fields.freeze.reason ?? ""} />,
+      show: ({ fields }) => <UserText text={fields.freeze.reason ?? ""} />,
       csv: ({ fields }) => fields.freeze.reason ?? "",
     },
     {

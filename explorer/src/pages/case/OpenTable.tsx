@@ -11,7 +11,7 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly of: OpenCases;
-  readonly atFirst?: number;
+  readonly pageSize?: number;
 }
 
 /** What has a deadline: whose turn it is, and until when. */

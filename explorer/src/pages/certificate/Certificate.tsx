@@ -5,8 +5,8 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
@@ -61,7 +61,7 @@ function Unknown({ number }: { number: string }) {
     <>
       <Sentence title={say.title}>{say.unknown}</Sentence>
       <p>
-        <Quoted text={number} />
+        <UserText text={number} />
       </p>
       <p>{say.unknownHow}</p>
       <p>
@@ -96,7 +96,10 @@ function Copy({ certificate, named, title, restriction, nowMs }: Shown) {
           [say.registrar, <Organisation key="registrar" oid={registrar} />],
           [say.number, <Id key="number" value={certificate.id} />],
           [say.nationalNumber, national_no && <Id value={national_no} />],
-          [say.remarks, remarks.length > 0 && remarks.map((remark) => <Quoted key={remark} text={remark} />)],
+          [
+            say.remarks,
+            remarks.length > 0 && remarks.map((remark) => <UserText key={remark} text={remark} />),
+          ],
         ]}
       />
     </>

@@ -10,7 +10,7 @@ export function NotParty({ isSignedIn }: { isSignedIn: boolean }) {
     <>
       <Sentence title={say.title}>{isSignedIn ? say.notParty : say.forParties}</Sentence>
       <p>{say.whoReads}</p>
-      {!isSignedIn && <p>{componentWords().signInHow}</p>}
+      {!isSignedIn && <p>{componentWords().signInWhy}</p>}
       <p>{say.everybody}</p>
       <SearchField />
     </>

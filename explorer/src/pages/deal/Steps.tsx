@@ -1,8 +1,8 @@
 import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { type Step, stepsOf } from "../../ledger/deal/steps.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
@@ -41,7 +41,7 @@ export function Steps({ deal }: { deal: Deal }) {
           {row.reason && (
             <>
               {": "}
-              <Quoted text={row.reason} />
+              <UserText text={row.reason} />
             </>
           )}
         </span>

@@ -4,9 +4,9 @@ import { ask } from "../../api.ts";
 import type { Found, SearchAnswer } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
@@ -56,7 +56,7 @@ function Matches({ what, first }: { what: string; first: SearchAnswer }) {
           say.foundFile(found.length)
         ) : (
           <>
-            {say.found(found.length, next !== undefined)} <Quoted text={what} />
+            {say.found(found.length, next !== undefined)} <UserText text={what} />
           </>
         )}
       </Sentence>
@@ -80,7 +80,7 @@ function Nothing({ what, isFile }: { what: string; isFile: boolean }) {
           say.nothingFile
         ) : (
           <>
-            {say.nothing} <Quoted text={what} />
+            {say.nothing} <UserText text={what} />
           </>
         )}
       </Sentence>
@@ -126,7 +126,7 @@ function columns(): Column<Found>[] {
       show: ({ title, name, oid }) =>
         title && name && oid ? (
           <a href={to("organisation", oid)}>
-            <Quoted text={name} most={80} />
+            <UserText text={name} most={80} />
           </a>
         ) : (
           "—"
@@ -148,7 +148,7 @@ function columns(): Column<Found>[] {
 
 function Name({ of: found }: { of: Found }) {
   const text = found.title ?? found.name;
-  const shown = text ? <Quoted text={text} /> : found.id;
+  const shown = text ? <UserText text={text} /> : found.id;
   const goal = addressOf(found);
   return goal ? <a href={goal}>{shown}</a> : shown;
 }

@@ -2,8 +2,8 @@ import { useState } from "preact/hooks";
 import { count } from "../../amount.ts";
 import { ask } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { useDrop } from "../../drop.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day } from "../../time.ts";
@@ -73,7 +73,7 @@ function Result({
       title: say.what,
       show: ({ text }) => (
         <span lang="en">
-          <Quoted text={named(text)} most={600} />
+          <UserText text={named(text)} most={600} />
         </span>
       ),
       csv: ({ text }) => named(text),

@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { NodesAnswer } from "../../api_types.ts";
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
@@ -17,7 +17,7 @@ export function KeptBy() {
   const say = words();
   const shown = names.slice(0, mostNames).map(([name, oid]) => (
     <a key={name} href={to("organisation", oid)}>
-      <Quoted text={name} most={60} />
+      <UserText text={name} most={60} />
     </a>
   ));
   const others = names.length - shown.length;

@@ -25,7 +25,7 @@ export function Supervisor({ who }: { who: Who }) {
               {caseWords().yours(found.cases.filter(isOwn).length)}
             </Sentence>
             <Recoveries who={who} />
-            <OpenTable of={found} atFirst={mostUrgent} />
+            <OpenTable of={found} pageSize={mostUrgent} />
             <p>
               <a href={to("case")}>{words().cases(found.orders.length)}</a>
             </p>

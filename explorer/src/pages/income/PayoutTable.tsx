@@ -1,7 +1,7 @@
 import { plainAmount } from "circula";
 import { figure } from "../../amount.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { ProvenAccount } from "../../proof/account.ts";
 import { shortDay } from "../../time.ts";
@@ -41,7 +41,7 @@ export function PayoutTable({ account, payouts, currency, address }: Props) {
     {
       title: say.paidTo,
       show: ({ payout }) =>
-        payout?.paid_to?.bank_name ? <Quoted text={accountName(payout)} most={80} /> : say.unregistered,
+        payout?.paid_to?.bank_name ? <UserText text={accountName(payout)} most={80} /> : say.unregistered,
       csv: ({ payout }) => (payout ? accountName(payout) : ""),
     },
     { title: say.payoutState, show: state, csv: state },

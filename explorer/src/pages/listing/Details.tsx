@@ -4,7 +4,7 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { ExternalLink } from "../../components/ExternalLink.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { choiceWord } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
@@ -43,13 +43,16 @@ function Description({ fields }: { fields: Fields }) {
     <section>
       <h2>{say.details}</h2>
       <p>
-        <Quoted text={description} most={description.length} />
+        <UserText text={description} most={description.length} />
       </p>
       <Facts
         rows={[
           [say.category, category && <CodeLabel list="categories" code={category} />],
-          [say.dataItems, data_items.length > 0 && listed(data_items.map((item) => <Quoted text={item} />))],
-          [say.coverage, coverage && <Quoted text={coverage} />],
+          [
+            say.dataItems,
+            data_items.length > 0 && listed(data_items.map((item) => <UserText text={item} />)),
+          ],
+          [say.coverage, coverage && <UserText text={coverage} />],
           [say.updates, update_frequency !== "unspecified" && choiceWord(update_frequency)],
           [say.delivery, modes.map(choiceWord).join(" · ")],
           [say.sample, link(fields.sample_url)],

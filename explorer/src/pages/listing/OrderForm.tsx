@@ -60,7 +60,7 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
   return (
     <form class="fields" onSubmit={place}>
       <h2>{say.order}</h2>
-      <Field name={say.quantity}>
+      <Field label={say.quantity}>
         <input
           type="number"
           min="1"
@@ -71,7 +71,7 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
         />
       </Field>
       {purposes.length > 0 && (
-        <Field name={say.purpose}>
+        <Field label={say.purpose}>
           <select value={purpose} onChange={({ currentTarget }) => setPurpose(currentTarget.value)}>
             {purposes.map((one) => (
               <option key={one} value={one}>
@@ -81,7 +81,7 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
           </select>
         </Field>
       )}
-      <Field name={say.days}>
+      <Field label={say.days}>
         <input
           type="number"
           min="1"
@@ -93,7 +93,7 @@ export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
       </Field>
       <p>{say.total(money(total, currency))}</p>
       <p>
-        <button type="submit" class="main-button">
+        <button type="submit" class="primary">
           {say.prepare}
         </button>
       </p>

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Field, Mistake } from "../../components/Field.tsx";
+import { Field, FieldError } from "../../components/Field.tsx";
 import { useDrop } from "../../drop.ts";
 import { language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -72,8 +72,8 @@ export function BankComparison({ books }: { books: Books }): JSX.Element {
     <section class="fields">
       <h2>{say.title}</h2>
       <Field
-        name={comparison ? say.closing(dayText(comparison.period.last * msPerDay)) : monthEnd}
-        mistake={closing instanceof Refusal ? say.invalidAmount(money(123_456_789n, currency)) : undefined}
+        label={comparison ? say.closing(dayText(comparison.period.last * msPerDay)) : monthEnd}
+        error={closing instanceof Refusal ? say.invalidAmount(money(123_456_789n, currency)) : undefined}
       >
         <input
           inputMode="decimal"
@@ -95,7 +95,7 @@ export function BankComparison({ books }: { books: Books }): JSX.Element {
         </label>
         {say.statementHow}
       </p>
-      <Mistake>{file && refusal && refusalText(file.name, refusal)}</Mistake>
+      <FieldError>{file && refusal && refusalText(file.name, refusal)}</FieldError>
       {file && (
         <ReadingOptions
           isNeeded={refusal?.setting !== undefined}

@@ -2,8 +2,8 @@ import { plainAmount } from "circula";
 import type { JSX } from "preact";
 import { to } from "../../address.ts";
 import { count, figure, money } from "../../amount.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { shortDay } from "../../time.ts";
 import { type Comparison, type Difference, dayOfDifference } from "./bank/comparison.ts";
 import { type Day, isoDate, msPerDay } from "./bank/days.ts";
@@ -100,7 +100,7 @@ function columnsFor({ exchange, currency }: Books): Column<Difference>[] {
       title: say.roles.reference,
       show: ({ line, movement }) => {
         const [reference] = line?.references ?? [];
-        return reference ? <Quoted text={reference} most={60} /> : movement?.id.slice(0, 9);
+        return reference ? <UserText text={reference} most={60} /> : movement?.id.slice(0, 9);
       },
       csv: ({ line, movement }) => line?.references[0] ?? movement?.id ?? "",
     },

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Field, Mistake } from "../../components/Field.tsx";
+import { Field, FieldError } from "../../components/Field.tsx";
 import { downloadText } from "../../download.ts";
 import { isProfile, type Profile } from "./bank/read_options.ts";
 import { choices, type Role } from "./bank/vocabulary.ts";
@@ -38,7 +38,7 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
       <summary>{say.readingOptions}</summary>
       <div class="option-grid">
         {(Object.keys(choices) as (keyof typeof choices)[]).map((key) => (
-          <Field key={key} name={say.settings[key]}>
+          <Field key={key} label={say.settings[key]}>
             <select
               value={profile[key] ?? ""}
               onChange={({ currentTarget }) => onProfile({ ...profile, [key]: currentTarget.value })}
@@ -85,7 +85,7 @@ function TextOption({
   // A comparison that finishes in the background must not reset a field while the user types.
   const [draft, setDraft] = useState<string>();
   return (
-    <Field name={name}>
+    <Field label={name}>
       <input
         value={draft ?? value}
         onInput={({ currentTarget }) => setDraft(currentTarget.value)}
@@ -175,7 +175,7 @@ function ProfileFile({ profile, onProfile }: ProfileProps): JSX.Element {
           <span>{say.loadProfile}</span>
         </label>
       </p>
-      <Mistake>{mistake}</Mistake>
+      <FieldError>{mistake}</FieldError>
     </>
   );
 }

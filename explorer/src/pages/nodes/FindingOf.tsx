@@ -1,6 +1,6 @@
 import type { NodeFinding, NodeMember } from "../../api_types.ts";
 import { Facts } from "../../components/Facts.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { language } from "../../language.ts";
 import { moment } from "../../time.ts";
 import { words } from "./words.ts";
@@ -28,7 +28,7 @@ export function FindingOf({ node, finding }: { node: NodeMember; finding: NodeFi
               )}
             </>,
           ],
-          [say.runBy, node.name && <Quoted text={node.name} most={80} />],
+          [say.runBy, node.name && <UserText text={node.name} most={80} />],
           [say.since, moment(finding.since_ms)],
           [say.until, finding.until_ms && moment(finding.until_ms)],
         ]}

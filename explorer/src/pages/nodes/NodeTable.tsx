@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import type { NodeMember } from "../../api_types.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
 import { words } from "./words.ts";
@@ -16,7 +16,7 @@ export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
       show: ({ name, oid = "" }) =>
         name ? (
           <a href={to("organisation", oid)}>
-            <Quoted text={name} most={80} />
+            <UserText text={name} most={80} />
           </a>
         ) : (
           oid || "—"

@@ -1,4 +1,4 @@
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { day } from "../../time.ts";
@@ -10,7 +10,7 @@ export function Headline({ record }: { record: OrganisationRecord }) {
   const { subject, oid, sinceMs, change, holdings, offers } = record;
   const { kinds, profile, status } = subject.fields;
   const say = words();
-  const name = <Quoted text={profile?.name ?? oid} most={80} />;
+  const name = <UserText text={profile?.name ?? oid} most={80} />;
   const changed = day(change?.ms ?? subject.last.time_ms);
   if (status === "exited") return <>{say.left(name, changed)}</>;
   const roles = kinds.map((kind) => wordFor(ledgerWords().organisations, kind));

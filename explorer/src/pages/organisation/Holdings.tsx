@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { alignedShares } from "../../amount.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { shortDay } from "../../time.ts";
 import type { Holding, OrganisationRecord } from "./load.ts";
@@ -18,7 +18,7 @@ export function Holdings({ record: { oid, holdings } }: { record: OrganisationRe
       title: say.name,
       show: ({ title: { id, name } }) => (
         <a href={to("title", id)}>
-          <Quoted text={name} most={80} />
+          <UserText text={name} most={80} />
         </a>
       ),
       csv: ({ title }) => title.name,

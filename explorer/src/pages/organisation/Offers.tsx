@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
@@ -48,7 +48,7 @@ function columns(areAllHere: boolean): Column<Offer>[] {
       show: ({ product: { id, name }, listing }) => (
         <span>
           <a href={to("title", id)}>
-            <Quoted text={name} most={80} />
+            <UserText text={name} most={80} />
           </a>{" "}
           <RestrictionMark subject={listing ? `listing/${listing.id}` : `product/${id}`} />
         </span>

@@ -1,7 +1,7 @@
 import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
@@ -48,7 +48,7 @@ function Unknown({ oid }: { oid: string }) {
     <>
       <Sentence title={say.title}>{say.unknown}</Sentence>
       <p>
-        <Quoted text={oid} />
+        <UserText text={oid} />
       </p>
       <p>{say.unknownHow}</p>
       <p>

@@ -1,6 +1,6 @@
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
@@ -20,7 +20,7 @@ export function Particulars({ record: { subject, oid, change } }: { record: Orga
           say.state,
           suspended_by ? say.suspendedBy(<Organisation oid={suspended_by} />) : wordFor(terms.states, status),
         ],
-        [say.reason, change?.reason && <Quoted text={change.reason} />],
+        [say.reason, change?.reason && <UserText text={change.reason} />],
         [say.region, regionName(profile.region ?? "") || say.everywhere],
         [say.industry, industryName(profile.industry ?? "")],
         [say.admittedBy, admitted_by ? <Organisation oid={admitted_by} /> : say.founding],

@@ -4,8 +4,8 @@ import { type PageProps, to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Problem } from "../../components/Problem.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -38,7 +38,7 @@ function NoExchange({ id }: { id: string }) {
       <Sentence title={say.title}>{say.noExchange}</Sentence>
       {id && (
         <p>
-          <Quoted text={id} />
+          <UserText text={id} />
         </p>
       )}
       <p>{say.noExchangeHow}</p>

@@ -40,7 +40,7 @@ export function PayoutForm({ place, purse, order }: Props) {
   };
   return (
     <form class="fields" onSubmit={send}>
-      <Field name={say.amount(currency)} mistake={mistake}>
+      <Field label={say.amount(currency)} error={mistake}>
         <input
           inputMode="decimal"
           required
@@ -48,7 +48,7 @@ export function PayoutForm({ place, purse, order }: Props) {
           onInput={({ currentTarget }) => setAmount(currentTarget.value)}
         />
       </Field>
-      <Field name={say.account}>
+      <Field label={say.account}>
         {accounts.length > 0 ? (
           <select required value={account} onChange={({ currentTarget }) => setAccount(currentTarget.value)}>
             <option value="" />
@@ -72,7 +72,7 @@ export function PayoutForm({ place, purse, order }: Props) {
         </p>
       )}
       <p>
-        <button type="submit" class="main-button">
+        <button type="submit" class="primary">
           {say.prepare}
         </button>
       </p>

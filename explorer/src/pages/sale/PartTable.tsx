@@ -2,8 +2,8 @@ import { plainAmount } from "circula";
 import type { ComponentChildren } from "preact";
 import { figure, share } from "../../amount.ts";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
 import { type KnownNames, Named, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
@@ -31,7 +31,8 @@ export function PartTable({ part, oid, currency, names }: Props) {
   const named = (id: string) => <Named id={id} names={names} />;
   const title = names.nameOf(part.product);
   // Nothing in the heading of a table can be opened, so a long name stands there as it is.
-  const product = title === undefined ? soldId(part.product, names) : <Quoted text={title} most={Infinity} />;
+  const product =
+    title === undefined ? soldId(part.product, names) : <UserText text={title} most={Infinity} />;
   const nameOf = (id: string) => names.nameOf(id) ?? id;
   const what = ({ line }: Row, party: (id: string) => ComponentChildren): ComponentChildren => {
     if (!line) return part.path === "0" ? say.price : say.royaltyIncome;

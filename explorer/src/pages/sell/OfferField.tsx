@@ -1,7 +1,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { useState } from "preact/hooks";
-import { Mistake } from "../../components/Field.tsx";
+import { FieldError } from "../../components/Field.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -31,7 +31,7 @@ export function OfferField({ mistake, take }: Props) {
         <span>{name || say.chooseOffer}</span>
       </label>
       <p class="quiet">{say.offerHow}</p>
-      <Mistake>{isTooLarge ? say.mistakes.largeOffer : mistake}</Mistake>
+      <FieldError>{isTooLarge ? say.mistakes.largeOffer : mistake}</FieldError>
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
 import { ask } from "../../api.ts";
 import type { SearchAnswer } from "../../api_types.ts";
-import { Field, Mistake } from "../../components/Field.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { Field, FieldError } from "../../components/Field.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { Form, Mistakes, Party } from "./terms.ts";
@@ -24,7 +24,7 @@ export function Parties({ form: { fee, parties }, fill, mistakes }: Props) {
   return (
     <>
       <p class="quiet">{say.notAgreed}</p>
-      <Field name={say.fee} mistake={mistakes.fee}>
+      <Field label={say.fee} error={mistakes.fee}>
         <input
           inputMode="decimal"
           class="percent"
@@ -59,7 +59,7 @@ export function Parties({ form: { fee, parties }, fill, mistakes }: Props) {
             )}
           </div>
         ))}
-        <Mistake>{mistakes.parties}</Mistake>
+        <FieldError>{mistakes.parties}</FieldError>
         {parties.length < mostParties && (
           <button type="button" onClick={() => fill({ parties: [...parties, { oid: "", percent: "" }] })}>
             {say.addParty}
@@ -93,7 +93,7 @@ function PartySearch({ choose }: { choose: (oid: string) => void }) {
       {text.trim() && found?.length === 0 && <span class="quiet">{say.noSuchParty}</span>}
       {found?.map(({ id, name = id }) => (
         <button key={id} type="button" title={id} onClick={() => choose(id)}>
-          <Quoted text={name} />
+          <UserText text={name} />
         </button>
       ))}
     </span>

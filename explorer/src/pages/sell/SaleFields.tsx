@@ -25,7 +25,7 @@ export function SaleFields(props: Props) {
   const say = words();
   return (
     <form class="fields" onSubmit={prepare} noValidate>
-      <Field name={say.product} mistake={mistakes.product}>
+      <Field label={say.product} error={mistakes.product}>
         <select value={ware.id} onChange={({ currentTarget }) => choose(currentTarget.value)}>
           {market.wares.map(({ id, title }) => (
             <option key={id} value={id}>
@@ -34,7 +34,7 @@ export function SaleFields(props: Props) {
           ))}
         </select>
       </Field>
-      <Field name={say.price(currency)} mistake={isAsked || form.price ? mistakes.price : undefined}>
+      <Field label={say.price(currency)} error={isAsked || form.price ? mistakes.price : undefined}>
         <input
           inputMode="decimal"
           placeholder="10,000.00"
@@ -42,7 +42,7 @@ export function SaleFields(props: Props) {
           onInput={({ currentTarget }) => fill({ price: currentTarget.value })}
         />
       </Field>
-      <Field name={say.exchange} mistake={mistakes.exchange}>
+      <Field label={say.exchange} error={mistakes.exchange}>
         <select
           value={form.exchange}
           onChange={({ currentTarget }) => fill({ exchange: currentTarget.value })}
@@ -56,7 +56,7 @@ export function SaleFields(props: Props) {
       </Field>
       {isAgreed && <p class="quiet">{say.agreed}</p>}
       {isAgreed === false && <Parties form={form} fill={fill} mistakes={mistakes} />}
-      <Field name={say.purposes} mistake={mistakes.purposes}>
+      <Field label={say.purposes} error={mistakes.purposes}>
         <input
           size={30}
           value={form.purposes}
@@ -66,7 +66,7 @@ export function SaleFields(props: Props) {
       </Field>
       <OfferField mistake={isAsked ? mistakes.offer : undefined} take={(offer) => fill({ offer })} />
       <p>
-        <button type="submit" class="main-button">
+        <button type="submit" class="primary">
           {say.prepare}
         </button>
       </p>

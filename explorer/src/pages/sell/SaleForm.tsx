@@ -3,8 +3,8 @@ import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Problem } from "../../components/Problem.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { PartTable } from "./PartTable.tsx";
@@ -68,7 +68,7 @@ export function SaleForm({ oid, market, product }: Props) {
       <Sentence title={say.title} at={String(nowMs)}>
         {own === undefined
           ? say.question
-          : say.youGet(<Quoted text={ware.title} />, money(own, currency), money(amount, currency))}
+          : say.youGet(<UserText text={ware.title} />, money(own, currency), money(amount, currency))}
       </Sentence>
       {isDraft && terms && price ? (
         <>

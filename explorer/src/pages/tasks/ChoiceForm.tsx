@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Field, Mistake } from "../../components/Field.tsx";
+import { Field, FieldError } from "../../components/Field.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { ActsField, AskedField } from "./AskedField.tsx";
 import type { Choice, Given } from "./choice.ts";
@@ -33,15 +33,15 @@ export function ChoiceForm({ choice, take }: Props) {
         ask.kind === "acts" ? (
           <ActsField key={ask.name} ask={ask} />
         ) : (
-          <Field key={ask.name} name={say.asks[ask.name]}>
+          <Field key={ask.name} label={say.asks[ask.name]}>
             <AskedField ask={ask} />
           </Field>
         ),
       )}
       {asks.some(({ kind }) => kind === "file") && <p class="quiet">{say.filesStay}</p>}
-      <Mistake>{mistake}</Mistake>
+      <FieldError>{mistake}</FieldError>
       <p>
-        <button type="submit" class="main-button" disabled={isReading}>
+        <button type="submit" class="primary" disabled={isReading}>
           {isReading ? say.reading : say.prepare(say.choices[choice.name])}
         </button>
       </p>

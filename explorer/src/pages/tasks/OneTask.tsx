@@ -3,8 +3,8 @@ import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { NextStep } from "../../ledger/deal/NextStep.tsx";
@@ -77,7 +77,7 @@ function Particulars({ task: { id, title, party, amountMinor, currency, about } 
         [say.about, title && <TitleName id={title} />],
         [say.party, party && <Organisation oid={party} />],
         [say.amount, amountMinor && currency && money(amountMinor, currency)],
-        [say.note, note && <Quoted text={note} />],
+        [say.note, note && <UserText text={note} />],
         [say.number, isDeal ? <Id value={id} href={to("deal", id)} /> : <Id value={id} />],
       ]}
     />

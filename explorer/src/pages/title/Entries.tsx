@@ -4,8 +4,8 @@ import { ApiProblem, ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -61,7 +61,7 @@ function textsOf({ restrictions, beside_because, remarks }: TitleEntries): Entry
     [say.beside, beside_because],
     ...remarks.map((remark) => [say.remark, remark]),
   ] as const;
-  return texts.flatMap(([kind = "", text]) => (text ? { kind, says: <Quoted text={text} /> } : []));
+  return texts.flatMap(([kind = "", text]) => (text ? { kind, says: <UserText text={text} /> } : []));
 }
 
 interface Order {
@@ -106,7 +106,7 @@ async function readEntries(entries: TitleEntries, signal: AbortSignal): Promise<
     });
   return Promise.all([
     ...each<Order>(say.order, "reg_order", entries.reg_orders, ({ regulator, from_s, freeze }) =>
-      say.orderSays(<Organisation oid={regulator} />, dayOf(from_s), <Quoted text={freeze.reason} />),
+      say.orderSays(<Organisation oid={regulator} />, dayOf(from_s), <UserText text={freeze.reason} />),
     ),
     ...each<Objection>(say.objection, "objection", entries.objections, (objection) => [
       say.objectionSays(
@@ -115,7 +115,7 @@ async function readEntries(entries: TitleEntries, signal: AbortSignal): Promise<
         lastValid(objection.decide_by_s),
       ),
       " ",
-      objection.note && <Quoted text={objection.note} />,
+      objection.note && <UserText text={objection.note} />,
     ]),
     ...each<Request>(say.request, "title_request", entries.title_requests, ({ registrar, answer_by_s }) =>
       say.requestSays(<Organisation oid={registrar} />, lastValid(answer_by_s)),

@@ -1,7 +1,7 @@
 import { to } from "../../address.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
@@ -38,8 +38,8 @@ export function Particulars({ register, standing }: Props) {
             say.applicant,
             listed(applicantsOf(register).map(({ oid }) => <Organisation key={oid} oid={oid} />)),
           ],
-          [say.reason, note && <Quoted text={note} />],
-          [say.about, fields.description?.summary && <Quoted text={fields.description.summary} />],
+          [say.reason, note && <UserText text={note} />],
+          [say.about, fields.description?.summary && <UserText text={fields.description.summary} />],
           [say.id, <Id key="id" value={register.id} />],
         ]}
       />

@@ -2,8 +2,8 @@ import { useCallback, useState } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Quoted } from "../../components/Quoted.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -42,7 +42,7 @@ function Unknown({ id }: { id: string }) {
     <>
       <Sentence title={say.title}>{say.unknown}</Sentence>
       <p>
-        <Quoted text={id} />
+        <UserText text={id} />
       </p>
       <p>{say.unknownHow}</p>
       <p>
@@ -70,7 +70,7 @@ function Copy({ register, day, who }: Props) {
   return (
     <article class="title-copy">
       <p class="page-name">
-        {registered.kind === "product" ? say.of.product : say.of.asset} <Quoted text={name} />
+        {registered.kind === "product" ? say.of.product : say.of.asset} <UserText text={name} />
       </p>
       <Sentence title={name} at={String(ms)}>
         {inherited && ms === nowMs && restrictionWords().headline(inherited.freeze !== undefined)}

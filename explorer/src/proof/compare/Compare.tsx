@@ -36,7 +36,7 @@ export function Compare() {
       <p class="file-field">
         <button
           type="button"
-          class="main-button"
+          class="primary"
           onClick={() => compare(withLastLine(text))}
           disabled={text.trim() === ""}
         >

@@ -3,8 +3,8 @@
 import { plainAmount, type Shape } from "circula";
 import { to } from "../../../address.ts";
 import { figure, money } from "../../../amount.ts";
-import { Quoted } from "../../../components/Quoted.tsx";
 import type { Column } from "../../../components/Table.tsx";
+import { UserText } from "../../../components/UserText.tsx";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { regionName } from "../../../ledger/places.ts";
 import { RestrictionMark } from "../../../ledger/restriction/Restriction.tsx";
@@ -18,7 +18,7 @@ type Columns<Fields> = readonly Column<Line<Fields>>[];
 type Only = string | undefined;
 
 const named = (page: string, id: string, name: string | undefined) => (
-  <a href={to(page, id)}>{name ? <Quoted text={name} most={80} /> : id}</a>
+  <a href={to(page, id)}>{name ? <UserText text={name} most={80} /> : id}</a>
 );
 
 const unless = <Fields,>(only: Only, column: Column<Line<Fields>>) => (only === undefined ? [column] : []);

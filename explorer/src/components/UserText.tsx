@@ -5,15 +5,12 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly text: string;
-  /** Longer texts are cut, and say so. */
+  /** Longer text is truncated until the user expands it. */
   readonly most?: number;
 }
 
-/**
- * Text that somebody wrote into a record: a name, a title, a purpose. It stands in quotes on a dotted line, as what is
- * filled into a printed form does, so that it never looks like the page's own words.
- */
-export function Quoted({ text, most = 200 }: Props) {
+/** Text from a record. Invisible characters are named, and its direction cannot affect the text around it. */
+export function UserText({ text, most = 200 }: Props) {
   const [whole, setWhole] = useState(false);
   const say = words();
   const characters = Array.from(text);
@@ -21,17 +18,15 @@ export function Quoted({ text, most = 200 }: Props) {
   const shown = isCut ? characters.slice(0, most).join("") : text;
   return (
     <>
-      <q class="quoted">
-        <bdi>
-          {visibleText(shown, say.blanks).map(({ text: piece, named }) =>
-            named ? <code>{piece}</code> : piece,
-          )}
-        </bdi>
-      </q>
+      <bdi class="user-text">
+        {visibleText(shown, say.blanks).map(({ text: piece, named }) =>
+          named ? <code>{piece}</code> : piece,
+        )}
+      </bdi>
       {isCut && (
         <span class="quiet">
           {say.cutOff(count(characters.length))}{" "}
-          <button type="button" onClick={() => setWhole(true)}>
+          <button type="button" class="link" onClick={() => setWhole(true)}>
             {say.wholeText}
           </button>
         </span>

@@ -1,0 +1,50 @@
+import { ChevronLeft, ChevronRight } from "lucide-preact";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { count } from "../amount.ts";
+import { Button } from "./Button.tsx";
+import { words } from "./words.ts";
+
+export const isPhone = () => matchMedia("screen and (max-width: 40rem)").matches;
+
+/** One page of a list, and its controls. A change of `selection` returns to the first page. Printing shows all items. */
+export function usePaged<Item>(
+  all: readonly Item[],
+  size: number,
+  selection = "",
+): { items: readonly Item[]; pager: ComponentChildren } {
+  const [position, setPosition] = useState({ page: 0, selection });
+  const controls = useRef<HTMLDivElement>(null);
+  if (usePrinting() || all.length <= size) return { items: all, pager: null };
+
+  const last = Math.ceil(all.length / size) - 1;
+  const page = position.selection === selection ? Math.min(position.page, last) : 0;
+  const items = all.slice(page * size, (page + 1) * size);
+  const turn = (by: number) => () => {
+    setPosition({ page: page + by, selection });
+    const list = controls.current?.parentElement;
+    if (list && list.getBoundingClientRect().top < 0) list.scrollIntoView();
+  };
+  const say = words();
+  const pager = (
+    <div class="pager" ref={controls}>
+      <span class="quiet" aria-live="polite">
+        {say.range(count(page * size + 1), count(page * size + items.length), count(all.length))}
+      </span>
+      <Button icon={ChevronLeft} label={say.previous} disabled={page === 0} onClick={turn(-1)} />
+      <Button icon={ChevronRight} label={say.next} disabled={page === last} onClick={turn(1)} />
+    </div>
+  );
+  return { items, pager };
+}
+
+function usePrinting(): boolean {
+  const [isPrinting, setPrinting] = useState(false);
+  useEffect(() => {
+    const stop = new AbortController();
+    addEventListener("beforeprint", () => setPrinting(true), { signal: stop.signal });
+    addEventListener("afterprint", () => setPrinting(false), { signal: stop.signal });
+    return () => stop.abort();
+  }, []);
+  return isPrinting;
+}

@@ -1,0 +1,60 @@
+// Table columns for the ledger's common values. Each formats, sorts, filters and exports its cells.
+import { figure, money } from "../amount.ts";
+import type { Column } from "../components/Table.tsx";
+import { isoMoment, type Milliseconds, shortDay } from "../time.ts";
+import { Organisation, TitleName } from "./NameLinks.tsx";
+import { nameOf, titleSubject } from "./names.ts";
+
+type Getter<Row, Value> = (row: Row) => Value | undefined;
+
+/** Applies `format` to the row's value, if it has one. */
+const mapped =
+  <Row, Value, Result>(get: Getter<Row, Value>, format: (value: Value) => Result) =>
+  (row: Row) => {
+    const value = get(row);
+    return value === undefined || value === "" ? "" : format(value);
+  };
+
+const searchText = async (subject: string, id: string) => `${(await nameOf(subject)) ?? ""} ${id}`;
+
+/** For the interface's own text. Text from a record needs <UserText>. */
+export const textColumn = <Row,>(title: string, get: (row: Row) => string): Column<Row> => ({
+  title,
+  show: get,
+  csv: get,
+});
+
+export const organisationColumn = <Row,>(title: string, get: Getter<Row, string>): Column<Row> => ({
+  title,
+  show: mapped(get, (oid) => <Organisation oid={oid} />),
+  csv: mapped(get, String),
+  text: mapped(get, (oid) => searchText(`org/${oid}`, oid)),
+});
+
+/** An asset or a product. */
+export const titleColumn = <Row,>(title: string, get: Getter<Row, string>, page = "title"): Column<Row> => ({
+  title,
+  show: mapped(get, (id) => <TitleName id={id} page={page} />),
+  csv: mapped(get, String),
+  text: mapped(get, (id) => searchText(titleSubject(id), id)),
+});
+
+export const dateColumn = <Row,>(title: string, get: Getter<Row, Milliseconds>): Column<Row> => ({
+  title,
+  show: mapped(get, shortDay),
+  csv: mapped(get, isoMoment),
+  text: mapped(get, (ms) => `${isoMoment(ms)} ${shortDay(ms)}`),
+});
+
+/** A fixed currency appears in the heading, and a currency that varies by row appears in each cell. */
+export function amountColumn<Row>(
+  title: string,
+  get: Getter<Row, bigint | string>,
+  currency: string | ((row: Row) => string),
+): Column<Row> {
+  const isFixed = typeof currency === "string";
+  const show = (row: Row) =>
+    mapped(get, (minor) => (isFixed ? figure(minor, currency) : money(minor, currency(row))))(row);
+  const csv = (row: Row) => show(row).replaceAll(",", "").replace("−", "-").replace("\u00a0", " ");
+  return { title: isFixed ? `${title} (${currency})` : title, figures: true, show, csv };
+}

@@ -1,0 +1,186 @@
+// Shows every component with sample data. The page is for developers, so it is in English only.
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { type PageProps, to } from "../../address.ts";
+import { figure } from "../../amount.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button, FileButton } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Field } from "../../components/Field.tsx";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { FilterBar, Select } from "../../components/FilterBar.tsx";
+import { Form, Option } from "../../components/Form.tsx";
+import { Id } from "../../components/Id.tsx";
+import { Columns, Disclosure, Grid, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Stepper } from "../../components/Stepper.tsx";
+import { Table } from "../../components/Table.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
+import { type Tone, toneIcons } from "../../components/tone.ts";
+import { UserText } from "../../components/UserText.tsx";
+import { amountColumn, dateColumn, textColumn } from "../../ledger/columns.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
+
+const tones = Object.keys(toneIcons) as Tone[];
+const start = Date.parse("2026-05-01T09:00:00+08:00");
+const sales = Array.from({ length: 12 }, (_, index) => ({
+  name: `Sale ${index + 1}`,
+  at: start + index * 86_400_000,
+  status: index % 3 === 0 ? "pending" : "settled",
+  amount: BigInt(((index * 7) % 12) - 1) * 125_050n,
+}));
+
+export default function Design({ query }: PageProps) {
+  const tab = query.get("tab") ?? "Overview";
+  const actions = [<Button icon={Download}>Secondary</Button>, <Button kind="danger">Destructive</Button>];
+  return (
+    <div class="stack" lang="en">
+      <PageHeader
+        context="Web UI"
+        title="Design system"
+        status={<Badge tone="info">Sample data</Badge>}
+        actions={actions}
+        at={String(start)}
+      >
+        Pages are built from these components.
+      </PageHeader>
+      <Tabs
+        label="Sample tabs"
+        tabs={["Overview", "History"].map((title) => ({
+          title,
+          href: to("design", { tab: title }),
+          isCurrent: title === tab,
+        }))}
+      />
+      <Figures>
+        <Figure label="Income" value="1,268,400.00" unit="CNY">
+          May 2026
+        </Figure>
+        <Figure label="Listings" value="12" href={to("catalogue")} />
+        <Figure label="To do" value="3">
+          <Badge tone="overdue">1 overdue</Badge>
+        </Figure>
+      </Figures>
+      <Stepper
+        current={1}
+        steps={[
+          { title: "Register" },
+          { title: "Certify", note: "Waiting for the registrar" },
+          { title: "List" },
+        ]}
+      />
+      <Columns side={<SampleDetails />}>
+        <SampleTable />
+        <SampleForm />
+      </Columns>
+      <Grid>
+        {tones.map((tone) => (
+          <Banner key={tone} tone={tone} title={tone}>
+            The fact, then the next step.
+          </Banner>
+        ))}
+      </Grid>
+    </div>
+  );
+}
+
+function SampleDetails() {
+  return (
+    <>
+      <Section title="Facts">
+        <Facts
+          rows={[
+            ["Name", <UserText text={"Bus GPS\u202e traces"} />],
+            ["Category", <Badge>Transport</Badge>],
+          ]}
+        />
+        <div class="row">
+          {tones.map((tone) => (
+            <Badge key={tone} tone={tone}>
+              {tone}
+            </Badge>
+          ))}
+        </div>
+        <Disclosure title="Details">
+          <Id value="as-a0hdjz64serxak555sh3kq07cr" />
+        </Disclosure>
+      </Section>
+      <Section title="Timeline">
+        <Timeline
+          events={[
+            { title: "Delivery due", tone: "pending" },
+            { title: "Order accepted", at: start, tone: "valid" },
+            { title: "Order placed", at: start },
+          ]}
+        />
+      </Section>
+      <Section>
+        <EmptyState
+          title="No orders yet"
+          action={<Button href={to("catalogue")}>Browse the catalogue</Button>}
+        />
+      </Section>
+    </>
+  );
+}
+
+function SampleTable() {
+  const [status, setStatus] = useState("");
+  const rows = sales.filter((sale) => !status || sale.status === status);
+  const total = rows.reduce((sum, sale) => sum + sale.amount, 0n);
+  return (
+    <>
+      <FilterBar>
+        <Select
+          label="Show"
+          value={status}
+          onChange={setStatus}
+          options={[
+            ["", "All sales"],
+            ["pending", "Pending"],
+          ]}
+        />
+      </FilterBar>
+      <Table<(typeof sales)[number]>
+        caption="Sales"
+        rows={rows}
+        pageSize={5}
+        file="sales"
+        total={["Total", "", "", figure(total, "CNY")]}
+        columns={[
+          textColumn("Name", (sale) => sale.name),
+          dateColumn("Date", (sale) => sale.at),
+          statusColumn((sale) => sale.status),
+          amountColumn("Amount", (sale) => sale.amount, "CNY"),
+        ]}
+      />
+    </>
+  );
+}
+
+function SampleForm() {
+  const [price, setPrice] = useState("");
+  const [error, setError] = useState<string>();
+  const [file, setFile] = useState<File>();
+  const [isExclusive, setExclusive] = useState(false);
+  return (
+    <Section title="Form">
+      <Form submit="Continue" onSubmit={() => setError(price ? undefined : "Enter a price.")}>
+        <Field label="Price" hint="For example, 1200.50" error={error}>
+          <input inputMode="decimal" value={price} onInput={(event) => setPrice(event.currentTarget.value)} />
+          CNY
+        </Field>
+        <Field label="Terms" optional>
+          <FileButton onFiles={([first]) => setFile(first)}>Choose file</FileButton>
+          {file && <UserText text={file.name} />}
+        </Field>
+        <Option checked={isExclusive} onChange={setExclusive}>
+          Exclusive licence
+        </Option>
+      </Form>
+    </Section>
+  );
+}

@@ -1,0 +1,60 @@
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect } from "vitest";
+import { closePages, slowMachineMs, startBrowser, waitMs } from "../../browser.ts";
+import { type Demo, startDemo } from "../demo.ts";
+
+/** A folder for the pictures of the manual. */
+export const { CIRCULA_PICTURES: pictures } = process.env;
+
+export let demo: Demo;
+export let output: string;
+export let browser: Browser;
+export const complaints: string[] = [];
+
+export function useDemo(): void {
+  beforeAll(async () => {
+    demo = startDemo();
+    output = await demo.ready;
+    browser = await startBrowser();
+  }, slowMachineMs);
+  afterEach(() => closePages(browser));
+  afterAll(async () => {
+    await browser?.close();
+    await demo?.end();
+    expect(complaints).toEqual([]);
+  }, slowMachineMs);
+}
+
+export async function open(address: string, locale: string, offline = false): Promise<Page> {
+  const context = await browser.newContext({ locale, offline, viewport: { width: 1280, height: 800 } });
+  const page = await context.newPage();
+  page.setDefaultTimeout(waitMs);
+  page.on("pageerror", (fault) => complaints.push(fault.message));
+  page.on("console", (message) => {
+    // The browser reports each answer that is not 2xx; pages show those themselves.
+    const isAnswer = message.text().startsWith("Failed to load resource");
+    if (message.type() === "error" && !isAnswer) complaints.push(message.text());
+  });
+  const { origin } = new URL(address);
+  page.on("request", (request) => {
+    if (new URL(request.url()).origin !== origin) complaints.push(`asked for ${request.url()}`);
+  });
+  await page.goto(address);
+  return page;
+}
+
+export async function picture(page: Page, name: string) {
+  const isEnglish = (await page.locator("html").getAttribute("lang"))?.startsWith("en");
+  if (pictures && isEnglish) await page.screenshot({ path: join(pictures, `${name}.png`) });
+}
+/** Signs in, and goes on to a page that the header names. */
+export async function signIn(member: string, locale: string, to: string) {
+  const page = await open(demo.run(member, "page").trim(), locale);
+  // Visitors see some of these links too, and following one too early abandons the sign-in.
+  await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
+  await page.locator(`.member .menu a[href='#/${to}']`).click();
+  return page;
+}
+
+export const answer = (page: Page, name: RegExp) => page.getByRole("heading", { level: 1, name }).waitFor();
