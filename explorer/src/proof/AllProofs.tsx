@@ -1,38 +1,93 @@
+import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
+import { Badge } from "../components/Badge.tsx";
+import { Banner } from "../components/Banner.tsx";
+import { Disclosure } from "../components/Layout.tsx";
+import { usePaged } from "../components/Pager.tsx";
+import { words as ledgerWords, wordFor } from "../ledger/words.ts";
+import { trustThisNode } from "./check.ts";
+import { type Coverage, Independent, NotChecked, ProofDetails } from "./Proof.tsx";
 import type { ProofState } from "./use_proof.ts";
 import { type Checkable, useProofs } from "./use_proofs.ts";
 import { words } from "./words.ts";
 
-/** Whether everything that a table shows matches what the voters have signed. */
-export function AllProofs({ of: items }: { of: readonly Checkable[] }) {
-  return <ProofsNote found={useProofs(items)} wanted={items.length} />;
+/** One indicator for several proofs. It shows the worst result. */
+export function AllProofs({ of: items, covers }: Coverage & { of: readonly Checkable[] }) {
+  return <ProofsNote found={useProofs(items)} wanted={items.length} covers={covers} />;
 }
 
-interface Props {
+interface Props extends Coverage {
   readonly found: readonly ProofState[];
-  /** How many there will be. */
+  /** The number of results once all checks have finished. */
   readonly wanted: number;
 }
 
-/** The same for a page that needs the proofs itself. */
-export function ProofsNote({ found, wanted }: Props) {
+/** The same indicator, for a page that runs the checks itself. */
+export function ProofsNote({ found, wanted, covers }: Props) {
+  const [isOpen, setOpen] = useState(false);
+  if (wanted === 0) return null;
   const say = words();
   const all = count(wanted);
-  const having = (state: string) => found.filter((one) => one.state === state).length;
-  const differ = having("differs");
-  const isDone = found.length === wanted;
-  if (wanted === 0) return null;
+  const done = found.filter(({ state }) => state !== "checking");
+  const differing = done.filter(({ state }) => state === "differs").length;
+  const unmatched = wanted - done.filter(({ state }) => state === "matches").length;
+  const state =
+    differing > 0 ? "differs" : done.length < wanted ? "checking" : unmatched > 0 ? "not-checked" : "matches";
   return (
-    <div class={differ > 0 ? "proof proof-differs" : "proof"} role="status">
-      {differ > 0 ? (
-        <p>{say.someDiffer(count(differ), all)}</p>
-      ) : !isDone ? (
-        <p class="loading">{say.checkingAll(count(found.length), all)}</p>
-      ) : having("matches") === wanted ? (
-        <p>{say.allMatch(all)}</p>
+    <div class={`proof proof-${state}`} role="status">
+      {state === "differs" && (
+        <Banner tone="down" title={say.differs}>
+          {say.someDiffer(count(differing), all)} {say.differsWhy}
+        </Banner>
+      )}
+      {state === "checking" ? (
+        <p class="loading">{say.checkingAll(count(done.length), all)}</p>
       ) : (
-        <p>{say.someNotChecked(count(wanted - having("matches")), all)}</p>
+        <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+          <summary>
+            {state === "matches" && <Badge tone="valid">{say.matches}</Badge>}
+            {state === "not-checked" && (
+              <Badge tone="warning">{say.someNotChecked(count(unmatched), all)}</Badge>
+            )}
+            {state === "differs" && say.howChecked}
+          </summary>
+          {isOpen && <Results found={done} covers={covers} />}
+        </details>
       )}
     </div>
+  );
+}
+
+const worstFirst = ["differs", "not-checked", "waiting", "matches"];
+
+function Results({ found, covers }: Omit<Props, "wanted">) {
+  const sorted = found.toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state));
+  const { items, pager } = usePaged([...sorted.entries()], 10);
+  return (
+    <div class="card stack">
+      {covers && <p>{covers}</p>}
+      {items.map(([index, proof]) => (
+        <Result key={index} proof={proof} number={index + 1} />
+      ))}
+      {pager}
+      <Independent />
+    </div>
+  );
+}
+
+function Result({ proof, number }: { proof: ProofState; number: number }) {
+  const say = words();
+  const trust = () => void trustThisNode().then(() => location.reload());
+  if (proof.state === "not-checked") return <NotChecked why={proof.why} trust={trust} />;
+  if (!("file" in proof)) return <p>{say.waiting}</p>;
+  const kind = wordFor(ledgerWords().kinds, proof.checked.proven?.subject.split("/")[0] ?? "record");
+  const title = [
+    `${say.numbered(number)} · ${kind} `,
+    proof.state === "differs" && <Badge tone="down">{say.differs}</Badge>,
+  ];
+  return (
+    <Disclosure title={title} open={number === 1}>
+      <ProofDetails {...proof} />
+    </Disclosure>
   );
 }

@@ -13,7 +13,12 @@ import { agreesWith, agreesWithHistory } from "./same.ts";
 import { type Agreement, type ProofState, useProof } from "./use_proof.ts";
 import { words } from "./words.ts";
 
-interface Props {
+export interface Coverage {
+  /** A sentence that names the proven parts of the page. */
+  readonly covers?: string | undefined;
+}
+
+interface Props extends Coverage {
   /** "/v1/proofs/…" with the subject's key as the API writes it under `proof`. */
   readonly href: string;
   /** Compares what is proven with what the page shows. */
@@ -25,7 +30,7 @@ interface Props {
 export type Report = (href: string, state: ProofState["state"] | undefined) => void;
 
 /** Whether what the page shows matches what the voters have signed; opens the steps. */
-export function Proof({ href, agrees, report }: Props) {
+export function Proof({ href, agrees, report, covers }: Props) {
   const [round, setRound] = useState(0);
   const proof = useProof(href, agrees, round);
   useEffect(() => {
@@ -36,11 +41,11 @@ export function Proof({ href, agrees, report }: Props) {
     await trustThisNode();
     setRound(round + 1);
   };
-  return <ProofNote proof={proof} trust={trust} />;
+  return <ProofNote proof={proof} trust={trust} covers={covers} />;
 }
 
 /** The same of a proof that the page has checked itself. */
-export function ProofNote(props: { readonly proof: ProofState; readonly trust: () => void }) {
+export function ProofNote(props: Coverage & { readonly proof: ProofState; readonly trust: () => void }) {
   return (
     <div class={`proof proof-${props.proof.state}`} role="status">
       <State {...props} />
@@ -49,22 +54,22 @@ export function ProofNote(props: { readonly proof: ProofState; readonly trust: (
 }
 
 /** For what `GET /v1/subjects/…` has answered, as it came. */
-export function SubjectProof({ of }: { of: Subject<object> }) {
-  return <Proof href={of.proof} agrees={agreesWith(of)} />;
+export function SubjectProof({ of, covers }: Coverage & { of: Subject<object> }) {
+  return <Proof href={of.proof} agrees={agreesWith(of)} covers={covers} />;
 }
 
 /** For a whole history: no event is missing, and each is as it was posted. */
-export function HistoryProof({ of, report }: { of: History; report?: Report }) {
-  return <Proof href={`/v1/proofs/${of.subject}?history=1`} agrees={agreesWithHistory(of)} report={report} />;
+export function HistoryProof({ of, ...rest }: Coverage & { of: History; report?: Report }) {
+  return <Proof href={`/v1/proofs/${of.subject}?history=1`} agrees={agreesWithHistory(of)} {...rest} />;
 }
 
-function State({ proof, trust }: { proof: ProofState; trust: () => void }) {
+function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: () => void }) {
   const say = words();
   switch (proof.state) {
     case "checking":
       return <p class="loading">{say.checking}</p>;
     case "waiting":
-      return <p>{say.waiting}</p>;
+      return <Badge tone="pending">{say.waiting}</Badge>;
     case "not-checked":
       return <NotChecked why={proof.why} trust={trust} />;
     case "matches":
@@ -73,7 +78,11 @@ function State({ proof, trust }: { proof: ProofState; trust: () => void }) {
           <summary>
             <Badge tone="valid">{say.matches}</Badge>
           </summary>
-          <Steps {...proof} />
+          <div class="card stack">
+            {covers && <p>{covers}</p>}
+            <ProofDetails {...proof} />
+            <Independent />
+          </div>
         </details>
       );
     case "differs":
@@ -82,14 +91,17 @@ function State({ proof, trust }: { proof: ProofState; trust: () => void }) {
           <p>{proof.checked.contradicts ? say.altered : say.differsWhy}</p>
           <details>
             <summary>{say.howChecked}</summary>
-            <Steps {...proof} />
+            <div class="card stack">
+              <ProofDetails {...proof} />
+              <Independent />
+            </div>
           </details>
         </Banner>
       );
   }
 }
 
-function NotChecked({
+export function NotChecked({
   why,
   trust,
 }: {
@@ -99,7 +111,7 @@ function NotChecked({
   const say = words();
   return (
     <p>
-      {say.notChecked(say[why])}.{" "}
+      <Badge tone="warning">{say.notChecked(say[why])}</Badge>{" "}
       {why === "changed" && (
         <button type="button" onClick={() => location.reload()}>
           {say.reload}
@@ -117,7 +129,7 @@ function NotChecked({
   );
 }
 
-function Steps({ file, checked }: Extract<ProofState, { file: string }>) {
+export function ProofDetails({ file, checked }: Extract<ProofState, { file: string }>) {
   const say = words();
   const { kind, proven, sale } = checked;
   const about = proven?.subject.replaceAll("/", "-") ?? (sale ? `sale-${sale.event}` : "proof");
@@ -128,16 +140,22 @@ function Steps({ file, checked }: Extract<ProofState, { file: string }>) {
     if (details) downloadText(`${name}.details`, "text/plain", details);
   };
   return (
-    <div class="card stack">
+    <>
       <ProofSteps steps={checked.steps} />
       {(kind === "bundle" || kind === "receipt") && <p>{say.doesNotShow[kind]}</p>}
-      <p>
-        {say.served}{" "}
-        <button type="button" onClick={save}>
-          {say.save}
-        </button>
-      </p>
+      <button type="button" onClick={save}>
+        {say.save}
+      </button>
+    </>
+  );
+}
+
+/** The checks that do not rely on this node. */
+export function Independent() {
+  return (
+    <>
+      <p>{words().served}</p>
       <OtherNode />
-    </div>
+    </>
   );
 }

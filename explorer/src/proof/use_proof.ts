@@ -18,7 +18,7 @@ export function stateOf(file: string, checked: Checked, isAnswer: boolean): Proo
 /** "older": what the page shows is newer than what is proven, and a newer proof is to come. */
 export type Agreement = "same" | "other" | "older" | "newer";
 
-const againMs = 3000;
+export const againMs = 3000;
 
 /** Fetches a proof and checks it; `agrees` compares what it proves with what the page shows. */
 export function useProof(href: string, agrees: (proven: Proven) => Agreement, round: number): ProofState {

@@ -1,7 +1,7 @@
 // Many proofs at once: whether all that a page shows matches, and one file that has them all.
 import { useEffect, useState } from "preact/hooks";
 import type { Proven } from "./checked.ts";
-import { type Agreement, lookAt, type ProofState } from "./use_proof.ts";
+import { type Agreement, againMs, lookAt, type ProofState } from "./use_proof.ts";
 
 export interface Checkable {
   /** "/v1/proofs/…" */
@@ -28,6 +28,9 @@ export function useProofs(items: readonly Checkable[]): readonly ProofState[] {
         if (stop.signal.aborted) return;
         found[at] = state;
         setStates([...found]);
+        if (state.state !== "waiting") continue;
+        waiting.push(next);
+        await new Promise((resume) => setTimeout(resume, againMs));
       }
     };
     for (let worker = 0; worker < atOnce; ++worker) void work();

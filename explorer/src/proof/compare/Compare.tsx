@@ -1,5 +1,7 @@
 import { useState } from "preact/hooks";
 import { count } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button, FileButton } from "../../components/Button.tsx";
 import { downloadText } from "../../download.ts";
 import { useDrop } from "../../drop.ts";
 import { type Comparison, compareWith } from "./compare.ts";
@@ -17,13 +19,13 @@ export function Compare() {
     setState("comparing");
     compareWith(file).then(setState, () => setState("failed"));
   };
-  const take = async (files: FileList | null | undefined) => {
+  const take = async (files: Iterable<File> | undefined) => {
     const [file] = files ?? [];
     if (file) compare(file.size > fileBytesMax ? "" : await file.text());
   };
   useDrop(take);
   return (
-    <div>
+    <div class="stack">
       <p>{say.how}</p>
       <textarea
         class="signed-text"
@@ -33,20 +35,12 @@ export function Compare() {
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
       />
-      <p class="file-field">
-        <button
-          type="button"
-          class="primary"
-          onClick={() => compare(withLastLine(text))}
-          disabled={text.trim() === ""}
-        >
+      <div class="actions">
+        <Button onClick={() => compare(withLastLine(text))} disabled={text.trim() === ""}>
           {say.compare}
-        </button>{" "}
-        <label>
-          <input type="file" onChange={({ currentTarget }) => take(currentTarget.files)} />
-          <span>{say.choose}</span>
-        </label>
-      </p>
+        </Button>
+        <FileButton onFiles={take}>{say.choose}</FileButton>
+      </div>
       <div role="status">{state && <Result of={state} />}</div>
     </div>
   );
@@ -76,8 +70,7 @@ function Contradiction({ own, other }: Extract<Comparison, { found: "contradicti
   const say = words();
   const save = (name: string, note: string) => downloadText(`checkpoint-${name}.txt`, "text/plain", note);
   return (
-    <div class="proof-differs" role="alert">
-      <p class="proof-differs-sentence">{say.contradiction}</p>
+    <Banner tone="down" title={say.contradiction}>
       <p>{say.contradictionHow}</p>
       <p>
         <button type="button" onClick={() => save("this-node", own)}>
@@ -87,6 +80,6 @@ function Contradiction({ own, other }: Extract<Comparison, { found: "contradicti
           {say.saveOther}
         </button>
       </p>
-    </div>
+    </Banner>
   );
 }

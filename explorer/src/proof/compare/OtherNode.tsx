@@ -7,7 +7,10 @@ export function OtherNode() {
   const [Compare, setCompare] = useState<ComponentType>();
   const open = () => void import("./Compare.tsx").then((loaded) => setCompare(() => loaded.Compare));
   return (
-    <details onToggle={({ currentTarget }) => (currentTarget.open ? open() : setCompare(undefined))}>
+    <details
+      class="disclosure"
+      onToggle={({ currentTarget }) => (currentTarget.open ? open() : setCompare(undefined))}
+    >
       <summary>{words().summary}</summary>
       {Compare && <Compare />}
     </details>

@@ -3,33 +3,30 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     summary: "Compare with another node",
-    how: "Every node should show the same ledger. Open the address of another node with “/checkpoint” behind it, and paste here what it shows. Or drop a file with it, or any proof that the other node made.",
+    how: "Open /checkpoint on another node and paste its text here. You can also choose any proof file from that node.",
     field: "Checkpoint of the other node",
     choose: "Choose a file",
     compare: "Compare",
-    comparing: "Comparing …",
-    same: (size: string) =>
-      `Both nodes show the same ledger: ${size} entries, with one fingerprint that the voters have signed.`,
+    comparing: "Comparing…",
+    same: (size: string) => `Both nodes have the same ledger, with ${size} entries.`,
     continued: (before: string, now: string) =>
-      `Both nodes show the same ledger. The other one had ${before} entries; this one has the same, and has come to ${now} since.`,
+      `The ledgers are consistent. This node has ${now} entries, including all ${before} of the other node.`,
     behind: (own: string, other: string) =>
-      `The other node is further: it has ${other} entries, and this one ${own}. Compare again when this node has caught up.`,
-    noCheckpoint:
-      "This has no checkpoint in it. Take the whole text, with the lines of signatures at its end.",
-    otherLog: "This is a checkpoint of another ledger, so there is nothing to compare.",
+      `The other node is ahead, with ${other} entries to this node's ${own}. Compare again when this node has caught up.`,
+    noCheckpoint: "No checkpoint found. Paste the whole text, including the signature lines.",
+    otherLog: "This checkpoint belongs to another chain.",
     otherSigners:
-      "This was not signed by enough of the voters that this browser knows, so it says nothing about either node. The voters may have changed since.",
-    altered: "A signature in it does not belong to its text: it was altered or damaged. Get it again.",
-    ownUnsigned:
-      "The checkpoint of this node was not signed by the voters that this browser knows, so it cannot be compared.",
+      "Too few trusted voters have signed this checkpoint, so it cannot be compared. The voters may have changed.",
+    altered: "The checkpoint has an invalid signature. Download it again.",
+    ownUnsigned: "Too few trusted voters have signed this node's checkpoint, so it cannot be compared.",
     unproven:
-      "This node has not shown that its ledger continues the other one. That proves nothing yet: try again, and if it stays so, tell whoever runs this node.",
-    failed: "The comparison did not come to its end. Try again.",
-    contradiction: "The two nodes show different ledgers, and the voters have signed both.",
+      "This node did not prove that the two ledgers are consistent. Try again, and notify its operator if this persists.",
+    failed: "The comparison failed. Try again.",
+    contradiction: "The voters have signed two conflicting ledgers",
     contradictionHow:
-      "Only one can be true. Save both files, rely on neither node, and give them to your regulator: together they prove it to anybody.",
-    saveOwn: "Save that of this node",
-    saveOther: "Save the other one",
+      "Do not rely on either node. Save both checkpoints and give them to your regulator as evidence.",
+    saveOwn: "Save this node's checkpoint",
+    saveOther: "Save the other checkpoint",
   },
   {
     summary: "与其他节点比对",
