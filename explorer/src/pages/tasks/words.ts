@@ -6,7 +6,7 @@ type Part = ComponentChildren;
 
 export const words = inBothLanguages(
   {
-    title: "My tasks",
+    title: "To do",
     nothing: "Nothing waits for you.",
     waiting: (count: number, late: number): string => {
       const howLate = late === 0 ? "" : late === count ? ", late" : `, ${late} of them late`;
@@ -114,7 +114,7 @@ export const words = inBothLanguages(
     },
   },
   {
-    title: "我的待办",
+    title: "待办",
     nothing: "您没有待办事项。",
     waiting: (count, late) => `您有 ${count} 项待办${late > 0 ? `，其中 ${late} 项已逾期` : ""}。`,
     first: (act, title, until) => [
