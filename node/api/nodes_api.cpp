@@ -52,7 +52,7 @@ void put_insight(json::object& view, const NodeStatus& status, const NodeStatus:
   for (const Finding& finding : health.findings) {
     if (finding.node != node.node_id) continue;
     json::object row = finding_view(finding);
-    const FindingWords words = words_of(finding, node);
+    const FindingWords words = words_of(finding, node, health.margin);
     row["symptom"] = words_view(words.symptom);
     row["impact"] = words_view(words.impact);
     row["cause"] = words_view(words.cause);

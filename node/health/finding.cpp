@@ -76,7 +76,7 @@ class Judge {
       if (!peer.up) {
         add(peer, FindingKind::kUnreachable, unreachable(peer),
             votes(peer) ? fmt::format("start it; if its disk is lost, {}", replace()) : "start it",
-            votes(peer) ? replacement(peer) : "");
+            "systemctl start circula");
         continue;
       }
       look_at_progress(peer);

@@ -16,14 +16,17 @@ struct Row {
   Text symptom, impact, cause, action;
 };
 
-constexpr Text kFewerVoters{"The chain survives one failure fewer", "链可承受的故障减少一个"};
-constexpr Text kOnlyReaders{"Only those who read at this node notice", "只影响从该节点读取的用户"};
+constexpr Text kFewerVoters{"The chain tolerates one failure fewer", "链可承受的故障减少一个"};
+constexpr Text kNoOrdering{"The chain has stopped: too few voters remain to order records",
+                           "链已停止：剩余投票节点不足，记录无法排序"};
+constexpr Text kNoFinality{"Too few voters remain to make records final",
+                           "剩余投票节点不足，记录无法最终确认"};
+constexpr Text kOnlyReaders{"Only this node's clients are affected", "只影响从该节点读取的用户"};
 
 constexpr Text kMakeRoom{"Free up space under its data_dir; the node resumes automatically",
                          "清理其 data_dir 所在磁盘，节点会自行恢复"};
-constexpr Text kRenew{
-    "Renew the files of http.certificate and http.private_key; it takes them without a restart",
-    "更新 http.certificate 和 http.private_key 两个文件，无需重启"};
+constexpr Text kRenew{"Renew the files of http.certificate and http.private_key; no restart is required",
+                      "更新 http.certificate 和 http.private_key 两个文件，无需重启"};
 
 // Replacing a voter takes a record, which cannot be ordered without a majority.
 constexpr Text kRecoverMajority{
@@ -36,7 +39,7 @@ constexpr Text kRecoverMajority{
 constexpr Row kNotConfirmed{FindingKind::kDoesNotCount,
                             {"cannot vote yet", "的投票暂不计入"},
                             {},
-                            {"Since its start too few other voters have confirmed what it signed before",
+                            {"Too few voters have confirmed its state-loss check since it started",
                              "启动后，确认其以往签名的其他投票节点还不够"},
                             {"Start the other voters", "启动其他投票节点"}};
 
@@ -51,30 +54,30 @@ constexpr Row kRows[] = {
     {FindingKind::kDoesNotCount,
      {"can no longer vote", "的投票不计入"},
      {},
-     {"Its disk has forgotten what it signed", "其磁盘丢失了它签署过的内容"},
+     {"It lost durable state", "其磁盘丢失了它签署过的内容"},
      {"Replace it with a new node", "用新节点替换它"}},
     {FindingKind::kDiskFull,
      {"is not accepting new blocks", "不再接收新区块"},
      {},
-     {"Its disk is at its reserve", "其磁盘只剩预留空间"},
+     {"Its free disk space is down to the reserve", "其磁盘只剩预留空间"},
      kMakeRoom},
     {FindingKind::kUnreachable,
      {"is unreachable", "无法连接"},
      {},
-     {"It is switched off, the network is interrupted, or its address is another one",
+     {"The node is stopped, the network is down, or its address has changed",
       "节点已关闭、网络中断或地址有误"},
      {"Start it or correct its address; if its disk is lost, replace it with a new node",
       "启动它或更正地址；若磁盘已损坏，用新节点替换它"}},
     {FindingKind::kBehind,
      {"is behind", "落后于其他节点"},
      {},
-     {"It was away, or its disk is slow", "它曾离线，或磁盘较慢"},
+     {"It was offline, or its disk is slow", "它曾离线，或磁盘较慢"},
      {"Wait for it to catch up; if it does not, check its log and disk",
       "请等待，它会自行赶上；若未赶上，请检查其日志和磁盘"}},
     {FindingKind::kCertificateEnded,
      {"is refused by its clients", "被客户端拒绝连接"},
      {"Nobody can read or send records at this node", "无法通过该节点读取或提交记录"},
-     {"Its HTTPS certificate has ended", "其 HTTPS 证书已过期"},
+     {"Its HTTPS certificate has expired", "其 HTTPS 证书已过期"},
      kRenew},
     {FindingKind::kChainDamaged,
      {"has a damaged copy of the chain", "的链数据已损坏"},
@@ -88,30 +91,30 @@ constexpr Row kRows[] = {
       "由链派生的数据无法读取或校验失败"},
      {"Check its disk", "检查其磁盘"}},
     {FindingKind::kDiskLow,
-     {"has little room left on its disk", "的磁盘空间不足"},
-     {"Soon it takes no new blocks", "不久将无法接收新区块"},
-     {"Its disk is nearly at its reserve", "其磁盘即将只剩预留空间"},
+     {"is low on disk space", "的磁盘空间不足"},
+     {"It will soon stop accepting blocks", "不久将无法接收新区块"},
+     {"Its free disk space is close to the reserve", "其磁盘即将只剩预留空间"},
      kMakeRoom},
     {FindingKind::kDiskFullSoon,
-     {"fills its disk within 30 days", "的磁盘将在 30 天内写满"},
-     {"Then it takes no new blocks", "届时将无法接收新区块"},
-     {"Its disk has lost room at this pace in the last days", "按最近几天的速度推算"},
-     {"Make room under its data_dir, or move it to a larger disk",
+     {"will fill its disk within 30 days", "的磁盘将在 30 天内写满"},
+     {"It will then stop accepting blocks", "届时将无法接收新区块"},
+     {"Disk usage has grown at this rate in recent days", "按最近几天的速度推算"},
+     {"Free up space under its data_dir, or move it to a larger disk",
       "清理其 data_dir 所在磁盘，或迁移到更大的磁盘"}},
     {FindingKind::kCertificateEnds,
      {"needs a new certificate within 30 days", "需在 30 天内更换证书"},
-     {"Then clients refuse to talk to it", "届时客户端将拒绝连接"},
-     {"Its HTTPS certificate ends", "其 HTTPS 证书即将过期"},
+     {"Clients will then refuse to connect", "届时客户端将拒绝连接"},
+     {"Its HTTPS certificate is about to expire", "其 HTTPS 证书即将过期"},
      kRenew},
     {FindingKind::kClockOff,
-     {"has another time than the other voters", "的时间与其他投票节点不一致"},
+     {"has a clock that differs from the other voters'", "的时间与其他投票节点不一致"},
      {"Blocks that it proposes can be held back", "它提出的区块可能被暂缓"},
      {"Its clock is more than 3 seconds off", "其时钟偏差超过 3 秒"},
-     {"Let NTP keep it right", "启用 NTP 校时"}},
+     {"Synchronise its clock with NTP", "启用 NTP 校时"}},
     {FindingKind::kProgramTooOld,
-     {"has a program that is too old", "的程序版本过旧"},
-     {"It stops when the chain goes over to the next rules", "链切换到新规则时它将停止"},
-     {"Its program lacks rules that the other nodes have", "其程序缺少其他节点已有的规则"},
+     {"runs an outdated version", "的程序版本过旧"},
+     {"It will stop at the next upgrade of the rules", "链切换到新规则时它将停止"},
+     {"It lacks a rules version that the other nodes support", "其程序缺少其他节点已有的规则"},
      {"Install the version that the other nodes have, and start it again",
       "安装与其他节点相同的版本并重新启动"}},
 };
@@ -124,6 +127,11 @@ const Row& row_of(const Finding& finding, const NodeStatus::Peer& node) {
   return is_confirmed_later ? kNotConfirmed : row_of(finding.kind);
 }
 bool keeps_from_counting(const Finding& finding) { return row_of(finding.kind).impact.english.empty(); }
+
+const Text& impact_of_lost_voter(const Margin& margin) {
+  if (margin.ordering < 0) return kNoOrdering;
+  return margin.finality < 0 ? kNoFinality : kFewerVoters;
+}
 
 // "tolerates one node failure"
 Words survived(int failures) {
@@ -142,11 +150,9 @@ void add_what_to_do(Words& sentence, const Health& health, const NodeStatus& sta
   for (const Finding& finding : health.findings) {
     const auto node = std::ranges::find(status.peers, finding.node, &NodeStatus::Peer::node_id);
     if (!keeps_from_counting(finding) || node == status.peers.end() || node->role != "voter") continue;
-    const FindingWords found = words_of(finding, *node);
-    const bool may_be_lost = node->has_forgotten || !node->up;
-    const Words action = health.margin.ordering < 0 && may_be_lost ? words(kRecoverMajority) : found.action;
-    sentence.english += ". " + found.symptom.english + ". " + action.english;
-    sentence.chinese += "。" + found.symptom.chinese + "。" + action.chinese;
+    const FindingWords found = words_of(finding, *node, health.margin);
+    sentence.english += ". " + found.symptom.english + ". " + found.action.english;
+    sentence.chinese += "。" + found.symptom.chinese + "。" + found.action.chinese;
     return;
   }
 }
@@ -157,17 +163,19 @@ Summary with_words(HealthState state, std::string english, std::string chinese) 
 
 }  // namespace
 
-FindingWords words_of(const Finding& finding, const NodeStatus::Peer& about) {
+FindingWords words_of(const Finding& finding, const NodeStatus::Peer& about, const Margin& margin) {
   const Row& row = row_of(finding, about);
   const std::string node = std::to_string(finding.node);
   const Text& impact = !row.impact.english.empty() ? row.impact
-                       : about.role == "voter"     ? kFewerVoters
+                       : about.role == "voter"     ? impact_of_lost_voter(margin)
                                                    : kOnlyReaders;
+  const bool needs_majority = margin.ordering < 0 && about.role == "voter" && keeps_from_counting(finding) &&
+                              (about.has_forgotten || !about.up);
   return {{"Node " + node + " " + std::string(row.symptom.english),
            "节点 " + node + " " + std::string(row.symptom.chinese)},
           words(impact),
           words(row.cause),
-          words(row.action)};
+          words(needs_majority ? kRecoverMajority : row.action)};
 }
 
 bool counts(const NodeStatus::Peer& node, const Health& health) {
@@ -222,10 +230,10 @@ Summary summarize(const NodeStatus& status, const Health& health) {
     return with_words(HealthState::kRunning, "Running; " + more.english, "运行正常；" + more.chinese);
   } else if (margin.ordering > 0) {
     summary = with_words(HealthState::kAtRisk, "Running; one more voter failure would stop finality",
-                         "运行正常；再有一个投票节点故障，记录就无法最终确认");
+                         "仍在运行；再有一个投票节点故障，记录就无法最终确认");
   } else {
     summary = with_words(HealthState::kAtRisk, "Running; one more voter failure would stop the chain",
-                         "运行正常；再有一个投票节点故障就会停止");
+                         "仍在运行；再有一个投票节点故障就会停止");
   }
   add_what_to_do(summary.words, health, status);
   return summary;

@@ -21,7 +21,8 @@ struct FindingWords {
   Words action;
 };
 // `node` is the one that the finding is about.
-[[nodiscard]] FindingWords words_of(const Finding& finding, const NodeStatus::Peer& node);
+[[nodiscard]] FindingWords words_of(const Finding& finding, const NodeStatus::Peer& node,
+                                    const Margin& margin);
 
 // Whether the node votes, and nothing keeps it from the next block.
 [[nodiscard]] bool counts(const NodeStatus::Peer& node, const Health& health);

@@ -46,7 +46,7 @@ TEST_F(ApiNodes, who_supervises_or_runs_nodes_sees_what_is_wrong_and_what_to_do)
     const json::value& finding = node.at("findings").at(0);
     EXPECT_EQ(text(finding, "finding"), "disk_low");
     EXPECT_EQ(text(finding, "since"), "2023-05-01T08:00:00+08:00");
-    EXPECT_EQ(text(finding.at("symptom"), "en"), "Node 2 has little room left on its disk");
+    EXPECT_EQ(text(finding.at("symptom"), "en"), "Node 2 is low on disk space");
     EXPECT_EQ(text(finding.at("impact"), "zh"), "不久将无法接收新区块");
     EXPECT_FALSE(text(finding.at("cause"), "en").empty());
     EXPECT_FALSE(text(finding.at("action"), "en").empty());

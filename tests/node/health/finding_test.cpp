@@ -101,7 +101,7 @@ TEST_F(Findings, who_is_not_reached_is_shown_with_what_was_tried) {
   ASSERT_EQ(found(), "unreachable 3");
   EXPECT_EQ(health().findings.front().text, "node 3 is unreachable at [::1]:7400: Connection refused");
   node(5).up = false;
-  EXPECT_EQ(health().findings.back().command, "") << "a learner is started again";
+  EXPECT_EQ(health().findings.back().command, "systemctl start circula") << "a learner is started again";
 }
 
 TEST_F(Findings, nobody_is_told_to_replace_a_voter_while_nothing_can_become_final) {
@@ -109,7 +109,7 @@ TEST_F(Findings, nobody_is_told_to_replace_a_voter_while_nothing_can_become_fina
   node(3).up = false;
   ASSERT_EQ(found(), "does_not_count 2, unreachable 3");
   for (const Finding& finding : health().findings) {
-    EXPECT_EQ(finding.command, "");
+    EXPECT_EQ(finding.command, finding.kind == FindingKind::kUnreachable ? "systemctl start circula" : "");
     EXPECT_TRUE(
         finding.remedy.ends_with("follow docs/operations/runbook.md: too few voters are left to replace it"));
   }

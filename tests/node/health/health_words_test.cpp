@@ -57,6 +57,15 @@ TEST_F(HealthWords, without_a_majority_the_summary_points_to_recovery_instead_of
   EXPECT_EQ(summary().words.english.find("Replace"), std::string::npos);
 }
 
+TEST_F(HealthWords, a_finding_reports_that_the_chain_has_stopped_and_suggests_a_restart) {
+  status.peers[2].up = status.peers[3].up = false;
+  const Health health = judge_health(status, {kFinalHeight, 3, 1'700'000'000'000});
+  const FindingWords words = words_of(health.findings.at(0), status.peers[2], health.margin);
+  EXPECT_TRUE(words.impact.english.starts_with("The chain has stopped")) << words.impact.english;
+  EXPECT_TRUE(words.action.english.starts_with("Start or reconnect")) << words.action.english;
+  EXPECT_EQ(health.findings.at(0).command, "systemctl start circula");
+}
+
 TEST_F(HealthWords, what_ails_a_learner_or_a_certificate_is_not_what_to_do_first) {
   status.peers.push_back({.node_id = 5, .role = "learner", .up = false});
   status.peers[0].condition->certificate_ends_ms = 1;
@@ -96,7 +105,8 @@ TEST(FindingWordsTable, every_finding_has_all_its_words_in_both_languages) {
       Finding finding;
       finding.kind = static_cast<FindingKind>(kind);
       finding.node = 7;
-      const FindingWords words = words_of(finding, {.node_id = 7, .role = is_voter ? "voter" : "learner"});
+      const FindingWords words =
+          words_of(finding, {.node_id = 7, .role = is_voter ? "voter" : "learner"}, {});
       EXPECT_TRUE(words.symptom.english.starts_with("Node 7 ")) << words.symptom.english;
       EXPECT_TRUE(words.symptom.chinese.starts_with("节点 7 ")) << words.symptom.chinese;
       for (const Words& one : {words.impact, words.cause, words.action}) {
