@@ -77,16 +77,19 @@ describePages("the market", (pages) => {
     "/v1/subjects/org/A": subject("org/A", { profile: { name: "Harbour Exchange" } }),
   };
 
-  test("is told to a stranger in a sentence, against the same months of the year before", async () => {
-    const page = await pages.open("#/market", answers);
-    const sentence = await page.getByRole("heading", { level: 1 }).innerText();
-    expect(sentence.replaceAll("\u00a0", " ")).toBe(
-      "From January to March 2026, 19 sales worth 56 million Chinese yuan were settled, " +
-        "12 % more than in the same months of 2025.",
-    );
-    const value = page.getByRole("row", { name: "Value of sales" });
+  test.each([
+    ["en", /56m CNY January to March 2026 \+12 % year on year Sales 19 17 at an exchange, 2 reported/i],
+    ["zh", /5600万元 2026年1至3月 同比 \+12/],
+  ] as const)("summarises the year in key figures: %s", async (language, expected) => {
+    const page = await pages.open("#/market", answers, { language });
+    expect((await page.locator(".key-figures").innerText()).replace(/\s+/g, " ")).toMatch(expected);
+  });
+
+  test("compares the same months of the year before", async () => {
+    const page = await pages.open("#/market?tab=comparison", answers);
+    const value = page.getByRole("row", { name: "Sales value" });
     expect(await value.getByRole("cell").allInnerTexts()).toEqual([
-      "Value of sales, CNY",
+      "Sales value (CNY)",
       "50,000,000.00",
       "56,000,000.00",
       "+12\u00a0%",
@@ -96,8 +99,9 @@ describePages("the market", (pages) => {
 
   test("says why some figures stand together, in both languages", async () => {
     const page = await pages.open("#/market/2026", answers);
-    await page.getByRole("row", { name: "February 2026 to March 2026" }).waitFor();
+    await page.getByRole("row", { name: "February to March 2026" }).waitFor();
     await page.getByText("fewer than five trading pairs").waitFor();
+    await page.getByRole("link", { name: "Distribution" }).click();
     await page.getByRole("row", { name: /Bank and data merchant/ }).waitFor();
     const chinese = await pages.open("#/market/2026", answers, { language: "zh", width: 390, dark: true });
     await chinese.getByText("交易双方不足五对").waitFor();
@@ -113,14 +117,14 @@ describePages("the market", (pages) => {
 
   test("opens a count at the institutions that it counts, at the end of any year", async () => {
     const bank = line("B", "bank", { profile: { name: "River Bank" }, status: "active" });
-    const page = await pages.open("#/market/2026", {
+    const page = await pages.open("#/market/2026?tab=supply", {
       ...answers,
       "/v1/clock": { ledger_time_ms: status.ledger_time_ms },
       [`${lines}figure=institutions&of=exchange&from=2025-12&to=2025-12&limit=1000`]: { subjects: [bank] },
     });
     const counts = page.getByRole("row", { name: /^Data exchange/ });
     await counts.getByRole("link", { name: "2" }).first().click();
-    await page.getByRole("heading", { name: "1 data exchange takes part in the market." }).waitFor();
+    await page.getByRole("heading", { level: 1, name: "Organisations" }).waitFor();
     await page.getByText("As of 31 December 2025, 23:59").waitFor();
     await page.getByRole("row", { name: /River Bank.*July 2025/ }).waitFor();
     expect(await barriers(page)).toEqual([]);
@@ -134,7 +138,7 @@ describePages("the market", (pages) => {
       "/v1/whoami": { oid: "A", name: "Harbour Exchange", kinds: ["exchange"] },
       [`${lines}figure=sales&of=CNY&from=2026-02&to=2026-03&limit=1000`]: { subjects: [sale, sale] },
     });
-    await page.getByText("Sums of sales do not").waitFor();
+    await page.getByRole("row", { name: /^January 2026/ }).waitFor();
     expect(
       await page
         .getByRole("row", { name: /^January 2026/ })
@@ -144,13 +148,12 @@ describePages("the market", (pages) => {
     await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
     await page.reload();
     await page
-      .getByRole("row", { name: /^February 2026 to March 2026/ })
+      .getByRole("row", { name: /^February to March 2026/ })
       .getByRole("link")
       .first()
       .click();
-    const heading = page.getByRole("heading", { level: 1, name: "You may read 2 sales" });
-    await heading.waitFor();
-    expect((await heading.innerText()).replaceAll("\u00a0", " ")).toContain("worth 2,401.00 CNY.");
+    await page.getByText("Only sales that you are authorised").waitFor();
+    expect(await page.locator(".facts").innerText()).toMatch(/Count\s2\sValue\s2,401.00\sCNY/);
   });
 
   test("opens each part of a sum at the sales that it adds up", async () => {
@@ -192,9 +195,11 @@ describePages("the market", (pages) => {
   test("begins with what there is, before anything is sold", async () => {
     const empty = { ...answers, "/v1/market": { ...market, months: [counts("2026-12", 15)], sales: [] } };
     const page = await pages.open("#/market", empty);
-    expect(await page.getByRole("heading", { level: 1 }).innerText()).toContain("no figures of sales yet");
-    await page.getByText("15 of 20 certified titles").waitFor();
-    const figures = page.getByRole("table", { name: "The year in figures" });
-    expect(await figures.getByRole("columnheader").allInnerTexts()).toEqual(["Figure", "2026"]);
+    await page.getByText("No sales published yet").waitFor();
+    await page.getByText("15 dormant (75").waitFor();
+    await page.getByRole("link", { name: "Year on year" }).click();
+    const figures = page.getByRole("table", { name: "Key indicators" });
+    await figures.waitFor();
+    expect(await figures.getByRole("columnheader").allInnerTexts()).toEqual(["Indicator", "2026"]);
   });
 });

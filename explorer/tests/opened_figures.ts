@@ -8,7 +8,11 @@ export async function openEach(page: Page, figures: Locator, table: string): Pro
   for (let at = 0; at < (await figures.count()); at += 1) {
     const [figure = ""] = (await figures.nth(at).innerText()).split(/\s/);
     await figures.nth(at).click();
-    const total = page.getByRole("table", { name: table }).getByRole("row").last().getByRole("cell");
+    const total = page
+      .getByRole("table", { name: table, exact: true })
+      .getByRole("row")
+      .last()
+      .getByRole("cell");
     // The table has no total until its rows have loaded.
     await expect.poll(() => total.last().innerText(), { timeout: 30_000 }).toBe(figure);
     found.push(figure);
@@ -20,9 +24,10 @@ export async function openEach(page: Page, figures: Locator, table: string): Pro
 
 /** Of the market: the value of sales by exchange and by role, with the totals. */
 export async function openEachPart(page: Page): Promise<string[]> {
+  await page.getByRole("link", { name: "Distribution" }).click();
   const parts = (name: string) => page.getByRole("table", { name }).locator("td[data-title^=Value] a");
   return [
-    ...(await openEach(page, parts("Where sales were paid"), "Sales")),
+    ...(await openEach(page, parts("Sales by exchange"), "Sales")),
     ...(await openEach(page, parts("Income by role"), "Sales")),
   ];
 }

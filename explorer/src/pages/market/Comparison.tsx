@@ -1,28 +1,12 @@
 import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
-import {
-  changeOf,
-  countsOf,
-  dataOf,
-  type Market,
-  type Sales,
-  sumBefore,
-  sumOf,
-  yearBefore,
-} from "./figures.ts";
+import type { YearView } from "./figures.ts";
+import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "./figures.ts";
 import { type Figure, linesOf, salesOf } from "./lines/address.ts";
 import { Opens } from "./lines/Opens.tsx";
-import { monthOnly } from "./periods.ts";
+import { signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
-
-interface Props {
-  readonly market: Market;
-  readonly sales: Sales | undefined;
-  readonly year: string;
-  readonly currency: string;
-  readonly mayReadSales: boolean;
-}
 
 interface Row {
   readonly name: string;
@@ -35,8 +19,8 @@ interface Row {
 }
 
 /** The market's figures beside those of the year before. */
-export function Comparison(props: Props) {
-  const { market, sales, year, mayReadSales } = props;
+export function Comparison(props: YearView) {
+  const { market, sales, year } = props;
   const say = words();
   const rows = rowsOf(props);
   const column = (title: string, of: "before" | "now") => ({
@@ -54,7 +38,7 @@ export function Comparison(props: Props) {
   return (
     <>
       <Table
-        caption={isFirst ? say.inFigures : say.compared}
+        caption={say.compared}
         columns={[
           { title: say.figure, show: ({ name }: Row) => name, csv: ({ name }) => name },
           ...(isFirst ? [] : [column(yearBefore(year), "before")]),
@@ -65,28 +49,19 @@ export function Comparison(props: Props) {
         file={`market-${year}`}
       />
       <p class="quiet">
-        {mayReadSales ? say.opensYours : say.opensCounts}{" "}
-        {!isFirst && `${comparedText(market, sales, year)} `}
-        {say.beforeRefunds}
+        {sumBefore(market, sales, year)?.to ? say.comparedMonths : say.noneBefore(yearBefore(year))}{" "}
+        {say.comparedCounts} {say.beforeRefunds}
       </p>
     </>
   );
 }
 
-function comparedText(market: Market, sales: Sales | undefined, year: string): string {
-  const say = words();
-  const last = sumOf(sales, year).to?.slice(5) ?? "12";
-  if (!sumBefore(market, sales, year)?.to) return say.noneBefore(yearBefore(year));
-  return last === "12" ? say.comparedYears : say.comparedMonths(monthOnly("01"), monthOnly(last));
-}
-
 function changeText({ now, before }: Row): string {
   const change = now === undefined ? undefined : changeOf(now, before);
-  if (change === undefined) return "—";
-  return `${change > 0 ? "+" : change < 0 ? "−" : ""}${Math.abs(change)}\u00a0%`;
+  return change === undefined ? "—" : signedPercent(change);
 }
 
-function rowsOf({ market, sales, year, currency, mayReadSales }: Props): Row[] {
+function rowsOf({ market, sales, year, currency, mayReadSales }: YearView): Row[] {
   const say = words().rows;
   const sold = [sumOf(sales, year), sumBefore(market, sales, year)].map((sum) => (sum?.to ? sum : undefined));
   const counts = [year, yearBefore(year)].map((each) => countsOf(market, each));

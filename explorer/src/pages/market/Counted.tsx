@@ -2,17 +2,13 @@ import { count } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
-import { type Counts, countsOf, type Market, yearBefore } from "./figures.ts";
+import type { YearView } from "./figures.ts";
+import { type Counts, countsOf, yearBefore } from "./figures.ts";
 import { type Figure, linesOf } from "./lines/address.ts";
 import { Opens } from "./lines/Opens.tsx";
 import { roleName } from "./Parts.tsx";
 import { percent } from "./roughly.ts";
 import { words } from "./words.ts";
-
-interface Props {
-  readonly market: Market;
-  readonly year: string;
-}
 
 interface Compared {
   readonly name: string;
@@ -22,7 +18,7 @@ interface Compared {
 
 /** What there is now, beside how much of it there was a year before. */
 function compared(
-  { market, year }: Props,
+  { market, year }: YearView,
   list: (counts: Counts) => readonly (readonly [string, number])[],
 ): Compared[] {
   const [now, before] = [year, yearBefore(year)].map((each) => countsOf(market, each));
@@ -49,7 +45,7 @@ function Count({ number = 0, lines }: { number: number | undefined; lines: strin
   return <Opens lines={number > 0 ? lines : undefined}>{count(number)}</Opens>;
 }
 
-export function Listed(props: Props) {
+export function Listed(props: YearView) {
   const say = words();
   const rows = compared(props, ({ listed }) => listed.map(({ exchange, products }) => [exchange, products]));
   return (
@@ -66,7 +62,7 @@ export function Listed(props: Props) {
   );
 }
 
-export function Institutions(props: Props) {
+export function Institutions(props: YearView) {
   const say = words();
   const rows = compared(props, ({ institutions }) => institutions.map(({ kind, count }) => [kind, count]));
   return (
@@ -87,7 +83,7 @@ export function Institutions(props: Props) {
 }
 
 /** Where data is certified and nobody uses it. */
-export function Provinces({ market, year }: Props) {
+export function Provinces({ market, year }: YearView) {
   const say = words();
   const provinces = [...(countsOf(market, year)?.provinces ?? [])].sort((a, b) => b.certified - a.certified);
   return (

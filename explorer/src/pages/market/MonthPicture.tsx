@@ -39,7 +39,7 @@ export function MonthPicture({ periods, currency }: Props) {
       {Array.from({ length: lines + 1 }, (_, at) => (
         <g key={at}>
           <line
-            class="market-line"
+            stroke="var(--line)"
             x1={left}
             x2={left + months.length * step}
             y1={y(at * line)}

@@ -1,22 +1,15 @@
 import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
-import type { Period, Sales } from "./figures.ts";
+import type { Period, YearView } from "./figures.ts";
 import { salesOf } from "./lines/address.ts";
 import { Opens } from "./lines/Opens.tsx";
 import { MonthPicture } from "./MonthPicture.tsx";
 import { spanText } from "./periods.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly sales: Sales | undefined;
-  readonly year: string;
-  readonly currency: string;
-  readonly mayReadSales: boolean;
-}
-
 /** What was sold month by month, with the year before to compare. */
-export function Months({ sales, year, currency, mayReadSales }: Props) {
+export function Months({ sales, year, currency, mayReadSales }: YearView) {
   const say = words();
   const periods = sales?.periods ?? [];
   if (periods.length === 0) return null;
@@ -25,8 +18,10 @@ export function Months({ sales, year, currency, mayReadSales }: Props) {
   return (
     <>
       {periods.length > 1 && (
-        <figure class="flows">
-          <figcaption>{say.byMonth}</figcaption>
+        <figure class="flows card stack">
+          <figcaption>
+            <h2>{say.byMonth}</h2>
+          </figcaption>
           <MonthPicture periods={periods} currency={currency} />
         </figure>
       )}
@@ -50,7 +45,9 @@ export function Months({ sales, year, currency, mayReadSales }: Props) {
         rows={newest}
         file={`market-${year}-by-month`}
       />
-      {periods.some(({ from, to }) => from !== to) && <p class="quiet">{say.monthsTogether}</p>}
+      <p class="quiet">
+        {say.beforeRefunds} {periods.some(({ from, to }) => from !== to) && say.monthsTogether}
+      </p>{" "}
     </>
   );
 }

@@ -5,22 +5,16 @@ import { Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
+import type { YearView } from "./figures.ts";
 import { byExchange, byRole, type Part, type Sales } from "./figures.ts";
 import { type Choice, reported, salesOf } from "./lines/address.ts";
 import { Opens } from "./lines/Opens.tsx";
-import { monthOnly } from "./periods.ts";
+import { spanText } from "./periods.ts";
 import { percent } from "./roughly.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly sales: Sales | undefined;
-  readonly year: string;
-  readonly currency: string;
-  readonly mayReadSales: boolean;
-}
-
 /** Which exchange took the buyers' money, and what was paid without one. */
-export function ByExchange(props: Props) {
+export function ByExchange(props: YearView) {
   const say = words();
   const nameOf = (name: string) => (name === reported ? say.elsewhere : <Organisation oid={name} />);
   return (
@@ -37,7 +31,7 @@ export function ByExchange(props: Props) {
 }
 
 /** Who was given the money. */
-export function ByRole(props: Props) {
+export function ByRole(props: YearView) {
   const say = words();
   const nameOf = (name: string, at: number) =>
     at === 0 ? roleName(name) : wordFor(ledgerWords().organisations, name);
@@ -60,7 +54,7 @@ export function roleName(role: string): string {
   return name.slice(0, 1).toUpperCase() + name.slice(1);
 }
 
-interface PartsProps extends Props {
+interface PartsProps extends YearView {
   readonly parts: (sales: Sales | undefined, year: string) => Part[];
   readonly caption: string;
   readonly column: string;
@@ -113,7 +107,7 @@ function Parts(props: PartsProps) {
         file={`market-${year}-${file}`}
       />
       <p class="quiet">
-        {!last.endsWith("-12") && say.untilQuarter(monthOnly(last.slice(5)))}{" "}
+        {!last.endsWith("-12") && say.untilQuarter(spanText(from, last))}{" "}
         {rows.some(({ names }) => names.length > 1) && say.partsTogether}
       </p>
     </>

@@ -9,6 +9,15 @@ export type Sales = Market["sales"][number];
 export type Period = Sales["periods"][number];
 export type Counts = Market["months"][number];
 
+/** The props of each section of the page. */
+export interface YearView {
+  readonly market: Market;
+  readonly sales: Sales | undefined;
+  readonly year: string;
+  readonly currency: string;
+  readonly mayReadSales: boolean;
+}
+
 export interface Sum {
   readonly sales: number;
   readonly reported: number;

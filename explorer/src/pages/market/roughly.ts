@@ -1,4 +1,4 @@
-// Amounts as a newspaper has them: "84 million Chinese yuan". The exact ones stand in the tables.
+// Rounded figures for summaries. Tables have the exact amounts.
 
 import { plainAmount } from "circula";
 import { share } from "../../amount.ts";
@@ -6,17 +6,14 @@ import { locale } from "../../language.ts";
 
 const threeDigits = { notation: "compact", maximumSignificantDigits: 3 } as const;
 
+/** "84m CNY" or "8400万元" */
 export function roughMoney(amountMinor: bigint, currency: string): string {
-  return new Intl.NumberFormat(locale(), {
-    ...threeDigits,
-    style: "currency",
-    currency,
-    currencyDisplay: "name",
-    compactDisplay: "long",
-  })
-    .format(Number(plainAmount(amountMinor, currency)))
-    .replaceAll(" ", "\u00a0");
+  const unit = locale() === "zh-CN" && currency === "CNY" ? "元" : `\u00a0${currency}`;
+  return roughFigure(Number(amountMinor), currency) + unit;
 }
+
+export const signedPercent = (change: number) =>
+  `${change > 0 ? "+" : change < 0 ? "−" : ""}${share(Math.abs(change) * 10_000)}`;
 
 /** "84m", beside a line of a picture. */
 export function roughFigure(amountMinor: number, currency: string): string {

@@ -2,7 +2,9 @@ import type { ComponentChildren } from "preact";
 import { to } from "../../../address.ts";
 import { count, money } from "../../../amount.ts";
 import { Answer } from "../../../components/Answer.tsx";
-import { Sentence } from "../../../components/Sentence.tsx";
+import { Facts } from "../../../components/Facts.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import { PageHeader } from "../../../components/PageHeader.tsx";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { regionName } from "../../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
@@ -38,19 +40,20 @@ export function Lines({ year, figure, query }: Props) {
     <Answer of={lines}>
       {(found) => (
         <>
-          <Sentence title={say.caption[figure]} at={String(found.atMs)}>
-            {sentenceOf(found)}
-          </Sentence>
-          {figure === "sales" && <p>{asked.role ? say.whoReadsShares : say.whoReads}</p>}
-          <nav class="periods">
-            <a
-              href={
-                figure === "sales" ? to("market", year, { currency: currencyOf(found) }) : to("market", year)
-              }
-            >
-              {say.back(year)}
-            </a>
-          </nav>
+          <PageHeader
+            context={
+              <a href={to("market", year, figure === "sales" ? { currency: currencyOf(found) } : {})}>
+                {say.back(year)}
+              </a>
+            }
+            title={say.caption[figure]}
+            at={String(found.atMs)}
+          >
+            {figure === "sales" && (asked.role ? say.whoReadsShares : say.whoReads)}
+          </PageHeader>
+          <Section>
+            <Selection {...found} />
+          </Section>
           <LineTable found={found} />
         </>
       )}
@@ -58,42 +61,28 @@ export function Lines({ year, figure, query }: Props) {
   );
 }
 
-function sentenceOf(found: Found): ComponentChildren {
+function Selection(found: Found) {
   const say = words();
-  const { figure, of, lines, isWhole } = found;
-  const number = lines.length;
-  const text = isWhole ? count(number) : say.moreThan(count(number));
-  switch (figure) {
-    case "institutions":
-      return say.institutions(number, text, of ? wordFor(ledgerWords().organisations, of) : "");
-    case "products":
-      return say.products(number, text);
-    case "listed":
-      return say.listed(number, text, of && <Organisation oid={of} />);
-    case "certified":
-    case "dormant":
-      return say[figure](number, text, of === "" ? say.wholeCountry : regionName(of ?? ""));
-    case "sales":
-      return salesText(found, text);
-  }
-}
-
-function salesText(found: Found, text: string): ComponentChildren {
-  const say = words();
-  const { from, to: last, lines, isWhole, role } = found;
-  const number = lines.length;
-  const months = spanText(from, last);
-  const worth = isWhole ? money(sumOfSales(lines), currencyOf(found)) : "";
-  const paid = found.exchange && say.paid(listed(found.exchange.split(",").map(placeName)));
-  if (!role) return number === 0 ? say.noSales(months, paid) : say.sales(number, text, months, paid, worth);
-  const roles = listed(role.split(",").map((one) => say.many(wordFor(ledgerWords().organisations, one))));
-  return number === 0
-    ? say.noShares(months, paid, roles)
-    : say.shares(number, text, months, paid, roles, worth);
+  const { figure, of, from, exchange, role, lines, isWhole } = found;
+  const kindName = (kind: string) => wordFor(ledgerWords().organisations, kind);
+  const exchanges = figure === "listed" ? of : exchange;
+  const isByProvince = (figure === "certified" || figure === "dormant") && of !== undefined;
+  return (
+    <Facts
+      rows={[
+        [say.period, figure === "sales" && spanText(from, found.to)],
+        [say.kind, figure === "institutions" && of && kindName(of)],
+        [say.province, isByProvince && (regionName(of) || say.wholeCountry)],
+        [say.exchange, exchanges && listed(exchanges.split(",").map(placeName))],
+        [say.roles, role && listed(role.split(",").map(kindName))],
+        [say.count, isWhole ? count(lines.length) : say.moreThan(count(lines.length))],
+        [say.value, figure === "sales" && isWhole && money(sumOfSales(lines), currencyOf(found))],
+      ]}
+    />
+  );
 }
 
 function placeName(exchange: string): ComponentChildren {
-  const say = words();
-  if (exchange === reported) return say.elsewhere;
-  return exchange === anyExchange ? say.atAnExchange : say.at(<Organisation key={exchange} oid={exchange} />);
+  if (exchange === reported) return words().elsewhere;
+  return exchange === anyExchange ? words().anyExchange : <Organisation key={exchange} oid={exchange} />;
 }

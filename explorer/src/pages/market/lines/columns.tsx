@@ -5,16 +5,19 @@ import { to } from "../../../address.ts";
 import { figure, money } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
+import { organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
+import { nameOf } from "../../../ledger/names.ts";
 import { regionName } from "../../../ledger/places.ts";
 import { RestrictionMark } from "../../../ledger/restriction/Restriction.tsx";
+import { statusColumn } from "../../../ledger/Status.tsx";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { month } from "../../../time.ts";
 import type { Line } from "./load.ts";
 import { words } from "./words.ts";
 
 type Columns<Fields> = readonly Column<Line<Fields>>[];
-/** One kind, exchange or province: the sentence names it, so no column does. */
+/** One kind, exchange or province: the summary names it, so no column does. */
 type Only = string | undefined;
 
 const named = (page: string, id: string, name: string | undefined) => (
@@ -28,11 +31,7 @@ function since<Fields>(): Column<Line<Fields>> {
 }
 
 function state<Fields extends { readonly status: string }>(): Column<Line<Fields>> {
-  return {
-    title: words().state,
-    show: ({ fields }) => wordFor(ledgerWords().states, fields.status),
-    csv: ({ fields }) => fields.status,
-  };
+  return { ...statusColumn(({ fields }) => fields.status), title: words().state };
 }
 
 export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
@@ -70,11 +69,7 @@ export function productColumns(): Columns<Shape<"ProductState">> {
       ),
       csv: ({ fields }) => fields.title,
     },
-    {
-      title: say.maker,
-      show: ({ fields }) => <Organisation oid={fields.maker} />,
-      csv: ({ fields }) => fields.maker,
-    },
+    organisationColumn(say.maker, ({ fields }) => fields.maker),
     state(),
     since(),
   ];
@@ -84,19 +79,17 @@ export function offerColumns(only: Only): Columns<Shape<"ListingState">> {
   const say = words();
   return [
     {
-      title: say.product,
+      ...titleColumn(say.product, ({ fields }) => fields.product),
       show: ({ id, fields }) => (
         <span>
           <TitleName id={fields.product} /> <RestrictionMark subject={`listing/${id}`} />
         </span>
       ),
-      csv: ({ fields }) => fields.product,
     },
-    ...unless(only, {
-      title: say.exchange,
-      show: ({ of }) => <Organisation oid={of} />,
-      csv: ({ of }) => of,
-    }),
+    ...unless<Shape<"ListingState">>(
+      only,
+      organisationColumn(say.exchange, ({ of }) => of),
+    ),
     since(),
     {
       title: say.price,
@@ -121,11 +114,7 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
       ),
       csv: ({ id, fields }) => fields.description?.title ?? id,
     },
-    {
-      title: say.applicant,
-      show: ({ fields }) => <Organisation oid={fields.applicant} />,
-      csv: ({ fields }) => fields.applicant,
-    },
+    organisationColumn(say.applicant, ({ fields }) => fields.applicant),
     ...unless(only, {
       title: say.province,
       show: ({ of }) => regionName(of) || say.wholeCountry,
@@ -144,18 +133,16 @@ export function saleColumns(
 ): Columns<Shape<"EventState">> {
   const say = words();
   return [
-    {
-      title: say.product,
-      show: ({ fields }) => <TitleName id={fields.product} />,
-      csv: ({ fields }) => fields.product,
-    },
+    titleColumn(say.product, ({ fields }) => fields.product),
     {
       title: say.between,
-      show: ({ fields: { seller, buyer } }) => (
-        <span>
-          <Organisation oid={seller} /> → <Organisation oid={buyer} />
-        </span>
-      ),
+      text: async ({ fields }) =>
+        `${await nameOf(`org/${fields.seller}`)} ${await nameOf(`org/${fields.buyer}`)}`,
+      show: ({ fields }) => [
+        <Organisation oid={fields.seller} />,
+        " → ",
+        <Organisation oid={fields.buyer} />,
+      ],
       csv: ({ fields: { seller, buyer } }) => `${seller} → ${buyer}`,
     },
     ...unless<Shape<"EventState">>(place, {
