@@ -41,9 +41,9 @@ describePages("the shell", (pages) => {
   test("changes the language, and keeps it", async () => {
     const page = await pages.open("#/nodes", { ...answers });
     await page.getByRole("button", { name: "中文" }).click();
-    await page.getByRole("heading", { name: "还能承受 1 个节点故障" }).waitFor();
+    await page.getByText("还能承受 1 个节点故障").waitFor();
     await page.reload();
-    await page.getByRole("heading", { name: "还能承受 1 个节点故障" }).waitFor();
+    await page.getByText("还能承受 1 个节点故障").waitFor();
   });
 
   test("signs in by a link whose token stays in no address", async () => {

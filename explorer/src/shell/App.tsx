@@ -8,6 +8,7 @@ import { chooseLanguage, type Language, language, locale } from "../language.ts"
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { homeOf } from "./links.ts";
+import { Outage } from "./Outage.tsx";
 import { pages } from "./pages.ts";
 import { useWho } from "./use_who.ts";
 import { words } from "./words.ts";
@@ -46,6 +47,7 @@ export function App() {
         {words().toContent}
       </button>
       <Header who={who} route={route} speak={speak} />
+      <Outage route={route} />
       <main id="main" class="stack" tabIndex={-1} ref={main}>
         {page.state === "missing" && <NoPage />}
         {page.state === "failed" && <OutOfDate />}

@@ -1,9 +1,11 @@
 import { to } from "../../address.ts";
 import type { NodeMember } from "../../api_types.ts";
+import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { isFailedVoter } from "../../ledger/all_nodes.ts";
 import { wordFor } from "../../ledger/words.ts";
-import { isoDay, shortDay } from "../../time.ts";
+import { isoDay, moment, shortDay } from "../../time.ts";
 import { words } from "./words.ts";
 
 export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
@@ -23,7 +25,8 @@ export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
         ),
       csv: ({ name, oid }) => name ?? oid ?? "",
     },
-    { title: say.counts, show: (node) => <Counts node={node} />, csv: ({ counts }) => String(counts) },
+    { title: say.role, show: ({ role }) => wordFor(say.roles, role) },
+    { title: say.status, show: (node) => <NodeStatus node={node} />, csv: ({ counts }) => String(counts) },
   ];
   return (
     <Table
@@ -35,12 +38,22 @@ export function NodeTable({ nodes }: { nodes: readonly NodeMember[] }) {
   );
 }
 
-function Counts({ node: { role, counts, up } }: { node: NodeMember }) {
+function NodeStatus({ node }: { node: NodeMember }) {
   const say = words();
-  if (role === "learner") return up ? say.follows : say.unreached;
-  return counts ? say.yes : <strong>{say.no}</strong>;
+  if (!node.up) return <Badge tone="down">{say.down}</Badge>;
+  return isFailedVoter(node) ? (
+    <Badge tone="warning">{say.notVoting}</Badge>
+  ) : (
+    <Badge tone="valid">{say.up}</Badge>
+  );
 }
 
+function lastSeen({ up, findings }: NodeMember): string {
+  const lost = findings?.find(({ finding }) => finding === "unreachable");
+  return up ? words().now : lost ? moment(lost.since_ms) : "—";
+}
+
+/** An unreachable node's last reported lag and disk space are out of date, so they are not shown. */
 function details(nodes: readonly NodeMember[]): Column<NodeMember>[] {
   const say = words();
   const certificate: Column<NodeMember> = {
@@ -50,14 +63,19 @@ function details(nodes: readonly NodeMember[]): Column<NodeMember>[] {
   };
   const hasCertificates = nodes.some(({ certificate_ends_ms }) => certificate_ends_ms);
   return [
+    { title: say.lastSeen, show: lastSeen },
     { title: say.program, show: ({ program }) => program ?? "—", csv: ({ program }) => program ?? "" },
     {
       title: say.behind,
       figures: true,
-      show: ({ behind }) => behind ?? "—",
+      show: ({ up, behind }) => (up && behind) || "—",
       csv: ({ behind }) => behind ?? "",
     },
-    { title: say.disk, show: ({ disk }) => wordFor(say.disks, disk), csv: ({ disk }) => disk ?? "" },
+    {
+      title: say.disk,
+      show: ({ up, disk }) => wordFor(say.disks, up ? disk : undefined),
+      csv: ({ disk }) => disk ?? "",
+    },
     ...(hasCertificates ? [certificate] : []),
   ];
 }

@@ -1,41 +1,45 @@
+import { to } from "../../address.ts";
+import { count } from "../../amount.ts";
 import type { NodesAnswer } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
-import { useNodes } from "../../ledger/all_nodes.ts";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { findingsOf, useNodes } from "../../ledger/all_nodes.ts";
 import { FindingOf } from "./FindingOf.tsx";
+import { Health } from "./Health.tsx";
 import { NodeTable } from "./NodeTable.tsx";
 import { firstSentence } from "./summary.ts";
 import { words } from "./words.ts";
 
-/** Does the ledger run, and what is to be done? */
 export default function Nodes() {
   const answer = useNodes();
-  return (
-    <Answer of={answer}>
-      {({ summary, nodes, atMs }) => (
-        <>
-          <Sentence title={words().title} at={atMs}>
-            {firstSentence(summary)}
-          </Sentence>
-          <WhatToDo nodes={nodes} />
-          <NodeTable nodes={nodes} />
-        </>
-      )}
-    </Answer>
-  );
+  // The last response before a failure would show this node as up.
+  const current = answer.problem ? { ...answer, value: undefined } : answer;
+  return <Answer of={current}>{(value) => <Cluster of={value} />}</Answer>;
 }
 
-function WhatToDo({ nodes }: Pick<NodesAnswer, "nodes">) {
+function Cluster({ of }: { of: NodesAnswer }) {
+  const { summary, nodes, leader, final_height } = of;
+  const voters = nodes.filter(({ role }) => role === "voter");
   const say = words();
-  if (nodes.some(({ findings }) => findings === undefined)) return <p>{say.why}</p>;
-  // What keeps a voter from counting comes first.
-  const isUrgent = (id: number) =>
-    nodes.some((node) => node.node_id === id && node.role === "voter" && !node.counts);
-  const findings = nodes
-    .flatMap((node) => (node.findings ?? []).map((finding) => ({ node, finding })))
-    .sort((a, b) => Number(isUrgent(b.node.node_id)) - Number(isUrgent(a.node.node_id)));
-  if (findings.length === 0) return <p>{say.allWell}</p>;
-  return findings.map(({ node, finding }) => (
-    <FindingOf key={`${node.node_id} ${finding.finding}`} node={node} finding={finding} />
-  ));
+  return (
+    <>
+      <PageHeader title={say.title} status={<Health of={of} />}>
+        {firstSentence(summary)}
+      </PageHeader>
+      <Figures>
+        <Figure
+          label={say.voters}
+          value={`${voters.filter(({ counts }) => counts).length} / ${voters.length}`}
+        />
+        <Figure label={say.leader} value={leader ? say.node(leader) : "—"} />
+        <Figure label={say.finalBlock} value={count(final_height)} href={to("block", final_height)} />
+      </Figures>
+      <NodeTable nodes={nodes} />
+      {findingsOf(nodes).map((found) => (
+        <FindingOf {...found} />
+      ))}
+      {nodes.some(({ findings }) => !findings) && <p class="quiet">{say.why}</p>}
+    </>
+  );
 }

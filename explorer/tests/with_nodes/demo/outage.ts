@@ -9,12 +9,14 @@ const languages = [
   {
     locale: "en-GB",
     away: /Node 3 is unreachable/,
-    whatToDo: "What to do",
+    stopped: /The ledger has stopped.*Start or reconnect/,
+    impact: "The chain has stopped",
   },
   {
     locale: "zh-CN",
     away: /节点 3 无法连接/,
-    whatToDo: "处理办法",
+    stopped: /账本已停止运行.*请启动或重新连接/,
+    impact: "链已停止",
   },
 ] as const;
 
@@ -27,13 +29,20 @@ export default function tests(): void {
     expect(demo.run("exchange-a", "clock")).toContain("2023-08-07");
   });
 
-  test("whoever runs a node sees that another one is away, and what to do", async () => {
-    const pages = await Promise.all(languages.map(({ locale }) => signIn("exchange-a", locale, "nodes")));
+  test("an outage appears on an operator's open page, with the first remedy", async () => {
+    const pages = await Promise.all(languages.map(({ locale }) => signIn("exchange-a", locale, "month")));
     demo.kill(3);
+    for (const [at, say] of languages.entries())
+      await (pages[at] as Page).locator(".outage").getByText(say.away).waitFor();
+    demo.kill(4);
     for (const [at, say] of languages.entries()) {
       const page = pages[at] as Page;
-      const section = page.locator("section").filter({ hasText: say.away });
-      await section.getByText(say.whatToDo).waitFor();
+      await page
+        .locator(".outage [data-tone=down]")
+        .filter({ hasText: say.stopped })
+        .getByRole("link")
+        .click();
+      await page.locator("section").filter({ hasText: say.away }).getByText(say.impact).waitFor();
       expect(await barriers(page)).toEqual([]);
       await picture(page, "nodes");
     }
