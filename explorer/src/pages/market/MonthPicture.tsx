@@ -1,6 +1,6 @@
 import { money } from "../../amount.ts";
 import type { Period } from "./figures.ts";
-import { monthsBetween, spanText } from "./periods.ts";
+import { monthOnly, monthsBetween, spanText } from "./periods.ts";
 import { roughFigure } from "./roughly.ts";
 import { words } from "./words.ts";
 
@@ -9,10 +9,8 @@ interface Props {
   readonly currency: string;
 }
 
-const [width, height] = [1000, 260];
+const [width, height] = [1100, 240];
 const [left, top, bottom] = [70, 16, 44];
-const gap = 4;
-const barWidthMax = 80;
 
 /**
  * A bar for each month. Months that are told together have one, as high as a month of them on average, so that the area
@@ -24,7 +22,8 @@ export function MonthPicture({ periods, currency }: Props) {
     return { period, months, height: Number(period.value_minor) / months };
   });
   const months = monthsBetween(periods[0]?.from ?? "", periods.at(-1)?.to ?? "");
-  const step = Math.min((width - left) / months.length, barWidthMax);
+  const step = (width - left) / months.length;
+  const gap = step * 0.4;
   const line = lineStep(Math.max(...bars.map((bar) => bar.height), 1));
   const lines = Math.ceil(Math.max(...bars.map((bar) => bar.height), 1) / line);
   const y = (value: number) => height - bottom - ((height - bottom - top) * value) / (line * lines);
@@ -54,6 +53,7 @@ export function MonthPicture({ periods, currency }: Props) {
         <rect
           key={bar.period.to}
           class="flow-end"
+          rx={3}
           x={x(bar.period.from) + gap / 2}
           y={y(bar.height)}
           width={bar.months * step - gap}
@@ -62,13 +62,13 @@ export function MonthPicture({ periods, currency }: Props) {
       ))}
       {months.map((month) => (
         <text key={month} x={x(month) + step / 2} y={height - bottom + 18} text-anchor="middle">
-          {Number(month.slice(5))}
+          {monthOnly(month.slice(5), "short")}
         </text>
       ))}
       {months
         .filter((month, at) => at === 0 || month.endsWith("-01"))
         .map((month) => (
-          <text key={month} x={x(month) + gap / 2} y={height - 6}>
+          <text key={month} x={x(month) + step / 2} y={height - 6} text-anchor="middle">
             {month.slice(0, 4)}
           </text>
         ))}
