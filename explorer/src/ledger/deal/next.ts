@@ -4,7 +4,7 @@ import { allPages } from "../all_pages.ts";
 
 export type Next = Shape<"Task">;
 
-export interface TaskSubject<Fields> extends Pick<Shape<"PayoutSubject">, "frozen_by"> {
+export interface TaskSubject<Fields> extends Pick<Shape<"PayoutSubject">, "frozen_by" | "paid_to" | "bank"> {
   readonly subject: string;
   readonly kind: string;
   readonly id: string;

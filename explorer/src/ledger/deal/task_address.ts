@@ -1,6 +1,7 @@
 import { to } from "../../address.ts";
 
-/** Where somebody does it: "#/tasks/ct-…/accept/1" for the first part of a contract. */
-export function taskAddress(id: string, act: string, milestone?: number): string {
-  return to("tasks", id, act, ...(milestone ? [String(milestone)] : []));
+/** The page of a task, such as "#/tasks/ct-…/accept/1" for a contract's first milestone. */
+export function taskAddress(id: string, action: string, milestone?: number): string {
+  if (id.startsWith("ap-")) return to("inbox", id);
+  return to("tasks", id, action, ...(milestone ? [String(milestone)] : []));
 }

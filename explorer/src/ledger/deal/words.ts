@@ -9,6 +9,12 @@ type Part = ComponentChildren;
 export const actionLabel = (action: string) => wordFor(ledgerTerms[language()].task_actions, action);
 export const outcomeLabel = (outcome: string) => wordFor(ledgerTerms[language()].task_outcomes, outcome);
 
+/** The action as a heading, link or button. */
+export const taskName = (action: string) => capitalised(actionLabel(action));
+export const consequence = (outcome: string) => capitalised(outcomeLabel(outcome));
+
+const capitalised = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
+
 export const words = inBothLanguages(
   {
     you: "you",
