@@ -1,14 +1,34 @@
 import { createHash } from "node:crypto";
-import type { Plugin } from "vite";
+import { defaultClientConditions, type Plugin, type UserConfig } from "vite";
 
 /** The name under which Vite must emit the licences of the bundled packages. */
-export const licenceFile = "licences.md";
+const licenceFile = "licences.md";
 
-/**
- * Inlines the script, the style and the licence notices, and adds a content security policy that forbids other scripts
- * and all connections, so that dropped files cannot leave the page.
- */
-export function singleFile(): Plugin {
+/** Builds a page as one file that opens from disk. `allowed` adds directives to a policy that forbids all connections. */
+export function singleFileConfig(input: string, allowed: readonly string[] = []): UserConfig {
+  return {
+    root: import.meta.dirname,
+    base: "./",
+    resolve: {
+      conditions: ["circula-source", ...defaultClientConditions],
+      alias: [{ find: /\?worker$/, replacement: "?worker&inline" }],
+    },
+    publicDir: false,
+    build: {
+      outDir: "../build/web",
+      emptyOutDir: false,
+      target: "es2022",
+      modulePreload: false,
+      license: { fileName: licenceFile },
+      reportCompressedSize: false,
+      rolldownOptions: { input, output: { codeSplitting: false } },
+    },
+    plugins: [singleFile(allowed)],
+  };
+}
+
+/** Inlines the script, the style and the licence notices, and adds a content security policy with their hashes. */
+function singleFile(allowed: readonly string[]): Plugin {
   return {
     name: "single-file",
     apply: "build",
@@ -38,7 +58,8 @@ export function singleFile(): Plugin {
           .replace(/\s*<(script|link)\b[^>]*(src|href)="[^"]*"[^>]*>(<\/script>)?/g, "")
           .replace(
             '<meta charset="utf-8">',
-            (charset) => `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
+            (charset) =>
+              `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${[policy, ...allowed].join("; ")}">`,
           )
           .replace("</body>", () => `  <pre id="licences" hidden>\n${notices}</pre>\n  </body>`)
           .replace("</head>", () => `  <style>${style}</style>\n  </head>`)

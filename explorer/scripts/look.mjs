@@ -29,7 +29,7 @@ for (const { width, language, dark } of views) {
     locale: language === "zh" ? "zh-CN" : "en-GB",
     colorScheme: dark ? "dark" : "light",
   });
-  if (token) await context.addInitScript((value) => sessionStorage.setItem("circula-session", value), token);
+  if (token) await context.addInitScript((value) => localStorage.setItem("circula-session", value), token);
   for (const address of addresses) {
     const page = await context.newPage();
     await page.goto(`${origin}/${address}`);

@@ -39,6 +39,7 @@ export function useAddress(): Address {
   useEffect(() => {
     const follow = () => setHash(location.hash);
     addEventListener("hashchange", follow);
+    follow(); // the address may have changed since the first render
     return () => removeEventListener("hashchange", follow);
   }, []);
   return readAddress(hash);

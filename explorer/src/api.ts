@@ -1,10 +1,11 @@
-// Binds the SDK's client to the node that served the web UI, and converts its errors for display.
+// Binds the SDK's client to the web UI's node, and converts its errors for display.
 
 import { type LedgerNode, NodeProblem, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
-import { sessionToken } from "./session.ts";
+import { nodeUrl, pinnedChainId } from "./identity/connection.ts";
+import { renewSession, sessionToken } from "./session.ts";
 
-const answerTimeoutMs = 30_000;
+export const answerTimeoutMs = 30_000;
 // Browser defaults, which a proxy with its own login needs. The cache is revalidated because nodes up to 0.2.0 marked
 // responses as immutable; those may belong to a former chain at this address.
 const fetchOptions = { credentials: "same-origin", redirect: "follow", cache: "no-cache" } as const;
@@ -26,9 +27,26 @@ interface Options {
   readonly signal?: AbortSignal | undefined;
 }
 
+export const hasCode = (fault: unknown, code: string) =>
+  fault instanceof ApiProblem && fault.problem.code === code;
+
+/** A node without a session. The signing app must name the chain to be admitted, and sends no cookies. */
+export function nodeAt(url: string, chainId: string | undefined): LedgerNode {
+  // Other cache modes would also bypass the cache of CORS preflights.
+  return chainId
+    ? { url, fetchOptions: { cache: "default", headers: { "Circula-Chain": chainId } } }
+    : { url, fetchOptions };
+}
+
+/** For submissions, which need no session and must not fail when one expires. */
+export function anonymousNode(signal?: AbortSignal): LedgerNode {
+  return { ...nodeAt(nodeUrl(), pinnedChainId()), ...(signal && { signal }) };
+}
+
+/** Call it for each operation: the token changes when the session is renewed. */
 export function thisNode(signal?: AbortSignal): LedgerNode {
   const token = sessionToken();
-  return { url: location.origin, ...(token && { token }), ...(signal && { signal }) };
+  return { ...anonymousNode(signal), ...(token && { token }) };
 }
 
 /** The answer as JSON; its type is what docs/reference/api.md says about the path. */
@@ -49,15 +67,29 @@ export async function askForBytes(path: string): Promise<Uint8Array> {
   return new Uint8Array(await (await send(path, {})).arrayBuffer());
 }
 
-async function send(path: string, { signal, ...question }: Options): Promise<Response> {
+/** Repeats a request once with a new session, as is needed after the node has restarted. */
+async function send(path: string, options: Options): Promise<Response> {
+  const token = sessionToken();
+  try {
+    return await sendOnce(path, options);
+  } catch (fault) {
+    if (!hasCode(fault, "E_SESSION")) throw fault;
+    if (token === sessionToken()) await renewSession();
+    if (token === sessionToken()) throw fault;
+    return sendOnce(path, options);
+  }
+}
+
+async function sendOnce(path: string, { signal, ...question }: Options): Promise<Response> {
   const timeout = AbortSignal.timeout(answerTimeoutMs);
-  const node = { ...thisNode(signal ? AbortSignal.any([signal, timeout]) : timeout), fetchOptions };
+  const node = thisNode(signal ? AbortSignal.any([signal, timeout]) : timeout);
   return request(node, path, question).catch((fault) => {
     throw signal?.aborted ? fault : new ApiProblem(problemOf(fault));
   });
 }
 
-function problemOf(fault: Error): ProblemDetails {
+/** Converts an error of the SDK's client. */
+export function problemOf(fault: Error): ProblemDetails {
   if (!(fault.cause instanceof Response)) return noAnswer;
   const isProblem = fault.cause.headers.get("Content-Type")?.startsWith("application/problem+json");
   return isProblem && fault instanceof NodeProblem ? fault.problem : notTheNode(fault.cause);

@@ -4,7 +4,7 @@ import { ask } from "../src/api.ts";
 function serve(respond: () => Response) {
   const stub = vi.fn(async (_url: URL, _init: RequestInit) => respond());
   vi.stubGlobal("location", { origin: "http://node.invalid" });
-  vi.stubGlobal("sessionStorage", { getItem: () => "abc" });
+  vi.stubGlobal("localStorage", { getItem: () => "abc" });
   vi.stubGlobal("fetch", stub);
   return stub;
 }

@@ -54,8 +54,8 @@ describePages("the shell", (pages) => {
 
   test("says that a link to sign in is too old", async () => {
     const page = await pages.open("#/sign-in/abc", { ...answers, "/v1/whoami": endedSession });
-    await page.getByRole("heading", { name: "signs nobody in any more" }).waitFor();
-    expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+    await page.getByText("This sign-in link has expired").waitFor();
+    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("abc");
   });
 
   test("says when no node answers", async () => {

@@ -1,12 +1,13 @@
-// Has proofs checked by the trust policy that this browser saw first at this address. When the voters change, the node
-// has to prove from genesis that those of that policy have led to the new ones.
+// Checks proofs against the pinned trust policy. Served pages pin the first policy that they see. When the voters change,
+// the node must prove from genesis that the pinned voters led to the new ones.
 
+import { to } from "../address.ts";
 import { askForText } from "../api.ts";
+import { chainIdIn, isSigningApp, pinnedPolicy, pinPolicy } from "../identity/connection.ts";
 import { language } from "../language.ts";
 import type { Checked } from "./checked.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";
-
-const kept = "circula-policy";
+import ProofWorker from "./worker.ts?worker";
 
 /** `beside` has the files that it takes to compute again what the first one shows. */
 export async function checkProof(file: string, ...beside: readonly string[]): Promise<Checked> {
@@ -22,12 +23,17 @@ export async function documentOf(proofs: readonly string[], details: string): Pr
   return inWorker("document", await trustedPolicy(), language(), details, ...proofs);
 }
 
-const trustedPolicy = async () => localStorage.getItem(kept) ?? (await trustThisNode());
+export const trustedPolicy = async () => pinnedPolicy() ?? (await pinNodePolicy());
 
-/** Takes the policy that the node hands out now for the one to check by. */
-export async function trustThisNode(): Promise<string> {
+/** Pins the node's current policy. The signing app takes a policy only from a file, so it opens its settings instead. */
+export async function trustThisNode(): Promise<void> {
+  if (isSigningApp) location.hash = to("settings");
+  else await pinNodePolicy();
+}
+
+async function pinNodePolicy(): Promise<string> {
   const policy = await askForText("/v1/policy");
-  localStorage.setItem(kept, policy);
+  pinPolicy(policy);
   return policy;
 }
 
@@ -35,7 +41,8 @@ async function renew(before: string): Promise<string | undefined> {
   const [genesis, voters] = await Promise.all([askForText("/v1/genesis"), askForText("/v1/voters")]);
   // Another ledger, or a node that is behind, proves nothing of the kind.
   const renewed = await inWorker("renew", genesis, voters, before).catch(() => undefined);
-  if (renewed) localStorage.setItem(kept, renewed);
+  if (!renewed || chainIdIn(renewed) !== chainIdIn(before)) return undefined;
+  pinPolicy(renewed);
   return renewed;
 }
 
@@ -46,7 +53,7 @@ function inWorker<Name extends keyof Jobs>(
   name: Name,
   ...given: Parameters<Jobs[Name]>
 ): Promise<ReturnType<Jobs[Name]>> {
-  worker ??= new Worker(new URL("./worker.ts", import.meta.url), { type: "module" });
+  worker ??= new ProofWorker();
   const asked = worker;
   lastNumber += 1;
   const job: Job = { number: lastNumber, name, given };

@@ -4,6 +4,7 @@ import { type PageProps, useAddress } from "../address.ts";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
+import { publicLink } from "../identity/connection.ts";
 import { chooseLanguage, type Language, language, locale } from "../language.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
@@ -52,11 +53,13 @@ export function App() {
         {page.state === "missing" && <NoPage />}
         {page.state === "failed" && <OutOfDate />}
         {(page.state === "loading" || !isKnown) && <Loading />}
-        {page.state === "ready" && isKnown && <page.Page key={place} {...address} who={who} />}
+        {page.state === "ready" && isKnown && (
+          <page.Page key={`${who?.oid} ${place}`} {...address} who={who} />
+        )}
       </main>
       <footer class="quiet">
         <LedgerLine />
-        <div class="print-only">{location.href}</div>
+        <div class="print-only">{publicLink(location.hash)}</div>
       </footer>
     </div>
   );

@@ -25,6 +25,7 @@ export const pages: Readonly<Record<string, Page>> = {
   "regulator-home": () => import("../pages/home/Overview.tsx"),
   sale: () => import("../pages/sale/Sale.tsx"),
   sell: () => import("../pages/sell/Sell.tsx"),
+  settings: () => import("../pages/settings/Settings.tsx"),
   "sign-in": () => import("../pages/sign-in/SignIn.tsx"),
   tasks: () => import("../pages/tasks/Tasks.tsx"),
   title: () => import("../pages/title/Title.tsx"),

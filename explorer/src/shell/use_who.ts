@@ -1,22 +1,33 @@
 import { useEffect, useState } from "preact/hooks";
-import { ApiProblem, ask } from "../api.ts";
+import { ask, hasCode } from "../api.ts";
 import type { Who } from "../api_types.ts";
-import { forgetSession, sessionToken } from "../session.ts";
+import { lockKeys, unlockedKeys } from "../identity/keys.ts";
+import { expireSession, useSession } from "../session.ts";
 
-/** Asked again on each page, because a session may have ended, or begun. */
+/** Checks the session on each page. A renewed token leaves the page, and any form on it, in place. */
 export function useWho(page: string): { who: Who | undefined; isKnown: boolean } {
-  const token = sessionToken();
-  const [answer, setAnswer] = useState<{ token?: string | undefined; who?: Who }>({});
+  const { token, signIns } = useSession();
+  const [answer, setAnswer] = useState<{ signIns: number; who?: Who }>();
   useEffect(() => {
-    if (!token) return setAnswer({});
+    if (!token) return setAnswer(undefined);
+    let isCurrent = true;
     ask<Who>("/v1/whoami").then(
-      (who) => setAnswer({ token, who }),
+      (who) => {
+        if (!isCurrent) return;
+        if (unlockedKeys().some(({ oid }) => oid !== who.oid)) lockKeys();
+        const next = { signIns, who };
+        setAnswer((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+      },
       (fault) => {
-        const hasEnded = fault instanceof ApiProblem && fault.problem.code === "E_SESSION";
-        if (hasEnded) forgetSession();
-        setAnswer(hasEnded ? {} : { token });
+        if (hasCode(fault, "E_SESSION")) expireSession(token);
+        else if (isCurrent) setAnswer((before) => (before?.signIns === signIns ? before : { signIns }));
       },
     );
-  }, [token, page]);
-  return { who: answer.who, isKnown: answer.token === token };
+    return () => {
+      isCurrent = false;
+    };
+  }, [token, signIns, page]);
+  if (!token) return { who: undefined, isKnown: true };
+  const isKnown = answer?.signIns === signIns;
+  return { who: isKnown ? answer.who : undefined, isKnown };
 }

@@ -1,6 +1,8 @@
 // People of a market, each with a browser of their own and a home with keys, who do what the pages ask of them.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
+import { inject } from "vitest";
 import type { Rehearsal } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { waitMs } from "../browser.ts";
 
@@ -23,16 +25,39 @@ export interface Person {
   send(): Promise<void>;
 }
 
+export interface PersonOptions {
+  readonly locale?: "en-GB" | "zh-CN";
+  /** Uses circula.html from disk instead of the node's pages. */
+  readonly app?: boolean;
+  /** The key files to sign in with. By default: cdo, finance and officer. */
+  readonly keys?: readonly string[];
+  /** Signs in with this link instead, so that no key is unlocked. */
+  readonly link?: string | undefined;
+}
+
+export async function connectApp(page: Page, url: string, policyFile: string): Promise<void> {
+  await page.getByLabel(/^(Node address|节点地址)$/).fill(url);
+  await page.locator("input[accept='.txt']").setInputFiles(policyFile);
+  await page.getByRole("button", { name: /^(Connect|连接)$/ }).click();
+}
+
+/** Chooses unencrypted key files in the sign-in or unlock form, and submits it. */
+export async function submitKeys(page: Page, files: readonly string[]): Promise<void> {
+  const input = page.locator("input[accept='.pem']");
+  await input.setInputFiles(files);
+  await page.locator("form", { has: input }).locator("[type=submit]").click();
+}
+
 export async function newPerson(
   browser: Browser,
   market: Pick<Rehearsal, "directory" | "run">,
   member: string,
   complain: (about: string) => void,
-  printedLink?: string,
+  { locale = "en-GB", app, keys = ["cdo", "finance", "officer"], link }: PersonOptions = {},
 ): Promise<Person> {
   const home = join(market.directory, "homes", member);
   const run = (...words: string[]) => market.run(...words, "--home", home);
-  const context = await browser.newContext({ locale: "en-GB", viewport: { width: 1000, height: 750 } });
+  const context = await browser.newContext({ locale, viewport: { width: 1000, height: 750 } });
   const page = await context.newPage();
   page.setDefaultTimeout(waitMs);
   page.on("pageerror", (fault) => complain(`${member}: ${fault.message}`));
@@ -41,8 +66,17 @@ export async function newPerson(
     const isAnswer = message.text().startsWith("Failed to load resource");
     if (message.type() === "error" && !isAnswer) complain(`${member}: ${message.text()}`);
   });
-  const [link = ""] = /http:\S+/.exec(printedLink ?? run("page")) ?? [];
-  await page.goto(link);
+  if (link) {
+    await page.goto(link);
+  } else {
+    const [url] = JSON.parse(readFileSync(join(home, "settings.json"), "utf8")).url.split(",");
+    await page.goto(app ? inject("app") : `${url}/#/sign-in`);
+    if (app) await connectApp(page, url, join(market.directory, "policy.txt"));
+    await submitKeys(
+      page,
+      keys.map((key) => join(home, "keys", `${key}.pem`)),
+    );
+  }
   await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
 
   const press = (name: string | RegExp) =>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { to } from "../../address.ts";
+import type { DigestNews } from "../../digest_worker.ts";
 import { useDrop } from "../../drop.ts";
-import type { DigestNews } from "./digest_worker.ts";
 import { words } from "./words.ts";
 
 interface Reading {
@@ -22,7 +22,7 @@ export function FileField({ page = "find" }: { page?: string }) {
 
   useEffect(() => {
     if (!file) return;
-    const worker = new Worker(new URL("./digest_worker.ts", import.meta.url), { type: "module" });
+    const worker = new Worker(new URL("../../digest_worker.ts", import.meta.url), { type: "module" });
     worker.onmessage = ({ data }: MessageEvent<DigestNews>) => {
       if ("digest" in data) location.hash = to(page, data.digest);
       else setReading({ file, read: 0, ...data });

@@ -1,41 +1,100 @@
-import { useEffect, useState } from "preact/hooks";
-import { type PageProps, to } from "../../address.ts";
-import { ask } from "../../api.ts";
-import type { Who } from "../../api_types.ts";
+import { useEffect } from "preact/hooks";
+import { type PageProps, readAddress, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Columns, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { isSigningApp, nodeUrl, publicLink } from "../../identity/connection.ts";
+import { canSignHere } from "../../identity/keys.ts";
+import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { forgetSession, keepSession } from "../../session.ts";
+import { sessionToken } from "../../session.ts";
 import { words } from "./words.ts";
 
-/** Opened by a link that has the token of a session. The address with it stays in no history. */
-export default function SignIn({ path: [token] }: PageProps) {
-  const [isKept] = useState(() => {
-    if (token) keepSession(token);
-    history.replaceState(null, "", to("sign-in"));
-    return true;
+export default function SignIn({ who, query }: PageProps) {
+  const wanted = query.get("next");
+  const next = wanted?.startsWith("#/") && readAddress(wanted).page !== "sign-in" ? wanted : undefined;
+  useEffect(() => {
+    // The user may already have opened another page.
+    if (who && readAddress(location.hash).page === "sign-in") location.replace(next ?? to(""));
   });
-  const who = useLoaded((signal) => ask<Who>("/v1/whoami", { signal }), [isKept]);
-  if (who.problem?.code === "E_SESSION") return <Ended />;
-  return <Answer of={who}>{() => <Begin />}</Answer>;
+  return who ? null : <Methods next={next} isFromLink={query.get("via") === "link"} />;
 }
 
-function Ended() {
-  useEffect(forgetSession, []);
+function Methods({ next, isFromLink }: { next: string | undefined; isFromLink: boolean }) {
   const say = words();
+  const acceptsKeys = useLoaded(canSignHere, []);
+  const retry = <Button onClick={() => location.reload()}>{say.retry}</Button>;
   return (
     <>
-      <Sentence title={say.title}>{say.ended}</Sentence>
-      <p>{say.endedHow}</p>
-      <p>
-        <a href={to("")}>{say.without}</a>
-      </p>
+      <PageHeader title={say.title} />
+      {sessionToken() ? (
+        <Banner tone="down" title={say.unchecked} actions={retry} />
+      ) : (
+        isFromLink && (
+          <Banner tone="warning" title={say.expired}>
+            {say.expiredWhy}
+          </Banner>
+        )
+      )}
+      <Answer of={acceptsKeys} isPart>
+        {(accepts) => (accepts ? <WithKey /> : <WithApp next={next} />)}
+      </Answer>
     </>
   );
 }
 
-/** The first page shows to each what they come for. */
-function Begin() {
-  useEffect(() => location.replace(to("")), []);
-  return null;
+function WithKey() {
+  const say = words();
+  const side = isSigningApp ? (
+    <Section title={say.checkNode}>
+      <p>{say.checkNodeWhy}</p>
+      <div class="actions">
+        <Button href={to("settings")}>{say.settings}</Button>
+      </div>
+    </Section>
+  ) : (
+    <Section title={say.rehearsal}>
+      <p>{say.rehearsalWhy}</p>
+      <p>
+        {say.enter} <code>{nodeUrl()}</code>
+      </p>
+    </Section>
+  );
+  return (
+    <Columns side={side}>
+      <Section>
+        <UnlockKeys signsIn submit={say.title} />
+      </Section>
+    </Columns>
+  );
+}
+
+function WithApp({ next }: { next: string | undefined }) {
+  const say = words();
+  const side = (
+    <Section title={say.why}>
+      <p>{say.whyApp}</p>
+    </Section>
+  );
+  return (
+    <Columns side={side}>
+      <Section title={say.useApp}>
+        <ol>
+          <li>{say.obtain}</li>
+          <li>{say.open}</li>
+          <li>
+            {say.enter} <code>{nodeUrl()}</code>
+          </li>
+          <li>{say.chooseKey}</li>
+          {next && (
+            <li>
+              {say.paste} <code>{publicLink(next)}</code>
+            </li>
+          )}
+        </ol>
+      </Section>
+    </Columns>
+  );
 }

@@ -3,16 +3,45 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     title: "Sign in",
-    ended: "This link signs nobody in any more.",
-    endedHow:
-      "It is good for an hour, and until its key is revoked. The command “circula page” prints a new one. You can look things up without it.",
-    without: "Look something up",
+    expired: "This sign-in link has expired",
+    expiredWhy: "Links are valid for 1 hour. Sign in below, or request a new link.",
+    unchecked: "The node could not confirm your session",
+    retry: "Try again",
+    checkNode: "Check the node address",
+    checkNodeWhy: "Sign in only if the address shown is the one that your exchange gave you.",
+    settings: "Settings",
+    rehearsal: "Rehearsal",
+    rehearsalWhy:
+      "This page accepts keys only because it is a rehearsal on your computer. For real keys, use the signing app, circula.html.",
+    useApp: "Use the signing app",
+    obtain: "Get circula.html and policy.txt from your IT department or your exchange.",
+    open: "Open circula.html on your computer. It needs no installation.",
+    enter: "Enter this node address in the app:",
+    chooseKey: "Choose policy.txt, connect, and sign in with your key file.",
+    paste: "To continue where you were, paste this link into the app's search box:",
+    why: "Protect your key",
+    whyApp:
+      "Never give your key file to a website, including this one. The signing app has the same pages, but runs from your computer, so no server can read your key.",
   },
   {
     title: "登录",
-    ended: "此登录链接已失效。",
-    endedHow:
-      "链接在一小时内有效，其密钥撤销后也会失效。命令 circula page 会给出新的链接；不登录也可以直接查询。",
-    without: "直接查询",
+    expired: "登录链接已失效",
+    expiredWhy: "链接有效期为 1 小时。请按下方提示登录，或重新获取链接。",
+    unchecked: "节点未能确认您的登录状态",
+    retry: "重试",
+    checkNode: "核对节点地址",
+    checkNodeWhy: "请确认所示地址与交易所提供的一致，再登录。",
+    settings: "设置",
+    rehearsal: "演练环境",
+    rehearsalWhy: "本页面仅在本机演练时接受密钥。正式密钥请在签署应用 circula.html 中使用。",
+    useApp: "使用签署应用",
+    obtain: "向本机构信息部门或交易所获取 circula.html 和 policy.txt。",
+    open: "在电脑上打开 circula.html，无需安装。",
+    enter: "在应用中输入节点地址：",
+    chooseKey: "选择 policy.txt 并连接，然后用密钥文件登录。",
+    paste: "如需回到刚才的页面，请将此链接粘贴到应用的搜索框：",
+    why: "保护您的密钥",
+    whyApp:
+      "切勿向任何网站（包括本站）提供密钥文件。签署应用的页面与本站相同，但在您的电脑上运行，服务器无法读取密钥。",
   },
 );

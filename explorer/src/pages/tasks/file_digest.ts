@@ -1,8 +1,8 @@
-import type { DigestNews } from "../home/digest_worker.ts";
+import type { DigestNews } from "../../digest_worker.ts";
 
 /** The SHA-256 of a file, which is read where it is. */
 export function fileDigest(file: File): Promise<string> {
-  const worker = new Worker(new URL("../home/digest_worker.ts", import.meta.url), { type: "module" });
+  const worker = new Worker(new URL("../../digest_worker.ts", import.meta.url), { type: "module" });
   return new Promise<string>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<DigestNews>) => {
       if ("digest" in data) resolve(data.digest);

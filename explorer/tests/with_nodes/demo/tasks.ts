@@ -24,7 +24,7 @@ export default function tests(): void {
     expect(link).toMatch(/^http:/);
     const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
     const market = { directory: demo.directory, run };
-    const person = await newPerson(browser, market, member, (about) => complaints.push(about), link);
+    const person = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
     await person.take(task, () => fill(person.page));
     await person.sign(key);
     await person.send();

@@ -12,7 +12,7 @@ export interface LedgerNode {
   token?: string;
   signal?: AbortSignal;
   /** By default, requests bypass the cache, omit browser credentials and follow no redirects. */
-  fetchOptions?: Pick<RequestInit, "cache" | "credentials" | "redirect">;
+  fetchOptions?: Pick<RequestInit, "cache" | "credentials" | "headers" | "redirect">;
 }
 
 export interface Question {
@@ -66,18 +66,19 @@ export async function request(
   { method, body }: Question = {},
 ): Promise<Response> {
   const isBytes = body instanceof Uint8Array;
-  const headers = new Headers({ Accept: "application/json, */*" });
+  const headers = new Headers(node.fetchOptions?.headers);
+  headers.set("Accept", "application/json, */*");
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
   if (body) headers.set("Content-Type", isBytes ? "application/octet-stream" : "application/json");
   const response = await reached(node, () =>
     fetchWithRetries(new URL(path, node.url), {
       method: method ?? "GET",
-      headers,
       body: isBytes ? new Uint8Array(body) : body ? JSON.stringify(body) : null,
       redirect: "error",
       credentials: "omit",
       cache: "no-store",
       ...node.fetchOptions,
+      headers,
       signal: node.signal ?? null,
     }),
   );

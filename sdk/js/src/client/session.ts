@@ -47,7 +47,7 @@ export async function openSession(
   return { ...node, token: answer.token, oid: answer.oid, expiresMs: BigInt(answer.expires_ms) };
 }
 
-export async function closeSession(session: Session): Promise<void> {
+export async function closeSession(session: LedgerNode): Promise<void> {
   await ask(session, "/v1/session", { method: "DELETE" });
 }
 

@@ -1,0 +1,70 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { FileButton } from "../components/Button.tsx";
+import { Field } from "../components/Field.tsx";
+import { Form } from "../components/Form.tsx";
+import { Problem } from "../components/Problem.tsx";
+import { UserText } from "../components/UserText.tsx";
+import { isSigningApp, nodeUrl } from "./connection.ts";
+import { type KeyFile, readKeyFiles } from "./key_files.ts";
+import { idleMinutes } from "./keys.ts";
+import { signIn, unlock } from "./unlock.ts";
+import { useAttempt } from "./use_attempt.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  /** The text of the primary button. */
+  readonly submit?: string;
+  /** Further buttons, such as Back. */
+  readonly actions?: ComponentChildren;
+  /** Starts a new session instead of adding keys to the current one. */
+  readonly signsIn?: boolean;
+  readonly onUnlocked?: () => void;
+}
+
+const maxPassphrase = 1024;
+
+/** Render only where `canSignHere()`. */
+export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlocked }: Props) {
+  const say = words();
+  const [files, setFiles] = useState<readonly KeyFile[]>([]);
+  const passphrase = useRef<HTMLInputElement>(null);
+  const { attempt, isBusy, errorAt, problem } = useAttempt();
+  useEffect(() => passphrase.current?.focus(), [files]);
+
+  const choose = async (chosen: readonly File[]) => {
+    setFiles([]);
+    setFiles(await readKeyFiles(chosen));
+  };
+  const open = async () => {
+    await (signsIn ? signIn : unlock)(files, passphrase.current?.value ?? "");
+    setFiles([]);
+    onUnlocked?.();
+  };
+  return (
+    <Form
+      submit={isBusy && files.length > 0 ? say.unlocking : submit}
+      actions={actions}
+      isBusy={isBusy}
+      onSubmit={() => attempt(open)}
+    >
+      <Field label={say.keyFiles} hint={say.keyFilesHint(idleMinutes)} error={errorAt("keys")}>
+        <FileButton accept=".pem" multiple onFiles={(chosen) => attempt(() => choose(chosen))}>
+          {say.chooseFiles}
+        </FileButton>
+        {files.length > 0 && <UserText text={files.map(({ name }) => name).join(", ")} />}
+      </Field>
+      {files.some(({ isEncrypted }) => isEncrypted) && (
+        <Field
+          label={say.passphrase}
+          error={errorAt("passphrase")}
+          hint={files.length > 1 && say.passphraseHint}
+        >
+          <input type="password" autocomplete="off" maxLength={maxPassphrase} ref={passphrase} />
+        </Field>
+      )}
+      {isSigningApp && <p>{say.connectedTo(nodeUrl())}</p>}
+      {problem && <Problem problem={problem} />}
+    </Form>
+  );
+}

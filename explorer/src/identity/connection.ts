@@ -1,0 +1,57 @@
+// The node that the web UI talks to, and the trust policy by which it checks that node.
+
+/** True in circula.html, false in the pages that a node serves. */
+export const isSigningApp = import.meta.env.MODE === "app";
+
+export interface Connection {
+  /** An origin, such as "https://ledger.example.org". */
+  readonly url: string;
+  readonly policy: string;
+}
+
+const connectionItem = "circula-connection";
+const policyItem = "circula-policy";
+
+export const chainIdIn = (policy: string) => /^# chain ([0-9a-f]{64})$/m.exec(policy)?.[1];
+
+// Read once: other local files can write to this storage, and must not redirect a tab whose keys are unlocked.
+let pinned = isSigningApp ? storedConnection() : undefined;
+
+/** The signing app's settings. Undefined before setup, and in served pages. */
+export const connection = () => pinned;
+
+export const pinnedChainId = () => pinned && chainIdIn(pinned.policy);
+
+export const nodeUrl = () => pinned?.url ?? location.origin;
+
+/** The URL at which other people can open an address such as "#/title/…". */
+export const publicLink = (address: string) => `${nodeUrl()}/${address}`;
+
+/** Takes effect at the next page load. */
+export function saveConnection(next: Connection): void {
+  localStorage.setItem(connectionItem, JSON.stringify(next));
+}
+
+export function pinnedPolicy(): string | undefined {
+  return isSigningApp ? pinned?.policy : (localStorage.getItem(policyItem) ?? undefined);
+}
+
+export function pinPolicy(policy: string): void {
+  if (pinned) {
+    const stored = storedConnection();
+    const isCurrent = stored?.url === pinned.url && stored.policy === pinned.policy;
+    pinned = { ...pinned, policy };
+    if (isCurrent) saveConnection(pinned);
+  } else {
+    localStorage.setItem(policyItem, policy);
+  }
+}
+
+function storedConnection(): Connection | undefined {
+  try {
+    const { url, policy } = JSON.parse(localStorage.getItem(connectionItem) ?? "");
+    return new URL(url).origin === url && chainIdIn(policy) ? { url, policy } : undefined;
+  } catch {
+    return undefined; // setup replaces missing or damaged settings
+  }
+}

@@ -1,0 +1,18 @@
+/** A fault in the user's input. The message is shown beside the field. */
+export class InputError extends Error {
+  readonly field: "keys" | "passphrase" | "address" | "policy";
+
+  constructor(field: InputError["field"], message: string) {
+    super(message);
+    this.field = field;
+  }
+}
+
+/** Undoes what Windows tools do to a text file: byte-order marks, UTF-16 and CR LF. Undefined if too large or unreadable. */
+export async function readText(file: Blob, maxBytes: number): Promise<string | undefined> {
+  const buffer = file.size <= maxBytes && (await file.arrayBuffer().catch(() => undefined));
+  if (!buffer) return undefined;
+  const [first] = new Uint8Array(buffer);
+  const encoding = first === 0xff ? "utf-16le" : first === 0xfe ? "utf-16be" : "utf-8";
+  return new TextDecoder(encoding).decode(buffer).replaceAll(/\r\n?/g, "\n");
+}

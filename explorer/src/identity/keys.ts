@@ -1,0 +1,88 @@
+// Unlocked keys. They exist only in this tab's memory, because a browser may share its storage among all local files.
+
+import { ask } from "../api.ts";
+import type { Status } from "../api_types.ts";
+import { changeNotifier } from "../changes.ts";
+import { renewSession, renewSessionWith } from "../session.ts";
+import { isSigningApp } from "./connection.ts";
+
+export interface UnlockedKey {
+  /** The public key, in hex. */
+  readonly key: string;
+  readonly oid: string;
+  /** An "audit" key opens sessions, but cannot sign records. */
+  readonly usage: string;
+  readonly fileName: string;
+  /** The private key. Throws E_CHAIN for another chain, and E_KEY_FILE once locked. Do not keep the result. */
+  seedFor(chainId: Uint8Array): Uint8Array;
+  /** Returns a new session token. */
+  openSession(): Promise<string>;
+  erase(): void;
+}
+
+export const idleMinutes = 30;
+const minuteMs = 60_000;
+const renewalMs = 15 * minuteMs;
+const activityEvents = ["pointerdown", "keydown", "wheel"];
+const { notify, useChanges } = changeNotifier();
+
+let keys: readonly UnlockedKey[] = [];
+let timer: ReturnType<typeof setInterval> | undefined;
+let activeAtMs = 0;
+let renewedAtMs = 0;
+
+/** Whether this page may ask for key files. A served page may only in a rehearsal on this computer. */
+export async function canSignHere(signal?: AbortSignal): Promise<boolean> {
+  if (isSigningApp) return true;
+  if (!/^(localhost|127(\.\d{1,3}){3}|\[::1\])$/.test(location.hostname)) return false;
+  return (await ask<Status>("/v1/status", { signal })).rehearsal;
+}
+
+export const unlockedKeys = () => keys;
+
+/** All keys belong to one organisation. The array's identity changes only with its contents. */
+export function useUnlockedKeys(): readonly UnlockedKey[] {
+  useChanges();
+  return keys;
+}
+
+/** Unless `hasNewSession`, the session's age is unknown and it is renewed within a minute. */
+export function addKeys(added: readonly UnlockedKey[], hasNewSession: boolean): void {
+  for (const one of added) {
+    if (keys.some(({ key }) => key === one.key)) one.erase();
+    else keys = [...keys, one];
+  }
+  activeAtMs = Date.now();
+  if (hasNewSession) renewedAtMs = activeAtMs;
+  timer ??= setInterval(tick, minuteMs);
+  for (const name of activityEvents) addEventListener(name, noteActivity, { capture: true, passive: true });
+  renewSessionWith(keys[0]?.openSession);
+  notify();
+}
+
+export function lockKeys(): void {
+  for (const key of keys) key.erase();
+  keys = [];
+  clearInterval(timer);
+  timer = undefined;
+  for (const name of activityEvents) removeEventListener(name, noteActivity, { capture: true });
+  renewSessionWith(undefined);
+  notify();
+}
+
+const isIdle = () => Date.now() - activeAtMs >= idleMinutes * minuteMs;
+
+function noteActivity(): void {
+  // Timers pause while the computer sleeps, so input can precede the tick that would lock.
+  if (isIdle()) lockKeys();
+  activeAtMs = Date.now();
+}
+
+function tick(): void {
+  if (isIdle()) {
+    lockKeys();
+  } else if (Date.now() - renewedAtMs >= renewalMs) {
+    renewedAtMs = Date.now();
+    void renewSession();
+  }
+}

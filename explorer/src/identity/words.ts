@@ -1,0 +1,59 @@
+import { inBothLanguages } from "../language.ts";
+
+export const words = inBothLanguages(
+  {
+    keyFiles: "Key files",
+    keyFilesHint: (minutes: number) =>
+      `Choose one or more .pem files. Keys never leave this tab, and lock after ${minutes} minutes of inactivity.`,
+    chooseFiles: "Choose files",
+    passphrase: "Passphrase",
+    passphraseHint: "If the passphrases differ, choose one file now and add the others later.",
+    unlock: "Unlock",
+    unlocking: "Unlocking…",
+    connectedTo: (url: string) => `Node: ${url}`,
+    noFile: "Choose a key file.",
+    tooManyFiles: (limit: number) => `Choose at most ${limit} files.`,
+    publicKey: (file: string) => `${file} is a public key. Choose the private key, which ends in .pem.`,
+    notAKey: (file: string) =>
+      `${file} is damaged or is not a Circula private key. Choose a key file such as cdo.pem.`,
+    noPassphrase: (file: string) => `Enter the passphrase for ${file}.`,
+    wrongPassphrase: (file: string) =>
+      `This passphrase does not unlock ${file}. Check the passphrase and the file.`,
+    unknownKey: (file: string) =>
+      `${file} is not registered on this ledger. Choose another key, or ask an officer of your organisation to register it.`,
+    revokedKey: (file: string) => `${file} has been revoked. Choose a current key.`,
+    inactiveKey: (file: string) => `${file} has expired or is not valid yet. Choose a current key.`,
+    mixedOrganisations: (first: string, second: string) =>
+      `${first} and ${second} belong to different organisations. Choose keys of one organisation.`,
+    otherOrganisation: (file: string) => `${file} belongs to another organisation. Sign out first to use it.`,
+    otherChain: "This request is for a different ledger, so nothing was signed.",
+    locked: (file: string) => `${file} is locked. Unlock it again.`,
+    badChallenge:
+      "The node does not accept sign-ins at this address. Ask the node operator for its public address.",
+  },
+  {
+    keyFiles: "密钥文件",
+    keyFilesHint: (minutes) =>
+      `可选择一个或多个 .pem 文件。密钥仅保留在当前标签页，${minutes} 分钟无操作后自动锁定。`,
+    chooseFiles: "选择文件",
+    passphrase: "口令",
+    passphraseHint: "如各文件口令不同，请先选择一个，稍后再添加其余文件。",
+    unlock: "解锁",
+    unlocking: "正在解锁…",
+    connectedTo: (url) => `节点：${url}`,
+    noFile: "请选择密钥文件。",
+    tooManyFiles: (limit) => `最多可选择 ${limit} 个文件。`,
+    publicKey: (file) => `${file} 是公钥。请选择以 .pem 结尾的私钥文件。`,
+    notAKey: (file) => `${file} 已损坏或不是 Circula 私钥。请选择 cdo.pem 等密钥文件。`,
+    noPassphrase: (file) => `请输入 ${file} 的口令。`,
+    wrongPassphrase: (file) => `该口令无法解锁 ${file}，请核对口令和文件。`,
+    unknownKey: (file) => `${file} 未在本账本登记。请改用其他密钥，或联系本机构负责人登记。`,
+    revokedKey: (file) => `${file} 已吊销。请选择有效的密钥。`,
+    inactiveKey: (file) => `${file} 已过期或尚未生效。请选择有效的密钥。`,
+    mixedOrganisations: (first, second) => `${first} 与 ${second} 分属不同机构。请选择同一机构的密钥。`,
+    otherOrganisation: (file) => `${file} 属于其他机构。如需使用，请先退出登录。`,
+    otherChain: "该请求属于其他账本，未予签署。",
+    locked: (file) => `${file} 已锁定，请重新解锁。`,
+    badChallenge: "节点不接受通过此地址登录。请向节点运维人员确认其对外地址。",
+  },
+);
