@@ -14,6 +14,7 @@
 #include <cstdio>
 
 #include "crypto/ed25519.h"
+#include "crypto/encoding.h"
 #include "node/api/api.h"
 #include "node/chain/node_check.h"
 #include "node/daemon.h"
@@ -57,13 +58,14 @@ rlim_t raise_descriptor_limit() {
   return limit.rlim_cur;
 }
 
-Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, api::Api& interface,
-                                               const PageFiles& pages) {
+Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, const crypto::Digest& chain_id,
+                                               api::Api& interface, const PageFiles& pages) {
   HttpOptions options;
   options.public_listener = {config.listen_http.host, config.listen_http.port};
   options.operator_listener = HttpListener{config.listen_operator.host, config.listen_operator.port};
   options.hosts = config.http_hosts;
   options.origin = config.http_origin;
+  options.chain_id = crypto::to_hex(chain_id.view());
   const rlim_t descriptors = raise_descriptor_limit();
   options.limits = http_limits(descriptors);
   if (descriptors < kDescriptorsWanted) {
@@ -155,7 +157,7 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
     damage.report(ledger::Instance::kViews, failure);
   };
   api::Api interface(**daemon, std::move(options));
-  auto server = serve_http(config, interface, program.pages);
+  auto server = serve_http(config, (*daemon)->genesis().chain_id(), interface, program.pages);
   if (!server) return server.error();
   if (!config.http_certificate.empty())
     (*daemon)->set_certificate_end(certificate_end_ms(read_whole(config.http_certificate).value_or("")));

@@ -14,6 +14,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
+#include "cli/shell/web_files.h"
 #include "ledger/storage/directory.h"
 
 namespace circula::cli {
@@ -226,6 +227,9 @@ Result<Running> bring_up(Shell& shell, const std::string& directory, const Clust
   if (!cluster) return cluster.error();
   if (!running.founded) {
     if (auto done = move_taken_ports(terminal, *cluster); !done) return done.error();
+  }
+  if (const auto app = web_file("circula.html")) {
+    if (auto written = write_text(directory + "/circula.html", *app); !written) return written.error();
   }
   auto begun = start_until_ready(shell, *cluster, outlives, started);
   if (!begun) return begun.error();

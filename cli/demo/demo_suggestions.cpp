@@ -4,6 +4,7 @@
 
 #include "cli/generator/generator_vocabulary.h"
 #include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
 #include "ledger/values/object_id.h"
 
@@ -31,7 +32,8 @@ constexpr DemoRole kDemoRoles[] = {
 
 std::string demo_links(const Cluster& cluster) {
   std::string lines = tr("The market is ready. All its organisations and data are fictional.\n");
-  lines += tr("Open a link and choose Tasks. The signing keys are in {}.\n\n", cluster.directory + "/homes");
+  lines += tr("Open one link at a time and choose \"To do\". The signing keys are in {}.\n\n",
+              cluster.directory + "/homes");
   const Bilingual& asset = sector_of(kVendorPortfolio).assets.front();
   lines += tr("Public: search for \"{}\" to see its holders\n",
               output_language() == Language::kChinese ? asset.chinese : asset.english);
@@ -41,6 +43,8 @@ std::string demo_links(const Cluster& cluster) {
     lines += tr("{} (sign with {}/keys/{}.pem)\n", translated(role.task), role.member, role.key);
     lines += "  " + (link ? *link : translated(link.error().detail) + "\n");
   }
+  if (const std::string app = cluster.directory + "/circula.html"; exists(app))
+    lines += tr("To use the signing app instead, open {} and give it the public link and policy.txt.\n", app);
   return lines;
 }
 

@@ -14,6 +14,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/program.h"
+#include "cli/shell/write_web_file.h"
 #include "crypto/encoding.h"
 #include "node/http/session.h"
 
@@ -154,6 +155,10 @@ Result<void> open_in_browser(std::string file) {
 }  // namespace
 
 Result<int> page(Shell& shell, const Arguments& arguments) {
+  if (arguments.has("app")) {
+    if (auto alone = stands_alone(arguments, "--app", kPageOptions); !alone) return alone.error();
+    return write_web_file(shell, arguments, "circula.html", "app");
+  }
   auto link = sign_in_link(shell);
   if (!link) return link.error();
   shell.answer("page", {{"link", *link}}, *link + "\n");

@@ -1,5 +1,5 @@
-// Files that are part of the program (scripts/cmake/web_files): the pages that nodes serve, verify.html, which no node
-// serves, and the texts of documents.
+// Files that are part of the program (scripts/cmake/web_files): the pages that nodes serve, verify.html and
+// circula.html, which no node serves, and the texts of documents.
 //
 // Thread rule: any thread.
 #pragma once

@@ -1,16 +1,10 @@
 // verify: checking a file without trusting a node. Nothing here opens a socket.
-#include <boost/json.hpp>
-
 #include "cli/shell/command.h"
-#include "cli/shell/web_files.h"
+#include "cli/shell/write_web_file.h"
 #include "cli/verify/verify_file.h"
-#include "crypto/encoding.h"
-#include "crypto/hash.h"
 
 namespace circula::cli {
 namespace {
-
-constexpr std::string_view kPageFile = "verify.html";
 
 constexpr Option kVerifyOptions[] = {
     {"FILE", "", "Receipt, bundle, document, evidence, voter list or checkpoint to verify"},
@@ -19,25 +13,10 @@ constexpr Option kVerifyOptions[] = {
     {"--page", "", "Write the offline verifier for browsers to -o FILE (default: verify.html)", Take::kFlag},
 };
 
-// For people without this program. It comes from here and never from a node, which would be asked to judge itself.
-Result<int> write_page(Shell& shell, const Arguments& arguments) {
-  const auto page = web_file(kPageFile);
-  if (!page)
-    return error(Code::E_FILE,
-                 "this binary was built without verify.html; rebuild it with npm installed (`scripts/setup "
-                 "build`), or use the file from the Debian package");
-  const std::string path = arguments.text("output", shell.json() ? "" : std::string(kPageFile));
-  if (auto good = shell.terminal().set_output_file(path); !good) return good.error();
-  const std::string digest = crypto::to_hex(crypto::sha256(*page));
-  shell.answer("verifier", {{"page", *page}, {"sha256", digest}}, *page);
-  if (!path.empty()) shell.terminal().note(path + "  SHA-256 " + digest);
-  return 0;
-}
-
 Result<int> verify_or_write_page(Shell& shell, const Arguments& arguments) {
   if (arguments.has("page")) {
     if (auto alone = stands_alone(arguments, "--page", kVerifyOptions); !alone) return alone.error();
-    return write_page(shell, arguments);
+    return write_web_file(shell, arguments, "verify.html", "verifier");
   }
   if (!arguments.has("FILE")) return error(Code::E_USAGE, "circula verify: FILE is required");
   return verify(shell, arguments);

@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "node/http/http_server_state.h"
+#include "node/http/signing_app.h"
 #include "node/runtime/coroutine.h"
 #include "node/runtime/event_log.h"
 
@@ -348,6 +349,7 @@ asio::awaitable<bool> HttpServer::State::write_response(HttpShard& shard, HttpCo
                                                         bool keep_alive) {
   connection->late = false;
   count_status(response.status);
+  if (request.from_app) expose_to_app(response);
   const bool head_only = request.method == "HEAD";
   const bool chunked = response.stream && !request.http_1_0;
   std::string head = header_of(response, keep_alive, chunked);

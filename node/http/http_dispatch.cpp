@@ -8,6 +8,7 @@
 #include "crypto/encoding.h"
 #include "ledger/values/nearest_name.h"
 #include "node/http/http_server_state.h"
+#include "node/http/signing_app.h"
 
 namespace circula::node {
 namespace {
@@ -101,8 +102,9 @@ std::string HttpServer::State::origin_called(std::string_view host, bool on_oper
   return (options.tls && !on_operator_listener ? "https://" : "http://") + lower_case(host);
 }
 
-// The request must name this node, and a browser must send it from a page of this node.
-ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connection, Request& request) const {
+// The request must name this node, and a browser must send it from a page of this node or the signing app.
+ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connection, bool from_app,
+                                                   Request& request) const {
   const std::string_view host = request.header("host");
   if (host.empty()) return ledger::error(Code::E_REQUEST, "the request has no Host header");
   request.origin = origin_called(host, connection.on_operator_listener);
@@ -115,7 +117,7 @@ ledger::Result<void> HttpServer::State::check_host(const HttpConnection& connect
                          fmt::format("this node does not serve the host {}; {}", host, way_out));
   }
   const std::string_view page = request.header("origin");
-  if (!page.empty() && lower_case(page) != request.origin) {
+  if (!from_app && !page.empty() && lower_case(page) != request.origin) {
     return ledger::error(
         Code::E_EXPECTED_HOST,
         fmt::format("the request's origin is {}, but this node's is {}; {}", page, request.origin, way_out));
@@ -177,7 +179,7 @@ ledger::Result<const Route*> HttpServer::State::resolve(const HttpConnection& co
   const std::string_view target = *origin_form;
   const std::size_t mark = std::min(target.find('?'), target.size());
   request.path = target.substr(0, mark);
-  const auto checked_host = check_host(connection, request);
+  const auto checked_host = check_host(connection, arrived.from_app, request);
   auto route = find_route(connection, arrived.method, request, allow);
   const bool is_probe = route.has_value() && (*route)->is_probe;
   if (checked_host.has_error() && !is_probe) return checked_host.error();
@@ -204,6 +206,19 @@ HttpServer::State::Dispatched HttpServer::State::dispatch(const HttpConnection& 
   out.request.body = std::move(arrived.body);
   out.request.remote = connection.remote.to_string();
   out.request.trace = trace_of(out.request);
+  const AppRequest app = connection.on_operator_listener
+                             ? AppRequest::kNone
+                             : classify_app_request(arrived.method, out.request, options.chain_id);
+  arrived.from_app = app != AppRequest::kNone;
+  if (app == AppRequest::kPreflight) {
+    out.answer = app_preflight_response();
+    return out;
+  }
+  if (app == AppRequest::kOtherChain) {
+    out.answer = Response::problem(
+        ledger::error(Code::E_CHAIN, "the Circula-Chain header names another chain"), out.request.trace);
+    return out;
+  }
   std::string allow;
   const auto route = resolve(connection, arrived, out.request, allow);
   if (route.has_value()) {

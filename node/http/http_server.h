@@ -8,7 +8,8 @@
 //   3. Off loopback the public listener speaks TLS or does not start, also to a proxy: sessions and statements
 //      pass there. The operator's listener is on loopback.
 //   4. Only requests whose Host is one of ours are answered (DNS rebinding), and a browser's request only
-//      from a page of the same host; there is no CORS. A probe is answered to anybody (route_table.h).
+//      from a page of the same host or from the signing app (signing_app.h). A probe is answered to anybody
+//      (route_table.h).
 //   5. `operator_` routes do not exist on the public listener, and only `public_` and `operator_` ones exist
 //      on the operator's.
 //
@@ -81,6 +82,7 @@ struct HttpOptions {
   // Of a proxy in front of the public listener. It alone can tell its clients apart, so limits by address are
   // its own to set.
   std::optional<PublicOrigin> origin = std::nullopt;
+  std::string chain_id;  // in hex; the signing app must name it. If empty, the app is refused
   std::size_t threads = 2;
   HttpLimits limits;
   // Whose session a bearer token is. Any network thread.

@@ -109,6 +109,7 @@ struct ArrivedRequest {
   crypto::Bytes body;
   bool keep_alive = false;
   bool http_1_0 = false;
+  bool from_app = false;  // set by dispatch(): the response needs CORS headers
 };
 
 struct HttpServer::State {
@@ -165,7 +166,8 @@ struct HttpServer::State {
   [[nodiscard]] ledger::Result<const Route*> resolve(const HttpConnection& connection,
                                                      const ArrivedRequest& arrived, Request& request,
                                                      std::string& allow) const;
-  [[nodiscard]] ledger::Result<void> check_host(const HttpConnection& connection, Request& request) const;
+  [[nodiscard]] ledger::Result<void> check_host(const HttpConnection& connection, bool from_app,
+                                                Request& request) const;
   [[nodiscard]] ledger::Result<const Route*> find_route(const HttpConnection& connection,
                                                         std::string_view method, Request& request,
                                                         std::string& allow) const;

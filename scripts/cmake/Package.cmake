@@ -21,7 +21,8 @@ install(FILES ${CMAKE_BINARY_DIR}/circula.bash DESTINATION ${CMAKE_INSTALL_DATAD
 install(FILES ${CMAKE_BINARY_DIR}/_circula DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT program)
 install(FILES ${CMAKE_BINARY_DIR}/circula.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d
         COMPONENT program)
-install(FILES ${CMAKE_BINARY_DIR}/web/files/verify.html DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
+install(FILES ${CMAKE_BINARY_DIR}/web/files/verify.html ${CMAKE_BINARY_DIR}/web/files/circula.html
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(FILES scripts/packaging/circula.service DESTINATION lib/systemd/system COMPONENT program)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright COMPONENT program)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT program)

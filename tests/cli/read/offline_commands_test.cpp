@@ -96,6 +96,18 @@ TEST(VerifierPage, is_written_as_it_came_with_the_program) {
   EXPECT_EQ(run({"verify"}).exit, 2);
 }
 
+TEST(SigningApp, is_written_with_its_digest_and_never_served) {
+  const auto app = web_file("circula.html");
+  if (!app) GTEST_SKIP() << "this build has no circula.html: npm is missing";
+  const ledger::test::ScratchDirectory scratch;
+  const auto written = run({"page", "--app", "-o", scratch / "app.html"});
+  EXPECT_EQ(written.exit, 0) << written.err;
+  EXPECT_EQ(read_text(scratch / "app.html"), *app);
+  EXPECT_NE(written.err.find(crypto::to_hex(crypto::sha256(*app))), std::string::npos) << written.err;
+  EXPECT_EQ(run({"page", "--app", "--open"}).exit, 2);
+  EXPECT_FALSE(pages()("circula.html"));
+}
+
 TEST(PlainTerminals, get_words_in_place_of_marks_and_no_colour) {
   const ledger::test::ScratchDirectory scratch;
   write_text(scratch / "abc", "abc");

@@ -1,0 +1,84 @@
+#include "tests/node/http_server_fixture.h"
+
+namespace circula::node {
+namespace {
+
+constexpr const char* kChain = "79b2365fda5c803d7d5feb666d639a274f8db36be72e6c3fa3d7f9b160385d82";
+constexpr const char* kAllowOrigin = "access-control-allow-origin";
+
+class SigningAppTest : public testing::HttpServerTest {
+ protected:
+  void SetUp() override {
+    options.chain_id = kChain;
+    start();
+  }
+};
+
+HttpReply get(HttpClient http, const std::string& path, const std::string& origin = "null",
+              const std::string& chain = kChain) {
+  return http.get(path, {{"Origin", origin}, {"Circula-Chain", chain}}).value();
+}
+
+HttpReply preflight(HttpClient http, const std::string& path, const std::string& origin = "null") {
+  return http
+      .request("OPTIONS", path, "", "", {{"Origin", origin}, {"Access-Control-Request-Method", "POST"}},
+               kPatience)
+      .value();
+}
+
+TEST_F(SigningAppTest, admits_a_null_origin_that_names_the_chain) {
+  const HttpReply got = get(client(), "/echo/x");
+  EXPECT_EQ(got.status, 200);
+  EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
+  EXPECT_EQ(got.headers.at("vary"), "Origin,Circula-Chain");
+  EXPECT_EQ(got.headers.at("cross-origin-resource-policy"), "same-origin");
+  EXPECT_FALSE(got.headers.contains("access-control-allow-credentials"));
+}
+
+TEST_F(SigningAppTest, exposes_errors_and_their_headers) {
+  for (const auto& [path, status] : {std::pair("/problem", 429), std::pair("/unknown", 404)}) {
+    const HttpReply got = get(client(), path);
+    EXPECT_EQ(got.status, status);
+    EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
+    EXPECT_NE(got.headers.at("access-control-expose-headers").find("Retry-After"), std::string::npos);
+  }
+}
+
+TEST_F(SigningAppTest, returns_a_cacheable_preflight_for_any_path) {
+  for (const char* path : {"/echo", "/unknown"}) {
+    const HttpReply got = preflight(client(), path);
+    EXPECT_EQ(got.status, 204);
+    EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
+    EXPECT_EQ(got.headers.at("access-control-allow-headers"), "Authorization,Circula-Chain,Content-Type");
+    EXPECT_EQ(got.headers.at("access-control-max-age"), "7200");
+    EXPECT_FALSE(got.headers.contains("access-control-allow-credentials"));
+  }
+}
+
+TEST_F(SigningAppTest, reports_a_wrong_chain_without_revealing_its_own) {
+  const HttpReply got = get(client(), "/echo/x", "null", std::string(64, '0'));
+  EXPECT_EQ(got.status, 422);
+  EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
+  EXPECT_NE(got.body.find("E_CHAIN"), std::string::npos);
+  EXPECT_EQ(got.body.find(kChain), std::string::npos);
+}
+
+TEST_F(SigningAppTest, refuses_a_missing_chain_other_origins_and_the_operator_listener) {
+  for (const HttpReply& got : {client().get("/echo/x", {{"Origin", "null"}}).value(),
+                               get(client(), "/echo/x", "https://other.example"),
+                               preflight(client(), "/echo", "https://other.example"),
+                               get(operator_client(), "/echo/x"), preflight(operator_client(), "/echo")}) {
+    EXPECT_EQ(got.status, 421);
+    EXPECT_FALSE(got.headers.contains(kAllowOrigin));
+  }
+}
+
+TEST_F(SigningAppTest, still_checks_the_host) {
+  const std::string got = raw(
+      "GET /echo/x HTTP/1.1\r\nHost: other.example\r\nOrigin: null\r\nCircula-Chain: " + std::string(kChain) +
+      "\r\nConnection: close\r\n\r\n");
+  EXPECT_NE(got.find("E_EXPECTED_HOST"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace circula::node
