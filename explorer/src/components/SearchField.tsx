@@ -12,6 +12,7 @@ interface Props {
 }
 
 const mostCharacters = 200;
+const maxLinkLength = 2000;
 
 /** Takes whatever somebody has in hand, and leaves it to the page "find" to tell what it is. */
 export function SearchField({
@@ -24,12 +25,14 @@ export function SearchField({
     event.preventDefault();
     const typed = new FormData(event.currentTarget as HTMLFormElement).get("what");
     const what = typeof typed === "string" ? typed.trim() : "";
-    if (what) location.hash = to(page, what);
+    // A pasted link to a node's page opens here. This is how the signing app follows such links.
+    const linked = /^https?:\/\/[^\s/]+\/?(#\/\S*)$/.exec(what)?.[1];
+    if (what) location.hash = linked ?? to(page, what.slice(0, mostCharacters));
   };
   return (
     <search aria-label={hint}>
       <form class={isLarge ? "search search-large" : "search"} onSubmit={search}>
-        <input name="what" type="search" aria-label={hint} placeholder={hint} maxLength={mostCharacters} />
+        <input name="what" type="search" aria-label={hint} placeholder={hint} maxLength={maxLinkLength} />
         <Button submit icon={Search} label={button} kind={isLarge ? "primary" : undefined}>
           {isLarge && button}
         </Button>

@@ -3,6 +3,7 @@ import type { Subject } from "../api_types.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { downloadText } from "../download.ts";
+import { isSigningApp } from "../identity/connection.ts";
 import type { History } from "../ledger/history.ts";
 import { trustThisNode } from "./check.ts";
 import type { Proven } from "./checked.ts";
@@ -121,7 +122,7 @@ export function NotChecked({
         <>
           {say.otherSignersHow}{" "}
           <button type="button" onClick={trust}>
-            {say.trust}
+            {isSigningApp ? say.replacePolicy : say.trust}
           </button>
         </>
       )}

@@ -27,7 +27,7 @@ export const trustedPolicy = async () => pinnedPolicy() ?? (await pinNodePolicy(
 
 /** Pins the node's current policy. The signing app takes a policy only from a file, so it opens its settings instead. */
 export async function trustThisNode(): Promise<void> {
-  if (isSigningApp) location.hash = to("settings");
+  if (isSigningApp) location.hash = to("settings", "connection");
   else await pinNodePolicy();
 }
 

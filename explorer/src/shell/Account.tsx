@@ -1,3 +1,4 @@
+import { Settings } from "lucide-preact";
 import { to } from "../address.ts";
 import type { Who } from "../api_types.ts";
 import { Button } from "../components/Button.tsx";
@@ -11,6 +12,7 @@ export function Account({ who }: { who: Who }) {
       <a class="who" href={to("organisation", who.oid)}>
         <UserText text={who.name} />
       </a>
+      <Button href={to("settings")} icon={Settings} label={words().settings} />
       <Button onClick={() => signOut()}>{words().signOut}</Button>
     </div>
   );

@@ -1,6 +1,6 @@
 import { fingerprint, fromHex } from "circula";
 import { useState } from "preact/hooks";
-import { signInLink } from "../../address.ts";
+import { to } from "../../address.ts";
 import { FileButton } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Field } from "../../components/Field.tsx";
@@ -30,7 +30,7 @@ export function ConnectionForm() {
     if (!policy) throw new InputError("policy", say.noPolicy);
     await checkConnection({ url, policy });
     saveConnection({ url, policy });
-    await signOut(signInLink());
+    await signOut(to("sign-in"));
   };
   return (
     <Form submit={say.connect} isBusy={isBusy} onSubmit={() => attempt(connect)}>

@@ -1,5 +1,6 @@
 import { useEffect } from "preact/hooks";
 import { type PageProps, readAddress, to } from "../../address.ts";
+import { ask, hasCode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
@@ -16,10 +17,19 @@ export default function SignIn({ who, query }: PageProps) {
   const wanted = query.get("next");
   const next = wanted?.startsWith("#/") && readAddress(wanted).page !== "sign-in" ? wanted : undefined;
   useEffect(() => {
-    // The user may already have opened another page.
-    if (who && readAddress(location.hash).page === "sign-in") location.replace(next ?? to(""));
-  });
+    if (who) void leaveIfSignedIn(next ?? to(""));
+  }, [who, next]);
   return who ? null : <Methods next={next} isFromLink={query.get("via") === "link"} />;
+}
+
+async function leaveIfSignedIn(next: string): Promise<void> {
+  // The session may have expired since the shell checked it.
+  const hasExpired = await ask("/v1/whoami").then(
+    () => false,
+    (fault) => hasCode(fault, "E_SESSION"),
+  );
+  // The user may already have opened another page.
+  if (!hasExpired && readAddress(location.hash).page === "sign-in") location.replace(next);
 }
 
 function Methods({ next, isFromLink }: { next: string | undefined; isFromLink: boolean }) {
@@ -51,7 +61,7 @@ function WithKey() {
     <Section title={say.checkNode}>
       <p>{say.checkNodeWhy}</p>
       <div class="actions">
-        <Button href={to("settings")}>{say.settings}</Button>
+        <Button href={to("settings", "connection")}>{say.settings}</Button>
       </div>
     </Section>
   ) : (
