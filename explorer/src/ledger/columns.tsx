@@ -1,7 +1,7 @@
 // Table columns for the ledger's common values. Each formats, sorts, filters and exports its cells.
 import { figure, money } from "../amount.ts";
 import type { Column } from "../components/Table.tsx";
-import { isoMoment, type Milliseconds, shortDay } from "../time.ts";
+import { isoDay, isoMoment, type Milliseconds, shortDay } from "../time.ts";
 import { Organisation, TitleName } from "./NameLinks.tsx";
 import { nameOf, titleSubject } from "./names.ts";
 
@@ -44,6 +44,12 @@ export const dateColumn = <Row,>(title: string, get: Getter<Row, Milliseconds>):
   show: mapped(get, shortDay),
   csv: mapped(get, isoMoment),
   text: mapped(get, (ms) => `${isoMoment(ms)} ${shortDay(ms)}`),
+});
+
+/** The same, without the time in CSV files. */
+export const dayColumn = <Row,>(title: string, get: Getter<Row, Milliseconds>): Column<Row> => ({
+  ...dateColumn(title, get),
+  csv: mapped(get, isoDay),
 });
 
 /** A fixed currency appears in the heading, and a currency that varies by row appears in each cell. */

@@ -1,38 +1,48 @@
 import type { ComponentChildren } from "preact";
+import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
-import { Id } from "../../components/Id.tsx";
+import { Disclosure } from "../../components/Layout.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Organisation, TitleName } from "../NameLinks.tsx";
 import { type Restriction, restrictionOf } from "./load.ts";
 import { words } from "./words.ts";
 
 /** Explains why a sale is currently refused. */
-export function RestrictionNotice({ of: { code, detail, freeze } }: { of: Restriction }) {
+export function RestrictionNotice({ of: restriction }: { of: Restriction }) {
+  const { code, detail, freeze } = restriction;
   const say = words();
-  const causes: Readonly<Record<string, string>> = say.causes;
   return (
     <Banner tone={freeze ? "frozen" : "warning"}>
       <p>
-        {freeze
-          ? say.frozenBy(
-              <Organisation oid={freeze.regulator} />,
-              <TitleName id={freeze.target} />,
-              freeze.inherited,
-            )
-          : (causes[code] ?? say.refused)}
+        <RestrictionCause of={restriction} />
       </p>
       <p class="quiet">
-        {freeze ? (
-          [say.order, " ", <Id value={freeze.reg_order} />]
-        ) : (
-          <span lang="en">{`${code}: ${detail}`}</span>
-        )}
-        {" · "}
+        {freeze && [<a href={to("object", "reg_order", freeze.reg_order)}>{say.order}</a>, " · "]}
         {say.unverified}
       </p>
+      {!freeze && (
+        <Disclosure title={say.details}>
+          <p lang="en">{`${code}: ${detail}`}</p>
+        </Disclosure>
+      )}
     </Banner>
   );
+}
+
+export function RestrictionCause({ of: { code, freeze } }: { of: Restriction }) {
+  const say = words();
+  const causes: Readonly<Record<string, string>> = say.causes;
+  if (!freeze) return causes[code] ?? say.refused;
+  return say.frozenBy(
+    <Organisation oid={freeze.regulator} />,
+    <TitleName id={freeze.target} />,
+    freeze.inherited,
+  );
+}
+
+export function RestrictionBadge({ isFrozen }: { isFrozen: boolean }) {
+  return <Badge tone={isFrozen ? "frozen" : "warning"}>{isFrozen ? words().frozen : words().blocked}</Badge>;
 }
 
 /** A label for a table row. `children` appear only once the subject is known to be unrestricted. */
@@ -42,9 +52,5 @@ export function RestrictionMark({ subject, children }: { subject: string; childr
   if (problem) return <span class="quiet">{say.unknown}</span>;
   if (!value) return null;
   if (!value.found) return <>{children}</>;
-  return (
-    <Badge tone={value.found.freeze ? "frozen" : "warning"}>
-      {value.found.freeze ? say.frozen : say.blocked}
-    </Badge>
-  );
+  return <RestrictionBadge isFrozen={value.found.freeze !== undefined} />;
 }

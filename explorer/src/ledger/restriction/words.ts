@@ -8,8 +8,7 @@ export const words = inBothLanguages(
     frozen: "Frozen",
     blocked: "Sale blocked",
     unknown: "Status unavailable",
-    headline: (isFrozen: boolean): string =>
-      isFrozen ? "This title is frozen through its source. " : "This product cannot be sold. ",
+    details: "Details",
     frozenBy: (regulator: Part, target: Part, isSource: boolean): Part => [
       "Sales are currently blocked: ",
       regulator,
@@ -24,14 +23,14 @@ export const words = inBothLanguages(
       E_ORG_SUSPENDED: "Sales are currently blocked: the exchange is suspended.",
     },
     refused: "Sales are currently blocked.",
-    order: "Freeze order",
+    order: "View the regulatory order",
     unverified: "Reported by the node, unverified",
   },
   {
     frozen: "已冻结",
     blocked: "不可交易",
     unknown: "状态未知",
-    headline: (isFrozen) => (isFrozen ? "本产权已随其数据来源被冻结。" : "本产品不可交易。"),
+    details: "详情",
     frozenBy: (regulator, target, isSource) => [
       "目前不可交易：",
       regulator,
@@ -45,7 +44,7 @@ export const words = inBothLanguages(
       E_ORG_SUSPENDED: "目前不可交易：该数据交易机构已被暂停。",
     },
     refused: "目前不可交易。",
-    order: "冻结命令",
+    order: "查看监管命令",
     unverified: "由节点报告，未经核验",
   },
 );

@@ -1,88 +1,167 @@
-import { type PageProps, to } from "../../address.ts";
+import { Printer } from "lucide-preact";
+import { useMemo } from "preact/hooks";
+import type { PageProps } from "../../address.ts";
+import { to } from "../../address.ts";
+import { count } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Table } from "../../components/Table.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { TitleName } from "../../ledger/NameLinks.tsx";
+import { textColumn, titleColumn } from "../../ledger/columns.tsx";
+import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import { Cases } from "./Cases.tsx";
-import { Deals } from "./Deals.tsx";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
+import { useProofs } from "../../proof/use_proofs.ts";
+import { FreezeButton } from "../regulatory-orders/buttons.tsx";
+import { isActive } from "../regulatory-orders/orders.ts";
+import { TitleBadges } from "../title/TitleBadges.tsx";
+import { words as titleWords, typeName } from "../title/words.ts";
+import { Cases, FindCase } from "./Cases.tsx";
+import { Contracts } from "./Contracts.tsx";
 import { Disputes } from "./Disputes.tsx";
+import { DownloadCase } from "./DownloadCase.tsx";
 import { Events } from "./Events.tsx";
 import { fileDigest, titlesFor } from "./find.ts";
-import { HandIn } from "./HandIn.tsx";
-import { Headline } from "./Headline.tsx";
-import { type CaseRecord, readCase } from "./load.ts";
-import { MadeOfIt, Titles } from "./Titles.tsx";
+import type { CaseRecord } from "./load.ts";
+import { readCase } from "./load.ts";
+import { itemsMax } from "./load_each.ts";
+import { OpenTable } from "./OpenTable.tsx";
+import { casesIn } from "./open.ts";
+import { Payments } from "./Payments.tsx";
+import { proofsOf } from "./proofs.ts";
+import { Derived, Titles } from "./Titles.tsx";
 import { words } from "./words.ts";
 
-/** Everything that the ledger has about some data, in one place and in one file. */
-export default function Case({ path: [what], who }: PageProps) {
-  return what ? <Found what={what} who={who} /> : <Cases who={who} />;
+const tabs = ["overview", "money", "contracts", "timeline"] as const;
+
+type View = Pick<PageProps, "query" | "who"> & { readonly search: string };
+
+/** A case: the titles to one dataset, their derived products, and the disputes and money of all of them. */
+export default function Case({ path: [search], query, who }: PageProps) {
+  return search ? <Lookup search={search} query={query} who={who} /> : <Cases who={who} />;
 }
 
-function Found({ what, who }: { what: string; who: Who | undefined }) {
-  const found = useLoaded((signal) => titlesFor(what, signal), [what]);
+function Lookup(view: View) {
+  const { search } = view;
+  const found = useLoaded(
+    async (signal) => {
+      const ids = await titlesFor(search, signal);
+      const isOneCase = ids.length === 1 || (fileDigest.test(search) && ids.length > 0);
+      return { ids, record: isOneCase ? await readCase(ids, signal) : undefined };
+    },
+    [search],
+  );
   return (
     <Answer of={found}>
-      {(ids) =>
-        ids.length === 1 || (fileDigest.test(what) && ids.length > 0) ? (
-          <Whole ids={ids} who={who} />
-        ) : (
-          <Choice what={what} ids={ids} />
-        )
-      }
+      {({ ids, record }) => (record ? <CaseFile record={record} {...view} /> : <Matches ids={ids} />)}
     </Answer>
   );
 }
 
-function Choice({ what, ids }: { what: string; ids: readonly string[] }) {
+function Matches({ ids }: { ids: readonly string[] }) {
   const say = words();
+  const columns = [
+    titleColumn(say.name, (id: string) => id, "case"),
+    textColumn(titleWords().type, typeName),
+  ];
   return (
     <>
-      <Sentence title={say.title}>{ids.length > 0 ? say.which : say.unknown}</Sentence>
-      <p>
-        <UserText text={what} />
-      </p>
-      {ids.length === 0 && <p>{say.unknownHow}</p>}
-      <ul>
-        {ids.map((id) => (
-          <li key={id}>
-            <TitleName id={id} /> <a href={to("case", id)}>{say.open}</a>
-          </li>
-        ))}
-      </ul>
+      <PageHeader
+        context={<a href={to("case")}>{say.cases}</a>}
+        title={ids.length > 0 ? say.choose : say.unknown}
+      />
+      {ids.length > 0 && <Table caption={say.matches} columns={columns} rows={ids} />}
+      <FindCase />
     </>
   );
 }
 
-function Whole({ ids, who }: { ids: readonly string[]; who: Who | undefined }) {
-  const record = useLoaded((signal) => readCase(ids, signal), [ids.join()]);
+function CaseFile({ record, search, query, who }: View & { record: CaseRecord }) {
+  const say = words();
+  const { id, titles, made, deals, orders, duties } = record;
+  const proofs = useMemo(() => proofsOf(record), [record]);
+  const found = useProofs(proofs);
+  const tab = tabs.find((one) => one === query.get("tab")) ?? "overview";
+  const address = (one: typeof tab) => to("case", search, { tab: one });
+  const deadlines = casesIn(duties, who);
+  const [first] = titles;
+  const inherited = titles.find(({ register }) => register.inherited)?.register.inherited;
+  const actions = (
+    <>
+      <Button icon={Printer} onClick={() => print()}>
+        {titleWords().print}
+      </Button>
+      <FreezeButton title={id} who={who} />
+      <DownloadCase of={record} found={found} wanted={proofs.length} />
+    </>
+  );
   return (
-    <Answer of={record}>
-      {(value) => <Papers record={value} file={ids[0] ?? ""} reads={who?.reads ?? "own"} />}
-    </Answer>
+    <>
+      <PageHeader
+        context={<a href={to("case")}>{say.cases}</a>}
+        title={<UserText text={record.nameOf(id)} />}
+        status={first && <TitleBadges standing={first.standing} inherited={first.register.inherited} />}
+        actions={actions}
+        proof={<ProofsNote found={found} wanted={proofs.length} covers={say.covers} />}
+        at={String(record.nowMs)}
+      />
+      {inherited && <RestrictionNotice of={inherited} />}
+      <Omissions of={record} who={who} />
+      <Tabs
+        label={say.sections}
+        tabs={tabs.map((one) => ({ title: say.tabs[one], href: address(one), isCurrent: one === tab }))}
+      />
+      {tab === "overview" && (
+        <>
+          <Figures>
+            <Figure
+              label={say.validTitles}
+              value={count(titles.filter(({ standing }) => standing.state === "in_force").length)}
+            />
+            <Figure label={say.derived} value={count(made.length)} />
+            <Figure
+              label={say.buyers}
+              value={count(new Set(deals.map(({ fields }) => fields.buyer)).size)}
+              href={address("contracts")}
+            />
+            <Figure label={say.freezes} value={count(orders.filter(isActive).length)} />
+          </Figures>
+          {deadlines.length > 0 && <OpenTable caption={say.deadlines} cases={deadlines} />}
+          <Titles of={record} />
+          <Disputes of={record} who={who} />
+          <Derived of={record} />
+        </>
+      )}
+      {tab === "money" && <Payments of={record} />}
+      {tab === "contracts" && <Contracts of={record} />}
+      {tab === "timeline" && <Events of={record} />}
+      <p class="quiet">{say.scope}</p>
+    </>
   );
 }
 
-function Papers({ record, file, reads }: { record: CaseRecord; file: string; reads: string }) {
+function Omissions({ of: { isTruncated, money }, who }: { of: CaseRecord; who: Who | undefined }) {
   const say = words();
-  const name = record.nameOf(file);
+  const { sales, splits, closes } = money.unreadable;
+  const omissions = [
+    who?.reads !== "all" && wordFor(say.hidden, who?.reads ?? "public"),
+    sales > 0 && say.hiddenSales(count(sales)),
+    splits > 0 && say.hiddenSplits(count(splits)),
+    closes > 0 && say.hiddenCloses(count(closes)),
+    (isTruncated || money.isTruncated) && say.truncated(count(itemsMax)),
+  ].filter(Boolean);
+  if (omissions.length === 0) return null;
   return (
-    <article>
-      <p class="page-name">
-        {say.title} <UserText text={name} />
-      </p>
-      <Sentence title={`${say.title}: ${name}`} at={String(record.nowMs)}>
-        <Headline of={record} />
-      </Sentence>
-      <p class="quiet">{say.unread(reads)}</p>
-      <HandIn of={record} file={file} />
-      <Titles of={record} file={file} />
-      <Disputes of={record} file={file} />
-      <MadeOfIt of={record} file={file} />
-      <Deals of={record} file={file} />
-      <Events of={record} file={file} />
-    </article>
+    <Banner tone="info" title={say.omitted}>
+      {omissions.map((text) => (
+        <p>{text}</p>
+      ))}
+    </Banner>
   );
 }

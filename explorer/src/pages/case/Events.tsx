@@ -1,27 +1,24 @@
 import { type Column, Table } from "../../components/Table.tsx";
+import { dayColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { isoDay, shortDay } from "../../time.ts";
+import { words as orderWords } from "../regulatory-orders/words.ts";
 import { type CaseEvent, eventsOf } from "./events.ts";
 import type { CaseRecord } from "./load.ts";
 import { words } from "./words.ts";
 
 /** The whole case as one timeline. */
-export function Events({ of: record, file }: { of: CaseRecord; file: string }) {
+export function Events({ of: record }: { of: CaseRecord }) {
   const say = words();
   const columns: Column<CaseEvent>[] = [
-    { title: say.day, show: ({ ms }) => shortDay(ms), csv: ({ ms }) => isoDay(ms) },
+    dayColumn(say.date, ({ ms }) => ms),
+    textColumn(say.event, ({ happening }) => say.events[happening]),
     {
-      title: say.happening,
-      show: ({ happening }) => say.happenings[happening],
-      csv: ({ happening }) => say.happenings[happening],
+      title: say.subject,
+      show: ({ about }) => (about ? <TitleName id={about} /> : orderWords().allTitles),
+      csv: ({ about }) => (about ? record.nameOf(about) : orderWords().allTitles),
     },
     {
-      title: say.about,
-      show: ({ about }) => (about ? <TitleName id={about} /> : say.allTitles),
-      csv: ({ about }) => (about ? record.nameOf(about) : say.allTitles),
-    },
-    {
-      title: say.by,
+      title: say.parties,
       show: ({ by }) => (
         <span>
           {by.map((oid, at) => (
@@ -35,5 +32,12 @@ export function Events({ of: record, file }: { of: CaseRecord; file: string }) {
       csv: ({ by }) => by.map(record.nameOf).join(" → "),
     },
   ];
-  return <Table caption={say.timeline} columns={columns} rows={eventsOf(record)} file={`timeline-${file}`} />;
+  return (
+    <Table
+      caption={say.tabs.timeline}
+      columns={columns}
+      rows={eventsOf(record)}
+      file={`timeline-${record.id}`}
+    />
+  );
 }

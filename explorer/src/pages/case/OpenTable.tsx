@@ -1,48 +1,54 @@
-import { Id } from "../../components/Id.tsx";
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { Table } from "../../components/Table.tsx";
+import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Actors } from "../../ledger/deal/NextStep.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
-import { actionLabel } from "../../ledger/deal/words.ts";
-import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { actionLabel, taskName } from "../../ledger/deal/words.ts";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { isoMoment, shortDay } from "../../time.ts";
-import type { OpenCase, OpenCases } from "./open.ts";
+import type { OpenCase } from "./open.ts";
 import { words } from "./words.ts";
 
 interface Props {
-  readonly of: OpenCases;
+  readonly caption: string;
+  readonly cases: readonly OpenCase[];
   readonly pageSize?: number;
 }
 
-/** What has a deadline: whose turn it is, and until when. */
-export function OpenTable({ of: { cases }, ...rest }: Props) {
+export function OpenTable({ cases, ...rest }: Props) {
   const say = words();
-  const lastDay = ({ next: { due_ms } }: OpenCase) => shortDay(Number(due_ms) - 1);
-  const what = ({ next }: OpenCase) => actionLabel(next.action);
+  const lastDay = ({ next }: OpenCase) => shortDay(Number(next.due_ms) - 1);
   const columns: Column<OpenCase>[] = [
     {
-      title: say.title,
-      show: ({ about, id }) => (about ? <TitleName id={about} page="case" /> : <Id value={id} />),
+      ...titleColumn(say.case, ({ about }: OpenCase) => about),
+      show: ({ about, kind, id }) =>
+        about ? <TitleName id={about} page="case" /> : <a href={to("object", kind, id)}>{say.proposal}</a>,
       csv: ({ about, id }) => about || id,
     },
-    { title: say.waits, show: what, csv: what },
-    { title: say.from, show: ({ by }) => <Organisation oid={by} />, csv: ({ by }) => by },
     {
-      title: say.turn,
+      title: say.duty,
       show: ({ id, next, isForReader }) =>
         isForReader ? (
-          <a href={taskAddress(id, next.action)}>{say.you}</a>
+          <Button href={taskAddress(id, next.action)}>{taskName(next.action)}</Button>
         ) : (
-          <Actors of={next} reader={undefined} />
+          taskName(next.action)
         ),
+      csv: ({ next }) => actionLabel(next.action),
+    },
+    { ...organisationColumn(say.filedBy, ({ by }: OpenCase) => by), isMinor: true },
+    {
+      title: say.responsible,
+      show: ({ next, isForReader }) => (isForReader ? say.you : <Actors of={next} reader={undefined} />),
       csv: ({ next }) => next.actors.join(" "),
     },
     {
       title: say.deadline,
       show: (one) => (one.next.overdue ? <Late until={lastDay(one)} /> : lastDay(one)),
-      csv: ({ next: { due_ms } }) => isoMoment(Number(due_ms)),
+      csv: ({ next }) => isoMoment(Number(next.due_ms)),
     },
   ];
-  if (cases.length === 0) return null;
-  return <Table caption={say.openCases} columns={columns} rows={cases} file="cases" {...rest} />;
+  return <Table columns={columns} rows={cases} file="cases" empty={say.noCases} {...rest} />;
 }

@@ -1,74 +1,65 @@
-import { to } from "../../address.ts";
-import { count, share } from "../../amount.ts";
-import { Id } from "../../components/Id.tsx";
-import { type Column, Table } from "../../components/Table.tsx";
-import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
-import { type CaseRecord, type CaseTitle, type Made, mostMade } from "./load.ts";
+import { share } from "../../amount.ts";
+import type { Column } from "../../components/Table.tsx";
+import { Table } from "../../components/Table.tsx";
+import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
+import { certificateColumn } from "../title/CertificateLink.tsx";
+import { Shares } from "../title/Holders.tsx";
+import { TitleBadges, TitleStatus } from "../title/TitleBadges.tsx";
+import { byName } from "./columns.tsx";
+import type { CaseRecord, CaseTitle, Made } from "./load.ts";
 import { words } from "./words.ts";
 
-/** Each title with who holds it; where rights are divided differently, the title's own page has the rest. */
-export function Titles({ of: { titles, nameOf }, file }: { of: CaseRecord; file: string }) {
+/** Shows the holders of each title's first right. The title's own page has the other rights. */
+export function Titles({ of: record }: { of: CaseRecord }) {
   const say = words();
   const holders = ({ standing }: CaseTitle) => standing.rights[0]?.holders ?? [];
   const columns: Column<CaseTitle>[] = [
-    {
-      title: say.name,
-      show: ({ register }) => <TitleName id={register.id} />,
-      csv: ({ register }) => nameOf(register.id),
-    },
+    byName(
+      record,
+      titleColumn(say.name, ({ register }) => register.id),
+    ),
     {
       title: say.holders,
-      show: (title) =>
-        holders(title).length === 0 ? (
-          "—"
-        ) : (
-          <div>
-            {holders(title).map(({ oid, ppm }) => (
-              <div key={oid}>
-                <Organisation oid={oid} /> {share(ppm)}
-              </div>
-            ))}
-          </div>
-        ),
+      show: (title) => <Shares of={holders(title)} />,
       csv: (title) =>
         holders(title)
-          .map(({ oid, ppm }) => `${nameOf(oid)} ${share(ppm)}`)
+          .map(({ oid, ppm }) => `${record.nameOf(oid)} ${share(ppm)}`)
           .join(", "),
     },
     {
-      title: say.state,
-      show: ({ standing }) => say.states[standing.state],
+      title: say.status,
+      show: ({ standing, register }) => <TitleBadges standing={standing} inherited={register.inherited} />,
       csv: ({ standing }) => standing.state,
     },
-    {
-      title: say.certificate,
-      show: ({ register: { registered } }) => {
-        const { certificate } = registered.fields;
-        return certificate ? <Id value={certificate} href={to("certificate", certificate)} /> : "—";
-      },
-      csv: ({ register }) => register.registered.fields.certificate,
-    },
+    certificateColumn(({ register }) => register.registered.fields.certificate),
   ];
-  return <Table caption={say.titles} columns={columns} rows={titles} file={`titles-${file}`} />;
+  return <Table caption={say.titles} columns={columns} rows={record.titles} file={`titles-${record.id}`} />;
 }
 
-export function MadeOfIt({ of: { made, nameOf }, file }: { of: CaseRecord; file: string }) {
+export function Derived({ of: record }: { of: CaseRecord }) {
   const say = words();
-  const terms = ledgerWords();
   const columns: Column<Made>[] = [
-    { title: say.name, show: ({ id }) => <TitleName id={id} />, csv: ({ name }) => name },
+    byName(
+      record,
+      titleColumn(say.name, ({ id }) => id),
+    ),
+    byName(
+      record,
+      organisationColumn(say.maker, ({ maker }) => maker),
+    ),
     {
-      title: say.maker,
-      show: ({ maker }) => (maker ? <Organisation oid={maker} /> : "—"),
-      csv: ({ maker }) => nameOf(maker),
+      ...statusColumn<Made>(({ state }) => state),
+      show: ({ id, state }) => <TitleStatus key={id} id={id} status={state} />,
     },
-    { title: say.state, show: ({ state }) => wordFor(terms.states, state), csv: ({ state }) => state },
   ];
   return (
-    <>
-      <Table caption={say.made} columns={columns} rows={made} file={`made-${file}`} empty={say.noMade} />
-      {made.length === mostMade && <p>{say.more(count(mostMade))}</p>}
-    </>
+    <Table
+      caption={say.derived}
+      columns={columns}
+      rows={record.made}
+      file={`made-${record.id}`}
+      empty={say.noDerived}
+    />
   );
 }

@@ -3,22 +3,10 @@
 import { until } from "../../ledger/history.ts";
 import { effectTypes } from "../title/events.ts";
 import type { CaseRecord, CaseTitle } from "./load.ts";
+import { paymentsOf } from "./totals.ts";
+import type { words } from "./words.ts";
 
-export type Happening =
-  | "applied"
-  | "refused"
-  | "certified"
-  | "revoked"
-  | "moved"
-  | "made"
-  | "bought"
-  | "objected"
-  | "upheld"
-  | "rejected"
-  | "withdrawn"
-  | "ended"
-  | "ordered"
-  | "lifted";
+export type Happening = keyof ReturnType<typeof words>["events"];
 
 export interface CaseEvent {
   readonly ms: number;
@@ -28,13 +16,19 @@ export interface CaseEvent {
   readonly by: readonly string[];
 }
 
-/** The first comes first, as in a file of papers. */
-export function eventsOf({ titles, made, deals, objections, orders }: CaseRecord): CaseEvent[] {
+/** Oldest first. */
+export function eventsOf({ titles, made, deals, objections, orders, money }: CaseRecord): CaseEvent[] {
   const events: CaseEvent[] = [
     ...titles.flatMap(titleEvents),
     ...made.map(({ id, maker, history }) => event(timeOf(history.rows[0]), "made", id, maker)),
     ...deals.map(({ fields }) =>
       event(Number(fields.signed_at_s) * 1000, "bought", fields.product, fields.buyer),
+    ),
+    ...money.agreements.map(({ fields, history }) =>
+      event(timeOf(history.rows[0]), "agreed", fields.product),
+    ),
+    ...paymentsOf(money).map(({ postedMs, kind, product, from, to }) =>
+      event(postedMs, kind, product, from, to),
     ),
     ...objections.flatMap(({ fields, history }) => {
       const { subject, objector, decided_by, status } = fields;

@@ -1,15 +1,21 @@
-// Everything about some data: all titles to it, what was made of it, who has bought that, who objects, and what regulators
-// have ordered. Of contracts a node shows those that the one who asks may read.
+// Loads a case: the titles to one dataset, everything derived from them, and their contracts, disputes and money.
 
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
+import type { CommonFields, TaskSubject } from "../../ledger/deal/next.ts";
+import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
-import { nameOf } from "../../ledger/names.ts";
+import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
-import { type Register, readRegister } from "../title/register.ts";
+import type { Order } from "../regulatory-orders/orders.ts";
+import { type Register, readRegister, titleName } from "../title/register.ts";
 import { type Standing, standingAt } from "../title/standing.ts";
+import { itemsMax, loadEach } from "./load_each.ts";
+import type { CaseMoney, Deal } from "./money.ts";
+import { readMoney } from "./money.ts";
+import { recipientsOf } from "./totals.ts";
 
 export interface CaseTitle {
   readonly register: Register;
@@ -23,49 +29,55 @@ export interface Made extends KnownTitle {
   readonly history: History;
 }
 
-export type Deal = RelatedSubject<Shape<"ContractState">>;
 export type ObjectionFields = Required<Shape<"ObjectionState">>;
 export interface Objection {
   readonly id: string;
   readonly fields: ObjectionFields;
   readonly history: History<Partial<ObjectionFields>>;
 }
-export type Order = Subject<Required<Shape<"RegOrderState">>>;
 
 export interface CaseRecord {
+  /** The title through which the case was opened. */
+  readonly id: string;
   readonly titles: readonly CaseTitle[];
   readonly made: readonly Made[];
   readonly deals: readonly Deal[];
   readonly objections: readonly Objection[];
-  readonly orders: readonly Order[];
-  /** Of organisations, titles and products, for sentences and files. */
+  readonly orders: readonly Subject<Order["fields"]>[];
+  readonly money: CaseMoney;
+  readonly duties: readonly TaskSubject<CommonFields>[];
+  readonly isTruncated: boolean;
+  /** The name of an organisation, asset or product. */
   readonly nameOf: (id: string) => string;
   readonly nowMs: number;
 }
 
-/** A page and a file hold so many; the page says when there are more. */
-export const mostMade = 200;
-
 export async function readCase(ids: readonly string[], signal: AbortSignal): Promise<CaseRecord> {
   const registers = await allTitles(ids, signal);
   const nowMs = Math.max(...registers.map((register) => register.nowMs));
-  const made = await madeOf(registers, nowMs, signal);
-  const covered = [...registers.map(({ registered }) => registered.subject), ...made.map(subjectOf)];
-  const about = (await Promise.all(covered.map((to) => relatedTo(to, kinds, signal)))).flat();
-  const of = (kind: string) => [
-    ...new Map(about.flatMap((one) => (one.kind === kind ? [[one.id, one]] : []))).values(),
-  ];
-  const onData = registers.flatMap(({ lists }) =>
-    lists.flatMap(({ rows }) => rows.flatMap(({ fields }) => fields.reg_orders ?? [])),
+  const { made, related, isTruncated } = await followLineage(registers, nowMs, signal);
+  const ofKind = <Fields>(kind: string) =>
+    related.filter((one) => one.kind === kind && !one.id.includes("/")) as RelatedSubject<Fields>[];
+  const contracts = ofKind<Deal["fields"]>("contract").sort(
+    (a, b) => Number(b.fields.signed_at_s) - Number(a.fields.signed_at_s),
   );
-  const deals = of("contract") as Deal[];
-  const [objections, orders] = await Promise.all([
-    Promise.all(of("objection").map((one) => readObjection(one as RelatedSubject<ObjectionFields>, signal))),
-    Promise.all(
-      [...new Set([...of("reg_order").map(({ id }) => id), ...onData])].map((id) =>
-        ask<Order>(`/v1/subjects/reg_order/${id}`, { signal }),
+  const deals = contracts.slice(0, itemsMax);
+  const filed = ofKind<ObjectionFields>("objection");
+  const orderIds = [
+    ...new Set([
+      ...ofKind("reg_order").map(({ id }) => id),
+      ...registers.flatMap(({ lists }) =>
+        lists.flatMap(({ rows }) => rows.flatMap(({ fields }) => fields.reg_orders ?? [])),
       ),
-    ),
+      ...registers.flatMap(({ inherited }) => inherited?.freeze?.reg_order ?? []),
+    ]),
+  ];
+  const covered = [...registers, ...made].map(({ id }) => titleSubject(id));
+  const [objections, orders, money, duties] = await Promise.all([
+    loadEach(filed, (one) => readObjection(one, signal)),
+    loadEach(orderIds, (id) => ask<Subject<Order["fields"]>>(`/v1/subjects/reg_order/${id}`, { signal })),
+    readMoney(deals, ofKind("agreement"), signal),
+    loadEach(covered, (of) => loadTasks({ of, kind: "asset,product,objection,title_request" }, signal)),
   ]);
   const names = await namesOf([
     ...registers.flatMap((register) => [...register.names.keys()]),
@@ -73,24 +85,28 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     ...deals.flatMap(({ fields }) => [fields.seller, fields.buyer]),
     ...objections.flatMap(({ fields }) => [fields.objector, fields.decided_by]),
     ...orders.map(({ fields }) => fields.regulator),
+    ...recipientsOf(money).map(({ oid }) => oid),
   ]);
-  for (const { id, registered } of registers) names.set(id, titleName(registered.fields) ?? id);
+  for (const register of registers) names.set(register.id, titleName(register));
   for (const { id, name } of made) names.set(id, name);
   return {
+    id: registers[0]?.id ?? "",
     titles: registers.map((register) => ({ register, standing: standingAt(register, nowMs) })),
     made,
     deals,
     objections,
     orders,
+    money,
+    duties: distinct(duties.flat()),
+    isTruncated: isTruncated || [contracts, filed, orderIds].some(({ length }) => length > itemsMax),
     nameOf: (id) => names.get(id) ?? id,
     nowMs,
   };
 }
 
-const kinds = ["contract", "objection", "reg_order"];
-
-const titleName = ({ title, description }: Register["registered"]["fields"]) => title ?? description?.title;
-const subjectOf = ({ history }: Made) => history.subject;
+export function distinct<Item extends { subject: string }>(items: readonly Item[]): Item[] {
+  return [...new Map(items.map((item) => [item.subject, item])).values()];
+}
 
 /** The lists of one title lead to all others to the same data. */
 async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<Register[]> {
@@ -101,32 +117,42 @@ async function allTitles(ids: readonly string[], signal: AbortSignal): Promise<R
   return [...first, ...(await Promise.all(others.map((id) => readRegister(id, signal))))];
 }
 
-async function madeOf(titles: readonly Register[], nowMs: number, signal: AbortSignal): Promise<Made[]> {
-  const related = await Promise.all(
-    titles.map(({ registered }) => relatedTo(registered.subject, ["product", "asset"], signal)),
-  );
-  const known = new Set(titles.map(({ id }) => id));
-  // Versions of a product are subjects of their own.
-  const ids = new Set(related.flat().map(({ id }) => id.split("/")[0] as string));
-  return Promise.all(
-    [...ids]
-      .filter((id) => !known.has(id))
-      .slice(0, mostMade)
-      .map(async (id) => {
-        const subject = `${id.startsWith("pd-") ? "product" : "asset"}/${id}`;
-        const [title, history] = await Promise.all([
-          readTitle(id, signal),
-          historyOf<{ maker?: string; applicant?: string }>(subject, signal),
-        ]);
-        const { maker, applicant } = history?.rows[0]?.fields ?? {};
-        return {
-          ...title,
-          state: stateOf(title, nowMs),
-          maker: maker ?? applicant ?? "",
-          history: history ?? { subject, rows: [] },
-        };
-      }),
-  );
+const relatedKinds = ["product", "asset", "contract", "agreement", "objection", "reg_order"];
+
+/** Searches breadth first, because an asset names only its direct sources. */
+async function followLineage(titles: readonly Register[], nowMs: number, signal: AbortSignal) {
+  const seen = new Set(titles.map(({ id }) => id));
+  const made: Made[] = [];
+  let related: RelatedSubject<object>[] = [];
+  let level = titles.map(({ registered }) => registered.subject);
+  while (level.length > 0) {
+    const found = (await loadEach(level, (key) => relatedTo(key, relatedKinds, signal))).flat();
+    related = distinct([...related, ...found]);
+    // Each version of a product is a separate subject.
+    for (const { kind, id } of found)
+      if (kind === "product" || kind === "asset") seen.add(id.split("/")[0] as string);
+    const added = await loadEach([...seen].slice(titles.length + made.length, itemsMax), (id) =>
+      readMade(id, nowMs, signal),
+    );
+    made.push(...added);
+    level = added.map(({ history }) => history.subject);
+  }
+  return { made, related, isTruncated: seen.size > itemsMax };
+}
+
+async function readMade(id: string, nowMs: number, signal: AbortSignal): Promise<Made> {
+  const subject = titleSubject(id);
+  const [title, history] = await Promise.all([
+    readTitle(id, signal),
+    historyOf<{ maker?: string; applicant?: string }>(subject, signal),
+  ]);
+  const { maker, applicant = "" } = history?.rows[0]?.fields ?? {};
+  return {
+    ...title,
+    state: stateOf(title, nowMs),
+    maker: maker ?? applicant,
+    history: history ?? { subject, rows: [] },
+  };
 }
 
 async function readObjection(

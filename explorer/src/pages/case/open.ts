@@ -1,46 +1,35 @@
-// What waits for somebody to decide it by a deadline, and whose turn it is, as far as the one who is signed in may read it.
+// Duties with a deadline, from the node's tasks.
 
-import type { Shape } from "circula";
-import { ask } from "../../api.ts";
-import type { RelatedSubject, Who } from "../../api_types.ts";
-import { byDeadline, counterparty, loadTasks, type Next, titleOf } from "../../ledger/deal/next.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
+import type { Who } from "../../api_types.ts";
+import { isSupervisor } from "../../ledger/access.ts";
+import type { CommonFields, Next, TaskSubject } from "../../ledger/deal/next.ts";
+import { byDeadline, counterparty, loadTasks, titleOf } from "../../ledger/deal/next.ts";
 
 export interface OpenCase {
+  readonly kind: string;
   readonly id: string;
-  /** The title; a decision of the members has none. */
+  /** The title. Empty for a consortium proposal. */
   readonly about: string;
-  /** Who applies, asks, objects or proposes. */
+  /** The applicant, objector or proposer. */
   readonly by: string;
   readonly next: Next;
-  /** The one who is signed in may do it. */
   readonly isForReader: boolean;
-}
-
-export interface OpenCases {
-  /** What the reader is to decide comes first, such as an objection on which the registrar is late; then the most urgent. */
-  readonly cases: readonly OpenCase[];
-  readonly orders: readonly RelatedSubject<Shape<"RegOrderState">>[];
-  /** Only who supervises titles is shown what waits for registrars. */
-  readonly isWhole: boolean;
-  readonly nowMs: number;
 }
 
 /** Omitted, so that each case has one row. */
 const membersActions = ["reply_objection", "agree", "enact"];
 
-export async function openCases(who: Who | undefined, signal: AbortSignal): Promise<OpenCases> {
-  const clock = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal });
-  const nowMs = Number(clock.ledger_time_ms);
-  const isWhole = who?.kinds.some((kind) => kind === "regulator" || kind === "auditor") ?? false;
-  const kind = `objection,decision,resolution${isWhole ? ",asset,product,title_request" : ""}`;
-  const [subjects, orders] = await Promise.all([
-    loadTasks({ kind }, signal),
-    publicSubjects<Shape<"RegOrderState">>("reg_order/", signal),
-  ]);
-  const cases = subjects
+export async function openCases(who: Who | undefined, signal: AbortSignal): Promise<OpenCase[]> {
+  const kind = `objection,decision,resolution${isSupervisor(who) ? ",asset,product,title_request" : ""}`;
+  return casesIn(await loadTasks({ kind }, signal), who);
+}
+
+/** The reader's own duties come first, and then the earliest deadlines. */
+export function casesIn(subjects: readonly TaskSubject<CommonFields>[], who: Who | undefined): OpenCase[] {
+  return subjects
     .flatMap((subject) =>
       subject.tasks.map((next) => ({
+        kind: subject.kind,
         id: subject.id,
         about: titleOf(subject) ?? "",
         by: counterparty(subject) ?? "",
@@ -49,15 +38,7 @@ export async function openCases(who: Who | undefined, signal: AbortSignal): Prom
       })),
     )
     .filter(({ next }) => next.due_ms && !membersActions.includes(next.action))
-    .sort((one, other) => byDeadline(one.next, other.next));
-  return {
-    cases: [...cases.filter(isOwn), ...cases.filter((one) => !isOwn(one))],
-    orders: orders.filter(({ fields }) => fields.lifted_at_s === "0"),
-    isWhole,
-    nowMs,
-  };
+    .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || byDeadline(a.next, b.next));
 }
 
 export const isOwn = ({ isForReader, next }: OpenCase) => isForReader && !next.optional;
-
-export const overdue = ({ cases }: OpenCases) => cases.filter(({ next }) => next.overdue).length;

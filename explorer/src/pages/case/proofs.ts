@@ -1,42 +1,50 @@
-// What proves a case, and the one file that has it all: bundles, one behind the other, as verify.html takes them.
+// The proofs of a case, and the case file: concatenated bundles, which verify.html accepts.
 
+import type { JsonObject } from "circula";
 import { askForText } from "../../api.ts";
 import type { History } from "../../ledger/history.ts";
 import { momentsOf, namedIn } from "../../proof/details.ts";
-import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
+import { agreesWith, isSame } from "../../proof/same.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
+import { historiesOf, historyProof } from "../title/proofs.ts";
 import type { CaseRecord } from "./load.ts";
+import { distinct } from "./load.ts";
+import type { GuaranteePosting } from "./money.ts";
 
 export function proofsOf(record: CaseRecord): Checkable[] {
-  const { deals, orders } = record;
+  const { agreements, sales, guarantees } = record.money;
+  const values = [
+    ...record.orders,
+    ...record.deals,
+    ...agreements,
+    ...agreements.flatMap(({ terms }) => terms.filter((one) => one !== undefined)),
+    ...sales.flatMap(({ splits }) => splits),
+  ];
   return [
-    ...historiesIn(record).map((history) => ({
-      href: `/v1/proofs/${history.subject}?history=1`,
-      agrees: agreesWithHistory(history),
-    })),
-    ...[...orders, ...deals].map((one) => ({
-      href: `/v1/proofs/${one.subject}`,
-      agrees: agreesWith(one),
-    })),
+    ...historiesIn(record).map(historyProof),
+    ...values.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) })),
+    ...guarantees.map(guaranteeProof),
   ];
 }
 
-function historiesIn({ titles, made, objections }: CaseRecord): History[] {
-  const ofTitles = titles.flatMap(({ register: { registration, certificate, title, rights, lists } }) => [
-    registration,
-    ...rights.map(({ history }) => history),
-    ...(certificate ? [certificate] : []),
-    ...(title ? [title] : []),
-    ...lists,
+/** Proves only the millisecond of the posting, to keep the party's other income out of the file as far as possible. */
+function guaranteeProof({ subject, row }: GuaranteePosting): Checkable {
+  const [href = ""] = momentsOf([{ subject, rows: [row] }]);
+  return {
+    href,
+    agrees: ({ events }) =>
+      events.some(({ index, fields }) => index === row.index && isSame(row.fields as JsonObject, fields))
+        ? "same"
+        : "other",
+  };
+}
+
+function historiesIn({ titles, made, objections, money }: CaseRecord): History[] {
+  return distinct([
+    ...titles.flatMap(({ register }) => historiesOf(register)),
+    ...[...made, ...objections, ...money.sales, ...money.agreements].map(({ history }) => history),
   ]);
-  const all = [
-    ...ofTitles,
-    ...made.map(({ history }) => history),
-    ...objections.map(({ history }) => history),
-  ];
-  // Titles to the same data have one list.
-  return [...new Map(all.map((history) => [history.subject, history])).values()];
 }
 
 /** Beyond that, events in the file stand without their time and organisations with their codes alone. */
@@ -53,5 +61,5 @@ export async function fileOf(record: CaseRecord, found: readonly ProofState[]): 
   const texts: string[] = files.map(({ file }) => file);
   // One after the other, since nodes refuse those who ask for much at once.
   for (const path of beside.slice(0, mostBeside)) texts.push(await askForText(path).catch(() => ""));
-  return texts.join("");
+  return [...new Set(texts)].join("");
 }

@@ -3,18 +3,21 @@ import { type PageProps, to } from "../../address.ts";
 import { ApiProblem, ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Id } from "../../components/Id.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
-import { SubjectProof } from "../../proof/Proof.tsx";
 import { day, lastValid } from "../../time.ts";
+import { Check } from "./Check.tsx";
+import type { Verdict } from "./Result.tsx";
+import { Result } from "./Result.tsx";
 import { TradeCertificate } from "./TradeCertificate.tsx";
 import { words } from "./words.ts";
 
@@ -30,12 +33,16 @@ interface Shown {
   readonly nowMs: string;
 }
 
-/** What whoever scans the code on a certificate wants to know: is it valid, for what, since when. */
-export default function Certificate({ path: [number = ""] }: PageProps) {
+/** The public check of a certificate. QR codes link to it. */
+export default function Certificate({ path: [number] }: PageProps) {
+  return number ? <Lookup number={number} /> : <Check />;
+}
+
+function Lookup({ number }: { number: string }) {
   const shown = useLoaded((signal) => load(number, signal), [number]);
-  if (shown.problem?.code === "E_NOT_FOUND")
-    return <TradeCertificate number={number} otherwise={<Unknown number={number} />} />;
-  return <Answer of={shown}>{(value) => <Copy {...value} />}</Answer>;
+  if (shown.problem?.code === "E_REQUEST") return <Check unknown={number} />;
+  if (shown.problem?.code === "E_NOT_FOUND") return <TradeCertificate number={number} />;
+  return <Answer of={shown}>{(value) => <TitleCertificate {...value} />}</Answer>;
 }
 
 async function load(number: string, signal: AbortSignal): Promise<Shown> {
@@ -55,64 +62,57 @@ function undefinedIfNone(fault: unknown): undefined {
   if (!(fault instanceof ApiProblem) || fault.problem.code !== "E_NOT_FOUND") throw fault;
 }
 
-function Unknown({ number }: { number: string }) {
+function TitleCertificate(shown: Shown) {
   const say = words();
-  return (
-    <>
-      <Sentence title={say.title}>{say.unknown}</Sentence>
-      <p>
-        <UserText text={number} />
-      </p>
-      <p>{say.unknownHow}</p>
-      <p>
-        <a href={to("find", number)}>{say.search}</a>
-      </p>
-    </>
-  );
-}
-
-function Copy({ certificate, named, title, restriction, nowMs }: Shown) {
-  const say = words();
-  const { asset, registrar, issued_at_s } = certificate.fields;
+  const { certificate, named, title, restriction, nowMs } = shown;
+  const { asset, registrar, issued_at_s, valid_to_s } = certificate.fields;
   const { rights = [], national_no, remarks = [] } = title?.fields ?? {};
   return (
-    <>
-      <Sentence title={say.title} at={nowMs}>
-        {standing(certificate.fields, restriction, BigInt(nowMs) / 1000n)}
-      </Sentence>
+    <Result
+      kind={say.title}
+      number={certificate.id}
+      verdict={verdictOf(shown)}
+      subjects={[certificate, named, ...(title ? [title] : [])]}
+      at={nowMs}
+    >
       {restriction && <RestrictionNotice of={restriction} />}
-      <SubjectProof of={certificate} />
-      <Facts
-        rows={[
-          [
-            say.for,
-            <>
-              <TitleName id={asset} />
-              <SubjectProof of={named} />
-            </>,
-          ],
-          [say.rights, rights.map((right) => wordFor(ledgerWords().rights, right)).join(" · ")],
-          [say.issued, dayOf(issued_at_s)],
-          [say.registrar, <Organisation key="registrar" oid={registrar} />],
-          [say.number, <Id key="number" value={certificate.id} />],
-          [say.nationalNumber, national_no && <Id value={national_no} />],
-          [
-            say.remarks,
-            remarks.length > 0 && remarks.map((remark) => <UserText key={remark} text={remark} />),
-          ],
-        ]}
-      />
-    </>
+      <Section>
+        <Facts
+          rows={[
+            [say.subject, <TitleName id={asset} />],
+            [say.rights, listed(rights.map((right) => wordFor(ledgerWords().rights, right))).join("")],
+            [say.registrar, <Organisation oid={registrar} />],
+            [say.issued, dayOf(issued_at_s)],
+            [say.until, !certificate.fields.revoked && lastValid(valid_to_s)],
+            [say.nationalNumber, national_no && <UserText text={national_no} />],
+            [
+              say.remarks,
+              remarks.length > 0 &&
+                remarks.map((remark) => (
+                  <p>
+                    <UserText text={remark} />
+                  </p>
+                )),
+            ],
+          ]}
+        />
+        <Button kind="primary" href={to("title", asset)}>
+          {say.viewTitle}
+        </Button>
+      </Section>
+    </Result>
   );
 }
 
-function standing(certificate: CertificateFields, restriction: Restriction | undefined, now: bigint): string {
+function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verdict {
   const say = words();
-  if (certificate.revoked) return say.revoked(dayOf(certificate.revoked_at_s));
-  if (now >= BigInt(certificate.valid_to_s)) return say.ended(lastValid(certificate.valid_to_s));
-  if (restriction?.freeze) return restriction.freeze.inherited ? say.sourceFrozen : say.stopped;
-  if (restriction) return say.blocked;
-  return say.in_force(lastValid(certificate.valid_to_s));
+  const until = lastValid(fields.valid_to_s);
+  if (fields.revoked) return ["down", say.invalid, say.revoked(dayOf(fields.revoked_at_s))];
+  if (BigInt(nowMs) / 1000n >= BigInt(fields.valid_to_s)) return ["down", say.expired, say.wasValid(until)];
+  if (restriction?.freeze)
+    return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
+  if (restriction) return ["warning", say.blocked, say.cannotBeSold];
+  return ["valid", say.valid, say.validUntil(until)];
 }
 
 const dayOf = (seconds: string) => day(BigInt(seconds) * 1000n);

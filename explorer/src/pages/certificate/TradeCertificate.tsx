@@ -1,26 +1,20 @@
 import type { Shape } from "circula";
-import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Id } from "../../components/Id.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Section } from "../../components/Layout.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { SubjectProof } from "../../proof/Proof.tsx";
 import { day } from "../../time.ts";
+import { Check } from "./Check.tsx";
+import { Result } from "./Result.tsx";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly number: string;
-  /** Shown when no trade has this number either. */
-  readonly otherwise: ComponentChildren;
-}
-
-/** That something was sold, for whoever was given the number. */
-export function TradeCertificate({ number, otherwise }: Props) {
+/** The public confirmation of a settled sale. */
+export function TradeCertificate({ number }: { number: string }) {
   const certificate = useLoaded(
     (signal) =>
       ask<Subject<Shape<"TradeCertificateState">>>(
@@ -29,7 +23,7 @@ export function TradeCertificate({ number, otherwise }: Props) {
       ),
     [number],
   );
-  if (certificate.problem?.code === "E_NOT_FOUND") return <>{otherwise}</>;
+  if (certificate.problem?.code === "E_NOT_FOUND") return <Check unknown={number} />;
   return <Answer of={certificate}>{(value) => <Copy certificate={value} />}</Answer>;
 }
 
@@ -38,24 +32,23 @@ function Copy({ certificate }: { certificate: Subject<Shape<"TradeCertificateSta
   const { seller = "", product = "", exchange = "", contract = "", settled_at_s } = certificate.fields;
   const settled = day(Number(settled_at_s) * 1000);
   return (
-    <>
-      <Sentence title={say.trade}>
-        {say.sold(<Organisation oid={seller} />, <TitleName id={product} />, settled)}
-      </Sentence>
-      <SubjectProof of={certificate} />
-      <p>{say.tradeSays}</p>
-      <Facts
-        rows={[
-          [say.exchange, <Organisation key="exchange" oid={exchange} />],
-          [say.number, <Id key="number" value={certificate.id} />],
-          [
-            say.deal,
-            <>
-              <Id value={contract} href={to("deal", contract)} /> <span class="quiet">{say.forParties}</span>
-            </>,
-          ],
-        ]}
-      />
-    </>
+    <Result
+      kind={say.trade}
+      number={certificate.id}
+      verdict={["valid", say.settled, say.settledOn(settled)]}
+      subjects={[certificate]}
+    >
+      <Section>
+        <Facts
+          rows={[
+            [say.product, <TitleName id={product} />],
+            [say.seller, <Organisation oid={seller} />],
+            [say.exchange, <Organisation oid={exchange} />],
+          ]}
+        />
+        <p class="quiet">{say.private}</p>
+        <Button href={to("deal", contract)}>{say.viewDeal}</Button>
+      </Section>
+    </Result>
   );
 }

@@ -3,7 +3,6 @@ import type { Who } from "../../api_types.ts";
 import { Problem } from "../../components/Problem.tsx";
 import { Member } from "./Member.tsx";
 import { Operator } from "./Operator.tsx";
-import { Supervisor } from "./Supervisor.tsx";
 
 /** What somebody who is signed in comes for, in a few lines that lead to the pages. */
 export default function Overview({ who }: PageProps) {
@@ -12,7 +11,6 @@ export default function Overview({ who }: PageProps) {
   return <View who={who} />;
 }
 
-function viewFor({ kinds, runs_node }: Who) {
-  if (kinds.includes("regulator") || kinds.includes("auditor")) return Supervisor;
+function viewFor({ runs_node }: Who) {
   return runs_node ? Operator : Member;
 }

@@ -1,17 +1,16 @@
-import type { Holder, TitleChange } from "circula";
-import type { ComponentChildren } from "preact";
+import type { TitleChange } from "circula";
 import { to as addressOf } from "../../address.ts";
 import { share } from "../../amount.ts";
-import { Id } from "../../components/Id.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords } from "../../ledger/words.ts";
-import { day, shortDay } from "../../time.ts";
-import { Deal } from "./Deal.tsx";
-import { dayOf } from "./day.ts";
+import { isoDay, shortDay } from "../../time.ts";
+import { CertificateLink } from "./CertificateLink.tsx";
+import { Shares } from "./Holders.tsx";
 import type { Register, Right, RightKind } from "./register.ts";
+import { SharesChart } from "./SharesChart.tsx";
 import { standingAt } from "./standing.ts";
-import { Timeline } from "./Timeline.tsx";
+import { TransferTerms } from "./TransferTerms.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -27,31 +26,26 @@ interface Row {
   readonly record: string | undefined;
 }
 
-/** The three rights through time, and the deal behind each change. */
+/** The chain of title, with the basis of each change. */
 export function Changes({ register, ms, isSignedIn }: Props) {
   const { id, rights, nowMs } = register;
-  if (rights.length === 0) return null;
   const say = words();
   const rows = rowsOf(rights);
-  const [first] = rows;
   const latest = standingAt(register, nowMs);
   const endedMs = latest.state === "in_force" ? nowMs : latest.ms;
   const hasMoved = rows.some(({ change }) => change.step !== "opened");
-  if (!hasMoved) {
-    return (
-      <section>
-        <h2>{say.changes}</h2>
-        <p>{say.unchanged(day(first?.change.timeMs ?? nowMs))}</p>
-      </section>
-    );
-  }
   return (
-    <section>
-      <h2>{say.changes}</h2>
-      <Timeline rights={rights} ms={ms} nowMs={nowMs} endedMs={endedMs} />
-      <Table caption={say.each} columns={columns(register, isSignedIn)} rows={rows} file={`changes-${id}`} />
-      {!isSignedIn && <p class="quiet">{say.forParties}</p>}
-    </section>
+    <>
+      {hasMoved && <SharesChart rights={rights} ms={ms} nowMs={nowMs} endedMs={endedMs} />}
+      <Table
+        caption={say.changes}
+        columns={columns(register, isSignedIn)}
+        rows={rows}
+        empty={say.noHolders}
+        file={`changes-${id}`}
+      />
+      {hasMoved && <p class="quiet">{say.forParties}</p>}
+    </>
   );
 }
 
@@ -64,11 +58,11 @@ function columns({ id, names, rights }: Register, isSignedIn: boolean): Column<R
   const nameOf = (oid: string) => names.get(oid) ?? oid;
   return [
     {
-      title: say.on,
+      title: say.date,
       show: ({ change: { timeMs = 0n } }) => (
-        <a href={addressOf("title", id, { at: dayOf(Number(timeMs)) })}>{shortDay(timeMs)}</a>
+        <a href={addressOf("title", id, { at: isoDay(timeMs) })}>{shortDay(timeMs)}</a>
       ),
-      csv: ({ change: { timeMs = 0n } }) => dayOf(Number(timeMs)),
+      csv: ({ change: { timeMs = 0n } }) => isoDay(timeMs),
     },
     { title: say.right, show: ({ kinds }) => rightsText(kinds), csv: ({ kinds }) => rightsText(kinds) },
     {
@@ -78,38 +72,27 @@ function columns({ id, names, rights }: Register, isSignedIn: boolean): Column<R
     },
     {
       title: say.to,
-      show: ({ change: { to } }) => <Receivers of={to} />,
+      show: ({ change: { to } }) => <Shares of={to} />,
       csv: ({ change: { to } }) => to.map(({ oid, ppm }) => `${nameOf(oid)} ${share(ppm)}`).join(", "),
     },
     {
-      title: say.deal,
-      show: (row) => <Ground row={row} isSignedIn={isSignedIn} />,
+      title: say.basis,
+      show: (row) => <Basis row={row} isSignedIn={isSignedIn} />,
       csv: ({ change, record }) => change.certificate ?? record ?? "",
     },
   ];
 }
 
-function Receivers({ of: holders }: { of: readonly Holder[] }): ComponentChildren {
-  return (
-    <div>
-      {holders.map(({ oid, ppm }) => (
-        <div key={oid}>
-          <Organisation oid={oid} /> {share(ppm)}
-        </div>
-      ))}
-    </div>
-  );
-}
-
-/** What a change rests on: a certificate, or the record of a deal. */
-function Ground({ row: { change, record }, isSignedIn }: { row: Row; isSignedIn: boolean }) {
-  const { certificate, step } = change;
-  if (certificate) return <Id value={certificate} href={addressOf("certificate", certificate)} />;
+function Basis({ row: { change, record }, isSignedIn }: { row: Row; isSignedIn: boolean }) {
+  if (change.certificate) return <CertificateLink number={change.certificate} />;
   if (!record) return "—";
   return (
-    <div>
-      {step === "surrendered" && words().surrendered} <Deal record={record} isSignedIn={isSignedIn} />
-    </div>
+    <>
+      <a href={addressOf("record", record)}>
+        {change.step === "surrendered" ? words().surrender : words().transfer}
+      </a>
+      {isSignedIn && <TransferTerms record={record} />}
+    </>
   );
 }
 

@@ -1,12 +1,13 @@
-import { alignedShares } from "../../amount.ts";
+import type { Holder } from "circula";
+import { alignedShares, share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import type { HeldRight } from "./standing.ts";
+import type { HeldRight, Standing } from "./standing.ts";
 import { rightName, words } from "./words.ts";
 
 interface Props {
   readonly id: string;
-  readonly rights: readonly HeldRight[];
+  readonly standing: Standing;
   readonly names: ReadonlyMap<string, string>;
 }
 
@@ -16,9 +17,7 @@ interface Row {
   readonly ppm: readonly number[];
 }
 
-/** Everybody with a share, and how much of each right. */
-export function Holders({ id, rights, names }: Props) {
-  if (rights.length === 0) return null;
+export function Holders({ id, standing: { state, rights }, names }: Props) {
   const say = words();
   const rows = rowsOf(rights);
   const columns: Column<Row>[] = [
@@ -37,7 +36,25 @@ export function Holders({ id, rights, names }: Props) {
       };
     }),
   ];
-  return <Table caption={say.holders} columns={columns} rows={rows} file={`holders-${id}`} />;
+  const hasEnded = rights.length > 0 && state !== "in_force";
+  return (
+    <Table
+      caption={hasEnded ? say.lastHolders : say.holders}
+      empty={say.noHolders}
+      columns={columns}
+      rows={rows}
+      file={`holders-${id}`}
+    />
+  );
+}
+
+/** The holders of one right, for a table cell. */
+export function Shares({ of: holders }: { of: readonly Holder[] }) {
+  return holders.map(({ oid, ppm }) => (
+    <div key={oid}>
+      <Organisation oid={oid} /> {share(ppm)}
+    </div>
+  ));
 }
 
 function rowsOf(rights: readonly HeldRight[]): Row[] {

@@ -1,49 +1,67 @@
 import { to } from "../../address.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
+import { Disclosure, Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
-import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
+import { industryName, regionName } from "../../ledger/places.ts";
+import { wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { day, lastMoment } from "../../time.ts";
 import { CertificateCode } from "./CertificateCode.tsx";
-import { applicantsOf } from "./Headline.tsx";
+import { CertificateLink } from "./CertificateLink.tsx";
 import type { Register } from "./register.ts";
+import { applicantsOf } from "./register.ts";
 import type { Standing } from "./standing.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly register: Register;
-  readonly standing: Standing;
-}
-
-/** What the certificate says, with the code that opens it. */
-export function Particulars({ register, standing }: Props) {
+export function Property({ register }: { register: Register }) {
   const say = words();
-  const { fields } = register.registered;
-  const { state, issuedMs, endsMs, note, rights, entries } = standing;
-  const registrar = register.certificate?.rows[0]?.fields.registrar;
-  const number = issuedMs > 0 ? fields.certificate : "";
+  const { kind, fields } = register.registered;
+  const { summary, region, industry, content } = fields.description ?? {};
   return (
-    <div class="title-particulars">
+    <Section title={say.property}>
       <Facts
         rows={[
-          [say.number, number && <Id value={number} href={to("certificate", number)} />],
-          [say.state, number && wordFor(say.states, state)],
-          [say.nationalNumber, entries.national_no && <Id value={entries.national_no} />],
-          [say.issued, registrar && number && say.issuedBy(day(issuedMs), <Organisation oid={registrar} />)],
+          [say.type, wordFor(say.types, kind)],
+          [say.description, summary && <UserText text={summary} />],
+          [say.applicant, listed(applicantsOf(register).map((oid) => <Organisation key={oid} oid={oid} />))],
+          [say.region, region && regionName(region)],
+          [say.industry, industry && industryName(industry)],
+        ]}
+      />
+      <Disclosure title={say.details}>
+        <Facts
+          rows={[
+            [say.id, <Id value={register.id} href={to("object", kind, register.id)} />],
+            [say.digest, content && <Id value={content.digest} />],
+          ]}
+        />
+      </Disclosure>
+    </Section>
+  );
+}
+
+export function CertificateCard({ register, standing }: { register: Register; standing: Standing }) {
+  const say = words();
+  const { state, ms, issuedMs, endsMs, note, entries } = standing;
+  const registrar = register.certificate?.rows[0]?.fields.registrar;
+  const number = issuedMs > 0 ? register.registered.fields.certificate : "";
+  return (
+    <Section title={say.certificate}>
+      {!number && <p class="quiet">{say.notIssued}</p>}
+      <Facts
+        rows={[
+          [say.number, number && <CertificateLink number={number} />],
+          [say.nationalNumber, entries.national_no && <UserText text={entries.national_no} />],
+          [say.registrar, number && registrar && <Organisation oid={registrar} />],
+          [say.issued, number && day(issuedMs)],
           [say.until, number && lastMoment(endsMs)],
-          [say.rights, rights.map(({ kind }) => ledgerWords().rights[kind]).join(" · ")],
-          [
-            say.applicant,
-            listed(applicantsOf(register).map(({ oid }) => <Organisation key={oid} oid={oid} />)),
-          ],
+          [wordFor(say.dates, state), state in say.dates && (state === "notice" ? lastMoment(ms) : day(ms))],
           [say.reason, note && <UserText text={note} />],
-          [say.about, fields.description?.summary && <UserText text={fields.description.summary} />],
-          [say.id, <Id key="id" value={register.id} />],
         ]}
       />
       {number && <CertificateCode number={number} />}
-    </div>
+    </Section>
   );
 }

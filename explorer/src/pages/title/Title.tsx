@@ -1,100 +1,120 @@
-import { useCallback, useState } from "preact/hooks";
-import { type PageProps, to } from "../../address.ts";
-import type { Who } from "../../api_types.ts";
+import { Printer } from "lucide-preact";
+import type { PageProps } from "../../address.ts";
+import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Button } from "../../components/Button.tsx";
+import { FilterBar } from "../../components/FilterBar.tsx";
+import { Columns } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
-import { words as restrictionWords } from "../../ledger/restriction/words.ts";
 import { useLoaded } from "../../loaded.ts";
-import type { Report } from "../../proof/Proof.tsx";
-import { Offers } from "../listing/Offers.tsx";
+import { AllProofs } from "../../proof/AllProofs.tsx";
+import { isoDay } from "../../time.ts";
+import { Actions } from "./Actions.tsx";
 import { Changes } from "./Changes.tsx";
-import { DayField } from "./DayField.tsx";
+import { Charges } from "./Charges.tsx";
+import { DateField } from "./DateField.tsx";
 import { endOfDay } from "./day.ts";
-import { Entries } from "./Entries.tsx";
-import { Headline } from "./Headline.tsx";
+import { ExtractButton } from "./ExtractButton.tsx";
 import { Holders } from "./Holders.tsx";
-import { MadeFrom } from "./MadeFrom.tsx";
-import { MadeInto } from "./MadeInto.tsx";
-import { Particulars } from "./Particulars.tsx";
-import { ProofSummary, Proofs } from "./Proofs.tsx";
-import { isDerived, type Register, readRegister } from "./register.ts";
+import { Lineage } from "./Lineage.tsx";
+import { Listings } from "./Listings.tsx";
+import { CertificateCard, Property } from "./Particulars.tsx";
+import { titleProofs } from "./proofs.ts";
+import type { Register } from "./register.ts";
+import { isDerived, readRegister, titleName } from "./register.ts";
 import { SameData } from "./SameData.tsx";
 import { standingAt } from "./standing.ts";
+import { TitleBadges } from "./TitleBadges.tsx";
 import { words } from "./words.ts";
-import "./title.css";
 
-/** The register's copy of a title: who holds it, how it came to them, and what is entered on it, today or on any day. */
+const tabs = ["entry", "history", "lineage"] as const;
+
+/** The register's entry for an asset or product, today or at the end of the day in `?at=`. */
 export default function Title({ path: [id = ""], query, who }: PageProps) {
   const register = useLoaded((signal) => readRegister(id, signal), [id]);
-  if (register.problem?.code === "E_NOT_FOUND") return <Unknown id={id} />;
-  return (
-    <Answer of={register}>
-      {(value) => <Copy register={value} day={query.get("at") ?? undefined} who={who} />}
-    </Answer>
-  );
-}
-
-function Unknown({ id }: { id: string }) {
   const say = words();
-  return (
-    <>
-      <Sentence title={say.title}>{say.unknown}</Sentence>
-      <p>
+  if (["E_NOT_FOUND", "E_REQUEST"].includes(register.problem?.code ?? "")) {
+    return (
+      <PageHeader title={say.unknown} actions={<Button href={to("titles")}>{say.browse}</Button>}>
         <UserText text={id} />
-      </p>
-      <p>{say.unknownHow}</p>
-      <p>
-        <a href={to("find", id)}>{say.search}</a>
-      </p>
-    </>
-  );
+      </PageHeader>
+    );
+  }
+  return <Answer of={register}>{(value) => <Entry register={value} query={query} who={who} />}</Answer>;
 }
 
-interface Props {
-  readonly register: Register;
-  readonly day: string | undefined;
-  readonly who: Who | undefined;
-}
-
-function Copy({ register, day, who }: Props) {
+function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { register: Register }) {
   const say = words();
   const { id, registered, inherited, nowMs } = register;
-  const dayMs = day === undefined ? undefined : endOfDay(day, nowMs);
-  const ms = dayMs ?? nowMs;
+  const date = query.get("at") ?? isoDay(nowMs);
+  const dateMs = endOfDay(date, nowMs);
+  const ms = dateMs ?? nowMs;
+  const isToday = ms === nowMs;
   const standing = standingAt(register, ms);
-  const [proofs, setProofs] = useState<Readonly<Record<string, string | undefined>>>({});
-  const report = useCallback<Report>((href, state) => setProofs((all) => ({ ...all, [href]: state })), []);
-  const name = registered.fields.title ?? registered.fields.description?.title ?? id;
-  return (
-    <article class="title-copy">
-      <p class="page-name">
-        {registered.kind === "product" ? say.of.product : say.of.asset} <UserText text={name} />
-      </p>
-      <Sentence title={name} at={String(ms)}>
-        {inherited && ms === nowMs && restrictionWords().headline(inherited.freeze !== undefined)}
-        <Headline register={register} standing={standing} ms={ms} />
-      </Sentence>
-      {inherited && <RestrictionNotice of={inherited} />}
-      <ProofSummary states={Object.values(proofs).filter((state) => state !== undefined)} />
-      {day !== undefined && dayMs === undefined && <p role="alert">{say.noDay}</p>}
-      <DayField register={register} day={dayMs === undefined ? undefined : day} />
-      {who?.kinds.some((kind) => kind === "regulator" || kind === "auditor") && (
-        <p>
-          <a href={to("case", id)}>{say.case}</a>
-        </p>
+  const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
+  const address = (change: Record<string, string>) =>
+    to("title", id, { ...Object.fromEntries(query), ...change });
+  const actions = (
+    <>
+      <Button icon={Printer} onClick={() => print()}>
+        {say.print}
+      </Button>
+      {register.rights.length > 0 && (
+        <ExtractButton kind="primary" id={id} date={date} disabled={dateMs === undefined} />
       )}
-      <Particulars register={register} standing={standing} />
-      <Holders id={id} rights={standing.rights} names={register.names} />
-      <Changes register={register} ms={ms} isSignedIn={who !== undefined} />
-      <Entries entries={standing.entries} hideIfEmpty={inherited !== undefined && ms === nowMs} />
-      {isDerived(registered) && ms !== nowMs && <p class="quiet">{say.inheritedUnknown}</p>}
-      <MadeFrom register={register} />
-      {registered.kind === "product" && <Offers product={id} />}
-      <MadeInto id={id} />
-      <SameData register={register} />
-      <Proofs register={register} day={dayMs === undefined ? undefined : day} report={report} />
-    </article>
+    </>
+  );
+  const side = (
+    <>
+      <CertificateCard register={register} standing={standing} />
+      {isToday && registered.kind === "product" && <Listings product={id} />}
+    </>
+  );
+  return (
+    <>
+      <PageHeader
+        context={<a href={to("titles")}>{say.register}</a>}
+        title={<UserText text={titleName(register)} />}
+        status={<TitleBadges standing={standing} inherited={isToday ? inherited : undefined} />}
+        actions={actions}
+        proof={<AllProofs of={titleProofs(register, isToday ? undefined : date)} covers={say.covers} />}
+        at={String(ms)}
+      />
+      {inherited && <RestrictionNotice of={inherited} />}
+      <div class="spread">
+        <FilterBar>
+          <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address({ at }))}>
+            {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
+          </DateField>
+        </FilterBar>
+        {who && isToday && <Actions register={register} standing={standing} who={who} />}
+      </div>
+      <Tabs
+        label={say.sections}
+        tabs={tabs.map((one) => ({
+          title: say.tabs[one],
+          href: address({ tab: one }),
+          isCurrent: one === tab,
+        }))}
+      />
+      {tab === "entry" && (
+        <Columns side={side}>
+          <Property register={register} />
+          <Holders id={id} standing={standing} names={register.names} />
+          <Charges
+            entries={standing.entries}
+            inherited={isToday ? inherited : undefined}
+            reader={isToday ? who : undefined}
+          />
+          {isDerived(registered) && !isToday && <p class="quiet">{say.inheritedUnknown}</p>}
+          <SameData register={register} />
+        </Columns>
+      )}
+      {tab === "history" && <Changes register={register} ms={ms} isSignedIn={who !== undefined} />}
+      {tab === "lineage" && <Lineage register={register} />}
+    </>
   );
 }

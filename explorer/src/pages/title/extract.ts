@@ -1,24 +1,25 @@
 // A dated extract: one document that proves the holders of each right at the end of a day.
 
 import { askForText } from "../../api.ts";
-import { type History, until } from "../../ledger/history.ts";
+import { until } from "../../ledger/history.ts";
 import { documentOf } from "../../proof/check.ts";
 import { momentsOf } from "../../proof/details.ts";
+import { isoDay } from "../../time.ts";
 import { dayAfter, startOf } from "./day.ts";
-import type { Register } from "./register.ts";
+import { datedProofPath } from "./proofs.ts";
+import { readRegister } from "./register.ts";
 
 /** Beyond this many supporting proofs, changes appear without their date. */
 const detailsMax = 300;
 
-/** The holders follow from every earlier change, so the proven period starts at time 0. */
-export const datedProofPath = ({ subject }: History, day: string) =>
-  `/v1/proofs/${subject}?from=1970-01-01T00:00:00Z&to=${dayAfter(day)}`;
-
-/** Without a day, the extract is as of the newest final block. */
-export async function extractOf(
-  { registered, certificate, rights, names }: Register,
-  day: string | undefined,
-): Promise<string> {
+/** Today's extract is as of the newest final block. */
+export async function extractOf(id: string, date: string): Promise<string> {
+  // A download continues if the user leaves the page.
+  const { registered, certificate, rights, names, nowMs } = await readRegister(
+    id,
+    new AbortController().signal,
+  );
+  const day = date === isoDay(nowMs) ? undefined : date;
   const lastMs = day ? startOf(dayAfter(day)) - 1 : Number.POSITIVE_INFINITY;
   const histories = rights.map(({ history }) => ({ ...history, rows: until(history, lastMs) }));
   const proofs = await Promise.all(

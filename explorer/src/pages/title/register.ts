@@ -36,6 +36,8 @@ export interface RegisteredFields {
   readonly description?: {
     readonly title: string;
     readonly summary: string;
+    readonly region: string;
+    readonly industry: string;
     readonly content?: { readonly digest: string; readonly salted: boolean };
     readonly sources: readonly { readonly how: string; readonly asset: string }[];
   };
@@ -65,6 +67,13 @@ export interface Register {
 /** Whether the title has sources on the ledger, from which it can inherit a restriction. */
 export function isDerived({ kind, fields }: Subject<RegisteredFields>): boolean {
   return kind === "product" || (fields.description?.sources ?? []).some(({ asset }) => asset);
+}
+
+export const titleName = ({ id, registered: { fields } }: Register) =>
+  fields.title ?? fields.description?.title ?? id;
+
+export function applicantsOf({ title, registered: { fields } }: Register): readonly string[] {
+  return title?.rows[0]?.fields.applicants ?? [fields.applicant ?? fields.maker ?? ""];
 }
 
 export async function readRegister(typedId: string, signal: AbortSignal): Promise<Register> {

@@ -2,7 +2,7 @@ import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { ask, askForText } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
-import { Id } from "../../components/Id.tsx";
+import { Button } from "../../components/Button.tsx";
 import { downloadText } from "../../download.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { listed } from "../../listed.ts";
@@ -26,19 +26,10 @@ interface KnownDeal {
   readonly signed: readonly string[];
 }
 
-/** The record of a move, and to its parties what they agreed. */
-export function Deal({ record, isSignedIn }: { record: string; isSignedIn: boolean }) {
-  return (
-    <>
-      <Id value={record} />
-      {isSignedIn && <Agreed record={record} />}
-    </>
-  );
-}
-
-function Agreed({ record }: { record: string }) {
+/** The price, contract and signers of a transfer, if the reader may see its record. */
+export function TransferTerms({ record }: { record: string }) {
   const { value: deal } = useLoaded((signal) => readDeal(record, signal), [record]);
-  if (!deal) return null; // also for those who are no party to it
+  if (!deal) return null;
   const say = words();
   const { contract, price_minor, currency } = deal.transfer;
   const price = price_minor && currency && money(price_minor, currency);
@@ -49,18 +40,15 @@ function Agreed({ record }: { record: string }) {
   };
   return (
     <>
-      {price && <div>{say.price(contract ? <a href={to("deal", contract)}>{price}</a> : price)}</div>}
-      {contract && (
-        <div>
-          {say.contract} <Id value={contract} href={to("deal", contract)} />
-        </div>
-      )}
+      <div>
+        {price} {contract && <a href={to("deal", contract)}>{say.contract}</a>}
+      </div>
       <div class="quiet">
         {say.signedBy} {listed(deal.signed.map((oid) => <Organisation key={oid} oid={oid} />))}
       </div>
-      <button type="button" onClick={save}>
+      <Button kind="link" onClick={save}>
         {say.receipt}
-      </button>
+      </Button>
     </>
   );
 }

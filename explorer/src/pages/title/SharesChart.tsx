@@ -3,6 +3,7 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { shortDay } from "../../time.ts";
 import type { Right } from "./register.ts";
 import { rightName, words } from "./words.ts";
+import "./shares_chart.css";
 
 interface Props {
   readonly rights: readonly Right[];
@@ -21,15 +22,15 @@ const axisHeight = 20;
 const shadesOfHolders = 4;
 
 /** Each right as a band through time, divided among its holders: the largest share is the darkest. */
-export function Timeline({ rights, ms, nowMs, endedMs }: Props) {
+export function SharesChart({ rights, ms, nowMs, endedMs }: Props) {
   const say = words();
   const order = holdersOf(rights);
   const fromMs = Math.min(...rights.map(({ changes }) => Number(changes[0]?.timeMs)));
   const place = (at: number) => (100 * (at - fromMs)) / Math.max(nowMs - fromMs, 1);
   const height = rights.length * laneHeight;
   return (
-    <figure class="title-timeline">
-      <svg height={height + axisHeight} width="100%" role="img" aria-label={say.picture}>
+    <figure class="shares-chart card">
+      <svg height={height + axisHeight} width="100%" role="img" aria-label={say.chart}>
         {rights.map(({ kind, changes }, lane) => (
           <g key={kind} transform={`translate(0 ${lane * laneHeight})`}>
             <text y={labelHeight - 7}>{rightName(kind)}</text>
@@ -42,7 +43,7 @@ export function Timeline({ rights, ms, nowMs, endedMs }: Props) {
         ))}
         {ms < nowMs && (
           <rect
-            class="title-moment"
+            class="chosen-day"
             x={`${place(ms)}%`}
             width="4"
             y={labelHeight - 5}
@@ -54,7 +55,7 @@ export function Timeline({ rights, ms, nowMs, endedMs }: Props) {
           {shortDay(nowMs)}
         </text>
       </svg>
-      <figcaption>
+      <figcaption class="row">
         {order.slice(0, shadesOfHolders).map((oid, at) => (
           <span key={oid}>
             <Swatch shade={at} /> <Organisation oid={oid} />
@@ -62,7 +63,7 @@ export function Timeline({ rights, ms, nowMs, endedMs }: Props) {
         ))}
         {order.length > shadesOfHolders && (
           <span>
-            <Swatch shade={shadesOfHolders} /> {say.everybodyElse}
+            <Swatch shade={shadesOfHolders} /> {say.otherHolders}
           </span>
         )}
       </figcaption>
@@ -104,7 +105,7 @@ function Holding({ change: { after }, order, x, width }: HoldingProps) {
 
 function Swatch({ shade }: { shade: number }) {
   return (
-    <svg class="title-swatch" width="12" height="12" aria-hidden="true">
+    <svg width="12" height="12" aria-hidden="true">
       <rect class={shadeOf(shade)} width="12" height="12" />
     </svg>
   );

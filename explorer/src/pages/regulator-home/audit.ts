@@ -25,19 +25,27 @@ const kept = "circula-audit";
 /** Browsers keep a few megabytes for each address. */
 export const mostCharacters = 1_000_000;
 
-/** Undefined for anything else. */
+/** Undefined unless the text is a report that can be displayed. A stored malformed one would break every visit. */
 export function readAudit(text: string): AuditResult | undefined {
   try {
-    const found = JSON.parse(text);
-    const isAudit = typeof found?.schema === "string" && found.schema.startsWith("circula.audit/");
-    return isAudit ? (found as AuditResult) : undefined;
+    const report: AuditResult & { schema: string } = JSON.parse(text);
+    const lists = [report.details, report.observed, report.guarantees?.details ?? []];
+    const isValid =
+      report.schema.startsWith("circula.audit/") &&
+      [report.height, report.findings].every(Number.isInteger) &&
+      Object.values(report.names).every((name) => typeof name === "string") &&
+      lists.every((list) =>
+        list.every((one) => typeof one.text === "string" && Number.isInteger(one.height)),
+      );
+    return isValid ? report : undefined;
   } catch {
     return undefined;
   }
 }
 
-export function lastAudit(): AuditResult | undefined {
-  return readAudit(localStorage.getItem(kept) ?? "");
+export function lastAudit(chainId: string): AuditResult | undefined {
+  const report = readAudit(localStorage.getItem(kept) ?? "");
+  return report?.chain_id === chainId ? report : undefined;
 }
 
 export function keepAudit(text: string): void {

@@ -1,0 +1,82 @@
+import { to } from "../../address.ts";
+import { money } from "../../amount.ts";
+import type { Column } from "../../components/Table.tsx";
+import { Table } from "../../components/Table.tsx";
+import { dayColumn, organisationColumn, textColumn, titleColumn } from "../../ledger/columns.tsx";
+import { lastValid } from "../../time.ts";
+import { byName, linked } from "./columns.tsx";
+import type { CaseRecord } from "./load.ts";
+import type { Agreement, Deal } from "./money.ts";
+import { channelOf, words } from "./words.ts";
+
+export function Contracts({ of: record }: { of: CaseRecord }) {
+  const say = words();
+  const contracts: Column<Deal>[] = [
+    byName(
+      record,
+      organisationColumn(say.buyer, ({ fields }) => fields.buyer),
+    ),
+    byName(
+      record,
+      titleColumn(say.product, ({ fields }) => fields.product),
+    ),
+    byName(
+      record,
+      organisationColumn(say.seller, ({ fields }) => fields.seller),
+    ),
+    linked(
+      dayColumn(say.signed, ({ fields }) => Number(fields.signed_at_s) * 1000),
+      ({ id }) => to("deal", id),
+    ),
+    { title: say.channel, show: ({ fields }) => channelOf(fields) },
+    {
+      ...textColumn(say.amount, ({ fields }: Deal) => money(fields.total_minor, fields.currency)),
+      figures: true,
+    },
+  ];
+  const agreements: Column<Agreement>[] = [
+    byName(
+      record,
+      titleColumn(say.product, ({ fields }) => fields.product),
+    ),
+    textColumn(say.currency, ({ fields }) => fields.currency),
+    dayColumn(say.effective, ({ fields }) => Number(fields.versions[0]?.from_s ?? 0) * 1000),
+    textColumn(say.until, ({ fields }) => {
+      const end = fields.versions.at(-1)?.to_s ?? "0";
+      return end === "0" ? say.noEnd : lastValid(end);
+    }),
+    {
+      title: say.terms,
+      show: ({ id, terms }) => (
+        <div class="row">
+          {terms.map((subject, index) =>
+            subject ? (
+              <a href={to("object", subject.kind, id, String(index + 1))}>{say.version(index + 1)}</a>
+            ) : (
+              <span class="quiet">{say.confidential(index + 1)}</span>
+            ),
+          )}
+        </div>
+      ),
+      csv: ({ id }) => id,
+    },
+  ];
+  return (
+    <>
+      <Table
+        caption={say.contracts}
+        columns={contracts}
+        rows={record.deals}
+        file={`buyers-${record.id}`}
+        empty={say.noContracts}
+      />
+      <Table
+        caption={say.agreements}
+        columns={agreements}
+        rows={record.money.agreements}
+        file={`agreements-${record.id}`}
+        empty={say.noAgreements}
+      />
+    </>
+  );
+}

@@ -1,0 +1,13 @@
+import type { Column } from "../../components/Table.tsx";
+import type { CaseRecord } from "./load.ts";
+
+/** The CSV files of a case contain names instead of ids. */
+export const byName = <Row,>({ nameOf }: CaseRecord, column: Column<Row>): Column<Row> => ({
+  ...column,
+  csv: (row) => nameOf(column.csv?.(row) ?? ""),
+});
+
+export const linked = <Row,>(column: Column<Row>, address: (row: Row) => string): Column<Row> => ({
+  ...column,
+  show: (row) => <a href={address(row)}>{column.show(row)}</a>,
+});

@@ -1,0 +1,15 @@
+/** The limit for each kind of item in a case, because every item takes its own requests and proofs. */
+export const itemsMax = 200;
+
+const batchSize = 6;
+
+/** Loads the first `itemsMax` items, a few at a time. */
+export async function loadEach<Item, Value>(
+  items: readonly Item[],
+  load: (item: Item) => Promise<Value>,
+): Promise<Value[]> {
+  const waiting = items.slice(0, itemsMax);
+  const loaded: Value[] = [];
+  while (waiting.length > 0) loaded.push(...(await Promise.all(waiting.splice(0, batchSize).map(load))));
+  return loaded;
+}

@@ -1,0 +1,52 @@
+import type { ComponentChildren } from "preact";
+import { to } from "../../address.ts";
+import type { Subject } from "../../api_types.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import type { Tone } from "../../components/tone.ts";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
+import { agreesWith } from "../../proof/same.ts";
+import { useProofs } from "../../proof/use_proofs.ts";
+import { words } from "./words.ts";
+
+export type Verdict = readonly [tone: Tone, headline: string, explanation: string];
+
+interface Props {
+  readonly kind: string;
+  readonly number: string;
+  readonly verdict: Verdict;
+  readonly subjects: readonly Subject<object>[];
+  readonly at?: string;
+  readonly children: ComponentChildren;
+}
+
+/** The result of a check. The verdict is withdrawn if the node's response contradicts a proof. */
+export function Result({
+  kind,
+  number,
+  verdict: [tone, headline, explanation],
+  subjects,
+  at,
+  children,
+}: Props) {
+  const say = words();
+  const found = useProofs(subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })));
+  return (
+    <div class="stack narrow">
+      <PageHeader
+        context={kind}
+        title={number}
+        at={at}
+        proof={<ProofsNote found={found} wanted={subjects.length} covers={say.covers} />}
+      />
+      {found.every(({ state }) => state !== "differs") && (
+        <Banner tone={tone} title={<span class="key-value">{headline}</span>}>
+          {explanation}
+        </Banner>
+      )}
+      {children}
+      <Button href={to("certificate")}>{say.another}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+import { useEffect, useState } from "preact/hooks";
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { SearchAnswer } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Field } from "../../components/Field.tsx";
+import { FilterBar } from "../../components/FilterBar.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { isoDay } from "../../time.ts";
+import { DateField } from "../title/DateField.tsx";
+import { endOfDay } from "../title/day.ts";
+import { ExtractButton } from "../title/ExtractButton.tsx";
+import { words } from "./words.ts";
+
+const typingPauseMs = 250;
+const matchesMax = 5;
+/** The search accepts 200 bytes, and a Chinese character takes 3. */
+const charactersMax = 66;
+
+/** Finds a title while the user types, and downloads its extract for the chosen date. */
+export function ExtractSearch({ nowMs }: { nowMs: number }) {
+  const say = words();
+  const [typed, setTyped] = useState("");
+  const [search, setSearch] = useState("");
+  const [date, setDate] = useState(isoDay(nowMs));
+  useEffect(() => {
+    const timer = setTimeout(setSearch, typingPauseMs, typed.trim());
+    return () => clearTimeout(timer);
+  }, [typed]);
+  return (
+    <Section title={say.extract}>
+      <p class="quiet">{say.extractSummary}</p>
+      <FilterBar>
+        <Field label={say.search}>
+          <input
+            type="text"
+            size={36}
+            maxLength={charactersMax}
+            value={typed}
+            onInput={(event) => setTyped(event.currentTarget.value)}
+          />
+        </Field>
+        <DateField value={date} nowMs={nowMs} onChange={setDate} />
+      </FilterBar>
+      {search && <Matches search={search} date={date} disabled={endOfDay(date, nowMs) === undefined} />}
+    </Section>
+  );
+}
+
+function Matches({ search, ...extract }: { search: string; date: string; disabled: boolean }) {
+  const say = words();
+  const titles = useLoaded(
+    async (signal) => {
+      const { found } = await ask<SearchAnswer>(`/v1/search?${new URLSearchParams({ q: search })}`, {
+        signal,
+      });
+      return found.filter(({ kind, certificate }) => certificate && (kind === "asset" || kind === "product"));
+    },
+    [search],
+  );
+  return (
+    <Answer of={titles} isPart>
+      {(found) => (
+        <>
+          {found.slice(0, matchesMax).map(({ id, title = id, name = "", certificate }) => (
+            <div key={id} class="spread">
+              <div>
+                <a href={to("title", id, { at: extract.date })}>
+                  <UserText text={title} />
+                </a>
+                <div class="quiet">
+                  {certificate} · <UserText text={name} />
+                </div>
+              </div>
+              <ExtractButton id={id} {...extract} />
+            </div>
+          ))}
+          {found.length === 0 && <p role="status">{say.noMatch}</p>}
+          {found.length > matchesMax && <p class="quiet">{say.moreMatches(matchesMax)}</p>}
+        </>
+      )}
+    </Answer>
+  );
+}

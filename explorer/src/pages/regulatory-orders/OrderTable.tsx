@@ -1,0 +1,93 @@
+import { to } from "../../address.ts";
+import type { Who } from "../../api_types.ts";
+import { Badge } from "../../components/Badge.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { isoDay, shortDay } from "../../time.ts";
+import { LiftButton } from "./buttons.tsx";
+import type { Order } from "./orders.ts";
+import { isActive } from "./orders.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly orders: readonly Order[];
+  readonly who: Who | undefined;
+  readonly activeOnly?: boolean;
+  readonly pageSize?: number;
+  readonly file?: string;
+  readonly csv?: () => string;
+}
+
+export function OrderTable({ orders, who, activeOnly, file = "orders", ...rest }: Props) {
+  const say = words();
+  const targetId = ({ fields: { freeze } }: Order) =>
+    freeze.subject || freeze.data || freeze.organisation || freeze.account?.oid || "";
+  const liftedMs = ({ fields }: Order) => Number(fields.lifted_at_s) * 1000;
+  const columns: Column<Order>[] = [
+    {
+      ...titleColumn(say.target, ({ fields }: Order) => fields.freeze.subject),
+      show: (order) => <Target of={order} />,
+      csv: targetId,
+    },
+    { ...organisationColumn(say.regulator, ({ fields }: Order) => fields.regulator), isMinor: true },
+    {
+      title: say.reason,
+      show: ({ fields }) => <UserText text={fields.freeze.reason ?? ""} />,
+      csv: ({ fields }) => fields.freeze.reason ?? "",
+    },
+    {
+      title: say.issued,
+      show: ({ id, fields }) => (
+        <a href={to("object", "reg_order", id)}>{shortDay(Number(fields.from_s) * 1000)}</a>
+      ),
+      csv: ({ fields }) => fields.from,
+    },
+    {
+      title: say.status,
+      show: (order) => (
+        <div class="row">
+          {isActive(order) ? (
+            <Badge tone="frozen">{say.inForce}</Badge>
+          ) : (
+            <Badge tone="inactive">{say.lifted(shortDay(liftedMs(order)))}</Badge>
+          )}
+          <LiftButton order={order} who={who} />
+        </div>
+      ),
+      ...(!activeOnly && {
+        csv: (order: Order) => (isActive(order) ? say.inForce : say.lifted(isoDay(liftedMs(order)))),
+      }),
+    },
+  ];
+  return (
+    <Table
+      caption={activeOnly ? say.active : say.title}
+      columns={columns}
+      rows={activeOnly ? orders.filter(isActive) : orders}
+      empty={activeOnly ? say.noneActive : say.none}
+      file={file}
+      {...rest}
+    />
+  );
+}
+
+export function Target({ of: order }: { of: Order }) {
+  const say = words();
+  const { subject, data, organisation, account, with_products } = order.fields.freeze;
+  const owner = organisation || account?.oid;
+  return (
+    <>
+      {subject && <TitleName id={subject} page="case" />}
+      {data && <a href={to("case", data)}>{say.allTitles}</a>}
+      {owner && <Organisation oid={owner} />}
+      <div class="quiet">
+        {with_products && say.withProducts}
+        {organisation && say.allMoney}
+        {account && say.account(account.currency ?? "", <Organisation oid={account.exchange ?? ""} />)}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import type { PageProps } from "../../address.ts";
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
+import { isRegulator } from "../../ledger/access.ts";
+import { useLoaded } from "../../loaded.ts";
+import { OrderTable } from "./OrderTable.tsx";
+import { loadOrders } from "./orders.ts";
+import { words } from "./words.ts";
+
+export default function RegulatoryOrders({ query, who }: PageProps) {
+  const showsAll = query.get("show") === "all";
+  const orders = useLoaded(loadOrders, []);
+  const say = words();
+  const tabs = [
+    { title: say.inForce, href: to("regulatory-orders"), isCurrent: !showsAll },
+    { title: say.all, href: to("regulatory-orders", { show: "all" }), isCurrent: showsAll },
+  ];
+  return (
+    <>
+      <PageHeader
+        title={say.title}
+        actions={
+          isRegulator(who) && (
+            <Button kind="primary" href={to("new", "freeze")}>
+              {say.newOrder}
+            </Button>
+          )
+        }
+      >
+        {say.summary}
+      </PageHeader>
+      <Tabs label={say.status} tabs={tabs} />
+      <Answer of={orders} isPart>
+        {(all) => <OrderTable orders={all} who={who} activeOnly={!showsAll} />}
+      </Answer>
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+import type { ComponentChildren } from "preact";
+import { inBothLanguages } from "../../language.ts";
+
+type Part = ComponentChildren;
+
+export const words = inBothLanguages(
+  {
+    title: "Regulatory orders",
+    summary: "Freezes of titles and money, as reported by the node. Open an order to check its proof.",
+    active: "Active freezes",
+    all: "All orders",
+    none: "No regulatory orders",
+    noneActive: "No active freezes",
+    newOrder: "New freeze",
+    target: "Target",
+    allTitles: "all titles to the data",
+    withProducts: "With derived products",
+    allMoney: "Money at all exchanges",
+    account: (currency: string, exchange: Part): Part => [`${currency} account at `, exchange],
+    regulator: "Regulator",
+    reason: "Reason",
+    issued: "Issued",
+    status: "Status",
+    inForce: "In force",
+    liftedOn: "Lifted",
+    lifted: (on: string) => `Lifted ${on}`,
+    freeze: "Freeze title",
+    freezeEffect:
+      "A frozen title cannot be sold, transferred or licensed until the freeze is lifted. The reason is public.",
+    lift: "Lift freeze",
+    regulatorsOnly: "Only a regulator can issue or lift a freeze.",
+  },
+  {
+    title: "监管命令",
+    summary: "产权登记和资金的冻结情况，由节点报告。打开命令可核对其证明。",
+    active: "生效中的冻结",
+    all: "全部命令",
+    none: "暂无监管命令",
+    noneActive: "暂无生效中的冻结",
+    newOrder: "新建冻结命令",
+    target: "冻结对象",
+    allTitles: "涵盖这些数据的全部登记",
+    withProducts: "含衍生产品",
+    allMoney: "各交易机构的资金",
+    account: (currency, exchange) => [exchange, `的 ${currency} 账户`],
+    regulator: "监管机构",
+    reason: "理由",
+    issued: "发布日期",
+    status: "状态",
+    inForce: "生效中",
+    liftedOn: "解除日期",
+    lifted: (on) => `${on}解除`,
+    freeze: "冻结产权登记",
+    freezeEffect: "冻结解除前，该产权不得出售、转让或许可。冻结理由将公开。",
+    lift: "解除冻结",
+    regulatorsOnly: "只有监管机构可以冻结或解除冻结。",
+  },
+);

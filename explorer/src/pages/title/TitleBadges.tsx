@@ -1,0 +1,48 @@
+import { Badge } from "../../components/Badge.tsx";
+import type { Tone } from "../../components/tone.ts";
+import { titleSubject } from "../../ledger/names.ts";
+import type { Restriction } from "../../ledger/restriction/load.ts";
+import { RestrictionBadge, RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { Status } from "../../ledger/Status.tsx";
+import type { Standing, State } from "./standing.ts";
+import { words } from "./words.ts";
+
+const tones: Readonly<Record<State, Tone>> = {
+  none: "inactive",
+  applied: "pending",
+  notice: "pending",
+  refused: "down",
+  in_force: "valid",
+  lapsed: "inactive",
+  revoked: "down",
+  deregistered: "inactive",
+};
+
+interface Props {
+  readonly standing: Standing;
+  readonly inherited: Restriction | undefined;
+}
+
+/** A frozen or blocked title is never shown in green, although its certificate remains valid. */
+export function TitleBadges({ standing: { state, entries }, inherited }: Props) {
+  const say = words();
+  const isFrozen = entries.reg_orders.length > 0 || inherited?.freeze !== undefined;
+  const isRestricted = isFrozen || inherited !== undefined;
+  return (
+    <>
+      {!(isRestricted && state === "in_force") && <Badge tone={tones[state]}>{say.states[state]}</Badge>}{" "}
+      {isRestricted && <RestrictionBadge isFrozen={isFrozen} />}{" "}
+      {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
+    </>
+  );
+}
+
+/** The same for a row of a list, which has only the title's current status. */
+export function TitleStatus({ id, status }: { id: string; status: string }) {
+  const badge = <Status of={status} />;
+  return status === "certified" ? (
+    <RestrictionMark subject={titleSubject(id)}>{badge}</RestrictionMark>
+  ) : (
+    badge
+  );
+}

@@ -1,0 +1,113 @@
+import type { Shape } from "circula";
+import type { PageProps } from "../../address.ts";
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { FilterBar, Select } from "../../components/FilterBar.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { locale } from "../../language.ts";
+import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
+import { titleSubject } from "../../ledger/names.ts";
+import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { statusColumn } from "../../ledger/Status.tsx";
+import type { KnownTitle } from "../../ledger/titles.ts";
+import { knownTitle, stateOf } from "../../ledger/titles.ts";
+import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { certificateColumn } from "./CertificateLink.tsx";
+import { TitleStatus } from "./TitleBadges.tsx";
+import { typeName, words } from "./words.ts";
+
+type Row = KnownTitle & { readonly applicant: string | undefined };
+
+/** The public register of assets and products. */
+export default function Titles({ query }: PageProps) {
+  const register = useLoaded(loadTitles, []);
+  const say = words();
+  const filters = { type: query.get("type") ?? "", status: query.get("status") ?? "" };
+  const select = (name: keyof typeof filters, options: [string, string][]) => (
+    <Select
+      label={say[name]}
+      value={filters[name]}
+      options={[["", say.any], ...options]}
+      onChange={(value) => location.replace(to("titles", { ...filters, [name]: value }))}
+    />
+  );
+  const matches = ({ id, status }: Row) =>
+    titleSubject(id).startsWith(filters.type) && ["", status].includes(filters.status);
+  const statusesOf = (rows: Row[]) => [...new Set(rows.map(({ status }) => status))].sort();
+  return (
+    <>
+      <PageHeader title={say.register} actions={<Button href={to("certificate")}>{say.check}</Button>} />
+      <Answer of={register} isPart>
+        {(rows) => (
+          <>
+            <FilterBar>
+              {select("type", Object.entries(say.types))}
+              {select(
+                "status",
+                statusesOf(rows).map((status) => [status, wordFor(ledgerWords().states, status)]),
+              )}
+            </FilterBar>
+            <Table
+              caption={say.titles}
+              columns={columns()}
+              rows={rows.filter(matches)}
+              empty={say.noTitles}
+              file="titles"
+            />
+            <p class="quiet">{say.limit}</p>
+          </>
+        )}
+      </Answer>
+    </>
+  );
+}
+
+function columns(): Column<Row>[] {
+  const say = words();
+  return [
+    {
+      title: say.name,
+      show: ({ id, name }) => (
+        <a href={to("title", id)}>
+          <UserText text={name} />
+        </a>
+      ),
+      csv: ({ name }) => name,
+    },
+    { ...textColumn(say.type, ({ id }: Row) => typeName(id)), isMinor: true },
+    organisationColumn(say.applicant, ({ applicant }) => applicant),
+    certificateColumn(({ certificate }) => certificate),
+    {
+      ...statusColumn<Row>(({ status }) => status),
+      show: ({ id, status }) => <TitleStatus key={id} id={id} status={status} />,
+    },
+  ];
+}
+
+async function loadTitles(signal: AbortSignal): Promise<Row[]> {
+  type Fields = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
+  const [clock, ...lists] = await Promise.all([
+    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    publicSubjects<Fields>("asset/", signal),
+    publicSubjects<Fields>("product/", signal),
+  ]);
+  const collator = new Intl.Collator(locale(), { numeric: true });
+  return lists
+    .flat()
+    .filter(({ id }) => !id.includes("/"))
+    .map(({ id, fields }) => {
+      const title = knownTitle(id, fields);
+      return {
+        ...title,
+        status: stateOf(title, Number(clock.ledger_time_ms)),
+        applicant: fields.applicant ?? fields.maker,
+      };
+    })
+    .sort((a, b) => collator.compare(a.name, b.name));
+}

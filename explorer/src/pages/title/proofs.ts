@@ -1,0 +1,34 @@
+import type { History } from "../../ledger/history.ts";
+import { until } from "../../ledger/history.ts";
+import { agreesWithHistory } from "../../proof/same.ts";
+import type { Checkable } from "../../proof/use_proofs.ts";
+import { dayAfter, startOf } from "./day.ts";
+import type { Register } from "./register.ts";
+
+export function historiesOf({ registration, rights, certificate, title, lists }: Register): History[] {
+  const all = [registration, ...rights.map(({ history }) => history), certificate, title, ...lists];
+  return all.filter((history) => history !== undefined);
+}
+
+export const historyProof = (history: History): Checkable => ({
+  href: `/v1/proofs/${history.subject}?history=1`,
+  agrees: agreesWithHistory(history),
+});
+
+/** The holders follow from every earlier change, so the proven period starts at time 0. */
+export const datedProofPath = ({ subject }: History, day: string) =>
+  `/v1/proofs/${subject}?from=1970-01-01T00:00:00Z&to=${dayAfter(day)}`;
+
+/** Complete histories and, for a past day, the last change of each right by the end of that day. */
+export function titleProofs(register: Register, pastDay: string | undefined): Checkable[] {
+  const complete = historiesOf(register).map(historyProof);
+  if (!pastDay) return complete;
+  const dated = register.rights.map(({ history }): Checkable => {
+    const last = until(history, startOf(dayAfter(pastDay)) - 1).at(-1);
+    return {
+      href: datedProofPath(history, pastDay),
+      agrees: ({ events }) => (events.at(-1)?.index === last?.index ? "same" : "other"),
+    };
+  });
+  return [...complete, ...dated];
+}
