@@ -64,3 +64,9 @@ export function amountColumn<Row>(
   const csv = (row: Row) => show(row).replaceAll(",", "").replace("−", "-").replace("\u00a0", " ");
   return { title: isFixed ? `${title} (${currency})` : title, figures: true, show, csv };
 }
+
+/** Turns a column's cells into links, for the rows that have an address. */
+export const linkedColumn = <Row,>(column: Column<Row>, href: Getter<Row, string>): Column<Row> => ({
+  ...column,
+  show: (row) => mapped(href, (address) => <a href={address}>{column.show(row)}</a>)(row) || column.show(row),
+});

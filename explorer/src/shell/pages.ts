@@ -6,6 +6,7 @@ type Page = () => Promise<{ default: ComponentType<PageProps> }>;
 /** The first part of an address, and the page that it opens. Each is loaded when somebody goes there. */
 export const pages: Readonly<Record<string, Page>> = {
   account: () => import("../pages/account/Account.tsx"),
+  balance: () => import("../pages/balance/Balance.tsx"),
   "buyer-home": () => import("../pages/home/Overview.tsx"),
   case: () => import("../pages/case/Case.tsx"),
   catalogue: () => import("../pages/home/Home.tsx"),

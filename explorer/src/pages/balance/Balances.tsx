@@ -1,0 +1,60 @@
+import type { ComponentChildren } from "preact";
+import { to } from "../../address.ts";
+import type { Who } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { type Funds, loadFunds, type Part, parts } from "./load.ts";
+import { words } from "./words.ts";
+
+/** A member's funds at each exchange, for a home page. */
+export function Balances({ who }: { who: Who }) {
+  const loaded = useLoaded((signal) => loadFunds(who.oid, signal), [who.oid]);
+  const add = <Button href={to("balance", { add: "1" })}>{words().addFunds}</Button>;
+  return (
+    <Answer of={loaded} isPart>
+      {({ funds }) => <FundsTable oid={who.oid} funds={funds} actions={add} pageSize={5} />}
+    </Answer>
+  );
+}
+
+interface Props {
+  readonly oid: string;
+  readonly funds: readonly Funds[];
+  readonly actions?: ComponentChildren;
+  readonly pageSize?: number;
+  readonly file?: string;
+}
+
+export const usualParts: readonly Part[] = ["avail", "held", "transit"];
+
+export function FundsTable({ oid, funds, ...table }: Props) {
+  const say = words();
+  const detailsOf = (part: Part, row: Funds) => {
+    if (part !== "avail" && row[part] === 0n) return undefined;
+    if (part === "held") return to("orders");
+    return part === "transit" ? to("payouts") : to("account", part, oid, row.exchange, row.currency);
+  };
+  const column = (part: Part): Column<Funds> =>
+    linkedColumn(
+      amountColumn(
+        say.parts[part],
+        (row) => row[part],
+        (row) => row.currency,
+      ),
+      (row) => detailsOf(part, row),
+    );
+  const shown = parts.filter((part) => usualParts.includes(part) || funds.some((row) => row[part] > 0n));
+  return (
+    <Table<Funds>
+      {...table}
+      caption={say.byExchange}
+      rows={funds}
+      columns={[organisationColumn(say.exchange, (row) => row.exchange), ...shown.map(column)]}
+      empty={<EmptyState title={say.empty}>{say.emptyHint}</EmptyState>}
+    />
+  );
+}
