@@ -1,56 +1,104 @@
+// Follows the links of each role to one example of every page and tab, and checks the rules that all pages share.
+import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { readAddress } from "../../../src/address.ts";
+import { pages as routes } from "../../../src/shell/pages.ts";
 import { barriers } from "../../browser.ts";
 import { openEachPart } from "../../opened_figures.ts";
+import { demo, open, signIn } from "./fixture.ts";
 
-import { signIn } from "./fixture.ts";
+/** A directory for a screenshot of every page. */
+const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
 
-const languages = [
-  {
-    locale: "en-GB",
-  },
-  {
-    locale: "zh-CN",
-  },
-] as const;
+const desktop = { width: 1440, height: 900 };
+const phone = { width: 390, height: 844 };
+/** Pages whose content depends on the role. */
+const byRole = ["overview", "payouts", "deposits", "listings", "records"];
+
+function pageType(member: string, address: string): string {
+  const { page, path, query } = readAddress(address);
+  const parts = path.map((part) =>
+    /^[a-z]+$/.test(part) && !["new", "object", "account"].includes(page) ? part : "x",
+  );
+  const tab = query.get("tab") ?? query.get("view");
+  return [page || "overview", ...parts.slice(0, 2), tab, byRole.includes(page || "overview") && member]
+    .filter(Boolean)
+    .join("-");
+}
+
+function layoutFaults(page: Page): Promise<unknown[]> {
+  return page.evaluate(() => {
+    const shown = (selector: string) =>
+      [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    return [
+      scrollWidth > innerWidth && `overflows at ${innerWidth} px`,
+      shown(".table").some((table) => table.scrollWidth > table.clientWidth) &&
+        `table scrolls at ${innerWidth} px`,
+      scrollHeight > 8 * innerHeight && `longer than 8 screens at ${innerWidth} px`,
+      ...["h1", ".primary", ".proof"].map(
+        (selector) => shown(selector).length > 1 && `more than one ${selector}`,
+      ),
+      ...shown(".problem, .proof-differs").map((one) => one.textContent),
+      /undefined|NaN|\[object|Page not found/.exec(document.body.textContent)?.[0],
+    ].filter(Boolean);
+  });
+}
 
 export default function tests(): void {
-  test.each(languages)("every page of the market opens, and has no barriers: $locale", async ({ locale }) => {
-    const visit = async (page: Page, address: string) => {
-      await page.evaluate((hash) => {
-        location.hash = hash;
-      }, address);
-      await page.reload();
-      await page.locator("main h1").waitFor();
-      await page.waitForLoadState("networkidle");
-      expect([address, await page.locator(".problem").allInnerTexts()]).toEqual([address, []]);
-      expect([address, ...(await barriers(page))]).toEqual([address]);
-    };
-    /** The first link there to a page of this kind. */
-    const linkTo = async (page: Page, kind: string) =>
-      (await page.locator(`a[href^='#/${kind}/']`).first().getAttribute("href")) ?? `no link to ${kind}`;
+  describe.each([
+    { locale: "en-GB", colorScheme: "light", sizes: [phone, desktop] },
+    { locale: "zh-CN", colorScheme: "dark", sizes: [desktop, phone] },
+  ] as const)("$locale, $colorScheme", ({ locale, colorScheme, sizes }) => {
+    const visited = new Map<string, string>();
 
-    const vendor = await signIn("vendor-b", locale, "income");
-    const sales = "sales?from=2023-01&to=2023-05";
-    const counted = ["institutions", "listed", "dormant"];
-    const lines = [...counted, sales, `${sales}&exchange=reported`, `${sales}&role=provider`];
-    const market = [...lines.map((figure) => `#/market/2023/${figure}`), "#/market"];
-    for (const address of ["#/", "#/income", "#/tasks", "#/sell", "#/draft", ...market]) {
-      await visit(vendor, address);
-    }
-    await visit(vendor, await linkTo(vendor, "organisation"));
-    const [deal, title] = [await linkTo(vendor, "deal"), await linkTo(vendor, "title")];
-    for (const address of [deal, title]) await visit(vendor, address);
+    test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator"])(
+      "pages of %s",
+      async (member) => {
+        const { origin } = new URL(demo.run("exchange-a", "page"));
+        const page =
+          member === "visitor" ? await open(origin, locale) : await signIn(member, locale, "nodes");
+        await page.emulateMedia({ colorScheme });
+        const queue = ["#/", "#/find/bus", "#/design"];
+        for (const address of queue) {
+          const type = pageType(member, address);
+          if (visited.has(type)) continue;
+          await page.evaluate((hash) => history.replaceState(null, "", hash), address);
+          await page.reload({ waitUntil: "networkidle" });
+          await page.locator("main h1").first().waitFor();
+          await page.locator(".loading").first().waitFor({ state: "detached" });
+          // A later role opens the pages that require a session.
+          if (/Sign-in required|请先登录/.test(await page.title())) continue;
+          visited.set(type, readAddress(address).page);
+          for (const size of sizes) {
+            await page.setViewportSize(size);
+            expect.soft(await layoutFaults(page), address).toEqual([]);
+            if (screenshots)
+              await page.screenshot({
+                path: join(screenshots, `${type}.${locale}.${size.width}.png`),
+                fullPage: true,
+              });
+          }
+          expect.soft(await barriers(page), address).toEqual([]);
+          queue.push(
+            ...(await page.$$eval("a[href^='#/']", (links) =>
+              links.map((link) => link.getAttribute("href") ?? ""),
+            )),
+          );
+        }
+      },
+    );
 
-    const exchange = await signIn("exchange-a", locale, "nodes");
-    for (const address of ["#/", "#/tasks", "#/month"]) await visit(exchange, address);
-    await visit(exchange, await linkTo(exchange, "account"));
-
-    const regulator = await signIn("regulator", locale, "nodes");
-    for (const address of ["#/", "#/case", title.replace("title", "case")]) await visit(regulator, address);
+    test("links lead to every route", () => {
+      const reached = new Set(visited.values());
+      expect(Object.keys(routes).filter((route) => !reached.has(route) && !route.endsWith("-home"))).toEqual(
+        [],
+      );
+    });
   });
 
-  test("behind each part of the market's value an auditor finds the sales that it adds up", async () => {
+  test("each part of the market's value equals the sum of its sales", async () => {
     const page = await signIn("auditor", "en-GB", "market");
     expect((await openEachPart(page)).length).toBeGreaterThan(2);
   });
