@@ -3,10 +3,10 @@ import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";
+import { FileField } from "../../components/FileField.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { FileField } from "../home/FileField.tsx";
 import { words } from "./words.ts";
 
 /** Asks for a certificate's number or a data file. `unknown` is a number that was not found. */

@@ -1,6 +1,6 @@
+import { FileField } from "../../components/FileField.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
 import { Sentence } from "../../components/Sentence.tsx";
-import { FileField } from "./FileField.tsx";
 import { KeptBy } from "./KeptBy.tsx";
 import { words } from "./words.ts";
 import "./home.css";
