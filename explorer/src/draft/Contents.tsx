@@ -1,42 +1,10 @@
-import { fetchNameProofs, type LedgerRecord, recordSentence, toHex } from "circula";
-import { thisNode } from "../api.ts";
-import { language } from "../language.ts";
-import { Fields } from "../ledger/Fields.tsx";
-import { useLoaded } from "../loaded.ts";
-import { words } from "./words.ts";
+import type { LedgerRecord } from "circula";
+import { Loading } from "../components/Loading.tsx";
+import { useProvenState } from "./prove_names.ts";
+import { Records } from "./review/Records.tsx";
 
-/** The field list shows the ids that are signed. */
-const noNames = { nameOf: () => undefined };
-
-/** The summary and all fields of each record, decoded from its bytes. */
+/** The summaries and details of records, with proven names. */
 export function Contents({ records }: { records: readonly LedgerRecord[] }) {
-  const say = words();
-  const reported = useLoaded((signal) => fetchNameProofs(thisNode(signal), records), [records]).value;
-  // One notice marks all names as unverified, since the node also serves this page.
-  const state = (subject: string) => {
-    const fields = reported?.get(subject)?.fields;
-    return fields && { fields };
-  };
-  return (
-    <>
-      {records.map((record) => {
-        const { id, name, bodyType, body, fields } = record;
-        const sentence = recordSentence(record, { state, language: language() });
-        return (
-          <section key={toHex(id)} class="draft-record">
-            {sentence && <p class="problem-sentence">{sentence}</p>}
-            {bodyType && body ? (
-              <details open>
-                <summary>{say.everyField}</summary>
-                <Fields type={bodyType} fields={body} names={noNames} />
-              </details>
-            ) : (
-              <p role="alert">{say.unreadable(name ?? String(fields.type))}</p>
-            )}
-          </section>
-        );
-      })}
-      <p class="quiet">{say.namesUnverified}</p>
-    </>
-  );
+  const state = useProvenState(records);
+  return state ? <Records records={records} state={state} /> : <Loading />;
 }

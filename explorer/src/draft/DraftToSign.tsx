@@ -1,17 +1,16 @@
-import type { ComponentType } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { Loading } from "../components/Loading.tsx";
+import { ApiProblem, problemOf } from "../api.ts";
+import { Answer } from "../components/Answer.tsx";
+import { useLoaded } from "../loaded.ts";
 import type { DraftProps } from "./new_record.ts";
 
-/**
- * From a wish to the ledger: the draft, who signs it and how, and what became of it. It keeps the records with which it
- * appeared, since a draft that is signed does not change: give it another `key` when you want others.
- */
+const load = () =>
+  import("./DraftFlow.tsx").catch((fault) => Promise.reject(new ApiProblem(problemOf(fault))));
+
+/** The review, the signature and the result. It keeps its first `records`; change its `key` to replace them. */
 export function DraftToSign(props: DraftProps) {
-  const [Room, setRoom] = useState<ComponentType<DraftProps>>();
-  useEffect(() => {
-    // What builds and reads records is loaded when somebody has something to sign.
-    void import("./DraftRoom.tsx").then((room) => setRoom(() => room.DraftRoom));
-  }, []);
-  return Room ? <Room {...props} /> : <Loading />;
+  return (
+    <Answer of={useLoaded(load, [])} isPart>
+      {({ DraftFlow }) => <DraftFlow {...props} />}
+    </Answer>
+  );
 }

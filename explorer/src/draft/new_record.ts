@@ -1,28 +1,36 @@
 import type { RecordBodyName, Shape } from "circula";
+import type { ComponentChildren } from "preact";
 
-/**
- * What somebody wants to have recorded, with the fields of its body as docs/reference/api.md has them:
- * `{ body: "Order", fields: { accept: { order: "or-…" } } }`.
- */
+/** A record body in the API's JSON view: `{ body: "Order", fields: { accept: { order: "or-…" } } }`. */
 export type NewRecord = {
   [Name in RecordBodyName]: {
     readonly body: Name;
-    /** A record may name what those before it in the same draft create, by their ids. */
+    /** A function receives the ids, in hex, of the objects that the draft's earlier records create. */
     readonly fields: Shape<Name> | ((created: readonly string[]) => Shape<Name>);
   };
 }[RecordBodyName];
 
-export interface Wish {
+export interface DraftInput {
   readonly records: readonly NewRecord[];
-  /** The code of the organisation that asks for it: the author. */
+  /** The author's organisation code. It need not be the signed-in organisation. */
   readonly by: string;
-  /** Others who sign although no rule names them, such as a holder of most of right O. */
+  /** Signers that a dry run does not name, such as the majority holders of the right to operate. */
   readonly signers?: readonly string[] | undefined;
 }
 
-export interface DraftProps extends Omit<Wish, "records"> {
-  /** What is to be signed. Without any, it takes the draft that somebody else began, from a file. */
+export interface ResultProps {
+  /** The ledger accepted every record. Receives the id of the object that each one creates. */
+  readonly onAccepted?: ((created: readonly Uint8Array[]) => void) | undefined;
+  /** Other signers were asked. Receives the ids of the requests ("ap-…"). */
+  readonly onRequested?: ((requests: readonly string[]) => void) | undefined;
+  /** Buttons that replace the default link after a success. */
+  readonly onward?: ComponentChildren;
+}
+
+export interface DraftProps extends Omit<DraftInput, "records">, ResultProps {
+  /** Without records, the user opens a draft file. */
   readonly records?: readonly NewRecord[];
-  /** The ledger has accepted all of it; each record has this id for what it creates. */
-  readonly onAccepted?: (created: readonly Uint8Array[]) => void;
+  readonly onBack?: (() => void) | undefined;
+  /** Adds a Remove button to each record of a batch that the ledger would refuse. */
+  readonly onDrop?: ((index: number) => void) | undefined;
 }

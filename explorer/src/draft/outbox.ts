@@ -1,52 +1,71 @@
-// What was sent and not answered yet. The same bytes count once however often they arrive, and a draft that is made again
-// would count again: so they are kept until their fate is known, also when the page is loaded anew meanwhile.
-
+// Resubmitting an envelope is idempotent, but signing a new draft is not. An envelope is therefore stored, across page
+// loads, until its outcome is known.
 import {
   fromHex,
   LedgerError,
+  type LedgerRecord,
   NodeProblem,
   readEnvelope,
   type SignedEnvelope,
-  type Submission,
   submit,
   toHex,
 } from "circula";
+import { anonymousNode } from "../api.ts";
 
-const kept = "circula-sending";
+export interface Outcome {
+  readonly record: LedgerRecord;
+  readonly code: string;
+  readonly detail?: string | undefined;
+  readonly hasReceipt?: boolean;
+}
+
+const item = "circula-sending";
+const retryMs = 3000;
 
 export function unanswered(): SignedEnvelope | undefined {
-  const [chain = "", bytes = ""] = sessionStorage.getItem(kept)?.split(" ") ?? [];
+  const [chain = "", bytes = ""] = sessionStorage.getItem(item)?.split(" ") ?? [];
   const [chainId, message] = [fromHex(chain, 32), fromHex(bytes)];
   return chainId && message && readEnvelope(message, chainId);
 }
 
-const againMs = 3000;
-
-/** Sends until the ledger has decided, and tells what it waits for meanwhile. Throws a node's refusal. */
+/** Resubmits until the envelope is final or refused. */
 export async function send(
   envelope: SignedEnvelope,
   signal: AbortSignal,
-  waits: (why: LedgerError) => void,
-): Promise<Submission> {
-  sessionStorage.setItem(kept, `${toHex(envelope.chainId)} ${toHex(envelope.bytes)}`);
-  // Anybody may send: a session that ends meanwhile changes nothing.
-  const node = { url: location.origin, signal };
+  onDelay: () => void,
+): Promise<Outcome[]> {
+  sessionStorage.setItem(item, `${toHex(envelope.chainId)} ${toHex(envelope.bytes)}`);
   for (;;) {
-    try {
-      const answer = await submit(node, envelope);
-      if (answer.status === "final") return answer;
-    } catch (fault) {
-      if (!mayPass(fault)) throw fault;
-      waits(fault);
-    }
-    await new Promise((resume) => setTimeout(resume, againMs));
+    const outcomes = await attempt(envelope, signal);
     signal.throwIfAborted();
+    if (outcomes) {
+      sessionStorage.removeItem(item);
+      dispatchEvent(new Event("circula-submitted"));
+      return outcomes;
+    }
+    onDelay();
+    await new Promise((resume) => setTimeout(resume, retryMs));
   }
 }
 
-const mayPass = (fault: unknown): fault is LedgerError =>
-  fault instanceof NodeProblem ? fault.retryable : fault instanceof LedgerError && fault.code === "E_CONNECT";
-
-export function forget(): void {
-  sessionStorage.removeItem(kept);
+async function attempt(envelope: SignedEnvelope, signal: AbortSignal): Promise<Outcome[] | undefined> {
+  try {
+    const { status, records = [] } = await submit(anonymousNode(signal), envelope);
+    const outcomes = envelope.records.flatMap((record, at) => {
+      const result = records[at];
+      return result
+        ? {
+            record,
+            code: result.code,
+            detail: result.detail,
+            hasReceipt: Boolean(result.receipt) || result.code === "E_OK",
+          }
+        : [];
+    });
+    return status === "final" && outcomes.length === envelope.records.length ? outcomes : undefined;
+  } catch (fault) {
+    if (!(fault instanceof LedgerError)) throw fault;
+    if (!(fault instanceof NodeProblem) || fault.retryable) return undefined;
+    return envelope.records.map((record) => ({ record, code: fault.code, detail: fault.detail }));
+  }
 }

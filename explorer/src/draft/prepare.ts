@@ -1,136 +1,124 @@
-// From what somebody wants to a draft that names all who must sign it, as `circula draft` makes it.
-
+// Builds a draft, and finds its signers by repeating a dry run until the requirements stop changing.
 import {
-  type Answer,
   buildRecord,
   type Draft,
   type DryRun,
   dryRun,
-  fetchNameProofs,
-  fromHex,
   fromView,
   type Json,
   LedgerError,
-  type LedgerNode,
   type MessageType,
   newDraft,
   readRecord,
-  recordTime,
   recordTypes,
-  signersOf,
   toHex,
 } from "circula";
-import { ask, thisNode } from "../api.ts";
-import { createdBy } from "./created.ts";
-import type { NewRecord, Wish } from "./new_record.ts";
-import {
-  anyKeyOf,
-  type Demand,
-  isMet,
-  keyRing,
-  keysFor,
-  othersFor,
-  ownersOf,
-  type SigningKey,
-} from "./signing_keys.ts";
+import { thisNode } from "../api.ts";
+import { bytesOf, type SigningContext } from "./context.ts";
+import { createdBy, dependsOn } from "./created.ts";
+import type { DraftInput } from "./new_record.ts";
+import { anyKeyOf, type Demand, keyRing, keysFor, othersFor, type SigningKey } from "./signing_keys.ts";
+import { words } from "./words.ts";
 
 export interface Prepared {
   readonly draft: Draft;
-  /** What would happen now, record by record; of some drafts the node tells only the beginning. */
+  /** The predicted outcomes. They can cover only the first records. */
   readonly forecast: DryRun["records"];
-  /** Whom a key was chosen for, and what could sign instead. */
-  readonly signers: readonly (SigningKey & { readonly others: readonly SigningKey[] })[];
-  /** Signatures that no key on the ledger can give: "a regulator of region 31" is no organisation. */
-  readonly open: readonly Demand[];
+  /** The chosen keys, each with its possible replacements. */
+  readonly choices: readonly (SigningKey & { readonly others: readonly SigningKey[] })[];
 }
 
-/** Each names signers that the one before had missed. */
-const mostRounds = 5;
-const monthMs = 30n * 86_400_000n; // a scripted chain jumps by days
+export interface KeyPreference {
+  readonly unlocked: readonly SigningKey[];
+  /** The user's replacements of one public key by another, oldest first. */
+  readonly swaps: readonly (readonly [from: string, to: string])[];
+}
+
+const maxRounds = 8;
+
+export const isAccepted = ({ code }: { code: string }) => code === "E_OK";
 
 export async function prepare(
-  wish: Wish,
-  preferred: ReadonlySet<string>,
+  input: DraftInput,
+  { unlocked, swaps }: KeyPreference,
+  context: SigningContext,
   signal: AbortSignal,
 ): Promise<Prepared> {
-  const node = thisNode(signal);
-  const [status, createdAtMs] = await Promise.all([
-    ask<Answer<"getStatus">>("/v1/status", { signal }),
-    recordTime(node),
-  ]);
-  const keysThatMeet = keyRing(BigInt(status.ledger_time_ms), signal);
-  const chainId = fromHex(status.chain_id, 32) ?? new Uint8Array();
-  const times = { createdAtMs, ...(status.clock === "scripted" && { expiresAtMs: createdAtMs + monthMs }) };
+  const preferred = new Set(unlocked.map(({ key }) => key));
+  for (const [from, to] of swaps) preferred.add(to).delete(from);
+  const loadKeys = keyRing(context.times.createdAtMs, signal);
+  const named = [input.by, ...(input.signers ?? [])].map(anyKeyOf);
+  let demands = input.records.map(() => named);
+  let keys = await loadKeys(named);
+  const choose = () =>
+    demands.map((ofRecord) => {
+      const chosen = keysFor(ofRecord, keys, preferred);
+      // Only a signer can send a request, so a user who has none of the required keys signs in addition.
+      const canAsk = chosen.some(({ key }) => unlocked.some((own) => own.key === key));
+      return canAsk || !context.hasInbox ? chosen : [...chosen, ...unlocked.slice(0, 1)];
+    });
 
-  const named = [wish.by, ...(wish.signers ?? [])].map(anyKeyOf);
-  let demands = named;
-  let keys = await keysThatMeet(demands);
   for (let round = 1; ; round += 1) {
-    const chosen = keysFor(demands, keys, preferred);
-    const author = chosen.find(({ oid }) => oid === wish.by);
-    if (!author)
-      throw new LedgerError("E_KEY_UNKNOWN", `${wish.by} has no key on the ledger that could sign`);
-    const head = { author: bytesOf(author), signers: chosen.map(bytesOf), ...times };
-    const oids = new Map(chosen.map(({ key, oid }) => [key, oid]));
-    const draft = newDraft(chainId, build(wish.records, head), oids);
-    const forecast = await forecastOf(draft, node);
-
-    const asked = forecast.flatMap(({ requirements }) => requirements);
-    const unasked = named.filter(({ oid }) => !asked.some((demand) => demand.oid === oid));
-    demands = [...asked, ...unasked];
-    keys = await keysThatMeet(demands);
-    if (isSame(chosen, keysFor(demands, keys, preferred)) || round === mostRounds) {
-      const signers = chosen.map((key) => ({ ...key, others: othersFor(key, chosen, demands, keys) }));
-      const names = await fetchNameProofs(node, draft.records);
-      const proofs = [...names.values()].flatMap(({ bundle }) => bundle ?? []);
-      return {
-        draft: { ...draft, proofs },
-        forecast,
-        signers,
-        open: demands.filter((demand) => !isMet(demand, chosen)),
-      };
-    }
+    const chosen = choose();
+    const draft = build(input, chosen, context);
+    const forecast = await forecastOf(draft, signal);
+    demands = demands.map((known, at) => [...known, ...(forecast[at]?.requirements ?? [])]);
+    // Dependent records share their signers, so that the last signer can submit all of them in order.
+    if (hasDependencies(draft) || forecast.length < demands.length)
+      demands.fill([...new Set(demands.flat())]);
+    keys = await loadKeys(demands.flat());
+    if (round === maxRounds || keyList(chosen) === keyList(choose()))
+      return { draft, forecast, choices: choicesOf(chosen.flat(), demands.flat(), keys) };
   }
 }
 
-/** The same of a draft that somebody else has made. Whose its keys are is for the ledger to say. */
-export async function review(draft: Draft, signal: AbortSignal): Promise<Prepared> {
-  const status = await ask<Answer<"getStatus">>("/v1/status", { signal });
-  const [forecast, keys] = await Promise.all([
-    forecastOf(draft, thisNode(signal)),
-    ownersOf(signersOf(draft), BigInt(status.ledger_time_ms), signal),
-  ]);
-  return { draft, forecast, signers: keys.map((key) => ({ ...key, others: [] })), open: [] };
-}
-
-/**
- * What a record touches may be for its parties alone, and the records before it do not count as their consent. Then the
- * first one is asked about by itself.
- */
-async function forecastOf(draft: Draft, node: LedgerNode): Promise<DryRun["records"]> {
-  const [first, ...rest] = draft.records;
-  const whole = dryRun(node, draft);
-  const answer = await whole.catch((fault) => {
-    if (!first || rest.length === 0 || fault.code !== "E_NOT_PARTY") throw fault;
-    return dryRun(node, { ...draft, records: [first] });
+/** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
+export async function check(draft: Draft, signal: AbortSignal): Promise<Prepared> {
+  const forecast = await forecastOf(draft, signal).catch((fault) => {
+    if (fault.code === "E_NOT_PARTY" || fault.code === "E_LIMIT") return [];
+    throw fault;
   });
-  return answer.records;
+  return { draft, forecast, choices: [] };
 }
 
-const bytesOf = ({ key }: SigningKey) => fromHex(key, 32) ?? new Uint8Array();
-
-function isSame(a: readonly SigningKey[], b: readonly SigningKey[]): boolean {
-  return a.length === b.length && a.every((key) => b.includes(key));
+/** Later records can access private subjects that the first one creates. Then only the first is predicted. */
+async function forecastOf(draft: Draft, signal: AbortSignal): Promise<DryRun["records"]> {
+  const { records } = await dryRun(thisNode(signal), draft).catch((fault) => {
+    if (draft.records.length === 1 || fault.code !== "E_NOT_PARTY") throw fault;
+    return dryRun(thisNode(signal), { ...draft, records: draft.records.slice(0, 1) });
+  });
+  return records;
 }
 
-function build(wanted: readonly NewRecord[], head: Parameters<typeof buildRecord>[2]): Uint8Array[] {
+const hasDependencies = ({ records }: Draft) =>
+  records.some((one) => records.some((other) => dependsOn(one, other)));
+
+const keyList = (chosen: readonly SigningKey[][]) =>
+  chosen.map((keys) => keys.map(({ key }) => key)).join(";");
+
+function choicesOf(all: readonly SigningKey[], demands: readonly Demand[], keys: readonly SigningKey[]) {
+  const chosen = keys.filter((key) => all.includes(key));
+  return chosen
+    .map((key) => ({ ...key, others: othersFor(key, chosen, demands, keys) }))
+    .filter(({ others }) => others.length > 0);
+}
+
+function build(
+  { records, by }: DraftInput,
+  chosen: readonly SigningKey[][],
+  { chainId, times }: SigningContext,
+): Draft {
   const created: string[] = [];
-  return wanted.map(({ body, fields }) => {
-    const row = recordTypes.find((known) => known.body.name === body);
-    const type = row?.body as MessageType<object>;
+  const built = records.map(({ body, fields }, at) => {
+    const keys = chosen[at] ?? [];
+    const author = keys.find(({ oid }) => oid === by);
+    if (!author) throw new LedgerError("E_KEY_UNKNOWN", words().noKey(by));
+    const type = recordTypes.find((known) => known.body.name === body)?.body as MessageType<object>;
     const view = typeof fields === "function" ? fields(created) : fields;
+    const head = { author: bytesOf(author.key), signers: keys.map(({ key }) => bytesOf(key)), ...times };
     const bytes = buildRecord(type, fromView(type, view as Json), head);
     created.push(toHex(createdBy(readRecord(bytes))));
     return bytes;
   });
+  return newDraft(chainId, built, new Map(chosen.flat().map(({ key, oid }) => [key, oid])));
 }

@@ -1,8 +1,7 @@
-// Which keys a draft asks to sign. The rules say of organisations which of their keys count; a dry run tells.
+// Chooses signing keys that meet the requirements reported by a dry run.
 
 import { isOrganisationCode, type Requirement } from "circula";
 import type { RelatedSubject } from "../api_types.ts";
-import { publicSubjects } from "../ledger/public_subjects.ts";
 import { relatedTo } from "../ledger/related.ts";
 
 export interface SigningKey {
@@ -35,16 +34,6 @@ export function keyRing(nowMs: bigint, signal: AbortSignal) {
     await Promise.all([...oids].filter((oid) => !known.has(oid)).map(learn));
     return [...known.values()].flat();
   };
-}
-
-/** Whose these keys are, as far as they may sign. */
-export async function ownersOf(
-  keys: Iterable<string>,
-  nowMs: bigint,
-  signal: AbortSignal,
-): Promise<SigningKey[]> {
-  const lists = [...keys].map((key) => publicSubjects<KeyFields>(`key/${key}`, signal));
-  return signingKeys((await Promise.all(lists)).flat(), nowMs);
 }
 
 function signingKeys(listed: readonly ListedKey[], nowMs: bigint): SigningKey[] {

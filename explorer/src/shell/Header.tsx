@@ -6,6 +6,7 @@ import { Button } from "../components/Button.tsx";
 import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
 import { Account } from "./Account.tsx";
+import { InboxCount } from "./InboxCount.tsx";
 import { homeOf, type Link, linkIcons, memberLinks, publicLinks } from "./links.ts";
 import { words } from "./words.ts";
 
@@ -27,6 +28,7 @@ export function Header({ who, route, speak }: Props) {
       <a key={name} href={to(name)} aria-current={isCurrent ? "page" : undefined}>
         <Icon />
         {say.links[name]}
+        {name === "inbox" && who && <InboxCount oid={who.oid} />}
       </a>
     );
   };

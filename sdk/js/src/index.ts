@@ -7,7 +7,7 @@ export {
   fetchApproval,
   giveApproval,
 } from "./client/approvals.ts";
-export { fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
+export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export { marketReport, taxReport } from "./client/reports.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
@@ -104,8 +104,8 @@ export { isEncryptedKey, readKeyFile } from "./records/key_file.ts";
 export { provePossession } from "./records/possession.ts";
 export { buildRecord, type LedgerRecord, type RecordHead, readRecord } from "./records/record.ts";
 export { quotedText, shownText } from "./records/words/quoted.ts";
-export type { Language, SummaryOptions, WordNames } from "./records/words/renderer.ts";
-export { recordSentence } from "./records/words/sentence.ts";
+export type { Language, SummaryOptions, SummaryValue, WordNames } from "./records/words/renderer.ts";
+export { recordSentence, recordSummary, type SummaryLine } from "./records/words/sentence.ts";
 export { amountText, parseAmount, plainAmount } from "./values/amount.ts";
 export {
   type CertificateNumber,

@@ -20,11 +20,21 @@ export interface NameProof {
 }
 
 /** By subject key. Subjects that do not exist, or that the session cannot read, are omitted. */
-export async function fetchNameProofs(
+export function fetchNameProofs(
   node: LedgerNode,
   records: readonly LedgerRecord[],
 ): Promise<Map<string, NameProof>> {
-  const found = new Map<string, NameProof>();
+  return collectSummarySubjects(records, (subject) => fetchProof(node, subject));
+}
+
+const parallelLookups = 4;
+
+/** Looks up the subjects that the summaries and signer list need, up to 256. Failed lookups are omitted. */
+export async function collectSummarySubjects<Found extends { fields: JsonObject }>(
+  records: readonly LedgerRecord[],
+  lookUp: (subject: string) => Promise<Found | undefined>,
+): Promise<Map<string, Found>> {
+  const found = new Map<string, Found>();
   const wanted = new Set<string>();
   const state = (subject: string) => {
     if (wanted.size < proofsMax) wanted.add(subject);
@@ -38,9 +48,14 @@ export async function fetchNameProofs(
       if (isOrganisationCode(owner)) state(`org/${owner}`);
     }
     if (wanted.size === requested) return found;
-    for (const subject of [...wanted].slice(requested)) {
-      const proof = await fetchProof(node, subject).catch(() => undefined);
-      if (proof) found.set(subject, proof);
+    for (const waiting = [...wanted].slice(requested); waiting.length > 0; ) {
+      const batch = waiting
+        .splice(0, parallelLookups)
+        .map((subject) => ({ subject, result: lookUp(subject).catch(() => undefined) }));
+      for (const { subject, result } of batch) {
+        const value = await result;
+        if (value) found.set(subject, value);
+      }
     }
   }
 }

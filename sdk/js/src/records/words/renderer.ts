@@ -28,6 +28,18 @@ export interface SummaryOptions {
   readonly state?: (subject: string) => { fields: JsonObject; unverified?: boolean } | undefined;
 }
 
+/** A value in a summary that an interface formats itself. Only "text" is arbitrary user input. */
+export interface SummaryValue {
+  readonly kind: "text" | "organisation" | "object" | "amount" | "date" | "digest";
+  /** The unescaped text, a full id, a formatted amount or digest, or an ISO date or time. */
+  readonly value: string;
+}
+
+export interface RenderOptions extends SummaryOptions {
+  /** Returns a placeholder for the value. */
+  readonly mark?: (value: SummaryValue) => string;
+}
+
 type Value = Json | undefined;
 
 export const scalarOf = (value: Value) =>
@@ -67,12 +79,12 @@ const [year2000, year10000] = [946_684_800n, 253_402_271_999n];
 const unitsMs = { days: 86_400_000n, hours: 3_600_000n, minutes: 60_000n, seconds: 1000n };
 
 export class Renderer {
-  readonly #options: SummaryOptions;
+  readonly #options: RenderOptions;
   readonly #language: Language;
   readonly #currency: string;
   readonly #currencyUnverified: boolean;
 
-  constructor(options: SummaryOptions, currency = "", currencyUnverified = false) {
+  constructor(options: RenderOptions, currency = "", currencyUnverified = false) {
     this.#options = options;
     this.#language = options.language ?? "en";
     this.#currency = currency;
@@ -117,25 +129,25 @@ export class Renderer {
     const time = (seconds: bigint, iso: (seconds: bigint) => string) =>
       seconds < year2000 || seconds > year10000 ? this.#format("number", value) : this.#date(iso(seconds));
     const formats: Record<string, () => string> = {
-      "": () => quotedText(text),
+      "": () => this.#quoted(text),
       raw: () => text,
-      code: () => codeText(text),
+      code: () => this.#code(text),
       number: () => codeText(text || "0"),
       hex: () => `${codeText(text.slice(0, 16))}…`,
-      purposes: () => wordOr(this.#language, "purposes", text, codeText(text)),
-      categories: () => wordOr(this.#language, "categories", text, codeText(text)),
+      purposes: () => wordOr(this.#language, "purposes", text, this.#code(text)),
+      categories: () => wordOr(this.#language, "categories", text, this.#code(text)),
       term: () => this.#term(text),
       org: () => this.#organisation(text),
       id: () => this.#object(text),
-      money: () => this.#money(number),
-      yuan: () => new Renderer(this.#options, "CNY").#money(number),
+      money: () => this.#amount(number, this.#currency, this.#currencyUnverified),
+      yuan: () => this.#amount(number, "CNY", false),
       percent: () => `${Number(number) / 10_000}%`,
       duration: () => this.#duration(number),
-      date: () => (/^\d{4}-\d\d-\d\d$/.test(text) ? this.#date(text) : quotedText(text)),
+      date: () => (/^\d{4}-\d\d-\d\d$/.test(text) ? this.#date(text) : this.#quoted(text)),
       time: () => time(number, (seconds) => timeText(seconds).replace(/T00:00:00.*/, "")),
       time_ms: () => time(number / 1000n, timeText),
       end: () => time(number, lastValidText),
-      digest: () => this.phrase("hashed", value),
+      digest: () => this.#marked("digest", this.phrase("hashed", value)),
       record_type: () => {
         const known = recordTypes.find(({ type }) => BigInt(type) === number);
         return known ? `${known.name} (${number})` : `${number}`;
@@ -144,14 +156,27 @@ export class Renderer {
     return formats[name]?.() ?? this.phrase(name, value);
   }
 
+  #marked(kind: SummaryValue["kind"], value: string, plain = value): string {
+    return this.#options.mark?.({ kind, value }) ?? plain;
+  }
+
+  #quoted(text: string): string {
+    return this.#marked("text", text, quotedText(text));
+  }
+
+  #code(text: string): string {
+    return this.#marked("text", text, codeText(text));
+  }
+
   #date(iso: string): string {
+    if (this.#options.mark) return this.#marked("date", iso);
     if (this.#language === "en") return iso;
     return iso.replace(/^(\d{4})-0?(\d+)-0?(\d+)/, "$1年$2月$3日").replace(/T(.*)\+08:00/, " $1");
   }
 
   #term(text: string): string {
     if (catalogue.phrases[`term.${text}`]) return this.phrase(`term.${text}`);
-    return codeText(text) === text ? termWord(this.#language, text) : quotedText(text);
+    return codeText(text) === text ? termWord(this.#language, text) : this.#quoted(text);
   }
 
   /** Empty if the subject has no known name. */
@@ -165,13 +190,15 @@ export class Renderer {
   }
 
   #organisation(oid: string): string {
-    if (!isOrganisationCode(oid)) return quotedText(oid);
+    if (!isOrganisationCode(oid)) return this.#quoted(oid);
+    if (this.#options.mark) return this.#marked("organisation", oid);
     return this.#options.names?.organisation(oid) ?? (this.#named(oid, `org/${oid}`, "profile.name") || oid);
   }
 
   #object(text: string): string {
     const parsed = objectIn(text);
-    if (!parsed) return codeText(text);
+    if (!parsed) return this.#code(text);
+    if (this.#options.mark) return this.#marked("object", text);
     if (this.#options.names) return this.#options.names.object(text);
     const { kind, id } = parsed;
     if (kind !== "asset" && kind !== "product") return shortId(text);
@@ -185,8 +212,15 @@ export class Renderer {
     return named(kind) || named(kind === "asset" ? "product" : "asset") || shortId(text);
   }
 
-  #money(minor: bigint): string {
-    const [currency, unverified] = [this.#currency, this.#currencyUnverified];
+  /** An amount is one value, so its currency gets no placeholder of its own. */
+  #amount(minor: bigint, currency: string, unverified: boolean): string {
+    return this.#marked(
+      "amount",
+      new Renderer({ language: this.#language }).#money(minor, currency, unverified),
+    );
+  }
+
+  #money(minor: bigint, currency: string, unverified: boolean): string {
     const count = this.phrase("minor_units", { count: `${minor}`, currency: unverified ? "" : currency });
     if (!Object.hasOwn(currencyDecimals, currency)) return count;
     const amount = this.phrase("amount", { figure: split(amountText(minor, currency), " ")[0], currency });

@@ -5,10 +5,41 @@ import { isJsonObject } from "../../wire/json_text.ts";
 import { toView } from "../../wire/view.ts";
 import type { LedgerRecord } from "../record.ts";
 import { shownText } from "./quoted.ts";
-import { objectIn, Renderer, type SummaryOptions, scalarOf, valueAt } from "./renderer.ts";
+import {
+  objectIn,
+  Renderer,
+  type RenderOptions,
+  type SummaryOptions,
+  type SummaryValue,
+  scalarOf,
+  valueAt,
+} from "./renderer.ts";
 
 /** Undefined if the record is unreadable. A summary omits minor fields, so show a signer recordView() as well. */
 export function recordSentence(record: LedgerRecord, options: SummaryOptions = {}): string | undefined {
+  const text = render(record, options);
+  return text && shownText(text);
+}
+
+/** One sentence, without its full stop. The strings come from the catalogue. */
+export type SummaryLine = readonly (string | SummaryValue)[];
+
+/** The same summary with its values separated from the wording. The caller escapes text and looks up names. */
+export function recordSummary(
+  record: LedgerRecord,
+  options: Omit<SummaryOptions, "names"> = {},
+): SummaryLine[] | undefined {
+  const values: SummaryValue[] = [];
+  const text = render(record, { ...options, mark: (value) => `\0${values.push(value) - 1}\0` });
+  const partsOf = (line: string) =>
+    line.split("\0").flatMap((part, at) => (at % 2 ? values[Number(part)] : part) || []);
+  return text
+    ?.slice(0, -1)
+    .split(/\. |。/)
+    .map(partsOf);
+}
+
+function render(record: LedgerRecord, options: RenderOptions): string | undefined {
   if (!record.bodyType || !record.body) return undefined;
   const view = toView(record.bodyType, record.body);
   const type = `${record.name}/${record.fields.version}`;
@@ -30,5 +61,5 @@ export function recordSentence(record: LedgerRecord, options: SummaryOptions = {
         unverified,
       })
     : "";
-  return shownText(text + context + renderer.phrase("stop"));
+  return text + context + renderer.phrase("stop");
 }

@@ -1,0 +1,168 @@
+import { type Draft, LedgerError, missingSigners, toHex } from "circula";
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { Answer } from "../components/Answer.tsx";
+import { Banner } from "../components/Banner.tsx";
+import { Button, FileButton } from "../components/Button.tsx";
+import { EmptyState } from "../components/EmptyState.tsx";
+import { Field } from "../components/Field.tsx";
+import { Section } from "../components/Layout.tsx";
+import { UserText } from "../components/UserText.tsx";
+import { useDrop } from "../drop.ts";
+import type { UnlockedKey } from "../identity/keys.ts";
+import { useLoaded } from "../loaded.ts";
+import { signingContext } from "./context.ts";
+import { fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
+import { downloadDraft, mergeFiles } from "./files.ts";
+import type { DraftInput, DraftProps } from "./new_record.ts";
+import { check, type KeyPreference, prepare } from "./prepare.ts";
+import { asAnswer } from "./problems.ts";
+import { proveNames } from "./prove_names.ts";
+import { Review, type Reviewed, useSigningKeys } from "./Review.tsx";
+import { usageLabel } from "./review/Signers.tsx";
+import { Party } from "./review/Summary.tsx";
+import { type Job, Submitter } from "./Submitter.tsx";
+import { words } from "./words.ts";
+
+export function DraftFlow(props: DraftProps) {
+  const [input] = useState(props.records && { ...props, records: props.records });
+  return (
+    <Submitter {...props}>{(submit) => <DraftReview {...props} input={input} submit={submit} />}</Submitter>
+  );
+}
+
+interface Props extends Pick<DraftProps, "onBack" | "onDrop"> {
+  readonly input: DraftInput | undefined;
+  readonly submit: (job: Job) => void;
+}
+
+function DraftReview({ input, submit, onBack, onDrop }: Props) {
+  const say = words();
+  const unlocked = useSigningKeys();
+  const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
+  // Once a draft exists as a file it is never rebuilt, because both versions could then be submitted.
+  const [file, setFile] = useState<Draft>();
+  const [errors, setErrors] = useState<readonly string[]>([]);
+  const source = file ?? input;
+  const loaded = useLoaded(
+    async (signal) => source && asAnswer(load(source, { unlocked, swaps }, signal)),
+    [!source, swaps, unlocked.length],
+  );
+  const open = async (files: Iterable<File> = []) => {
+    const current = file ?? loaded.value?.draft;
+    if (input && !current) return;
+    const merged = await mergeFiles(current, files);
+    if (merged.draft !== current) setFile(merged.draft);
+    setErrors(merged.errors);
+  };
+  useDrop(open);
+
+  const goBack = input ? onBack : () => setFile(undefined);
+  const back = goBack && <Button onClick={goBack}>{say.back}</Button>;
+  const review = (of: Reviewed) => {
+    const { draft, context, proofs } = of;
+    const missing = missingSigners(draft);
+    const awaited = missing.filter((key) => !unlocked.some((own) => own.key === key));
+    const action = actionFor(of, unlocked, awaited);
+    const download = (copy: Draft) => {
+      setFile(copy);
+      downloadDraft(copy, proofs);
+    };
+    const confirm = () => {
+      if (action === "download") download(signWith(draft, unlocked));
+      else submit({ envelopes: [submitOrAsk(draft, unlocked, context)], reviewed: draft.records, awaited });
+    };
+    return (
+      <Review
+        of={of}
+        missing={missing}
+        action={action}
+        onConfirm={confirm}
+        recheck={loaded.again}
+        onDrop={onDrop}
+        buttons={back}
+        keyChoices={!file && <KeyChoices of={of} swap={(from, to) => setSwaps([...swaps, [from, to]])} />}
+        fileButtons={
+          <>
+            <Button icon={Download} onClick={() => download(draft)}>
+              {say.download}
+            </Button>
+            <FileButton accept=".json" multiple onFiles={open}>
+              {say.addCopies}
+            </FileButton>
+          </>
+        }
+      />
+    );
+  };
+  const chooser = (
+    <FileButton kind="primary" accept=".json" multiple onFiles={open}>
+      {say.openFile}
+    </FileButton>
+  );
+  return (
+    <>
+      {errors.map((error) => (
+        <Banner tone="down">
+          <UserText text={error} most={400} />
+        </Banner>
+      ))}
+      {source ? (
+        <Answer of={loaded} isPart>
+          {(of) => of && review({ ...of, draft: file ?? of.draft })}
+        </Answer>
+      ) : (
+        <Section>
+          <EmptyState title={say.dropFile} action={chooser}>
+            {say.dropFileHint}
+          </EmptyState>
+        </Section>
+      )}
+      {loaded.problem && !loaded.value && back}
+    </>
+  );
+}
+
+async function load(
+  source: Draft | DraftInput,
+  preference: KeyPreference,
+  signal: AbortSignal,
+): Promise<Reviewed> {
+  const context = await signingContext(signal);
+  const isFile = "chainId" in source;
+  if (isFile && toHex(source.chainId) !== toHex(context.chainId))
+    throw new LedgerError("E_CHAIN", words().otherChain);
+  const prepared = await (isFile ? check(source, signal) : prepare(source, preference, context, signal));
+  return { ...prepared, ...(await proveNames(prepared.draft.records)), context };
+}
+
+function actionFor({ draft, context }: Reviewed, keys: readonly UnlockedKey[], awaited: readonly string[]) {
+  const signs = missingSigners(draft).length > awaited.length;
+  if (awaited.length === 0) return signs ? "signAndSubmit" : "submit";
+  if (context.hasInbox && fitsInbox(draft, keys)) return "request";
+  return signs ? "download" : undefined;
+}
+
+function KeyChoices({
+  of: { choices, state },
+  swap,
+}: {
+  of: Reviewed;
+  swap: (from: string, to: string) => void;
+}) {
+  return (
+    <>
+      {choices.map((chosen) => (
+        <Field key={chosen.key} label={words().keyOf(<Party oid={chosen.oid} state={state} />)}>
+          <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>
+            {[chosen, ...chosen.others].map(({ key, usage }) => (
+              <option key={key} value={key}>
+                {usageLabel(usage)} {key.slice(0, 10)}
+              </option>
+            ))}
+          </select>
+        </Field>
+      ))}
+    </>
+  );
+}

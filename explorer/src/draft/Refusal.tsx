@@ -1,0 +1,52 @@
+import { type Code, outcomes } from "circula";
+import type { ComponentChildren } from "preact";
+import { Banner } from "../components/Banner.tsx";
+import { words as shared } from "../components/words.ts";
+import { language } from "../language.ts";
+import type { Translate } from "../ledger/messages.ts";
+import { useLoaded } from "../loaded.ts";
+import type { ProvenState } from "./review/proven.ts";
+import { Party } from "./review/Summary.tsx";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly code: string;
+  readonly detail?: string | undefined;
+  readonly state: ProvenState;
+  readonly actions?: ComponentChildren;
+}
+
+const unchanged: Translate = (message) => message;
+
+async function loadTranslator(): Promise<Translate> {
+  if (language() === "en") return unchanged;
+  return import("./chinese_errors.ts").then(
+    ({ translate }) => translate,
+    () => unchanged,
+  );
+}
+
+/** The cause of a refusal, and its fix. */
+export function Refusal({ code, detail, state, actions }: Props) {
+  const say = words();
+  const translate = useLoaded(loadTranslator, []).value;
+  if (!translate) return null;
+  const known = Object.hasOwn(outcomes, code) ? outcomes[code as Code] : undefined;
+  const cause = translate(detail || known?.cause || "").replace(/^\w/, (letter) => letter.toUpperCase());
+  // The error table's remedies are for the command line wherever they quote a command.
+  const general = known && !known.remedy.includes("`") ? translate(known.remedy) : say.remedies.E_STATE;
+  const remedy = Object.entries(say.remedies).find(([name]) => name === code)?.[1] ?? general;
+  return (
+    <div class="refusal">
+      <Banner tone="down" title={known?.[language()] ?? say.results.refused.title} actions={actions}>
+        <p>
+          {cause.split(/\b([0-9A-Z]{18})\b/).map((part) => (
+            <Party oid={part} state={state} />
+          ))}
+        </p>
+        <p>{remedy}</p>
+        <p class="quiet">{shared().code(code)}</p>
+      </Banner>
+    </div>
+  );
+}

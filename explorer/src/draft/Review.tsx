@@ -1,0 +1,136 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
+import { Columns, Disclosure, Section } from "../components/Layout.tsx";
+import { useUnlockedKeys } from "../identity/keys.ts";
+import { UnlockKeys } from "../identity/UnlockKeys.tsx";
+import { listed } from "../listed.ts";
+import type { SigningContext } from "./context.ts";
+import { isAccepted, type Prepared } from "./prepare.ts";
+import type { ProvenNames } from "./prove_names.ts";
+import { Refusal } from "./Refusal.tsx";
+import { keyIn } from "./review/proven.ts";
+import { isReadable, Records } from "./review/Records.tsx";
+import { ownerOf, Signers, usageLabel } from "./review/Signers.tsx";
+import { words as reviewWords } from "./review/words.ts";
+import { words } from "./words.ts";
+
+export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
+
+interface Props {
+  readonly of: Reviewed;
+  /** The keys that have yet to sign. */
+  readonly missing: readonly string[];
+  /** The effect of the primary button. Absent if the user's keys cannot advance the draft. */
+  readonly action: keyof ReturnType<typeof words>["actions"] | undefined;
+  readonly onConfirm: () => void;
+  readonly isBusy?: boolean;
+  readonly recheck: () => void;
+  readonly onDrop?: ((index: number) => void) | undefined;
+  /** Secondary buttons, such as Back. */
+  readonly buttons: ComponentChildren;
+  /** Buttons that download and open draft files. */
+  readonly fileButtons: ComponentChildren;
+  readonly keyChoices?: ComponentChildren;
+}
+
+export const useSigningKeys = () => useUnlockedKeys().filter(({ usage }) => usage !== "audit");
+
+/** The records, their signers, and the confirmation. A draft that the ledger would refuse cannot be signed. */
+export function Review(props: Props) {
+  const { of, missing, onDrop, buttons, recheck } = props;
+  const { draft, forecast, state } = of;
+  const { records } = draft;
+  const say = words();
+  const unlocked = useSigningKeys().map(({ key }) => key);
+  const noteAt = (index: number) => {
+    const outcome = forecast[index];
+    const remove = onDrop && records.length > 1 && (
+      <Button onClick={() => onDrop(index)}>{say.remove}</Button>
+    );
+    return outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />;
+  };
+  return (
+    <Columns
+      side={
+        <Signers draft={draft} state={state} missing={missing} unlocked={unlocked}>
+          {props.keyChoices}
+        </Signers>
+      }
+    >
+      <Section title={reviewWords().review(records.length)}>
+        {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
+        <Records records={records} state={state} noteAt={noteAt} />
+        {forecast.every(isAccepted) && isReadable(records) ? (
+          <Confirmation {...props} unlocked={unlocked} />
+        ) : (
+          <>
+            <p>{say.blocked}</p>
+            <div class="actions">
+              {buttons}
+              <Button onClick={recheck}>{say.recheck}</Button>
+            </div>
+          </>
+        )}
+      </Section>
+    </Columns>
+  );
+}
+
+function Confirmation(props: Props & { unlocked: readonly string[] }) {
+  const { of, missing, unlocked, action, buttons, fileButtons } = props;
+  const { draft, forecast, state, context } = of;
+  const say = words();
+  const [unlockingAt, setUnlockingAt] = useState<number>();
+  const locked = missing.filter(
+    (key) => !unlocked.includes(key) && ownerOf(draft, state, key) === context.oid,
+  );
+  const needsKey = locked.length > 0 || (draft.signatures.size === 0 && unlocked.length === 0);
+  // The form closes as soon as the number of keys changes.
+  const isUnlocking = context.canSign && needsKey && (!action || unlockingAt === unlocked.length);
+  const cannotSign = !context.canSign && needsKey;
+  const cancel = <Button onClick={() => setUnlockingAt(undefined)}>{say.cancel}</Button>;
+  return (
+    <>
+      {forecast.length === 0 && <Banner tone="warning">{say.unchecked}</Banner>}
+      {cannotSign && (
+        <Banner tone="info" title={say.cannotSign}>
+          {say.cannotSignWhy}
+        </Banner>
+      )}
+      {context.canSign && locked.length > 0 && (
+        <Banner
+          tone="info"
+          title={say.keyNeeded(listed(locked.map((key) => usageLabel(keyIn(state, key).usage))))}
+          actions={
+            !isUnlocking && <Button onClick={() => setUnlockingAt(unlocked.length)}>{say.unlock}</Button>
+          }
+        >
+          {action ? say.unlockOrSend : say.unlockToSign}
+        </Banner>
+      )}
+      {isUnlocking ? (
+        <UnlockKeys actions={action ? cancel : buttons} />
+      ) : (
+        <>
+          {!cannotSign && <p class="quiet">{action ? say.actions[action].effect : say.othersSign}</p>}
+          <div class="actions confirmation">
+            {action && (
+              <Button kind="primary" disabled={props.isBusy} onClick={props.onConfirm}>
+                {say.actions[action].label}
+              </Button>
+            )}
+            {buttons}
+          </div>
+        </>
+      )}
+      {missing.length > 0 && (
+        <Disclosure title={say.byFile} open={cannotSign || (!context.hasInbox && !action && !isUnlocking)}>
+          <p>{say.byFileHow}</p>
+          <div class="actions">{fileButtons}</div>
+        </Disclosure>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,8 @@
+import { translator } from "../ledger/messages.ts";
+
+const catalogues = import.meta.glob<Record<string, string>>(
+  "../../../cli/locale/zh/ledger{,-agreements,-approvals,-assets,-decisions,-market,-members,-money,-revenue,-state,-trade,-values}.json",
+  { eager: true, import: "default" },
+);
+
+export const translate = translator(...Object.values(catalogues));

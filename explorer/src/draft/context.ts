@@ -1,0 +1,41 @@
+import { type Answer, fromHex, type Shape } from "circula";
+import { ask } from "../api.ts";
+import type { Status, Subject, Who } from "../api_types.ts";
+import { pinnedChainId } from "../identity/connection.ts";
+import { canSignHere } from "../identity/keys.ts";
+
+export interface SigningContext {
+  readonly chainId: Uint8Array;
+  /** The signed-in organisation. */
+  readonly oid: string;
+  readonly canSign: boolean;
+  readonly hasInbox: boolean;
+  /** For new records. */
+  readonly times: { readonly createdAtMs: bigint; readonly expiresAtMs: bigint };
+}
+
+/** Long enough to collect signatures across a public holiday. */
+const lifetimeMs = 30 * 86_400_000;
+
+export const bytesOf = (hex: string) => fromHex(hex) ?? new Uint8Array();
+
+export async function signingContext(signal: AbortSignal): Promise<SigningContext> {
+  const [status, clock, { oid }, canSign, parameters] = await Promise.all([
+    ask<Status>("/v1/status", { signal }),
+    ask<Answer<"getClock">>("/v1/clock", { signal }),
+    ask<Who>("/v1/whoami", { signal }),
+    canSignHere(signal),
+    // Without the chain's limit, the dry run still detects a lifetime that is too long.
+    ask<Subject<Shape<"Parameters">>>("/v1/subjects/config/parameters", { signal }).catch(() => undefined),
+  ]);
+  const createdAtMs = BigInt(clock.clock === "scripted" ? clock.ledger_time_ms : Date.now());
+  const limitMs = Number(parameters?.fields.record_lifetime_max_ms ?? lifetimeMs);
+  return {
+    // A served page comes from the node, so only the signing app has an independent chain id.
+    chainId: bytesOf(pinnedChainId() ?? status.chain_id),
+    oid,
+    canSign,
+    hasInbox: status.rules?.in_force >= 3,
+    times: { createdAtMs, expiresAtMs: createdAtMs + BigInt(Math.min(lifetimeMs, limitMs)) },
+  };
+}

@@ -1,0 +1,82 @@
+// Lists an organisation's signature requests, as reported by the node. This module loads the SDK's record tables.
+import {
+  type Answer,
+  fromHex,
+  LedgerError,
+  type LedgerRecord,
+  objectText,
+  type RecordBodyName,
+  readRecord,
+  type Shape,
+  toView,
+} from "circula";
+import { ask } from "../api.ts";
+import type { RelatedSubject } from "../api_types.ts";
+import { relatedTo } from "../ledger/related.ts";
+import { createdBy } from "./created.ts";
+
+export interface SignatureRequest {
+  /** "ap-…", which opens at #/inbox/ID. */
+  readonly id: string;
+  readonly record: LedgerRecord;
+  readonly requester: string;
+  /** The organisations that have yet to sign. Empty if the request only needs submitting. */
+  readonly waitingFor: readonly string[];
+  /** Unlike the stored status, this reflects expiry. */
+  readonly status: string;
+  readonly reason: string;
+  readonly updatedMs: string;
+}
+
+export const statusAt = (stored: string, { fields }: LedgerRecord, nowMs: bigint) =>
+  stored === "open" && fields.expires_at_ms <= nowMs ? "expired" : stored;
+
+/** Newest first. Empty before rules 3. */
+export async function listRequests(
+  oid: string,
+  signal: AbortSignal,
+  open = false,
+): Promise<SignatureRequest[]> {
+  const subjects = await relatedTo<Shape<"ApprovalState">>(`org/${oid}`, ["approval"], signal, { open });
+  if (subjects.length === 0) return [];
+  const clock = await ask<Answer<"getClock">>("/v1/clock", { signal });
+  return subjects.flatMap((subject) => decode(subject, BigInt(clock.ledger_time_ms)) ?? []);
+}
+
+export async function pendingRequests(oid: string, signal: AbortSignal): Promise<SignatureRequest[]> {
+  return (await listRequests(oid, signal, true)).filter(({ status }) => status === "open");
+}
+
+/** The JSON view of the requested record, if it has this body: `bodyOf(request, "Contract")?.sign?.order`. */
+export function bodyOf<Name extends RecordBodyName>(
+  { record }: SignatureRequest,
+  name: Name,
+): Shape<Name> | undefined {
+  const { bodyType, body } = record;
+  return bodyType?.name === name && body ? (toView(bodyType, body) as Shape<Name>) : undefined;
+}
+
+/** Omits a draft that does not match its id. */
+function decode(
+  { id, fields, last }: RelatedSubject<Shape<"ApprovalState">>,
+  nowMs: bigint,
+): SignatureRequest | undefined {
+  const { draft = "", requester = "", signers = [], status = "", reason = "" } = fields;
+  try {
+    const record = readRecord(fromHex(draft) ?? new Uint8Array());
+    if (objectText("approval", createdBy(record)) !== id) return undefined;
+    const waitingFor = [...new Set(signers.flatMap(({ oid = "", signature }) => (signature ? [] : oid)))];
+    return {
+      id,
+      record,
+      requester,
+      waitingFor,
+      status: statusAt(status, record, nowMs),
+      reason,
+      updatedMs: last.time_ms,
+    };
+  } catch (fault) {
+    if (fault instanceof LedgerError) return undefined;
+    throw fault;
+  }
+}

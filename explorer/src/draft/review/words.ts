@@ -1,0 +1,51 @@
+import { inBothLanguages } from "../../language.ts";
+
+export const words = inBothLanguages(
+  {
+    review: (records: number) => (records === 1 ? "Review" : `Review ${records} records`),
+    details: "Details",
+    recordType: "Record type",
+    recordId: "Record ID",
+    unknownRecord: "Unsupported record",
+    unreadable:
+      "This version of Circula cannot read every record, so signing is disabled. Use a newer version.",
+    unprovenNames:
+      "Some names have no valid proof, so their IDs appear instead. Check the IDs under Details.",
+    edited: "The description in this file was edited and differs from its records. Rely only on this review.",
+    signers: "Signers",
+    signed: "Signed",
+    unsigned: "Not signed",
+    you: "You",
+    ownerUnproven: "Key owner unverified",
+    expires: (moment: string) => `Draft expiry: ${moment}`,
+    keys: "Keys",
+    key: "Key",
+    ledger: "Ledger fingerprint",
+    usages: {
+      cdo: "Data officer (CDO) key",
+      finance: "Finance key",
+      officer: "Officer key",
+      system: "System key",
+    },
+  },
+  {
+    review: (records) => (records === 1 ? "核对内容" : `核对 ${records} 条记录`),
+    details: "详情",
+    recordType: "记录类型",
+    recordId: "记录编号",
+    unknownRecord: "不支持的记录",
+    unreadable: "当前版本无法读取全部记录，不能签署。请使用新版 Circula。",
+    unprovenNames: "部分名称缺少有效证明，已改为显示编号。请在“详情”中核对。",
+    edited: "文件中的说明文字已被修改，与记录不符。请以本页内容为准。",
+    signers: "签署方",
+    signed: "已签署",
+    unsigned: "未签署",
+    you: "由您签署",
+    ownerUnproven: "密钥归属未经验证",
+    expires: (moment) => `草稿到期时间：${moment}`,
+    keys: "密钥",
+    key: "密钥",
+    ledger: "账本指纹",
+    usages: { cdo: "首席数据官密钥", finance: "财务密钥", officer: "管理员密钥", system: "系统密钥" },
+  },
+);

@@ -1,0 +1,16 @@
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { membersOnly } from "../../members_only.tsx";
+import { words } from "./words.ts";
+
+export default membersOnly(({ who }) => {
+  const say = words();
+  return (
+    <>
+      <PageHeader title={say.draftFile} context={<a href={to("inbox")}>{say.title}</a>} />
+      <DraftToSign by={who.oid} onward={<Button href={to("inbox")}>{say.backToInbox}</Button>} />
+    </>
+  );
+});

@@ -1,0 +1,101 @@
+import { statusOf, toHex } from "circula";
+import { useEffect } from "preact/hooks";
+import { to } from "../../address.ts";
+import { thisNode } from "../../api.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Columns, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import type { Tone } from "../../components/tone.ts";
+import { UserText } from "../../components/UserText.tsx";
+import { asAnswer } from "../../draft/problems.ts";
+import { Refusal } from "../../draft/Refusal.tsx";
+import { Receipt } from "../../draft/Result.tsx";
+import type { ProvenState } from "../../draft/review/proven.ts";
+import { Records } from "../../draft/review/Records.tsx";
+import { Signers } from "../../draft/review/Signers.tsx";
+import { Party } from "../../draft/review/Summary.tsx";
+import { Submitter } from "../../draft/Submitter.tsx";
+import { wordFor } from "../../ledger/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { type LoadedRequest, loadRequest } from "./load.ts";
+import { Respond } from "./Respond.tsx";
+import { words } from "./words.ts";
+
+const tones: Readonly<Record<string, Tone>> = {
+  open: "pending",
+  executed: "valid",
+  declined: "down",
+  failed: "down",
+};
+
+export function RequestStatus({ of }: { of: string }) {
+  return <Badge tone={tones[of] ?? "inactive"}>{wordFor(words().statuses, of)}</Badge>;
+}
+
+export function Request({ id }: { id: string }) {
+  const say = words();
+  const loaded = useLoaded((signal) => asAnswer(loadRequest(id, signal)), [id]);
+  const { value, again } = loaded;
+  useEffect(() => {
+    addEventListener("circula-submitted", again);
+    return () => removeEventListener("circula-submitted", again);
+  }, []);
+  return (
+    <>
+      <PageHeader
+        title={say.signatureRequest}
+        context={<a href={to("inbox")}>{say.title}</a>}
+        status={value && <RequestStatus of={value.request.status} />}
+      >
+        {value && say.from(<Party oid={value.request.stored.requester} state={value.state} />)}
+      </PageHeader>
+      <Submitter onward={<Button href={to("inbox")}>{say.backToInbox}</Button>}>
+        {(submit) => (
+          <Answer of={loaded} isPart>
+            {(of) =>
+              of.request.status === "open" ? (
+                <Respond of={of} submit={submit} reload={again} />
+              ) : (
+                <Closed of={of} />
+              )
+            }
+          </Answer>
+        )}
+      </Submitter>
+    </>
+  );
+}
+
+function Closed({ of: { request, draft, state, missing } }: { of: LoadedRequest }) {
+  const say = words();
+  const { status, stored, record } = request;
+  const id = toHex(record.id);
+  // The last signature is part of the submission, and is not stored in the request.
+  const wasSubmitted = status === "executed" || status === "failed";
+  return (
+    <Columns side={<Signers draft={draft} state={state} missing={wasSubmitted ? [] : missing} />}>
+      {status === "declined" && (
+        <Banner tone="down" title={say.declinedBy(<Party oid={stored.declined_by} state={state} />)}>
+          <UserText text={stored.reason} />
+        </Banner>
+      )}
+      {status === "failed" && <Failure id={id} state={state} />}
+      <Section title={say.request} actions={wasSubmitted && <Receipt id={id} />}>
+        <Records records={draft.records} state={state} />
+        {status !== "executed" && <p class="quiet">{say.startOver}</p>}
+      </Section>
+    </Columns>
+  );
+}
+
+function Failure({ id, state }: { id: string; state: ProvenState }) {
+  const status = useLoaded((signal) => asAnswer(statusOf(thisNode(signal), id)), [id]);
+  return (
+    <Answer of={status} isPart>
+      {({ records }) => records?.[0] && <Refusal code={records[0].code} state={state} />}
+    </Answer>
+  );
+}

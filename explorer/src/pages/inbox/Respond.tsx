@@ -1,0 +1,136 @@
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { to } from "../../address.ts";
+import { ApiProblem } from "../../api.ts";
+import type { ProblemDetails } from "../../api_types.ts";
+import { Button } from "../../components/Button.tsx";
+import { Field } from "../../components/Field.tsx";
+import { Form } from "../../components/Form.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { decline, submitOrGive } from "../../draft/envelopes.ts";
+import { downloadDraft } from "../../draft/files.ts";
+import { asAnswer } from "../../draft/problems.ts";
+import { Review, useSigningKeys } from "../../draft/Review.tsx";
+import { Records } from "../../draft/review/Records.tsx";
+import type { Job } from "../../draft/Submitter.tsx";
+import { words as draftWords } from "../../draft/words.ts";
+import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
+import { fetchRequest, type LoadedRequest, missingIn } from "./load.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly of: LoadedRequest;
+  readonly submit: (job: Job) => void;
+}
+
+const awaitingUs = ({ group, context }: LoadedRequest) =>
+  group.filter(({ stored }) =>
+    stored.signers.some(({ oid, signature }) => oid === context.oid && signature.length === 0),
+  );
+
+/** Signs, submits or declines an open request. */
+export function Respond({ of, submit, reload }: Props & { reload: () => void }) {
+  const { group, missing, context, draft, proofs } = of;
+  const keys = useSigningKeys();
+  const [isDeclining, setDeclining] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<ProblemDetails>();
+  if (isDeclining) return <Decline of={of} submit={submit} cancel={() => setDeclining(false)} />;
+
+  const isLocked = (key: string) => !keys.some((own) => own.key === key);
+  const sign = async () => {
+    // Others may have responded during the review, and the ledger would execute even a declined draft.
+    const latest = await Promise.all(group.map(({ id }) => fetchRequest(id, context)));
+    const envelopes = latest.every(({ status }) => status === "open")
+      ? submitOrGive(latest, keys, context)
+      : [];
+    if (envelopes.length === 0) reload();
+    else submit({ envelopes, reviewed: draft.records, awaited: missingIn(latest).filter(isLocked) });
+  };
+  const confirm = () => {
+    setBusy(true);
+    setProblem(undefined);
+    asAnswer(sign())
+      .catch((fault) => (fault instanceof ApiProblem ? setProblem(fault.problem) : reportError(fault)))
+      .finally(() => setBusy(false));
+  };
+  const say = draftWords();
+  const canDecline = context.canSign && awaitingUs(of).length > 0;
+  return (
+    <>
+      {problem && <Problem problem={problem} />}
+      <Review
+        of={of}
+        missing={missing}
+        action={actionFor(missing.length, missing.filter(isLocked).length)}
+        onConfirm={confirm}
+        isBusy={isBusy}
+        recheck={reload}
+        buttons={
+          canDecline && (
+            <Button kind="danger" onClick={() => setDeclining(true)}>
+              {words().decline}
+            </Button>
+          )
+        }
+        fileButtons={
+          <>
+            {group.map((one, at) => (
+              <Button key={one.id} icon={Download} onClick={() => downloadDraft(one.draft, proofs)}>
+                {say.download} {group.length > 1 && at + 1}
+              </Button>
+            ))}
+            <Button href={to("draft")}>{say.addCopies}</Button>
+          </>
+        }
+      />
+    </>
+  );
+}
+
+function actionFor(missing: number, locked: number) {
+  if (locked === 0) return missing > 0 ? "signAndSubmit" : "submit";
+  return locked < missing ? "sign" : undefined;
+}
+
+const maxReasonBytes = 200;
+
+function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
+  const say = words();
+  const { draft, state, missing, context } = of;
+  const [reason, setReason] = useState("");
+  const [error, setError] = useState<string>();
+  const keys = useSigningKeys().filter(
+    ({ key, usage }) => missing.includes(key) || usage === "officer" || usage === "cdo",
+  );
+  const send = () => {
+    const text = reason.trim().normalize();
+    if (!text) return setError(say.noReason);
+    if (new TextEncoder().encode(text).length > maxReasonBytes) return setError(say.longReason);
+    submit({ envelopes: [decline(awaitingUs(of), text, keys, context)], reviewed: draft.records });
+  };
+  const back = <Button onClick={cancel}>{draftWords().back}</Button>;
+  return (
+    <Section title={say.declineRequest}>
+      <Records records={draft.records} state={state} />
+      {keys.length === 0 ? (
+        <>
+          <p>{say.declineKey}</p>
+          <UnlockKeys actions={back} />
+        </>
+      ) : (
+        <Form submit={say.declineRequest} onSubmit={send} actions={back}>
+          <Field label={say.reason} hint={say.reasonHint} error={error}>
+            <input
+              type="text"
+              maxLength={maxReasonBytes}
+              value={reason}
+              onInput={(event) => setReason(event.currentTarget.value)}
+            />
+          </Field>
+        </Form>
+      )}
+    </Section>
+  );
+}
