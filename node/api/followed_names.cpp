@@ -38,6 +38,7 @@ Bytes encode_name(const FoldedName& name) {
   crypto::put_u8(out, name.is_over ? 1 : 0);
   put_text(out, name.words);
   put_text(out, name.owner);
+  put_text(out, name.summary);
   crypto::put_bytes(out, name.number);
   return out;
 }
@@ -47,6 +48,7 @@ FoldedName decode_name(std::string_view key, ByteView value) {
   FoldedName name{SubjectKey(key), {}, {}, {}, in.u8() == 1};
   name.words = crypto::as_text(in.bytes(in.u16be()));
   name.owner = crypto::as_text(in.bytes(in.u16be()));
+  name.summary = crypto::as_text(in.bytes(in.u16be()));
   name.number = crypto::as_text(in.bytes(in.remaining()));
   return name;
 }
@@ -75,7 +77,8 @@ ledger::Result<FoldedName> folded_name(const Backend& backend, const SubjectKey&
                        folded_text(asset.description().title()),
                        {},
                        folded_number(asset.certificate()),
-                       asset.status() != proto::ASSET_STATUS_CERTIFIED});
+                       asset.status() != proto::ASSET_STATUS_CERTIFIED,
+                       folded_text(asset.description().summary())});
   if (proto::ProductState product;
       subject.kind == SubjectKind::kProduct && product.ParseFromString(subject.fields))
     return with_owner(backend, product.maker(),
@@ -113,7 +116,7 @@ ledger::Result<std::string> organisation_name(const Backend& backend, const std:
 // Rows that were folded without the dictionaries are rebuilt once these are installed. Increment the number
 // after changing a released label that listings are found by.
 std::string_view FollowedNames::version() const {
-  return check_chinese_dictionaries() ? "names 2" : "names 2 without OpenCC";
+  return check_chinese_dictionaries() ? "names 3" : "names 3 without OpenCC";
 }
 
 bool FollowedNames::follows(SubjectKind kind) const {

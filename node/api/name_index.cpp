@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "crypto/utf8.h"
 #include "node/api/folded_text.h"
@@ -13,8 +14,9 @@ namespace {
 constexpr std::size_t kRowsMax =
     512;  // of a chunk: some 50 KB, which are written anew when one of them changes
 constexpr std::size_t kNotedMax = 65'536;  // names that wait for take(): a start reads all there are
-constexpr char kEnd = '\n';                // of a text; no folded one has it, nor the next
+constexpr char kEnd = '\n';                // of a text; no folded one has it, nor the next two
 constexpr char kOwnerFollows = '\t';
+constexpr char kSummaryFollows = '\v';
 
 struct NameView {
   std::string_view key;
@@ -22,6 +24,7 @@ struct NameView {
   std::string_view owner;
   std::string_view number;
   bool is_over = false;
+  std::string_view summary;
   bool operator==(const NameView&) const = default;
 };
 
@@ -38,6 +41,12 @@ struct Wanted {
 };
 
 constexpr std::size_t kNumberCharactersMin = 4;
+
+std::pair<std::string_view, std::string_view> split_once(std::string_view text, char separator) {
+  const std::size_t at = text.find(separator);
+  if (at == std::string_view::npos) return {text, {}};
+  return {text.substr(0, at), text.substr(at + 1)};
+}
 
 bool is_ascii(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
@@ -92,14 +101,18 @@ std::optional<NamePlace::How> how_in_words(const Wanted& wanted, std::string_vie
 // With the owner's name a title is found by some word of its own: otherwise an organisation would bring all
 // that it has.
 std::optional<NamePlace::How> how_in_name(const Wanted& wanted, const NameView& name) {
-  if (const auto how = how_in_words(wanted, name.words); how || name.owner.empty()) return how;
+  if (const auto in_words = how_in_words(wanted, name.words)) return in_words;
+  auto how = NamePlace::How::kOwner;
   bool has_word_of_its_own = false;
   for (const std::string& word : wanted.words) {
     const bool in_owner = name.owner.find(word) != std::string_view::npos;
-    if (!in_owner && name.words.find(word) == std::string_view::npos) return std::nullopt;
+    if (!in_owner && name.words.find(word) == std::string_view::npos) {
+      if (name.summary.find(word) == std::string_view::npos) return std::nullopt;
+      how = NamePlace::How::kDetails;
+    }
     has_word_of_its_own = has_word_of_its_own || !in_owner;
   }
-  return has_word_of_its_own ? std::optional(NamePlace::How::kOwner) : std::nullopt;
+  return has_word_of_its_own ? std::optional(how) : std::nullopt;
 }
 
 std::optional<NamePlace::How> how_in_number(const Wanted& wanted, std::string_view number) {
@@ -168,7 +181,7 @@ class NameIndex::Chunk {
     const std::size_t rows = chunk == nullptr ? 0 : chunk->size();
     bool is_new = false;
     for (const FoldedName& name : names) {
-      const NameView view{name.key, name.words, name.owner, name.number, name.is_over};
+      const NameView view{name.key, name.words, name.owner, name.number, name.is_over, name.summary};
       for (; row < rows && (*chunk)[row].key < view.key; ++row) all.push_back((*chunk)[row]);
       const bool is_there = row < rows && (*chunk)[row].key == view.key;
       is_new = is_new || !is_there || (*chunk)[row] != view;
@@ -184,7 +197,7 @@ class NameIndex::Chunk {
     std::size_t keys = 0, words = 0, numbers = 0;
     for (const NameView& name : names) {
       keys += name.key.size();
-      words += name.words.size() + name.owner.size() + 2;
+      words += name.words.size() + name.owner.size() + name.summary.size() + 3;
       numbers += name.number.size() + 1;
     }
     keys_.reserve(keys);
@@ -195,6 +208,7 @@ class NameIndex::Chunk {
       keys_ += name.key;
       words_ += name.words;
       if (!name.owner.empty()) (words_ += kOwnerFollows) += name.owner;
+      if (!name.summary.empty()) (words_ += kSummaryFollows) += name.summary;
       words_ += kEnd;
       numbers_.append(name.number) += kEnd;
       rows_.push_back({static_cast<std::uint32_t>(keys_.size()), static_cast<std::uint32_t>(words_.size()),
@@ -207,11 +221,15 @@ class NameIndex::Chunk {
   [[nodiscard]] NameView operator[](std::size_t row) const {
     const Row before = row == 0 ? Row{} : rows_[row - 1];
     const Row& here = rows_[row];
-    const auto words = std::string_view(words_).substr(before.words, here.words - before.words - 1);
-    const std::size_t end = std::min(words.find(kOwnerFollows), words.size());
-    return {std::string_view(keys_).substr(before.key, here.key - before.key), words.substr(0, end),
-            words.substr(std::min(end + 1, words.size())),
-            std::string_view(numbers_).substr(before.number, here.number - before.number - 1), here.is_over};
+    const auto texts = std::string_view(words_).substr(before.words, here.words - before.words - 1);
+    const auto [names, summary] = split_once(texts, kSummaryFollows);
+    const auto [words, owner] = split_once(names, kOwnerFollows);
+    return {std::string_view(keys_).substr(before.key, here.key - before.key),
+            words,
+            owner,
+            std::string_view(numbers_).substr(before.number, here.number - before.number - 1),
+            here.is_over,
+            summary};
   }
 
   void find(const Wanted& wanted, BestPlaces& best) const {

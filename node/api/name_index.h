@@ -22,7 +22,8 @@ namespace circula::node::api {
 // How good something found is: the smaller, the better.
 struct NamePlace {
   // The whole name or number is what was asked for; it begins with it; each word begins one of its own; the
-  // words are parts of it; some of them are only in its owner's name; they are in a listing's details.
+  // words are parts of it; some of them are only in its owner's name; they are in a listing's details or an
+  // asset's summary.
   enum class How : std::uint8_t { kWhole, kBeginning, kWords, kParts, kOwner, kDetails };
 
   How how = How::kParts;
@@ -39,6 +40,7 @@ struct FoldedName {
   std::string owner;  // the name of who applied for the title, or made the product; a listing's product
   std::string number;
   bool is_over = false;
+  std::string summary{};  // of an asset
   bool operator==(const FoldedName&) const = default;
 };
 

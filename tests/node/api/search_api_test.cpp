@@ -55,6 +55,17 @@ TEST_F(ApiSearch, titles_and_organisations_are_found_by_parts_of_words) {
   EXPECT_EQ(get(text(row, "href")).status, 200);
 }
 
+TEST_F(ApiSearch, finds_an_asset_by_its_summary_after_all_names) {
+  auto body = asset_body("Gauges");
+  body.mutable_description()->set_summary("Hourly rainfall 逐小时降水量");
+  (void)certified(chain, "provider", body);
+  (void)title("River rainfall 2023");
+  EXPECT_EQ(found("rainfall"), (Names{"River rainfall 2023", "Gauges"}));
+  EXPECT_EQ(found("降水"), (Names{"Gauges"}));
+  EXPECT_EQ(found("provider hourly gauges"), (Names{"Gauges"}));
+  EXPECT_EQ(found("hourly river"), Names{});
+}
+
 TEST_F(ApiSearch, numbers_ids_and_digests_are_found_however_they_are_written) {
   (void)title("River weather 2023");
   (void)title("Harbour traffic");
