@@ -36,22 +36,24 @@ function answers(certificate: object, restriction?: object) {
 }
 
 describePages("a certificate", (pages) => {
-  const sentence = async (certificate: object, restriction?: object) => {
+  const verdict = async (certificate: object, restriction?: object) => {
     const page = await pages.open("#/certificate/R1-2026-000007-M", answers(certificate, restriction), {
       width: 390,
     });
-    const said = await page.locator("h1").innerText();
+    const said = await page.locator("main .banner").first().innerText();
     await page.context().close();
-    return said.replaceAll("\u00a0", " ");
+    return said.replaceAll(/\s+/g, " ");
   };
 
   test("says whether it is valid by the ledger's time", async () => {
-    expect(await sentence({})).toBe("This certificate is valid until 3 January 2029.");
-    expect(await sentence({ valid_to_s: seconds("2026-12-22") })).toContain("ended on 21 December 2026");
+    expect(await verdict({})).toBe("Valid This certificate is valid until 3 January 2029.");
+    expect(await verdict({ valid_to_s: seconds("2026-12-22") })).toContain(
+      "Expired This certificate was valid until 21 December 2026",
+    );
     const revoked = { revoked: true, revoked_at_s: seconds("2026-03-01") };
-    expect(await sentence(revoked)).toContain("revoked on 1 March 2026");
+    expect(await verdict(revoked)).toContain("revoked or deregistered on 1 March 2026");
     const freeze = { target: "as-7k2m", reg_order: "ro-1", regulator: fields.registrar, inherited: false };
-    expect(await sentence({}, { code: "E_FROZEN", freeze })).toContain("order stops it");
+    expect(await verdict({}, { code: "E_FROZEN", freeze })).toContain("Frozen This title cannot be sold");
   });
 
   test("shows an answer that the node has altered as one that does not match its proof", async () => {
@@ -64,20 +66,27 @@ describePages("a certificate", (pages) => {
       "/v1/policy": recorded("policy.txt"),
     };
     const honest = await pages.open(`#/certificate/${certificate.id}`, proven);
-    await honest.getByText("Matches its proof").waitFor();
+    // Only the certificate has a recorded proof.
+    await honest.getByText("1 of 2 proofs not checked").waitFor();
+    await honest.getByText("This certificate").waitFor();
 
     certificate.fields.valid_to_s = String(BigInt(certificate.fields.valid_to_s) + 86400n);
     const altered = await pages.open(`#/certificate/${certificate.id}`, proven);
     await altered.getByText("Does not match its proof").waitFor();
+    expect(await altered.getByText("This certificate").count()).toBe(0);
     expect(await barriers(altered)).toEqual([]);
   });
 
   test("names what it is for and who issued it, and refuses an unknown number", async () => {
-    const page = await pages.open("#/certificate/R1-2026-000007-M", answers({}));
+    const page = await pages.open("#/certificate", answers({}));
+    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.getByText("Enter the number printed on the certificate").waitFor();
+    await page.getByLabel("Certificate number").fill(" ｒ1-2026-000007-m ");
+    await page.keyboard.press("Enter");
     await page.getByText("Tide tables").waitFor();
     await page.getByText("Coast Registrar").waitFor();
     expect(await barriers(page)).toEqual([]);
     const none = await pages.open("#/certificate/R1-2026-000008-M", answers({}));
-    await none.getByRole("heading", { name: "No certificate has this number" }).waitFor();
+    await none.getByRole("alert").getByText("No certificate has this number").waitFor();
   });
 });

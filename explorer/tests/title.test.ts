@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { dayAfter, endOfDay, startOf } from "../src/pages/title/day.ts";
 import { nodes, status, subject } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
+import { expectRows } from "./rows.ts";
 
 const recorded = (name: string) => readFileSync(new URL(`recorded/${name}`, import.meta.url), "utf8");
 const ms = (day: string) => String(Date.parse(`${day}T09:00:00+08:00`));
@@ -47,6 +49,7 @@ function answers({ certificate: events = [issued], title = {}, others = [] }: To
     "/v1/status": status,
     "/v1/nodes": nodes,
     "/v1/clock": { ledger_time_ms: status.ledger_time_ms },
+    "/v1/related": { subjects: [] },
     "/v1/subjects": { subjects: [] },
     [`/v1/subjects/asset/${id}`]: subject(`asset/${id}`, {
       applicant: harbour,
@@ -79,59 +82,84 @@ test("a day lasts until midnight at UTC+8, and one that has not been has no copy
   const nowMs = Date.parse("2026-05-02T03:00:00+08:00");
   expect(endOfDay("2026-05-01", nowMs)).toBe(Date.parse("2026-05-01T23:59:59.999+08:00"));
   expect(endOfDay("2026-05-02", nowMs)).toBe(nowMs);
-  for (const day of ["2026-05-03", "2026-02-30", "1 May", ""]) expect(endOfDay(day, nowMs)).toBeUndefined();
+  for (const day of ["2026-05-03", "2026-02-30", "0002-05-01", "1 May", ""])
+    expect(endOfDay(day, nowMs)).toBeUndefined();
   expect(dayAfter("2026-12-31")).toBe("2027-01-01");
 });
 
 describePages("a title", (pages) => {
-  const sentence = async (told: Told, at = "", view: View = {}) => {
-    const page = await pages.open(`#/title/${id}${at && `?at=${at}`}`, answers(told), view);
-    await page.getByRole("heading").getByText("Data").first().waitFor();
-    const said = await page.locator("h1").innerText();
-    await page.context().close();
-    return said.replaceAll("\u00a0", " ");
-  };
+  const open = (told: Told, query = "", view: View = {}) =>
+    pages.open(`#/title/${id}${query}`, answers(told), view);
+  const badges = (page: Page) => page.locator(".page-heading .badge").allInnerTexts();
+  const holders = ["Harbour Data 70 % 70 % 70 %", "River Data 30 % 30 % 30 %"];
 
-  test("says who holds it and who else has a title to the same data", async () => {
-    const told = { others: ["as-1", "as-2"] };
-    expect(await sentence(told)).toBe(
-      "Harbour Data and River Data hold this title, 70 % and 30 %. Two other titles cover the same data.",
-    );
-    expect(await sentence(told, "", { language: "zh" })).toBe(
-      "Harbour Data和River Data持有本产权，分别占 70 %和30 %。另有 2 项登记涵盖相同数据。",
-    );
+  test.each([
+    ["en", "B. Holders", "Other current titles to the same data"],
+    ["zh", "二、权利人", "相同数据的其他现行登记"],
+  ] as const)("lists its holders and other titles to the same data: %s", async (language, own, others) => {
+    const page = await open({ others: ["as-1", "as-2"] }, "", { language });
+    await expectRows(page, own, holders);
+    await expectRows(page, others, [/^as-1 River Data/, /^as-2 River Data/]);
   });
 
-  test("knows titles of chains that still run by rules 1", async () => {
+  test("works under rules 1", async () => {
     const { [`/v1/history/title/${id}`]: _, "/v1/history/data/d1": __, ...older } = answers();
     const page = await pages.open(`#/title/${id}`, older);
-    await page.getByRole("heading", { name: "hold this title" }).waitFor();
-    await page.getByText("Nothing is entered on it").waitFor();
+    await expectRows(page, "B. Holders", holders);
+    await page.getByText("No charges or restrictions").waitFor();
   });
 
-  test("shows any day by its address", async () => {
-    expect(await sentence({}, "2026-04-30")).toBe("Harbour Data holds this title.");
-    expect(await sentence({}, "2026-05-01")).toContain("70 % and 30 %");
+  test("shows the holders on a chosen date, and refuses an extract for a future one", async () => {
+    const page = await open({}, "?at=2026-04-30");
+    await expectRows(page, "B. Holders", ["Harbour Data 100 % 100 % 100 %"]);
+    await page.getByLabel("As of date").fill("2026-05-01");
+    await expectRows(page, "B. Holders", holders);
+    await page.getByLabel("As of date").fill("2027-01-01");
+    await page.getByText("no later than 22 December 2026").waitFor();
+    expect(await page.getByRole("button", { name: "Download extract" }).isDisabled()).toBe(true);
   });
 
-  test("says first when it is not in force, or stopped", async () => {
-    const revoked: Event = ["2026-06-01", 807, { reason: "ruling" }];
-    expect(await sentence({ certificate: [issued, revoked] })).toMatch(
-      /^This title was revoked on 1 June 2026\./,
-    );
-    const short: Event = ["2026-01-05", 806, { valid_to_s: String(startOf("2026-07-02") / 1000) }];
-    expect(await sentence({ certificate: [short] })).toMatch(/^This title lapsed on 1 July 2026\./);
-    expect(await sentence({ title: { reg_orders: ["ro-1"] } })).toMatch(
-      /^A regulator's order stops this title\./,
-    );
-    expect(await sentence({ title: { objections: ["ob-1"] } })).toMatch(
-      /^An objection to this title is open\./,
-    );
+  test("has its history and lineage in tabs, which keep the date", async () => {
+    const page = await open({}, "?at=2026-04-30");
+    await page.getByRole("link", { name: "History" }).click();
+    await expectRows(page, "Chain of title", [
+      `5 Jan 2026 all — Harbour Data 100 % ${certificate}`,
+      "1 May 2026 all Harbour Data River Data 30 % Transfer",
+    ]);
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole("link", { name: "Lineage" }).click();
+    await page.getByText("No sources were declared").waitFor();
+    expect(await page.getByLabel("As of date").inputValue()).toBe("2026-04-30");
   });
 
-  test("shows a revocation that follows a deregistration", async () => {
-    const events: Event[] = [issued, ["2026-05-20", 807, {}], ["2026-06-01", 807, { reason: "ruling" }]];
-    expect(await sentence({ certificate: events })).toMatch(/^This title was revoked on 1 June 2026\./);
+  const revoked: Event = ["2026-06-01", 807, { reason: "ruling" }];
+  test.each<[string, Event[], string, RegExp]>([
+    ["a revocation", [issued, revoked], "Revoked", /Revoked on\s1\sJune\s2026/],
+    [
+      "a revocation after a deregistration",
+      [issued, ["2026-05-20", 807, {}], revoked],
+      "Revoked",
+      /Revoked on\s1\sJune\s2026/,
+    ],
+    [
+      "the last valid day",
+      [["2026-01-05", 806, { valid_to_s: String(startOf("2026-07-02") / 1000) }]],
+      "Lapsed",
+      /Valid until\s1\sJuly\s2026/,
+    ],
+  ])("shows %s", async (_, events, badge, date) => {
+    const page = await open({ certificate: events });
+    expect(await badges(page)).toEqual([badge]);
+    expect(await page.locator(".side").innerText()).toMatch(date);
+    await expectRows(page, "B. Last holders", holders);
+  });
+
+  test("shows a freeze or an objection beside its name", async () => {
+    expect(await badges(await open({ title: { reg_orders: ["ro-1"] } }))).toEqual(["Frozen"]);
+    expect(await badges(await open({ title: { objections: ["ob-1"] } }))).toEqual([
+      "Certified",
+      "Objection pending",
+    ]);
   });
 
   test("shows the freeze that a derived asset inherits", async () => {
@@ -140,7 +168,8 @@ describePages("a title", (pages) => {
     const freeze = { reg_order: "ro-1", regulator: river, target: "as-7k2m", inherited: true };
     given["/v1/restrictions"] = { restrictions: [{ kind: "asset", id, code: "E_FROZEN", freeze }] };
     const page = await pages.open(`#/title/${id}`, given);
-    await page.locator("h1", { hasText: "This title is frozen through its source." }).waitFor();
+    expect(await badges(page)).toEqual(["Frozen"]);
+    await expectRows(page, "C. Charges", [/^Inherited restriction .* River Data has frozen the source/]);
   });
 
   test("shows a history that the node has altered as one that does not match its proof", async () => {
@@ -152,11 +181,12 @@ describePages("a title", (pages) => {
       "/v1/policy": recorded("right.policy.txt"),
     };
     const honest = await pages.open(`#/title/${id}`, given);
-    await honest.getByText("Matches its proof").waitFor();
+    // Only the right to hold has a recorded proof.
+    await honest.getByText("6 of 7 proofs not checked").waitFor();
 
     told.rows[1].fields.to[0].oid = harbour;
     const altered = await pages.open(`#/title/${id}`, given);
-    await altered.getByRole("alert").getByText("Something on this copy does not match its proof").waitFor();
+    await altered.getByRole("alert").getByText("Does not match its proof").waitFor();
   });
 
   test("has no barriers, and fits a phone", async () => {
@@ -165,11 +195,11 @@ describePages("a title", (pages) => {
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     // The QR code's first dark module follows a quiet zone of 4.
-    expect(await page.locator(".title-code path").getAttribute("d")).toMatch(/^M4 4h/);
+    expect(await page.locator("a[href^='#/certificate/'] path").getAttribute("d")).toMatch(/^M4 4h/);
   });
 
-  test("an id that the ledger does not know leads to the search", async () => {
+  test("an id that the ledger does not know is reported", async () => {
     const page = await pages.open("#/title/as-1", answers());
-    await page.getByRole("heading", { name: "There is no title with this id" }).waitFor();
+    await page.getByRole("heading", { name: "Title not found" }).waitFor();
   });
 });

@@ -97,7 +97,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <Button icon={Printer} onClick={() => print()}>
         {titleWords().print}
       </Button>
-      <FreezeButton title={id} who={who} />
+      <FreezeButton title={id} activeOrders={first?.standing.entries.reg_orders ?? []} who={who} />
       <DownloadCase of={record} found={found} wanted={proofs.length} />
     </>
   );

@@ -2,9 +2,15 @@ import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
-import { dayColumn, organisationColumn, textColumn, titleColumn } from "../../ledger/columns.tsx";
+import {
+  dayColumn,
+  linkedColumn,
+  organisationColumn,
+  textColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
 import { lastValid } from "../../time.ts";
-import { byName, linked } from "./columns.tsx";
+import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 import type { Agreement, Deal } from "./money.ts";
 import { channelOf, words } from "./words.ts";
@@ -24,7 +30,7 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
       record,
       organisationColumn(say.seller, ({ fields }) => fields.seller),
     ),
-    linked(
+    linkedColumn(
       dayColumn(say.signed, ({ fields }) => Number(fields.signed_at_s) * 1000),
       ({ id }) => to("deal", id),
     ),

@@ -10,7 +10,7 @@ import { choiceWord, wordFor } from "../../ledger/words.ts";
 import { isoDay } from "../../time.ts";
 import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { words as orderWords } from "../regulatory-orders/words.ts";
-import { byName } from "./columns.tsx";
+import { byName } from "./by_name.ts";
 import type { CaseRecord, Objection } from "./load.ts";
 import { words } from "./words.ts";
 

@@ -8,11 +8,12 @@ import { Table } from "../../components/Table.tsx";
 import {
   amountColumn,
   dayColumn,
+  linkedColumn,
   organisationColumn,
   textColumn,
   titleColumn,
 } from "../../ledger/columns.tsx";
-import { byName, linked } from "./columns.tsx";
+import { byName } from "./by_name.ts";
 import type { CaseRecord } from "./load.ts";
 import type { Payment, Recipient } from "./totals.ts";
 import { paymentsOf, recipientsOf } from "./totals.ts";
@@ -68,7 +69,7 @@ function InCurrency({
     ...sumKinds.map((kind) => amountColumn(say.sums[kind], (row: Recipient) => row[kind], currency)),
   ];
   const paymentColumns: Column<Payment>[] = [
-    linked(
+    linkedColumn(
       textColumn(say.type, ({ kind }) => say.paymentKinds[kind]),
       ({ kind, id }) => to(kind === "guarantee" ? "record" : "sale", id),
     ),

@@ -6,7 +6,7 @@ import { statusColumn } from "../../ledger/Status.tsx";
 import { certificateColumn } from "../title/CertificateLink.tsx";
 import { Shares } from "../title/Holders.tsx";
 import { TitleBadges, TitleStatus } from "../title/TitleBadges.tsx";
-import { byName } from "./columns.tsx";
+import { byName } from "./by_name.ts";
 import type { CaseRecord, CaseTitle, Made } from "./load.ts";
 import { words } from "./words.ts";
 

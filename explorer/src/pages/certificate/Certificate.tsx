@@ -75,7 +75,6 @@ function TitleCertificate(shown: Shown) {
       subjects={[certificate, named, ...(title ? [title] : [])]}
       at={nowMs}
     >
-      {restriction && <RestrictionNotice of={restriction} />}
       <Section>
         <Facts
           rows={[
@@ -100,6 +99,7 @@ function TitleCertificate(shown: Shown) {
           {say.viewTitle}
         </Button>
       </Section>
+      {restriction && <RestrictionNotice of={restriction} />}
     </Result>
   );
 }
@@ -110,7 +110,7 @@ function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verd
   if (fields.revoked) return ["down", say.invalid, say.revoked(dayOf(fields.revoked_at_s))];
   if (BigInt(nowMs) / 1000n >= BigInt(fields.valid_to_s)) return ["down", say.expired, say.wasValid(until)];
   if (restriction?.freeze)
-    return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
+    return ["warning", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
   if (restriction) return ["warning", say.blocked, say.cannotBeSold];
   return ["valid", say.valid, say.validUntil(until)];
 }

@@ -7,11 +7,18 @@ import type { Order } from "./orders.ts";
 import { isActive } from "./orders.ts";
 import { words } from "./words.ts";
 
-export function FreezeButton({ title, who }: { title: string; who: Who | undefined }) {
+interface FreezeProps {
+  readonly title: string;
+  /** Several orders can apply to one title. */
+  readonly activeOrders: readonly string[];
+  readonly who: Who | undefined;
+}
+
+export function FreezeButton({ title, activeOrders, who }: FreezeProps) {
   if (!isRegulator(who)) return null;
   return (
     <Button kind="danger" icon={Snowflake} href={to("freeze", title)}>
-      {words().freeze}
+      {activeOrders.length > 0 ? words().freezeAgain : words().freeze}
     </Button>
   );
 }

@@ -25,6 +25,7 @@ export const words = inBothLanguages(
     liftedOn: "Lifted",
     lifted: (on: string) => `Lifted ${on}`,
     freeze: "Freeze title",
+    freezeAgain: "Add another freeze",
     freezeEffect:
       "A frozen title cannot be sold, transferred or licensed until the freeze is lifted. The reason is public.",
     lift: "Lift freeze",
@@ -51,6 +52,7 @@ export const words = inBothLanguages(
     liftedOn: "解除日期",
     lifted: (on) => `${on}解除`,
     freeze: "冻结产权登记",
+    freezeAgain: "追加冻结",
     freezeEffect: "冻结解除前，该产权不得出售、转让或许可。冻结理由将公开。",
     lift: "解除冻结",
     regulatorsOnly: "只有监管机构可以冻结或解除冻结。",

@@ -43,7 +43,7 @@ export function Actions({ register, standing: { state, rights, entries }, who }:
         (state === "notice" || state === "in_force") &&
         form(say.object, "objection open", "open.subject")
       )}
-      <FreezeButton title={id} who={who} />
+      <FreezeButton title={id} activeOrders={entries.reg_orders} who={who} />
     </div>
   );
 }

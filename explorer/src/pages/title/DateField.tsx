@@ -1,4 +1,3 @@
-import type { ComponentChildren } from "preact";
 import { Field } from "../../components/Field.tsx";
 import { day, isoDay } from "../../time.ts";
 import { endOfDay } from "./day.ts";
@@ -9,11 +8,10 @@ interface Props {
   readonly nowMs: number;
   /** The date is empty while it is incomplete. */
   readonly onChange: (date: string) => void;
-  readonly children?: ComponentChildren;
 }
 
 /** The date of a register entry or an extract. */
-export function DateField({ value, nowMs, onChange, children }: Props) {
+export function DateField({ value, nowMs, onChange }: Props) {
   const say = words();
   return (
     <Field
@@ -26,7 +24,6 @@ export function DateField({ value, nowMs, onChange, children }: Props) {
         value={value}
         onChange={(event) => onChange(event.currentTarget.value)}
       />
-      {children}
     </Field>
   );
 }

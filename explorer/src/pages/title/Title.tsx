@@ -86,9 +86,8 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       {inherited && <RestrictionNotice of={inherited} />}
       <div class="spread">
         <FilterBar>
-          <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address({ at }))}>
-            {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
-          </DateField>
+          <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address({ at }))} />
+          {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
         </FilterBar>
         {who && isToday && <Actions register={register} standing={standing} who={who} />}
       </div>

@@ -20,7 +20,7 @@ import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { certificateColumn } from "./CertificateLink.tsx";
 import { TitleStatus } from "./TitleBadges.tsx";
-import { typeName, words } from "./words.ts";
+import { capitalised, typeName, words } from "./words.ts";
 
 type Row = KnownTitle & { readonly applicant: string | undefined };
 
@@ -50,7 +50,10 @@ export default function Titles({ query }: PageProps) {
               {select("type", Object.entries(say.types))}
               {select(
                 "status",
-                statusesOf(rows).map((status) => [status, wordFor(ledgerWords().states, status)]),
+                statusesOf(rows).map((status) => [
+                  status,
+                  capitalised(wordFor(ledgerWords().states, status)),
+                ]),
               )}
             </FilterBar>
             <Table
@@ -90,6 +93,7 @@ function columns(): Column<Row>[] {
   ];
 }
 
+/** By name, with refused applications last. */
 async function loadTitles(signal: AbortSignal): Promise<Row[]> {
   type Fields = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
   const [clock, ...lists] = await Promise.all([
@@ -109,5 +113,8 @@ async function loadTitles(signal: AbortSignal): Promise<Row[]> {
         applicant: fields.applicant ?? fields.maker,
       };
     })
-    .sort((a, b) => collator.compare(a.name, b.name));
+    .sort(
+      (a, b) =>
+        Number(a.status === "refused") - Number(b.status === "refused") || collator.compare(a.name, b.name),
+    );
 }

@@ -10,7 +10,7 @@ export const words = inBothLanguages(
     titles: "Titles",
     noTitles: "No titles found",
     limit:
-      "Reported by the node, unverified. The list loads up to 10,000 assets, and 10,000 products and product versions. The search at the top covers the whole register.",
+      "Reported by the node, unverified. The list loads up to 10,000 assets, and 10,000 products and product versions. Use the main search to find any others.",
     check: "Check a certificate",
     any: "All",
     name: "Name",
@@ -155,7 +155,7 @@ export const words = inBothLanguages(
     titles: "产权登记",
     noTitles: "未找到产权登记",
     limit:
-      "列表由节点报告，未经验证，最多加载 10,000 项数据资产，以及 10,000 项产品及其版本。页面顶部的搜索覆盖整个登记簿。",
+      "列表由节点报告，未经验证，最多加载 10,000 项数据资产，以及 10,000 项产品及其版本。其余登记请通过全站搜索查找。",
     check: "查验登记凭证",
     any: "全部",
     name: "名称",
@@ -295,8 +295,7 @@ export const words = inBothLanguages(
 
 export const typeName = (id: string) => words().types[id.startsWith("pd-") ? "product" : "asset"];
 
-/** "Right to hold", for a heading. */
-export function rightName(kind: keyof ReturnType<typeof ledgerWords>["rights"]): string {
-  const name = ledgerWords().rights[kind];
-  return name.slice(0, 1).toUpperCase() + name.slice(1);
-}
+export const capitalised = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
+
+export const rightName = (kind: keyof ReturnType<typeof ledgerWords>["rights"]) =>
+  capitalised(ledgerWords().rights[kind]);

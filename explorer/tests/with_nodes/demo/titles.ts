@@ -1,24 +1,20 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
-
-import { answer, demo, open, picture } from "./fixture.ts";
+import { expectRows } from "../../rows.ts";
+import { demo, open, picture } from "./fixture.ts";
 
 const languages = [
   {
     locale: "en-GB",
-    search: "Look it up",
-    holds: /holds? this title/,
-    allMatch: "Holders, certificate and entries match their proofs",
-    valid: /^This certificate is valid until/,
+    holders: "B. Holders",
+    valid: "This certificate is valid until",
     differs: "Does not match its proof",
   },
   {
     locale: "zh-CN",
-    search: "查询",
-    holds: /持有本产权/,
-    allMatch: "权利人、凭证和登记事项均与证明一致",
-    valid: /^本凭证有效期至/,
+    holders: "二、权利人",
+    valid: "本凭证有效期至",
     differs: "与证明不一致",
   },
 ] as const;
@@ -26,29 +22,30 @@ const languages = [
 export default function tests(): void {
   test.each(languages)("a stranger finds who holds some data: $locale", async (say) => {
     const { origin } = new URL(demo.run("exchange-a", "page"));
-    const page = await open(origin, say.locale);
-    await page.getByRole("searchbox").fill("bus gps traces");
-    await page.getByRole("button", { name: say.search }).click();
+    const page = await open(`${origin}/#/certificate`, say.locale);
+    await page.getByRole("searchbox").first().fill("bus gps traces");
+    await page.keyboard.press("Enter");
     const found = page.getByRole("link", { name: "Bus GPS traces" });
     await found.first().waitFor();
     expect(await barriers(page)).toEqual([]);
-    await found.first().locator("bdi").click(); // the quotation marks around it are no link
-    await answer(page, say.holds);
-    await page.getByText(say.allMatch).waitFor();
+    await found.first().click();
+    await page.getByRole("table", { name: say.holders }).waitFor();
+    await page.locator(".proof-matches").waitFor();
     expect(await barriers(page)).toEqual([]);
     await picture(page, "title");
-    await page.locator("a[href^='#/certificate/']").first().click();
-    await answer(page, say.valid);
+    await page.locator(".side a[href^='#/certificate/']").first().click();
+    await page.getByText(say.valid).waitFor();
+    await page.locator(".proof-matches").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
   test.each(languages)("a node that lengthens a certificate is found out: $locale", async (say) => {
     const { origin } = new URL(demo.run("exchange-a", "page"));
     const page = await open(`${origin}/#/find/bus gps traces`, say.locale);
-    await page.getByRole("link", { name: "Bus GPS traces" }).first().locator("bdi").click();
-    await page.locator("a[href^='#/certificate/']").first().click();
-    await answer(page, say.valid);
-    const honest = await page.locator("h1").innerText();
+    await page.getByRole("link", { name: "Bus GPS traces" }).first().click();
+    await page.locator(".side a[href^='#/certificate/']").first().click();
+    await page.getByText(say.valid).waitFor();
+    await page.locator(".proof-matches").waitFor();
 
     await page.route("**/v1/subjects/certificate/*", async (route) => {
       const json = await (await route.fetch()).json();
@@ -57,7 +54,7 @@ export default function tests(): void {
     });
     await page.reload();
     await page.getByText(say.differs).waitFor();
-    expect(await page.locator("h1").innerText()).not.toBe(honest);
+    expect(await page.getByText(say.valid).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
 
@@ -67,25 +64,43 @@ export default function tests(): void {
     const row = page.getByRole("row").filter({ hasText: "Frozen" }).first();
     await row.locator("a[href^='#/listing/']").click();
     await page.getByText("has frozen the source").waitFor();
-    await answer(page, /is not offered/);
-    await page.locator("h1 a bdi").click();
-    await answer(page, /^This title is frozen through its source\./);
-    await page.getByRole("cell", { name: "Frozen" }).first().waitFor();
-    expect(await page.getByRole("link", { name: "Order it" }).count()).toBe(0);
+    await page.goto(`${origin}/#/titles?type=product&status=certified`);
+    await page.getByRole("table", { name: "Titles" }).waitFor();
+    await page.getByLabel("Filter rows").fill("retail monthly");
+    await expectRows(page, "Titles", [/^Retail monthly .* Frozen$/]);
+    await page.getByRole("link", { name: "Retail monthly" }).click();
+    await page.locator(".page-heading .badge", { hasText: "Frozen" }).waitFor();
+    await expectRows(page, "Listings", [/Frozen$/]);
+    expect(await page.getByRole("link", { name: "View listing" }).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
-    await page.locator("a[href^='#/certificate/']").first().click();
-    await answer(page, /frozen through its source and cannot be sold/);
+    await page.locator(".side a[href^='#/certificate/']").first().click();
+    await page.getByText("frozen through its source and cannot be sold").waitFor();
   });
 
-  test("one button saves a dated extract that the command line verifies", async () => {
+  test("a dated extract takes 3 clicks from the regulator's home, and the command line verifies it", async () => {
     const run = (...words: string[]) => JSON.parse(demo.run("exchange-a", ...words, "--json"));
-    const { origin } = new URL(demo.run("exchange-a", "page"));
     const { id } = run("find", "Bus GPS traces").found[0];
-    const page = await open(`${origin}/#/title/${id}?at=2023-06-10`, "en-GB");
-    const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save extract with proof" }).click();
+    const page = await open(demo.run("regulator", "page").trim(), "en-GB");
+    const counter = await page.evaluateHandle(() => {
+      const counted = { clicks: 0 };
+      addEventListener("pointerdown", () => counted.clicks++);
+      return counted;
+    });
+    for (const [label, text] of Object.entries({
+      "Name or certificate number": "bus gps",
+      "As of date": "2023-06-10",
+    })) {
+      await page.getByLabel(label).click();
+      await page.getByLabel(label).fill(text);
+    }
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: "Download extract" }).click(),
+    ]);
+    expect(await counter.jsonValue()).toEqual({ clicks: 3 });
+    expect(await barriers(page)).toEqual([]);
     const file = join(demo.directory, "extract.html");
-    await (await saving).saveAs(file);
+    await download.saveAs(file);
 
     const shares = ({ holders }: { holders: { ppm: number }[] }) => holders.map(({ ppm }) => ppm);
     const { proven } = run("verify", file);

@@ -1,0 +1,75 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { bundlesIn } from "circula";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { barriers } from "../../browser.ts";
+import { demo, open } from "./fixture.ts";
+
+/** This dataset has reported deals, a derived asset that pays royalties, a refund and a guarantee. */
+const dataset = "Container dwell times";
+
+async function openMoney(member: string): Promise<Page> {
+  const page = await open(demo.run(member, "page").trim(), "en-GB");
+  await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
+  await page.goto(new URL(`#/case/${dataset}?tab=money`, page.url()).href);
+  await page.getByRole("heading", { level: 1, name: dataset }).waitFor();
+  return page;
+}
+
+async function amounts(page: Page, selector: string): Promise<bigint[]> {
+  return (await page.locator(selector).allInnerTexts()).map((text) => BigInt(text.replace(/\D/g, "")));
+}
+
+export default function tests(): void {
+  test("a case accounts for its sales, refunds and guarantees, and its file proves them", async () => {
+    const page = await openMoney("regulator");
+    const [atExchanges = 0n, reported = 0n, refunds = 0n] = await amounts(page, ".key-value");
+    const sales = atExchanges + reported;
+    expect(refunds).toBeGreaterThan(0n);
+    // The figures come from the sales, and the table's totals from their splits.
+    expect(await amounts(page, "tfoot .figures")).toEqual([sales, refunds, 0n, sales - refunds]);
+    await page.getByRole("row", { name: /^Guarantee 1\sJul\s2023 .*Xingjia.*Linxiu.* 90,000.00$/ }).waitFor();
+    expect(await page.getByText("Omitted from this page").count()).toBe(0);
+    await page.locator(".proof-matches").waitFor();
+    expect(await barriers(page)).toEqual([]);
+
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: "Download case file" }).click(),
+    ]);
+    const file = join(demo.directory, "case.proofs.json");
+    await download.saveAs(file);
+    expect(JSON.parse(demo.run("regulator", "verify", file, "--json")).verified).toBe(true);
+    const subjects = bundlesIn(readFileSync(file, "utf8"))
+      .map((bundle) => JSON.parse(bundle).subject)
+      .join("\n");
+    for (const key of [
+      /^agreement\/\w+\/1$/m,
+      /^contract\//m,
+      /^event\/\w+$/m,
+      /^event\/\w+\/0\.0$/m,
+      /^income\//m,
+    ])
+      expect(subjects).toMatch(key);
+  });
+
+  test("an altered guarantee payment does not match its proof", async () => {
+    const page = await openMoney("regulator");
+    await page.route("**/v1/records/*", async (route) => {
+      const body = await (await route.fetch()).text();
+      await route.fulfill({ body: body.replaceAll('9000000"', '8000000"'), contentType: "application/json" });
+    });
+    await page.reload();
+    await page.getByText("Does not match its proof").waitFor();
+  });
+
+  test("a member sees its own guarantee payments, and is told what the case omits", async () => {
+    const payee = await openMoney("vendor-b");
+    await payee.getByRole("row", { name: /^Guarantee 1\sJul\s2023 .* 90,000.00$/ }).waitFor();
+    const stranger = await openMoney("buyer");
+    await stranger.getByText("Contracts to which you are not a party").waitFor();
+    await stranger.getByText("Guarantee periods that you may not read in full: 9.").waitFor();
+    await stranger.getByText("No sales, refunds or guarantee payments to show").waitFor();
+  });
+}
