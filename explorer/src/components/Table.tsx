@@ -41,7 +41,7 @@ export function Table<Row>(props: Props<Row>) {
   const name = useId();
   const say = words();
   const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
-  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvOf(columns, rows));
+  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
   // The roles are explicit because browsers drop them when a table is laid out as blocks.
   // biome-ignore-start lint/a11y/noRedundantRoles: see above
   const cell = (column: Column<Row>, content: ComponentChildren) => (
@@ -123,14 +123,11 @@ const sortIcons = { ascending: ArrowUp, descending: ArrowDown };
 const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
   `${figures ? "figures" : ""} ${isMinor ? "minor" : ""}`;
 
-function csvOf<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string {
+export function csvRows<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[][] {
   const saved = columns.filter((column) => column.csv);
   const cell = ({ csv, figures }: Column<Row>, row: Row) => {
     const text = csv?.(row) ?? "";
     return figures ? text : textCell(text);
   };
-  return csvText([
-    saved.map(({ title }) => title),
-    ...rows.map((row) => saved.map((column) => cell(column, row))),
-  ]);
+  return [saved.map(({ title }) => title), ...rows.map((row) => saved.map((column) => cell(column, row)))];
 }

@@ -1,11 +1,12 @@
 import { figure } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
-import { shortDay } from "../../time.ts";
+import { isoDay, shortDay } from "../../time.ts";
 import { type KnownNames, Named, soldId } from "../Named.tsx";
-import { type Balances, type CsvLine, statementCsv } from "../statement_csv.ts";
+import type { Balances } from "../statement_csv.ts";
 import { wordFor } from "../words.ts";
-import { causeOf, type Line, sumOf } from "./lines.ts";
-import { englishKinds, words } from "./words.ts";
+import { incomeCsv } from "./csv.ts";
+import { kindOf, type Line, sumOf } from "./lines.ts";
+import { words } from "./words.ts";
 
 interface Props {
   readonly lines: readonly Line[];
@@ -19,66 +20,52 @@ interface Props {
   readonly saleAt?: (sale: string) => string;
 }
 
-/** Income line by line, with its total. */
+/** Also part of verify.html, so it avoids the column helpers, which import the node's client. */
 export function IncomeTable({ lines, currency, names, balances, file, saleAt }: Props) {
   const say = words();
-  const posted: Column<Line> = {
-    title: say.posted,
-    show: ({ postedMs }) => (postedMs ? shortDay(postedMs) : "—"),
-  };
-  const shown = [
-    ...(lines.some(({ postedMs }) => postedMs) ? [posted] : []),
-    ...columns(currency, names, saleAt),
+  const date = (title: string, key: "postedMs" | "soldMs"): Column<Line> => ({
+    title,
+    show: ({ [key]: ms }) => (ms ? shortDay(ms) : "—"),
+    text: ({ [key]: ms }) => (ms ? `${isoDay(ms)} ${shortDay(ms)}` : ""),
+  });
+  const name = (key: "product" | "party"): Column<Line> => ({
+    title: say[key],
+    show: ({ [key]: id }) =>
+      id ? <Named id={id} text={key === "party" ? id : soldId(id, names)} names={names} /> : "—",
+    text: ({ [key]: id }) => names.nameOf(id) ?? id,
+  });
+  const amount = (line: Line) => figure(line.amountMinor, currency);
+  const columns: Column<Line>[] = [
+    ...(lines.some(({ postedMs }) => postedMs) ? [date(say.posted, "postedMs")] : []),
+    date(say.sold, "soldMs"),
+    name("product"),
+    name("party"),
+    {
+      title: say.description,
+      show: (line) => [describe(line), <div class="quiet">{wordFor(say.places, line.place)}</div>],
+      text: (line) => `${describe(line)} ${wordFor(say.places, line.place)}`,
+    },
+    {
+      title: `${say.amount} (${currency})`,
+      figures: true,
+      show: (line) => (line.sale && saleAt ? <a href={saleAt(line.sale)}>{amount(line)}</a> : amount(line)),
+      text: amount,
+    },
   ];
   return (
     <Table
       caption={say.lines}
-      columns={shown}
+      columns={columns}
       rows={lines}
-      total={[say.total, ...shown.slice(2).map(() => ""), figure(sumOf(lines), currency)]}
+      total={[say.total, ...columns.slice(2).map(() => ""), figure(sumOf(lines), currency)]}
       file={file}
-      csv={() => statementCsv(lines.map(csvLine), currency, names, balances)}
+      csv={() => incomeCsv(lines, currency, names, balances)}
       empty={say.none}
     />
   );
 }
 
-function columns(currency: string, names: KnownNames, saleAt: Props["saleAt"]): Column<Line>[] {
-  const say = words();
-  return [
-    { title: say.sold, show: ({ soldMs }) => shortDay(soldMs) },
-    {
-      title: say.product,
-      show: ({ product }) =>
-        product ? <Named id={product} text={soldId(product, names)} names={names} /> : "—",
-    },
-    {
-      title: say.party,
-      show: ({ party }) => (party ? <Named id={party} names={names} /> : "—"),
-    },
-    { title: say.what, show: lineText },
-    {
-      title: say.amount(currency),
-      figures: true,
-      show: ({ amountMinor, sale }) => {
-        const amount = figure(amountMinor, currency);
-        return sale && saleAt ? <a href={saleAt(sale)}>{amount}</a> : amount;
-      },
-    },
-  ];
-}
-
-/** "refund: share" */
-function lineText(line: Line): string {
-  const say = words();
-  const what = wordFor(say.kinds, kindOf(line));
-  if (line.isGuarantee) return say.guarantee(what);
-  return line.isRefund ? say.refund(what) : what;
-}
-
-const kindOf = ({ kind, amountMinor }: Line) => (kind === "top_up" && amountMinor < 0n ? "given" : kind);
-
-function csvLine(line: Line): CsvLine {
-  const group = line.place === "account" ? "paid" : line.place;
-  return { ...line, what: wordFor(englishKinds, kindOf(line)), kind: causeOf(line), group };
+function describe(line: Line): string {
+  const kind = wordFor(words().kinds, kindOf(line));
+  return line.isRefund ? words().refund(kind) : kind;
 }

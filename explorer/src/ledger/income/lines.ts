@@ -75,29 +75,21 @@ const idText = (kind: ObjectKind, id: Uint8Array) => (id.length === 16 ? objectT
 
 export type Cause = "sales" | "refunds" | "guarantees";
 
-export interface PlaceTotal {
-  readonly place: MoneyPlace;
-  readonly amountMinor: bigint;
-  readonly causes: readonly { readonly cause: Cause; readonly amountMinor: bigint }[];
-}
-
-/** What came together at each place, money that came first, and of what. */
-export function totalsOf(lines: readonly Line[]): PlaceTotal[] {
+/** Omits the places without lines. */
+export function totalsOf(lines: readonly Line[]): { place: MoneyPlace; amountMinor: bigint }[] {
   return (["account", "suspense", "reported"] as const).flatMap((place) => {
-    const there = lines.filter((line) => line.place === place);
-    if (there.length === 0) return [];
-    const causes = (["sales", "refunds", "guarantees"] as const).flatMap((cause) => {
-      const own = there.filter((line) => causeOf(line) === cause);
-      return own.length > 0 ? [{ cause, amountMinor: sumOf(own) }] : [];
-    });
-    return { place, amountMinor: sumOf(there), causes };
+    const own = lines.filter((line) => line.place === place);
+    return own.length > 0 ? { place, amountMinor: sumOf(own) } : [];
   });
 }
+
+export const kindOf = ({ kind, amountMinor }: Line) =>
+  kind === "top_up" && amountMinor < 0n ? "given" : kind;
 
 export function causeOf({ isRefund, isGuarantee }: Line): Cause {
   if (isGuarantee) return "guarantees";
   return isRefund ? "refunds" : "sales";
 }
 
-export const sumOf = (lines: readonly Line[]) =>
+export const sumOf = (lines: readonly Pick<Line, "amountMinor">[]) =>
   lines.reduce((sum, { amountMinor }) => sum + amountMinor, 0n);

@@ -1,60 +1,62 @@
 import { type PageProps, to } from "../../address.ts";
-import { money } from "../../amount.ts";
+import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { sumOf } from "../../ledger/income/lines.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { Proven } from "../../proof/checked.ts";
 import { Proof } from "../../proof/Proof.tsx";
 import type { Agreement } from "../../proof/use_proof.ts";
-import { boundsOf, isPeriod, periodAfter, periodText } from "../income/periods.ts";
+import { day } from "../../time.ts";
+import { PeriodPicker } from "../income/PeriodPicker.tsx";
+import { boundsOf, isPeriod, momentsOf } from "../income/periods.ts";
 import { type AccountId, accountKinds, readStatement, type Statement } from "./load.ts";
 import { Movements } from "./Movements.tsx";
 import { words } from "./words.ts";
 
-/** `#/account/avail/OID/EXCHANGE/CNY/2023-05`: the movements behind a balance. */
-export default function Account({ path: [shown, oid, exchange, currency, period] }: PageProps) {
-  const kind = accountKinds.find((each) => each === shown);
-  if (!kind || !oid || !exchange || !currency || !isPeriod(period))
+/** "#/account/avail/OID/EXCHANGE/CNY/2023-05": an account statement, by default for this month. */
+export default function Account({ path: [name, oid, exchange, currency, period] }: PageProps) {
+  const kind = accountKinds.find((each) => each === name);
+  if (!kind || !oid || !exchange || !currency || (period && !isPeriod(period)))
     return <Problem problem={{ code: "E_NOT_FOUND", title: "", status: 404 }} isWholePage />;
   return <InPeriod id={{ kind, oid, exchange, currency }} period={period} />;
 }
 
-interface Props {
-  readonly id: AccountId;
-  readonly period: string;
+function InPeriod({ id, period }: { id: AccountId; period: string | undefined }) {
+  const loaded = useLoaded((signal) => readStatement(id, period, signal), []);
+  return <Answer of={loaded}>{(statement) => <AccountStatement of={statement} />}</Answer>;
 }
 
-function InPeriod({ id, period }: Props) {
-  const statement = useLoaded((signal) => readStatement(id, period, signal), []);
-  return <Answer of={statement}>{(found) => <Shown id={id} period={period} found={found} />}</Answer>;
-}
-
-function Shown({ id, period, found }: Props & { found: Statement }) {
+function AccountStatement({ of }: { of: Statement }) {
   const say = words();
-  const { subject, closingMinor, isOver, nowMs } = found;
-  const name = say.names[id.kind](<Organisation oid={id.oid} />, <Organisation oid={id.exchange} />);
-  const amount = money(closingMinor, id.currency);
-  const address = (other: string) => to("account", id.kind, id.oid, id.exchange, id.currency, other);
-  const others = [periodAfter(period, -1), ...(isOver ? [periodAfter(period)] : [])];
+  const { kind, oid, exchange, currency, period, movements, nowMs } = of;
+  const { fromMs, toMs } = momentsOf(period);
+  const proof = `/v1/proofs/${of.subject}?${new URLSearchParams(boundsOf(period))}`;
+  const address = (other: string) => to("account", kind, oid, exchange, currency, other);
+  const amount = (label: string, minor: bigint, note?: string) => (
+    <Figure label={label} value={figure(minor, currency)} unit={currency}>
+      {note}
+    </Figure>
+  );
   return (
     <>
-      <Sentence title={say.title} at={nowMs}>
-        {isOver ? say.stood(name, amount, periodText(period)) : say.stands(name, amount)}
-      </Sentence>
-      <Proof
-        href={`/v1/proofs/${subject}?${new URLSearchParams(boundsOf(period))}`}
-        agrees={agreesWithStatement(found)}
+      <PageHeader
+        title={say.kinds[kind]}
+        context={[oid !== exchange && [<Organisation oid={oid} />, " · "], <Organisation oid={exchange} />]}
+        actions={<PeriodPicker period={period} nowMs={nowMs} href={address} />}
+        proof={<Proof href={proof} agrees={agreesWithStatement(of)} covers={say.covers} />}
+        at={String(nowMs)}
       />
-      <nav class="periods" aria-label={say.periods}>
-        {others.map((other) => (
-          <a key={other} href={address(other)}>
-            {periodText(other)}
-          </a>
-        ))}
-      </nav>
-      <Movements found={found} id={id} period={period} />
+      <Figures>
+        {amount(say.opening, of.openingMinor, day(fromMs))}
+        {amount(say.increases, sumOf(movements.filter(({ amountMinor }) => amountMinor > 0n)))}
+        {amount(say.decreases, sumOf(movements.filter(({ amountMinor }) => amountMinor < 0n)))}
+        {amount(say.closing, of.closingMinor, day(Math.min(Number(toMs) - 1, nowMs)))}
+      </Figures>
+      <Movements of={of} />
     </>
   );
 }

@@ -3,7 +3,22 @@ import { fromHex, type ObjectKind, objectText } from "circula";
 import type { CsvLine } from "../../ledger/statement_csv.ts";
 import { wordFor } from "../../ledger/words.ts";
 import type { Movement } from "./load.ts";
-import { englishCauses } from "./words.ts";
+
+/** The command's values, used in either language. */
+const englishCauses = {
+  funds_in: "deposit",
+  deposit_corrected: "deposit corrected",
+  settle: "sale",
+  refund: "refund",
+  period_close: "guarantee",
+  hold: "reserved for a contract",
+  hold_voided: "reservation released",
+  hold_expired: "reservation expired",
+  payout: "payout ordered",
+  payout_paid: "payout paid",
+  payout_returned: "payout returned",
+  other: "other",
+};
 
 /** By cause: the total that it belongs to, and the object that its reference names, unless that is a record. */
 const kinds: Readonly<Record<string, readonly [string, ObjectKind?]>> = {

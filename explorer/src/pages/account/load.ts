@@ -1,10 +1,11 @@
 // What went through an account in a period, and how much was there before and after.
-import type { Answer, Shape } from "circula";
+import type { Shape } from "circula";
 import { ask } from "../../api.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { askNames } from "../../ledger/known_names.ts";
 import type { KnownNames } from "../../ledger/Named.tsx";
-import { boundsOf } from "../income/periods.ts";
+import { boundsOf, monthOf } from "../income/periods.ts";
 
 type Posted = Shape<"Posted">;
 
@@ -33,36 +34,41 @@ export interface Movement {
   readonly balanceMinor: bigint;
 }
 
-export interface Statement {
+export interface Statement extends AccountId {
+  readonly period: string;
   readonly subject: string;
   readonly movements: readonly Movement[];
   readonly openingMinor: bigint;
   readonly closingMinor: bigint;
   readonly names: KnownNames;
-  readonly nowMs: string;
-  /** Whether the period has ended. */
-  readonly isOver: boolean;
+  readonly nowMs: number;
 }
 
-export async function readStatement(id: AccountId, period: string, signal: AbortSignal): Promise<Statement> {
+export async function readStatement(
+  id: AccountId,
+  chosen: string | undefined,
+  signal: AbortSignal,
+): Promise<Statement> {
+  const nowMs = await ledgerTime(signal);
+  const period = chosen ?? monthOf(nowMs);
   const subject = `account/${id.kind}/${id.oid}@${id.exchange}/${id.currency}`;
   const { from, to } = boundsOf(period);
   const before = new URLSearchParams({ to: from, order: "desc", limit: "1" });
-  const [clock, history, earlier] = await Promise.all([
-    ask<Answer<"getClock">>("/v1/clock", { signal }),
+  const [history, earlier] = await Promise.all([
     historyOf<Posted>(subject, signal, { from, to }),
     ask<{ rows: HistoryRow<Posted>[] }>(`/v1/history/${subject}?${before}`, { signal }),
   ]);
   const movements = (history?.rows ?? []).flatMap((row) => movementsOf(row, id.kind));
   const openingMinor = BigInt(earlier.rows[0]?.fields.balance_minor ?? 0);
   return {
+    ...id,
+    period,
     subject,
     movements,
     openingMinor,
     closingMinor: movements.at(-1)?.balanceMinor ?? openingMinor,
     names: await askNames([id.exchange, ...movements.map(({ party }) => party)], []),
-    nowMs: clock.ledger_time_ms,
-    isOver: Date.parse(`${to}T00:00:00+08:00`) <= Number(clock.ledger_time_ms),
+    nowMs,
   };
 }
 

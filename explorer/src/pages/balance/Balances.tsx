@@ -34,7 +34,9 @@ export const usualParts: readonly Part[] = ["avail", "held", "transit"];
 export function FundsTable({ oid, funds, ...table }: Props) {
   const say = words();
   const detailsOf = (part: Part, row: Funds) => {
-    if (part !== "avail" && row[part] === 0n) return undefined;
+    // A member that has only debts or suspended funds may have no available account.
+    const hasAccount = part === "avail" && row.susp + row.claw + row.due === 0n;
+    if (row[part] === 0n && !hasAccount) return undefined;
     if (part === "held") return to("orders");
     return part === "transit" ? to("payouts") : to("account", part, oid, row.exchange, row.currency);
   };

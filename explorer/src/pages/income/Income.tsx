@@ -1,159 +1,109 @@
-import type { ComponentChildren } from "preact";
-import { type PageProps, to } from "../../address.ts";
-import { money } from "../../amount.ts";
+import { to } from "../../address.ts";
+import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
-import { IncomeTable } from "../../ledger/income/IncomeTable.tsx";
-import { sumOf } from "../../ledger/income/lines.ts";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { Figure } from "../../components/Figure.tsx";
+import { Columns } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { trustThisNode } from "../../proof/check.ts";
-import { ProofNote } from "../../proof/Proof.tsx";
-import { stateOf } from "../../proof/use_proof.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { Accounts } from "./Accounts.tsx";
-import { type Choice, choiceIn, choiceName, chosenLines, linesOf } from "./choice.tsx";
-import { Flows } from "./Flows.tsx";
-import { loadIncome, type Statement } from "./load.ts";
-import { Months } from "./Months.tsx";
-import { Currencies, OtherPeriods } from "./OtherPeriods.tsx";
-import { Places } from "./Places.tsx";
-import { Products } from "./Products.tsx";
-import { isPeriod, periodText } from "./periods.ts";
-import { SaveStatement } from "./SaveStatement.tsx";
+import { loadAccounts } from "./accounts.ts";
+import { ByMonth, ByType, Ranking } from "./Breakdowns.tsx";
+import { Downloads } from "./Downloads.tsx";
+import { IncomeChart } from "./IncomeChart.tsx";
+import { IncomeFigures } from "./IncomeFigures.tsx";
+import { Lines } from "./Lines.tsx";
+import { loadIncome, payeeIn, type Statement } from "./load.ts";
+import { NoIncome } from "./NoIncome.tsx";
+import { CurrencyPicker, PeriodPicker } from "./PeriodPicker.tsx";
+import { isPeriod, monthsOf, periodText } from "./periods.ts";
+import { distinct, facets, select, selectionIn } from "./selection.ts";
 import { words } from "./words.ts";
 
-/** What an organisation earned in a month, a quarter or a year, from the total to each line. */
-export default function Income({ path: [asked], query, who }: PageProps) {
-  const oid = query.get("org") ?? who?.oid;
-  const currency = query.get("currency") ?? "CNY";
-  if (!oid) return <Problem problem={{ code: "E_SESSION", title: "", status: 401 }} isWholePage />;
-  const period = isPeriod(asked) ? asked : undefined;
-  return (
-    <Period
-      key={`${oid} ${currency} ${period}`}
-      oid={oid}
-      isOwn={oid === who?.oid}
-      currency={currency}
-      period={period}
-      choice={choiceIn(query)}
-    />
-  );
-}
+/** "#/income/2026-05": a payee's income in a month, quarter or year. */
+export default membersOnly((props) => {
+  const payee = payeeIn(props.query, props.who.oid);
+  const period = props.path.find(isPeriod);
+  const loaded = useLoaded((signal) => loadIncome(payee, period, signal), [payee.oid, payee.currency]);
+  return <Answer of={loaded}>{(statement) => <Income {...props} of={statement} />}</Answer>;
+});
 
-interface PeriodProps {
-  readonly oid: string;
-  readonly isOwn: boolean;
-  readonly currency: string;
-  readonly period: string | undefined;
-  readonly choice: Choice | undefined;
-}
-
-function Period({ oid, isOwn, currency, period, choice }: PeriodProps) {
-  const statement = useLoaded((signal) => loadIncome(period, { oid, currency, signal }), []);
-  const who = isOwn ? words().you : <Organisation oid={oid} />;
-  const query = { currency, ...(!isOwn && { org: oid }) };
-  return (
-    <Answer of={statement}>
-      {(value) => (
-        <Shown
-          statement={value}
-          oid={oid}
-          who={who}
-          currency={currency}
-          choice={choice}
-          query={query}
-          again={statement.again}
-        />
-      )}
-    </Answer>
-  );
-}
-
-interface ShownProps {
-  readonly statement: Statement;
-  readonly oid: string;
-  readonly who: ComponentChildren;
-  readonly currency: string;
-  readonly choice: Choice | undefined;
-  readonly query: Record<string, string>;
-  readonly again: () => void;
-}
-
-function Shown({ statement, oid, who, currency, choice, query, again }: ShownProps) {
+function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
   const say = words();
-  const { period, isOpen, file, checked, isAnswer, lines, nowMs, months, names } = statement;
-  const { proven } = checked;
-  const trust = () => void trustThisNode().then(again);
-  const note = <ProofNote proof={stateOf(file, checked, isAnswer)} trust={trust} />;
-  if (!proven || !isAnswer) {
-    return (
-      <>
-        <Sentence title={say.title}>{say.noProof}</Sentence>
-        {note}
-      </>
-    );
-  }
-  if (proven.version === "0") {
-    return (
-      <>
-        <Sentence title={say.title} at={proven.timeMs}>
-          {say.never(who, currency)}
-        </Sentence>
-        <p>{say.howItComes}</p>
-        {note}
-        <Currencies query={query} />
-      </>
-    );
-  }
-  const { amountMinor = 0n } = proven.income ?? {};
-  const balances = proven.income && { ...proven.income, nowMs };
-  const sentence = isOpen ? say.soFar : say.earned;
-  const address = (chosen: Choice) => linesOf(period, chosen, query);
-  const { org } = query;
-  const saleAt = (sale: string) => to("sale", sale, ...(org ? [{ org }] : []));
-  const table = { currency, names, file: `income-${period}`, saleAt };
-  if (choice) {
-    const chosen = chosenLines(lines, choice);
-    const sumMinor = sumOf(chosen);
-    return (
-      <>
-        <Sentence title={say.title} at={proven.timeMs}>
-          {(sumMinor < 0n ? say.paidPart : say.earnedPart)(
-            who,
-            money(sumMinor < 0n ? -sumMinor : sumMinor, currency),
-            periodText(period),
-            choiceName(choice, names),
-          )}
-        </Sentence>
-        {note}
-        <nav class="periods">
-          <a href={to("income", period, query)}>{say.whole(periodText(period))}</a>
-        </nav>
-        <IncomeTable {...table} lines={chosen} />
-      </>
-    );
-  }
+  const { period, proven } = of;
+  const selection = selectionIn(query);
+  const views = (["overview", "months", "buyers", "lines", "accounts"] as const).filter(
+    (name) => name !== "months" || monthsOf(period).length > 1,
+  );
+  const requested = Object.keys(selection).length > 0 ? "lines" : (query.get("tab") ?? path[1]);
+  const tab = views.find((name) => name === requested) ?? "overview";
+  const accounts = useLoaded(
+    async (signal) => (tab === "accounts" ? loadAccounts(of, signal) : undefined),
+    [tab],
+  );
+  const proofs = [of.proof, ...(accounts.value?.proofs ?? [])];
+  const address = (other: string, changes = {}) => to("income", other, { ...of.query, tab, ...changes });
+  const sales = select(of.lines, { cause: "sales" });
   return (
     <>
-      <Sentence title={say.title} at={proven.timeMs}>
-        {lines.length === 0
-          ? say.nothing(who, periodText(period))
-          : sentence(who, money(amountMinor, currency), periodText(period))}
-      </Sentence>
-      <Places lines={lines} currency={currency} address={address} />
-      {note}
-      <SaveStatement proof={file} proven={proven} period={period} />
-      <OtherPeriods period={period} isOpen={isOpen} query={query} />
-      {months.length > 0 && <Months months={months} currency={currency} query={query} />}
-      {lines.length > 0 && (
+      <PageHeader
+        title={say.title}
+        context={of.oid !== who.oid && <Organisation oid={of.oid} />}
+        at={proven?.timeMs}
+        proof={<ProofsNote found={proofs} wanted={proofs.length} covers={say.covers} />}
+        actions={[
+          <CurrencyPicker currency={of.currency} href={(currency) => address(period, { currency })} />,
+          <PeriodPicker period={period} nowMs={of.nowMs} href={address} />,
+          proven?.income && <Downloads of={of} />,
+        ]}
+      />
+      {!proven && <EmptyState title={say.hidden}>{say.invalidProof}</EmptyState>}
+      {proven?.version === "0" && <NoIncome of={of} who={who} />}
+      {proven?.income && (
         <>
-          <Flows lines={lines} currency={currency} names={names} />
-          <Products lines={lines} currency={currency} names={names} address={address} />
+          <IncomeFigures of={of}>
+            <Figure label={say.sales} value={count(distinct(sales, (line) => line.sale).length)}>
+              {say.buyerCount(count(distinct(sales, facets.buyer).length))}
+            </Figure>
+          </IncomeFigures>
+          <Tabs
+            label={say.title}
+            tabs={views.map((name) => ({
+              title: say.tabs[name],
+              href: address(period, { tab: name }),
+              isCurrent: name === tab,
+            }))}
+          />
+          {tab === "overview" && <Overview of={of} />}
+          {tab === "months" && <ByMonth of={of} />}
+          {tab === "buyers" && <Ranking of={of} by="buyer" />}
+          {tab === "lines" && <Lines of={of} selection={selection} />}
+          {tab === "accounts" && (
+            <Answer of={accounts} isPart>
+              {(found) => found && <Accounts of={found} statement={of} />}
+            </Answer>
+          )}
         </>
       )}
-      <Accounts oid={oid} currency={currency} period={period} isOpen={isOpen} />
-      {lines.length > 0 && <IncomeTable {...table} lines={lines} balances={balances} />}
+    </>
+  );
+}
+
+function Overview({ of }: { of: Statement }) {
+  const say = words();
+  const others = <Button href={to("statements", of.query)}>{say.allStatements}</Button>;
+  if (of.lines.length === 0) return <EmptyState title={say.empty(periodText(of.period))} action={others} />;
+  return (
+    <>
+      <Columns side={<ByType of={of} />}>
+        <IncomeChart of={of} />
+      </Columns>
+      <Ranking of={of} by="product" />
     </>
   );
 }

@@ -10,8 +10,10 @@ export function monthOf(ms: number | string): string {
 }
 
 export function isPeriod(text: string | undefined): text is string {
-  return text !== undefined && /^\d{4}(-(Q[1-4]|0[1-9]|1[0-2]))?$/.test(text);
+  return text !== undefined && /^[12]\d{3}(-(Q[1-4]|0[1-9]|1[0-2]))?$/.test(text);
 }
+
+export const isMonth = (text: string) => isPeriod(text) && monthsOf(text).length === 1;
 
 /** "2026-10", "2026-11" and "2026-12" of "2026-Q4" */
 export function monthsOf(period: string): string[] {

@@ -1,7 +1,7 @@
 import { money } from "../../amount.ts";
 import type { Period } from "./figures.ts";
 import { monthOnly, monthsBetween, spanText } from "./periods.ts";
-import { roughFigure } from "./roughly.ts";
+import { gridStep, roughFigure } from "./roughly.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -24,7 +24,7 @@ export function MonthPicture({ periods, currency }: Props) {
   const months = monthsBetween(periods[0]?.from ?? "", periods.at(-1)?.to ?? "");
   const step = (width - left) / months.length;
   const gap = step * 0.4;
-  const line = lineStep(Math.max(...bars.map((bar) => bar.height), 1));
+  const line = gridStep(Math.max(...bars.map((bar) => bar.height), 1));
   const lines = Math.ceil(Math.max(...bars.map((bar) => bar.height), 1) / line);
   const y = (value: number) => height - bottom - ((height - bottom - top) * value) / (line * lines);
   const x = (month: string) => left + months.indexOf(month) * step;
@@ -74,12 +74,6 @@ export function MonthPicture({ periods, currency }: Props) {
         ))}
     </svg>
   );
-}
-
-/** Between two lines: 1, 2 or 5 and noughts, so that there are at most five. */
-function lineStep(most: number): number {
-  const power = 10 ** Math.floor(Math.log10(most / 5));
-  return [1, 2, 5, 10].map((by) => by * power).find((step) => most / step <= 5) ?? most;
 }
 
 function sentenceOf(periods: readonly Period[], currency: string): string {

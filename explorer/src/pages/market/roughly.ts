@@ -25,3 +25,9 @@ export function roughFigure(amountMinor: number, currency: string): string {
 export function percent(part: number | bigint, whole: number | bigint): string {
   return share(Math.round((Number(part) / Number(whole)) * 100) * 10_000);
 }
+
+/** The distance between grid lines: 1, 2 or 5 times a power of ten, for at most five intervals. */
+export function gridStep(most: number): number {
+  const power = 10 ** Math.floor(Math.log10(most / 5));
+  return [1, 2, 5, 10].map((by) => by * power).find((step) => most / step <= 5) ?? most;
+}

@@ -1,100 +1,87 @@
-import { type PageProps, to } from "../../address.ts";
+import { Printer } from "lucide-preact";
+import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Figures } from "../../components/Figure.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { month as monthText } from "../../time.ts";
-import { isPeriod, monthAfter, monthsOf } from "../income/periods.ts";
-import { BankComparison } from "./BankComparison.tsx";
+import type { Proven } from "../../proof/checked.ts";
+import { Proof } from "../../proof/Proof.tsx";
+import { CurrencyPicker, PeriodPicker } from "../income/PeriodPicker.tsx";
+import { boundsOf, isMonth } from "../income/periods.ts";
+import { BookFigures } from "./BookFigures.tsx";
+import { exchangesOnly } from "./exchanges_only.tsx";
 import { type Books, loadBooks } from "./load.ts";
 import { OpenPayouts } from "./OpenPayouts.tsx";
 import { isOpened, PartLines } from "./PartLines.tsx";
 import { Parts } from "./Parts.tsx";
-import { Standing } from "./Standing.tsx";
+import { Reconciliation } from "./Reconciliation.tsx";
 import { UnsettledTable } from "./UnsettledTable.tsx";
 import { words } from "./words.ts";
 
-/** For an exchange that closes its books: what is open, and what its bank should say. */
-export default function Month({ path: [month], query, who }: PageProps) {
+const views = ["bank", "open", "funds"] as const;
+
+/** "#/month/2026-05": an exchange's position at the month's end, and its reconciliation with the bank. */
+export default exchangesOnly(({ who, path, query }) => {
+  const asked = { exchange: who.oid, month: path.find(isMonth), currency: query.get("currency") ?? "CNY" };
+  const loaded = useLoaded((signal) => loadBooks(asked, signal), [asked.currency]);
+  return <Answer of={loaded}>{(books) => <MonthEnd books={books} query={query} />}</Answer>;
+});
+
+function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
   const say = words();
-  if (!who) return <Problem problem={{ code: "E_SESSION", title: "", status: 401 }} isWholePage />;
-  if (!who.kinds.includes("exchange")) {
-    return (
-      <>
-        <Sentence title={say.title}>{say.forExchanges}</Sentence>
-        <p>
-          <a href={to("tasks")}>{say.tasks}</a>
-        </p>
-      </>
-    );
-  }
-  const isMonth = isPeriod(month) && monthsOf(month).length === 1;
-  return (
-    <BooksOf
-      exchange={who.oid}
-      month={isMonth ? month : undefined}
-      currency={query.get("currency") ?? "CNY"}
-      part={query.get("part")}
-    />
-  );
-}
-
-interface Asked {
-  readonly exchange: string;
-  readonly month: string | undefined;
-  readonly currency: string;
-  /** Of the bank's account: the one whose lines are shown. */
-  readonly part: string | null;
-}
-
-function BooksOf(asked: Asked) {
-  const books = useLoaded((signal) => loadBooks(asked, signal), [asked.month, asked.currency]);
-  return <Answer of={books}>{(value) => <Shown books={value} part={asked.part} />}</Answer>;
-}
-
-function Shown({ books, part }: { books: Books; part: string | null }) {
-  const say = words();
-  const { month, isOver, currency, nowMs } = books;
-  const payouts = <OpenPayouts books={books} />;
+  const { month, currency, nowMs } = books;
+  const part = query.get("part");
+  const tab = views.find((name) => name === query.get("tab")) ?? (part ? "funds" : "bank");
+  const address = (other: string, changes = {}) => to("month", other, { currency, tab, ...changes });
   return (
     <>
-      <Sentence title={say.title} at={String(nowMs)}>
-        <Standing books={books} />
-      </Sentence>
-      <Months month={month} isOver={isOver} currency={currency} />
-      <BankComparison books={books} />
-      {books.isWhole && <Parts books={books} />}
+      <PageHeader
+        title={say.title}
+        status={!books.isOver && <Badge tone="pending">{say.inProgress}</Badge>}
+        at={String(nowMs)}
+        proof={books.parts.bank > 0n && <BalanceProof {...books} />}
+        actions={[
+          <CurrencyPicker currency={currency} href={(other) => address(month, { currency: other })} />,
+          <PeriodPicker period={month} nowMs={nowMs} href={address} monthsOnly />,
+          <Button icon={Printer} onClick={() => print()}>
+            {say.print}
+          </Button>,
+        ]}
+      />
+      <Figures>
+        <BookFigures books={books} />
+      </Figures>
+      <Tabs
+        label={say.title}
+        tabs={views.map((name) => ({
+          title: say.tabs[name],
+          href: address(month, { tab: name }),
+          isCurrent: name === tab,
+        }))}
+      />
+      {tab === "bank" && <Reconciliation books={books} />}
+      {tab === "open" && <UnsettledTable {...books} file={`not-settled-${month}`} />}
+      {tab === "funds" && <Parts books={books} />}
       {books.isWhole && isOpened(part) && <PartLines key={part} books={books} part={part} />}
-      {part === "transit" && payouts}
-      <UnsettledTable books={books} />
-      {part !== "transit" && payouts}
+      {(tab === "open" || part === "transit") && <OpenPayouts books={books} />}
     </>
   );
 }
 
-function Months({ month, isOver, currency }: Pick<Books, "month" | "isOver" | "currency">) {
-  const say = words();
-  const others = [monthAfter(month, -1), ...(isOver ? [monthAfter(month)] : [])];
+function BalanceProof({ exchange, currency, month, isOver, parts }: Books) {
+  const account = `/v1/proofs/account/bank/${exchange}@${exchange}/${currency}`;
+  const agrees = ({ events, fields }: Proven) => {
+    const { balance_minor = 0 } = (isOver ? events.at(-1)?.fields : fields) ?? {};
+    return BigInt(String(balance_minor)) === parts.bank ? "same" : "other";
+  };
   return (
-    <nav class="periods" aria-label={say.months}>
-      {others.map((other) => (
-        <a key={other} href={to("month", other, { currency })}>
-          {monthText(other)}
-        </a>
-      ))}
-      <label>
-        {say.choose}{" "}
-        <input
-          type="month"
-          value={month}
-          onChange={({ currentTarget: { value } }) => {
-            if (value) location.hash = to("month", value, { currency });
-          }}
-        />
-      </label>
-      <button type="button" onClick={() => print()}>
-        {say.print}
-      </button>
-    </nav>
+    <Proof
+      href={isOver ? `${account}?before=${boundsOf(month).to}` : account}
+      agrees={agrees}
+      covers={words().covers}
+    />
   );
 }

@@ -1,57 +1,42 @@
-import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
-import { Id } from "../../components/Id.tsx";
+import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
-import { isoDay, shortDay } from "../../time.ts";
+import { amountColumn, dayColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
 import type { Books, OpenPayout } from "./load.ts";
 import { words } from "./words.ts";
 
-/** Ordered by the end of the month, and not paid then: this money was still at the bank. */
-export function OpenPayouts({ books }: { books: Books }) {
-  const { payouts, exchange, currency, month, parts } = books;
+/** Payouts that were requested but not paid by the month's end. Their money was still at the bank. */
+export function OpenPayouts({ books: { payouts, exchange, currency, month, parts } }: { books: Books }) {
   const say = words();
-  const orderedMs = ({ fields }: OpenPayout) => Number(fields.ordered_at_s) * 1000;
+  const requested = ({ fields }: OpenPayout) => Number(fields.ordered_at_s) * 1000;
+  const status = ({ fields }: OpenPayout) => {
+    if (fields.status === "ordered") return <Badge tone="pending">{say.awaitingBank}</Badge>;
+    if (fields.status !== "paid") return <Badge tone="warning">{say.returned}</Badge>;
+    return <Badge tone="valid">{say.paidOn(shortDay(Number(fields.ended_at_s) * 1000))}</Badge>;
+  };
   const columns: Column<OpenPayout>[] = [
+    organisationColumn(say.payee, ({ fields }) => fields.payee),
     {
-      title: say.payee,
-      show: ({ fields }) => <Organisation oid={fields.payee} />,
-      csv: ({ fields }) => fields.payee,
+      title: say.payout,
+      show: ({ id }) => <a href={to("object", "payout", id)}>{say.view}</a>,
+      csv: ({ id }) => id,
     },
-    { title: say.payout, show: ({ id }) => <Id value={id} />, csv: ({ id }) => id },
-    {
-      title: say.ordered,
-      show: (payout) => shortDay(orderedMs(payout)),
-      csv: (payout) => isoDay(orderedMs(payout)),
-    },
-    {
-      title: say.state,
-      show: ({ fields }) =>
-        fields.status === "ordered"
-          ? say.waitsForBank
-          : say.ended[fields.status === "paid" ? "paid" : "returned"](
-              shortDay(Number(fields.ended_at_s) * 1000),
-            ),
-    },
-    {
-      title: say.amount(currency),
-      figures: true,
-      show: (payout) => (
-        <a href={to("account", "avail", payout.fields.payee, exchange, currency, monthOf(orderedMs(payout)))}>
-          {figure(payout.fields.amount_minor, currency)}
-        </a>
-      ),
-      csv: ({ fields }) => plainAmount(BigInt(fields.amount_minor), currency),
-    },
+    dayColumn(say.requested, requested),
+    { title: say.status, show: status },
+    linkedColumn(
+      amountColumn(say.amount, ({ fields }) => fields.amount_minor, currency),
+      (row) => to("account", "avail", row.fields.payee, exchange, currency, monthOf(requested(row))),
+    ),
   ];
   return (
     <Table
       caption={say.openPayouts}
       columns={columns}
       rows={payouts}
-      total={[say.sum, "", "", "", figure(parts.transit, currency)]}
+      total={[say.total, "", "", "", figure(parts.transit, currency)]}
       file={`payouts-${month}`}
       empty={say.allPaid}
     />

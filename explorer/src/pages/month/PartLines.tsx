@@ -1,8 +1,8 @@
-import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { balanceBefore } from "./before.ts";
@@ -16,7 +16,9 @@ type Opened = keyof typeof opened;
 export const isOpened = (part: string | null): part is Opened => part !== null && Object.hasOwn(opened, part);
 
 interface Line {
+  /** A member or, for a hold, its contract. */
   readonly id: string;
+  readonly buyer?: string;
   readonly amountMinor: bigint;
 }
 
@@ -25,36 +27,33 @@ interface Props {
   readonly part: Opened;
 }
 
-/** Whose the money is, or for which deals it was kept. */
+/** One part of the bank balance, by member or by contract. */
 export function PartLines({ books, part }: Props) {
   const say = words();
   const { currency, month, exchange } = books;
   const lines = useLoaded((signal) => linesOf(books, part, signal), [books, part]);
-  const name: Column<Line> =
-    part === "held"
-      ? { title: say.deal, show: ({ id }) => <a href={to("deal", id)}>{id}</a>, csv: ({ id }) => id }
-      : { title: say.member, show: ({ id }) => <Organisation oid={id} />, csv: ({ id }) => id };
-  const amount = ({ id, amountMinor }: Line) => {
-    const kind = opened[part];
-    const lines = kind ? to("account", kind, id, exchange, currency, month) : to("deal", id);
-    return <a href={lines}>{figure(amountMinor, currency)}</a>;
-  };
+  const kind = opened[part];
+  const columns: Column<Line>[] = [
+    kind
+      ? organisationColumn(say.member, ({ id }) => id)
+      : {
+          title: say.contractOf,
+          show: ({ buyer = "" }) => <Organisation oid={buyer} />,
+          csv: ({ id }) => id,
+        },
+    linkedColumn(
+      amountColumn(say.amount, (line) => line.amountMinor, currency),
+      ({ id }) => (kind ? to("account", kind, id, exchange, currency, month) : to("deal", id)),
+    ),
+  ];
   return (
     <Answer of={lines} isPart>
       {(found) => (
         <Table
           caption={say.parts[part]}
-          columns={[
-            name,
-            {
-              title: say.amount(currency),
-              figures: true,
-              show: amount,
-              csv: ({ amountMinor }) => plainAmount(amountMinor, currency),
-            },
-          ]}
+          columns={columns}
           rows={found}
-          total={[say.sum, figure(books.parts[part], currency)]}
+          total={[say.total, figure(books.parts[part], currency)]}
           file={`${part}-${month}`}
         />
       )}
@@ -71,7 +70,7 @@ async function linesOf(books: Books, part: Opened, signal: AbortSignal): Promise
           amountMinor: await balanceBefore(account, books.endMs, signal),
         })),
       )
-    : books.held.map(({ contract, amountMinor }) => ({ id: contract, amountMinor }));
+    : books.held.map((hold) => ({ ...hold, id: hold.contract }));
   const there = lines.filter(({ amountMinor }) => amountMinor > 0n);
   return there.sort((a, b) => (a.amountMinor < b.amountMinor ? 1 : -1));
 }

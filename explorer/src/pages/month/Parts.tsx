@@ -1,68 +1,32 @@
-import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
+import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
-import type { Proven } from "../../proof/checked.ts";
-import { Proof } from "../../proof/Proof.tsx";
-import type { Agreement } from "../../proof/use_proof.ts";
-import { boundsOf } from "../income/periods.ts";
+import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
 
-function linesOf({ month, exchange, currency }: Books, part: keyof Books["parts"]): string {
-  if (part === "fund") return to("account", "fund", exchange, exchange, currency, month);
-  return to("month", month, { currency, part });
-}
+const names = ["available", "held", "transit", "suspense", "fund"] as const;
+type Part = (typeof names)[number];
 
-/** What the money at the bank is: whose, and what for. */
-export function Parts({ books }: { books: Books }) {
+/** The claims that add up to the bank balance. */
+export function Parts({ books: { parts, currency, exchange, month, isWhole } }: { books: Books }) {
   const say = words();
-  const { parts, currency, exchange, month, isOver } = books;
-  const rows = (["available", "held", "transit", "suspense", "fund"] as const).map((name) => ({
-    what: say.parts[name],
-    amountMinor: parts[name],
-    lines: linesOf(books, name),
-  }));
-  const account = `/v1/proofs/account/bank/${exchange}@${exchange}/${currency}`;
-  // Without a line yet there is no account, and nothing to prove.
-  const agrees = ({ events, fields }: Proven): Agreement => {
-    const { balance_minor = 0 } = (isOver ? events.at(-1)?.fields : fields) ?? {};
-    return BigInt(String(balance_minor)) === parts.bank ? "same" : "other";
-  };
+  const account = (kind: string) => to("account", kind, exchange, exchange, currency, month);
+  const details = (part: Part) => (part === "fund" ? account(part) : to("month", month, { currency, part }));
+  const amount = amountColumn<Part>(say.amount, (part) => parts[part], currency);
   return (
-    <>
-      <Table
-        caption={say.account}
-        columns={[
-          { title: say.what, show: ({ what }) => what, csv: ({ what }) => what },
-          {
-            title: say.amount(currency),
-            figures: true,
-            show: ({ amountMinor, lines }) =>
-              amountMinor > 0n ? (
-                <a href={lines}>{figure(amountMinor, currency)}</a>
-              ) : (
-                figure(amountMinor, currency)
-              ),
-            csv: ({ amountMinor }) => plainAmount(amountMinor, currency),
-          },
-        ]}
-        rows={rows}
-        total={[
-          say.total,
-          <a key="bank" href={to("account", "bank", exchange, exchange, currency, month)}>
-            {figure(parts.bank, currency)}
-          </a>,
-        ]}
-        file={`bank-${month}`}
-      />
-      {parts.bank > 0n && (
-        <Proof
-          key={month}
-          href={isOver ? `${account}?before=${boundsOf(month).to}` : account}
-          agrees={agrees}
-        />
-      )}
-    </>
+    <Table<Part>
+      caption={say.tabs.funds}
+      actions={<Button href={account("bank")}>{say.movements}</Button>}
+      columns={[
+        textColumn(say.item, (part) => say.parts[part]),
+        linkedColumn(amount, (part) => (parts[part] > 0n ? details(part) : undefined)),
+      ]}
+      rows={isWhole ? names : []}
+      empty={say.tooMany}
+      total={[say.total, figure(parts.bank, currency)]}
+      file={`bank-${month}`}
+    />
   );
 }

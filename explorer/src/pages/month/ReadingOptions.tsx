@@ -1,11 +1,12 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Button, FileButton } from "../../components/Button.tsx";
 import { Field, FieldError } from "../../components/Field.tsx";
+import { Grid } from "../../components/Layout.tsx";
 import { downloadText } from "../../download.ts";
 import { isProfile, type Profile } from "./bank/read_options.ts";
 import { choices, type Role } from "./bank/vocabulary.ts";
 import { words } from "./bank/words.ts";
-import "./reading_options.css";
 
 interface ProfileProps {
   readonly profile: Profile;
@@ -31,12 +32,12 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
   const labels: Readonly<Record<string, string>> = say.choices;
   return (
     <details
-      class="reading-options"
+      class="disclosure stack"
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>{say.readingOptions}</summary>
-      <div class="option-grid">
+      <Grid>
         {(Object.keys(choices) as (keyof typeof choices)[]).map((key) => (
           <Field key={key} label={say.settings[key]}>
             <select
@@ -65,7 +66,7 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
           value={skipRows.join(", ")}
           onValue={(text) => onSkipRows(text.match(/\d+/g)?.map(Number) ?? [])}
         />
-      </div>
+      </Grid>
       <Columns {...editing} />
       <Meanings currency={currency} {...editing} />
       <ProfileFile {...editing} />
@@ -73,20 +74,24 @@ export function ReadingOptions({ isNeeded, currency, skipRows, onSkipRows, ...ed
   );
 }
 
-function TextOption({
-  name,
-  value,
-  onValue,
-}: {
-  name: string;
-  value: string;
-  onValue: (text: string) => void;
-}): JSX.Element {
+interface TextProps {
+  readonly name: string;
+  readonly value: string;
+  readonly onValue: (text: string) => void;
+  readonly hint?: string;
+  readonly error?: string | undefined;
+  /** Set for an amount. */
+  readonly currency?: string;
+}
+
+export function TextOption({ name, value, onValue, currency, ...notes }: TextProps): JSX.Element {
   // A comparison that finishes in the background must not reset a field while the user types.
   const [draft, setDraft] = useState<string>();
   return (
-    <Field label={name}>
+    <Field label={name} {...notes}>
       <input
+        inputMode={currency && "decimal"}
+        autocomplete="off"
         value={draft ?? value}
         onInput={({ currentTarget }) => setDraft(currentTarget.value)}
         onChange={({ currentTarget }) => {
@@ -94,6 +99,7 @@ function TextOption({
           onValue(currentTarget.value.trim());
         }}
       />
+      {currency}
     </Field>
   );
 }
@@ -106,16 +112,18 @@ function Columns({ profile, onProfile }: ProfileProps): JSX.Element {
     onProfile({ ...profile, columns: text ? { ...others, [role]: text === "-" ? "" : text } : others });
   };
   return (
-    <fieldset class="option-grid">
+    <fieldset class="stack">
       <legend>{say.columnsHow}</legend>
-      {(Object.entries(say.roles) as [Role, string][]).map(([role, name]) => (
-        <TextOption
-          key={role}
-          name={name}
-          value={columns[role] === "" ? "-" : (columns[role] ?? "")}
-          onValue={(text) => assign(role, text)}
-        />
-      ))}
+      <Grid>
+        {(Object.entries(say.roles) as [Role, string][]).map(([role, name]) => (
+          <TextOption
+            key={role}
+            name={name}
+            value={columns[role] === "" ? "-" : (columns[role] ?? "")}
+            onValue={(text) => assign(role, text)}
+          />
+        ))}
+      </Grid>
     </fieldset>
   );
 }
@@ -135,16 +143,18 @@ function Meanings({ profile, onProfile, currency }: ProfileProps & { currency: s
     });
   };
   return (
-    <fieldset class="option-grid">
+    <fieldset class="stack">
       <legend>{say.meaningsHow}</legend>
-      {Object.entries<string>({ ...say.meanings, [currency]: currency }).map(([meaning, name]) => (
-        <TextOption
-          key={meaning}
-          name={name}
-          value={entries.flatMap(([text, given]) => (given === meaning ? text : [])).join(", ")}
-          onValue={(list) => assign(meaning, list)}
-        />
-      ))}
+      <Grid>
+        {Object.entries<string>({ ...say.meanings, [currency]: currency }).map(([meaning, name]) => (
+          <TextOption
+            key={meaning}
+            name={name}
+            value={entries.flatMap(([text, given]) => (given === meaning ? text : [])).join(", ")}
+            onValue={(list) => assign(meaning, list)}
+          />
+        ))}
+      </Grid>
     </fieldset>
   );
 }
@@ -152,8 +162,7 @@ function Meanings({ profile, onProfile, currency }: ProfileProps & { currency: s
 function ProfileFile({ profile, onProfile }: ProfileProps): JSX.Element {
   const say = words();
   const [mistake, setMistake] = useState<string>();
-  const load = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
+  const load = async (file: File): Promise<void> => {
     const loaded: unknown = await file
       .slice(0, profileBytesMax)
       .text()
@@ -166,15 +175,10 @@ function ProfileFile({ profile, onProfile }: ProfileProps): JSX.Element {
     downloadText("bank-profile.json", "application/json", `${JSON.stringify(profile, null, 2)}\n`);
   return (
     <>
-      <p class="profile-actions">
-        <button type="button" onClick={save}>
-          {say.saveProfile}
-        </button>
-        <label class="file-field">
-          <input type="file" onChange={({ currentTarget }) => load(currentTarget.files?.[0])} />
-          <span>{say.loadProfile}</span>
-        </label>
-      </p>
+      <div class="actions">
+        <Button onClick={save}>{say.saveProfile}</Button>
+        <FileButton onFiles={([file]) => load(file)}>{say.loadProfile}</FileButton>
+      </div>
       <FieldError>{mistake}</FieldError>
     </>
   );

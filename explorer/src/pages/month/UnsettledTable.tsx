@@ -1,67 +1,55 @@
-import { plainAmount } from "circula";
 import { to } from "../../address.ts";
-import { figure } from "../../amount.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { amountColumn, dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
-import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { isoDay, lastMoment, shortDay } from "../../time.ts";
+import { lastMoment, shortDay } from "../../time.ts";
 import type { Unsettled } from "./before.ts";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
 
-/** Deliveries that were accepted by the end of the month, and not settled then. */
-export function UnsettledTable({ books }: { books: Books }) {
+interface Props extends Pick<Books, "unsettled" | "pending"> {
+  /** Absent if the rows can have different currencies. */
+  readonly currency?: string;
+  readonly file: string;
+}
+
+/** Accepted deliveries that await settlement, or did so at a month's end. */
+export function UnsettledTable({ unsettled, pending, currency, file }: Props) {
   const say = words();
-  const { unsettled, currency, month, pending } = books;
-  const acceptedMs = ({ milestone }: Unsettled) => Number(milestone.accepted_at_s) * 1000;
-  const settleBy = ({ id, n, settledMs }: Unsettled) => {
-    if (settledMs) return say.settledOn(shortDay(settledMs));
-    const next = pending.get(id)?.tasks.find(({ milestone }) => milestone === n);
-    if (!next?.due_ms) return undefined;
-    const until = lastMoment(Number(next.due_ms));
+  const settlement = ({ id, n, settledMs }: Unsettled) => {
+    if (settledMs) return <Badge tone="valid">{say.settledOn(shortDay(settledMs))}</Badge>;
+    const task = pending
+      .get(id)
+      ?.tasks.find(({ action, milestone }) => action === "settle" && milestone === n);
+    if (!task) return undefined;
+    const due = task.due_ms && say.due(lastMoment(Number(task.due_ms)));
     return (
-      <a href={taskAddress(id, next.action, n)}>
-        {next.overdue ? <Late until={until} /> : say.settleBy(until)}
-      </a>
+      <>
+        <Button href={taskAddress(id, task.action, n)}>{say.settle}</Button>
+        <div class="quiet">{due && task.overdue ? <Late until={due} /> : due}</div>
+      </>
     );
   };
   const columns: Column<Unsettled>[] = [
+    titleColumn(say.product, (row) => row.contract.product),
     {
-      title: say.product,
-      show: ({ contract }) => <TitleName id={contract.product} />,
-      csv: ({ contract }) => contract.product,
-    },
-    {
-      title: say.deal,
-      show: ({ id }) => <a href={to("deal", id)}>{id.slice(0, 9)}</a>,
+      title: say.contract,
+      show: ({ id, n }) => <a href={to("deal", id)}>{say.milestone(String(n))}</a>,
       csv: ({ id }) => id,
     },
-    {
-      title: say.buyer,
-      show: ({ contract }) => <Organisation oid={contract.buyer} />,
-      csv: ({ contract }) => contract.buyer,
-    },
-    {
-      title: say.accepted,
-      show: (one) => shortDay(acceptedMs(one)),
-      csv: (one) => isoDay(acceptedMs(one)),
-    },
-    { title: say.toSettle, show: settleBy },
-    {
-      title: say.amount(currency),
-      figures: true,
-      show: ({ id, milestone }) => <a href={to("deal", id)}>{figure(milestone.amount_minor, currency)}</a>,
-      csv: ({ milestone }) => plainAmount(BigInt(milestone.amount_minor), currency),
-    },
+    organisationColumn(say.buyer, (row) => row.contract.buyer),
+    dayColumn(say.accepted, (row) => Number(row.milestone.accepted_at_s) * 1000),
+    amountColumn(
+      say.amount,
+      (row) => row.milestone.amount_minor,
+      currency ?? ((row) => row.contract.currency),
+    ),
+    { title: say.settlement, show: settlement },
   ];
   return (
-    <Table
-      caption={say.unsettled}
-      columns={columns}
-      rows={unsettled}
-      file={`not-settled-${month}`}
-      empty={say.allSettled}
-    />
+    <Table caption={say.unsettled} columns={columns} rows={unsettled} file={file} empty={say.allSettled} />
   );
 }

@@ -51,15 +51,17 @@ export async function heldBefore(
 
 const effects = { holdPlaced: 1901, holdEnded: 1903, settled: 1702 };
 
+export const milestonesOf = ({ id, fields: contract }: { id: string; fields: Contract }): Unsettled[] =>
+  contract.milestones.map((milestone, index) => ({ id, contract, n: index + 1, milestone }));
+
 export async function unsettledBefore(
-  { id, fields: contract, last }: RelatedSubject<Contract>,
+  { id, fields, last }: RelatedSubject<Contract>,
   endMs: number,
   signal: AbortSignal,
 ): Promise<Unsettled[]> {
-  const accepted = contract.milestones.flatMap((milestone, at) => {
+  const accepted = milestonesOf({ id, fields }).filter(({ milestone }) => {
     const isAccepted = milestone.status === "accepted" || milestone.status === "settled";
-    const wasAccepted = isAccepted && Number(milestone.accepted_at_s) * 1000 < endMs;
-    return wasAccepted ? [{ id, contract, n: at + 1, milestone }] : [];
+    return isAccepted && Number(milestone.accepted_at_s) * 1000 < endMs;
   });
   const open = accepted.filter(({ milestone }) => milestone.status === "accepted");
   if (open.length === accepted.length || Number(last.time_ms) < endMs) return open;

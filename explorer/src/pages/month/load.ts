@@ -1,8 +1,8 @@
 // The books of an exchange as they stood at the end of a month, and what was open then.
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allPages } from "../../ledger/all_pages.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks, type TaskSubject } from "../../ledger/deal/next.ts";
 import { wasCutShort } from "../../loaded.ts";
@@ -23,6 +23,7 @@ export type OpenPayout = RelatedSubject<Payout>;
 /** Money that a part of a deal has kept. */
 export interface Held {
   readonly contract: string;
+  readonly buyer: string;
   readonly amountMinor: bigint;
 }
 
@@ -63,12 +64,7 @@ interface Asked {
 
 export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Books> {
   const { exchange, currency } = asked;
-  const [clock, subjects] = await Promise.all([
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-    loadTasks<Contract>({ of: `org/${exchange}`, kind: "contract" }, signal),
-  ]);
-  const pending = new Map(subjects.map((one) => [one.id, one]));
-  const nowMs = Number(clock.ledger_time_ms);
+  const [nowMs, pending] = await Promise.all([ledgerTime(signal), openContracts(exchange, signal)]);
   const month = asked.month ?? closingMonth(nowMs);
   const dayAfter = boundsOf(month).to;
   const monthEndMs = Date.parse(`${dayAfter}T00:00:00+08:00`);
@@ -106,6 +102,7 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
         .filter(({ id, fields }) => isHere(fields) && !laterDeals.has(id.split("/")[0] ?? ""))
         .map(async (hold) => ({
           contract: hold.id.split("/")[0] ?? "",
+          buyer: hold.fields.buyer,
           amountMinor: await heldBefore(hold, endMs, signal),
         })),
     ),
@@ -132,6 +129,11 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     isWhole: !wasCutShort(signal),
     parts: { ...parts, available: bank - parts.held - transit - suspense - fund },
   };
+}
+
+export async function openContracts(exchange: string, signal: AbortSignal): Promise<Books["pending"]> {
+  const contracts = await loadTasks<Contract>({ of: `org/${exchange}`, kind: "contract" }, signal);
+  return new Map(contracts.map((one) => [one.id, one]));
 }
 
 export type AccountKind = "bank" | "fund" | "susp" | "avail";

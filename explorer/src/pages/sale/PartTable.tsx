@@ -1,82 +1,80 @@
-import { plainAmount } from "circula";
-import type { ComponentChildren } from "preact";
-import { figure, share } from "../../amount.ts";
-import { Id } from "../../components/Id.tsx";
+import { to } from "../../address.ts";
+import { share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { amountColumn } from "../../ledger/columns.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
-import { type KnownNames, Named, soldId } from "../../ledger/Named.tsx";
+import { type KnownNames, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { SharedLine, SharedPart } from "../../proof/sale.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly part: SharedPart;
-  /** Whose lines stand out. */
+  /** The payee whose lines are highlighted. */
   readonly oid: string;
   readonly currency: string;
   readonly names: KnownNames;
 }
 
 interface Row {
-  /** Absent of the first row, which has what there was to share. */
+  /** Absent in the first row, which contains the amount to distribute. */
   readonly line?: SharedLine;
   readonly leftMinor: bigint;
 }
 
-/** From what came in to nothing left, a row for each step of the agreement. */
+/** One product's revenue split, with a row for each step of its agreement. */
 export function PartTable({ part, oid, currency, names }: Props) {
   const say = words();
-  const isOwn = ({ line }: Row) => line?.payee === oid;
-  const named = (id: string) => <Named id={id} names={names} />;
-  const title = names.nameOf(part.product);
-  // Nothing in the heading of a table can be opened, so a long name stands there as it is.
-  const product =
-    title === undefined ? soldId(part.product, names) : <UserText text={title} most={Infinity} />;
-  const nameOf = (id: string) => names.nameOf(id) ?? id;
-  const what = ({ line }: Row, party: (id: string) => ComponentChildren): ComponentChildren => {
-    if (!line) return part.path === "0" ? say.price : say.royaltyIncome;
-    return Object.hasOwn(say.outOf, line.kind)
-      ? say.outOf[line.kind as keyof typeof say.outOf](party(line.for_party))
-      : whatFor(line);
-  };
+  const isSold = part.path === "0";
+  const nameOf = (id: string) => names.nameOf(id) ?? (soldId(id, names) || id);
+  const item = ({ line }: Row) =>
+    line ? wordFor(incomeWords().kinds, line.kind) : isSold ? say.price : say.royalty;
+  const basis = ({ line }: Row) => (line ? basisOf(line, nameOf(line.for_party)) : "");
+  const payee = ({ line }: Row) => (line ? nameOf(line.payee || line.royaltyProduct) : "");
+  const highlighted = (column: Column<Row>): Column<Row> => ({
+    ...column,
+    show: (row) => (row.line?.payee === oid ? <strong>{column.show(row)}</strong> : column.show(row)),
+  });
   const columns: Column<Row>[] = [
     {
-      title: say.what,
-      show: (row) => (isOwn(row) ? <strong>{what(row, named)}</strong> : <span>{what(row, named)}</span>),
-      csv: (row) => [what(row, nameOf)].flat().join(""),
+      title: say.item,
+      show: (row) => [
+        item(row),
+        <div class="quiet">
+          <UserText text={basis(row)} />
+        </div>,
+      ],
+      csv: (row) => [item(row), basis(row)].filter(Boolean).join(", "),
     },
-    {
-      title: say.to,
-      show: ({ line }) => line && named(line.payee || line.royaltyProduct),
-      csv: ({ line }) => (line ? nameOf(line.payee || line.royaltyProduct) : ""),
-    },
-    {
-      title: say.amount(currency),
-      figures: true,
-      show: (row) => {
-        const amount = row.line && figure(row.line.amount_minor, currency);
-        return isOwn(row) ? <strong>{amount}</strong> : amount;
-      },
-      csv: ({ line }) => (line ? plainAmount(line.amount_minor, currency) : ""),
-    },
-    {
-      title: say.left,
-      figures: true,
-      show: ({ leftMinor }) => figure(leftMinor, currency),
-      csv: ({ leftMinor }) => plainAmount(leftMinor, currency),
-    },
+    highlighted({
+      title: say.payee,
+      show: (row) => row.line && <UserText text={payee(row)} most={80} />,
+      csv: payee,
+    }),
+    highlighted(amountColumn(say.amount, (row) => row.line?.amount_minor, currency)),
+    amountColumn(say.remaining, (row) => row.leftMinor, currency),
   ];
   return (
-    <>
-      <Table
-        caption={part.path === "0" ? say.sharedSale(product) : say.sharedRoyalty(product)}
-        columns={columns}
-        rows={rowsOf(part)}
-        file={`sale-${part.path}`}
-      />
-      <p class="quiet">{say.by(<Id value={part.agreement} />, part.version)}</p>
-    </>
+    <Table
+      caption={
+        isSold
+          ? say.split
+          : [
+              <div class="quiet">{say.royaltySplit}</div>,
+              <UserText text={nameOf(part.product)} most={Infinity} />,
+            ]
+      }
+      actions={
+        <a href={to("object", "agreement", `${part.agreement}@${part.version}`)}>
+          {say.agreement(String(part.version))}
+        </a>
+      }
+      columns={columns}
+      rows={rowsOf(part)}
+      pageSize={20}
+      file={`sale-${part.path}`}
+    />
   );
 }
 
@@ -89,9 +87,9 @@ function rowsOf({ grossMinor, lines }: SharedPart): Row[] {
   return [{ leftMinor: grossMinor }, ...steps];
 }
 
-/** "tax, 6 %" */
-function whatFor({ kind, rate }: SharedLine): string {
-  const say = words();
-  const what = wordFor(incomeWords().kinds, kind);
-  return rate ? say.rate(what, share(rate.ppm), rate.of ? wordFor(say.of, rate.of) : "") : what;
+function basisOf({ kind, rate }: SharedLine, party: string): string {
+  const { chargedTo, bases } = words();
+  if (kind === "overflow" || kind === "advance" || kind === "withhold") return chargedTo(party);
+  if (!rate) return "";
+  return rate.of && rate.of !== "unspecified" ? bases[rate.of](share(rate.ppm)) : share(rate.ppm);
 }

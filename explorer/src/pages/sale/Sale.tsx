@@ -1,23 +1,31 @@
 import { objectText } from "circula";
-import type { ComponentChildren } from "preact";
 import { type PageProps, to } from "../../address.ts";
-import { count, money } from "../../amount.ts";
+import { count, figure, money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
 import { Facts } from "../../components/Facts.tsx";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
 import { Named, soldId } from "../../ledger/Named.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { trustThisNode } from "../../proof/check.ts";
 import { ProofNote } from "../../proof/Proof.tsx";
 import type { ProvenSale, SharedPart } from "../../proof/sale.ts";
 import { stateOf } from "../../proof/use_proof.ts";
-import { day } from "../../time.ts";
+import { words as incomeWords } from "../income/words.ts";
 import { type LoadedSale, loadSale } from "./load.ts";
 import { PartTable } from "./PartTable.tsx";
 import { words } from "./words.ts";
 
-/** What a buyer paid, and each step by which it was shared, down to what reached one organisation. */
+/** A settled sale and its distribution, with one payee's share highlighted. */
 export default function Sale({ path: [id], query, who }: PageProps) {
   const sale = useLoaded((signal) => loadSale(id ?? "", signal), [id]);
   if (!id) return <Problem problem={{ code: "E_NOT_FOUND", title: "", status: 404 }} isWholePage />;
@@ -36,88 +44,117 @@ interface ShownProps {
   readonly again: () => void;
 }
 
-function Shown({ of: loaded, oid, isOwn, again }: ShownProps) {
-  const { file, checked, sale, refunds, returned, names, timeMs } = loaded;
+function Shown({ of, oid, isOwn, again }: ShownProps) {
   const say = words();
+  const { file, checked, sale, refunds, names } = of;
   const trust = () => void trustThisNode().then(again);
-  const note = <ProofNote proof={stateOf(file, checked, sale !== undefined)} trust={trust} />;
+  const proof = (
+    <ProofNote proof={stateOf(file, checked, sale !== undefined)} trust={trust} covers={say.covers} />
+  );
   if (!sale) {
     return (
       <>
-        <Sentence title={say.title}>{say.noProof}</Sentence>
-        {note}
+        <PageHeader title={say.title} proof={proof} />
+        <EmptyState title={incomeWords().hidden}>{incomeWords().invalidProof}</EmptyState>
       </>
     );
   }
-  const { settled, parts } = sale;
-  const { currency } = settled;
-  const name = (id: string) => <Named id={id} names={names} />;
-  const opened = (page: string, id: string, text = id) =>
-    names.nameOf(id) === undefined ? name(id) : <a href={to(page, text)}>{name(id)}</a>;
-  const whole = money(settled.gross_minor, currency);
-  const own = parts.flatMap(({ lines }) => lines.filter(({ payee }) => payee === oid));
-  // Who is paid for what the product was made from is no party to the deal.
-  const mayReadDeal = own.length === 0 || [settled.seller, settled.buyer, settled.exchange].includes(oid);
-  const deal = objectText("contract", settled.contract);
-  const ownMinor = own.reduce((sum, { amount_minor }) => sum + amount_minor, 0n);
-  const returnedMinor = parts
-    .flatMap(({ path, lines }) =>
-      lines.map(({ payee }, at) => (payee === oid ? (returned.get(path)?.[at] ?? 0n) : 0n)),
-    )
-    .reduce((sum, amount) => sum + amount, 0n);
-  const keptMinor = ownMinor - returnedMinor;
-  const [near, others] = byWay(parts, oid);
-  const tables = (shown: readonly SharedPart[]) =>
-    shown.map((part) => (
-      <PartTable key={part.path} part={part} oid={oid} currency={currency} names={names} />
-    ));
-  const sentence = isOwn
-    ? say.yours(money(keptMinor, currency), whole)
-    : say.theirs(name(oid), money(keptMinor, currency), whole);
+  const { currency, gross_minor, seller, buyer, exchange, contract } = sale.settled;
+  const amount = (minor: bigint) => figure(minor, currency);
+  const product = sale.parts.find(({ path }) => path === "0")?.product ?? "";
+  const refunded = sum(refunds.map(({ amountMinor }) => BigInt(amountMinor)));
+  const share = shareOf(oid, sale, of.returned);
+  // A royalty's payee is not a party to the contract.
+  const mayReadContract = !share || [seller, buyer, exchange].includes(oid);
+  const [own, others] = byWay(sale.parts, oid);
+  const table = (part: SharedPart) => <PartTable part={part} oid={oid} currency={currency} names={names} />;
   return (
     <>
-      <Sentence title={say.title} at={timeMs}>
-        {own.length > 0 ? sentence : say.whole(whole)}
-      </Sentence>
-      <Facts
-        rows={[
-          [
-            say.product,
-            parts[0]?.path === "0" && opened("title", parts[0].product, soldId(parts[0].product, names)),
-          ],
-          [say.buyer, opened("organisation", settled.buyer)],
-          [say.seller, opened("organisation", settled.seller)],
-          [say.deal, mayReadDeal && <a href={to("deal", deal)}>{deal.slice(0, 9)}</a>],
-          [say.day, day(settled.time_s * 1000n)],
-          [say.paid, settled.exchange ? say.atExchange(name(settled.exchange)) : say.reported],
-          [
-            say.refunded,
-            refunds.length > 0 && (
-              <>
-                {refunds.map(({ ms, amountMinor }) => (
-                  <div>{say.refund(money(amountMinor, currency), day(ms))}</div>
-                ))}
-                {own.length > 0 && (
-                  <div class="quiet">
-                    {say.refundShare(money(returnedMinor, currency), money(ownMinor, currency))}
-                  </div>
-                )}
-              </>
-            ),
-          ],
+      <PageHeader
+        context={names.nameOf(product) && say.title}
+        title={names.nameOf(product) ? <Named id={product} names={names} /> : say.title}
+        status={[
+          <Status of="settled" />,
+          refunded > 0n && (
+            <Badge tone="warning">{refunded < gross_minor ? say.partlyRefunded : say.refunded}</Badge>
+          ),
         ]}
+        actions={
+          mayReadContract && (
+            <Button href={to("deal", objectText("contract", contract))}>{say.contract}</Button>
+          )
+        }
+        proof={proof}
+        at={of.timeMs}
       />
-      {tables(near)}
-      {others.length > 0 && (
-        <details>
-          <summary>{say.others(count(others.length))}</summary>
-          {tables(others)}
-        </details>
-      )}
-      <p>{computedAgain(sale)}</p>
-      {note}
+      <Figures>
+        <Figure label={say.price} value={amount(gross_minor)} unit={currency} />
+        <Figure label={say.refunded} value={amount(refunded)} unit={currency} />
+        {share && (
+          <Figure
+            label={isOwn ? say.yourShare : say.payeeShare}
+            value={amount(share.gross - share.refunds)}
+            unit={currency}
+          >
+            {!isOwn && (
+              <div>
+                <Organisation oid={oid} />
+              </div>
+            )}
+            {share.refunds > 0n && say.net(amount(share.gross), amount(share.refunds))}
+          </Figure>
+        )}
+      </Figures>
+      <Columns side={<Summary settled={sale.settled} refunds={refunds} product={soldId(product, names)} />}>
+        <Recalculation {...sale} />
+        {own.map(table)}
+        {others.length > 0 && (
+          <Disclosure title={say.others(count(others.length))}>{others.map(table)}</Disclosure>
+        )}
+      </Columns>
     </>
   );
+}
+
+type SummaryProps = Pick<ProvenSale, "settled"> & Pick<LoadedSale, "refunds"> & { product: string };
+
+function Summary({ settled, refunds, product }: SummaryProps) {
+  const say = words();
+  const later = refunds.map(({ ms, amountMinor }) => ({
+    title: say.refund(money(amountMinor, settled.currency)),
+    at: ms,
+  }));
+  return (
+    <>
+      <Section title={say.summary}>
+        <Facts
+          rows={[
+            [say.product, product && <TitleName id={product} />],
+            [say.buyer, <Organisation oid={settled.buyer} />],
+            [say.seller, <Organisation oid={settled.seller} />],
+            [say.paidAt, settled.exchange ? <Organisation oid={settled.exchange} /> : say.reported],
+          ]}
+        />
+      </Section>
+      <Section title={say.timeline}>
+        <Timeline
+          events={[...later.reverse(), { title: say.accepted, at: settled.time_s * 1000n, tone: "valid" }]}
+        />
+      </Section>
+    </>
+  );
+}
+
+const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);
+
+function shareOf(oid: string, { parts }: ProvenSale, returned: LoadedSale["returned"]) {
+  const own = parts
+    .flatMap(({ path, lines }) =>
+      lines.map((line, index) => ({ ...line, refund: returned.get(path)?.[index] ?? 0n })),
+    )
+    .filter(({ payee }) => payee === oid);
+  if (own.length === 0) return undefined;
+  return { gross: sum(own.map((line) => line.amount_minor)), refunds: sum(own.map((line) => line.refund)) };
 }
 
 /** First the parts through which money came to the organisation; all of them if none did. */
@@ -128,11 +165,10 @@ function byWay(parts: readonly SharedPart[], oid: string): [SharedPart[], Shared
   return [parts.filter(leads), parts.filter((part) => !leads(part))];
 }
 
-function computedAgain({ again, parts, settled }: ProvenSale): ComponentChildren {
+function Recalculation({ again, parts, settled }: ProvenSale) {
   const say = words();
-  if (again === "same") return say.same;
-  if (again === "confidential") return say.confidential;
-  if (again === "partly") return say.partly(count(parts.length), count(settled.nodes));
-  if (again === "missing") return say.missing;
-  return <strong>{say.differs(again.place, again.detail)}</strong>;
+  if (typeof again === "object") return <Banner tone="down">{say.differs(again.place, again.detail)}</Banner>;
+  if (again === "partly")
+    return <Banner tone="info">{say.partly(count(parts.length), count(settled.nodes))}</Banner>;
+  return <Banner tone={again === "missing" ? "warning" : "valid"}>{say[again]}</Banner>;
 }

@@ -1,0 +1,96 @@
+// Tables that divide a statement's total. Each row opens its lines.
+import { to } from "../../address.ts";
+import { count, figure } from "../../amount.ts";
+import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
+import { type Line, sumOf } from "../../ledger/income/lines.ts";
+import { soldId } from "../../ledger/Named.tsx";
+import { intervalsOf } from "./intervals.ts";
+import { facetLabel } from "./Lines.tsx";
+import type { Statement } from "./load.ts";
+import { monthOf, periodText } from "./periods.ts";
+import { distinct, facets, groupLines, linesAddress, select } from "./selection.ts";
+import { words } from "./words.ts";
+
+interface Group {
+  readonly key: string;
+  readonly lines: readonly Line[];
+}
+
+interface Props {
+  readonly of: Statement;
+  readonly caption: string;
+  readonly rows: readonly Group[];
+  readonly columns: readonly Column<Group>[];
+  readonly file?: string;
+  readonly pageSize?: number;
+}
+
+function Breakdown({ of: { lines, currency }, columns, ...table }: Props) {
+  const amount = amountColumn<Group>(words().amount, (row) => sumOf(row.lines), currency);
+  const total = [words().total, ...columns.slice(1).map(() => ""), figure(sumOf(lines), currency)];
+  return <Table {...table} columns={[...columns, amount]} total={total} />;
+}
+
+export function ByType({ of }: { of: Statement }) {
+  const say = words();
+  const rows = Object.keys(say.causes).map((key) => ({ key, lines: select(of.lines, { cause: key }) }));
+  const name = textColumn<Group>(say.facets.cause, ({ key }) => facetLabel("cause", key, of.names));
+  const columns = [linkedColumn(name, ({ key }) => linesAddress(of, { cause: key }))];
+  return <Breakdown of={of} caption={say.by.cause} rows={rows} columns={columns} />;
+}
+
+export function ByMonth({ of }: { of: Statement }) {
+  const rows = intervalsOf(of).filter(({ key }) => key <= monthOf(of.nowMs));
+  const month: Column<Group> = {
+    title: words().month,
+    show: ({ key }) => <a href={to("income", key, of.query)}>{periodText(key)}</a>,
+    csv: ({ key }) => key,
+  };
+  return (
+    <Breakdown of={of} caption={words().by.month} rows={rows} columns={[month]} file="income-by-month" />
+  );
+}
+
+/** The largest amount comes first. */
+export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) {
+  const say = words();
+  const { names } = of;
+  const rows = [...groupLines(of.lines, facets[by])]
+    .map(([key, lines]) => ({ key, lines, minor: sumOf(lines) }))
+    .sort((a, b) => Number(b.minor - a.minor));
+  const name: Column<Group> = {
+    title: say.facets[by],
+    show: ({ key }) => (
+      <a href={linesAddress(of, { [by]: key })}>
+        <UserText text={facetLabel(by, key, names)} most={Infinity} />
+      </a>
+    ),
+    csv: ({ key }) => names.nameOf(key) ?? (by === "product" ? soldId(key, names) : key),
+  };
+  const buyersOf = (row: Group) => distinct(row.lines, facets.buyer).map((oid) => names.nameOf(oid) ?? oid);
+  const buyers: Column<Group> = {
+    title: say.buyers,
+    isMinor: true,
+    show: (row) => {
+      const all = buyersOf(row);
+      return all.length > 1 ? say.buyerCount(count(all.length)) : <UserText text={all[0] ?? "—"} most={80} />;
+    },
+    csv: (row) => buyersOf(row).join("; "),
+  };
+  const sales = textColumn<Group>(say.sales, (row) =>
+    String(distinct(row.lines, (line) => line.sale).length),
+  );
+  const columns = [name, ...(by === "product" ? [buyers] : []), { ...sales, figures: true, isMinor: true }];
+  return (
+    <Breakdown
+      of={of}
+      caption={say.by[by]}
+      rows={rows}
+      columns={columns}
+      file={`income-by-${by}`}
+      pageSize={8}
+    />
+  );
+}

@@ -1,0 +1,59 @@
+import { shownText } from "circula";
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
+import { FilterBar, Select } from "../../components/FilterBar.tsx";
+import { IncomeTable } from "../../ledger/income/IncomeTable.tsx";
+import { words as lineWords } from "../../ledger/income/words.ts";
+import { type KnownNames, soldId } from "../../ledger/Named.tsx";
+import { wordFor } from "../../ledger/words.ts";
+import type { Statement } from "./load.ts";
+import { type Facet, facetNames, facets, linesAddress, type Selection, select } from "./selection.ts";
+import { words } from "./words.ts";
+
+const any = "*";
+
+export function facetLabel(facet: Facet, value: string, names: KnownNames): string {
+  const say = words();
+  if (facet === "place") return wordFor(lineWords().places, value);
+  if (facet === "cause") return wordFor(say.causes, value);
+  if (facet === "buyer") return names.nameOf(value) ?? (value || say.causes.guarantees);
+  return names.nameOf(value) ?? (soldId(value, names) || say.noProduct);
+}
+
+export function Lines({ of, selection }: { of: Statement; selection: Selection }) {
+  const say = words();
+  const { oid, period, lines, currency, names, proven, nowMs } = of;
+  const isFiltered = Object.keys(selection).length > 0;
+  const filter = (facet: Facet) => {
+    const { [facet]: chosen, ...others } = selection;
+    const options = [...new Set(lines.map(facets[facet]).concat(chosen ?? []))]
+      .map((value) => [value, shownText(facetLabel(facet, value, names))] as const)
+      .sort((a, b) => a[1].localeCompare(b[1]));
+    const choose = (value: string) =>
+      location.assign(linesAddress(of, value === any ? others : { ...others, [facet]: value }));
+    return (
+      <Select
+        label={say.facets[facet]}
+        value={chosen ?? any}
+        options={[[any, say.all], ...options]}
+        onChange={choose}
+      />
+    );
+  };
+  return (
+    <>
+      <FilterBar>
+        {facetNames.map(filter)}
+        {isFiltered && <Button href={linesAddress(of)}>{say.clear}</Button>}
+      </FilterBar>
+      <IncomeTable
+        lines={select(lines, selection)}
+        currency={currency}
+        names={names}
+        balances={isFiltered ? undefined : proven?.income && { ...proven.income, nowMs }}
+        file={`income-${period}`}
+        saleAt={(sale) => to("sale", sale, { org: oid })}
+      />
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { ask, hasCode } from "../../api.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
+import { amountColumn } from "../../ledger/columns.tsx";
+import type { History } from "../../ledger/history.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { membersOnly } from "../../members_only.tsx";
+import { Downloads } from "./Downloads.tsx";
+import { incomeSubject, type Payee, payeeIn } from "./load.ts";
+import { NoIncome } from "./NoIncome.tsx";
+import { CurrencyPicker } from "./PeriodPicker.tsx";
+import { boundsOf, isMonth, monthAfter, monthOf, periodText } from "./periods.ts";
+import { words } from "./words.ts";
+
+interface Month {
+  readonly period: string;
+  readonly isOpen: boolean;
+  readonly minor: bigint;
+}
+
+const pageSize = 12;
+
+/** "#/statements/2026-05" lists the 12 months up to that one. */
+export default membersOnly(({ who, path, query }) => {
+  const say = words();
+  const payee = payeeIn(query, who.oid);
+  const last = path.find(isMonth);
+  const loaded = useLoaded((signal) => loadMonths(payee, last, signal), [payee.oid, payee.currency]);
+  const earlier = loaded.value?.earlier;
+  const columns: Column<Month>[] = [
+    {
+      title: say.month,
+      show: ({ period, isOpen }) => (
+        <span class="row">
+          <a href={to("income", period, payee.query)}>{periodText(period)}</a>
+          {isOpen && <Badge tone="pending">{say.inProgress}</Badge>}
+        </span>
+      ),
+      text: ({ period }) => `${period} ${periodText(period)}`,
+    },
+    amountColumn(say.title, (row) => row.minor, payee.currency),
+    {
+      title: say.files,
+      figures: true,
+      show: ({ period }) => <Downloads key={period} of={{ ...payee, period }} />,
+    },
+  ];
+  return (
+    <>
+      <PageHeader
+        title={say.statements}
+        context={payee.oid !== who.oid && <Organisation oid={payee.oid} />}
+        actions={[
+          <CurrencyPicker
+            currency={payee.currency}
+            href={(currency) => to("statements", { ...payee.query, currency })}
+          />,
+          last && <Button href={to("statements", payee.query)}>{say.latest}</Button>,
+          earlier && <Button href={to("statements", earlier, payee.query)}>{say.earlier}</Button>,
+        ]}
+      >
+        {say.statementsHint}
+      </PageHeader>
+      <Answer of={loaded} isPart>
+        {({ months }) =>
+          months.length > 0 || last ? (
+            <Table caption={say.monthly} columns={columns} rows={months} pageSize={pageSize} />
+          ) : (
+            <NoIncome of={payee} who={who} />
+          )
+        }
+      </Answer>
+    </>
+  );
+});
+
+/** Subtracts running totals, so the cost does not depend on the number of sales. */
+async function loadMonths(payee: Payee, last: string | undefined, signal: AbortSignal) {
+  const present = monthOf(await ledgerTime(signal));
+  const periods = Array.from({ length: pageSize + 1 }, (_, index) => monthAfter(last ?? present, -index));
+  const totals = await Promise.all(periods.map((period) => runningTotal(payee, period, signal)));
+  const months = periods.slice(0, pageSize).flatMap((period, index): Month[] => {
+    const [closing, opening = 0n] = totals.slice(index);
+    return closing === undefined ? [] : [{ period, isOpen: period >= present, minor: closing - opening }];
+  });
+  return { months, earlier: totals[pageSize] === undefined ? undefined : periods[pageSize] };
+}
+
+/** At the end of the month; undefined before the first income. */
+async function runningTotal(payee: Payee, month: string, signal: AbortSignal): Promise<bigint | undefined> {
+  const path = `/v1/history/${incomeSubject(payee)}?to=${boundsOf(month).to}&order=desc&limit=1`;
+  try {
+    const { rows } = await ask<History<Shape<"IncomeBooked">>>(path, { signal });
+    return rows[0] && BigInt(rows[0].fields.total_minor ?? 0);
+  } catch (fault) {
+    if (hasCode(fault, "E_NOT_FOUND")) return undefined;
+    throw fault;
+  }
+}

@@ -1,0 +1,71 @@
+import { FileText, Plus } from "lucide-preact";
+import { to } from "../../address.ts";
+import { figure } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { Figure } from "../../components/Figure.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { membersOnly } from "../../members_only.tsx";
+import { ProofsNote } from "../../proof/AllProofs.tsx";
+import { Balances } from "../balance/Balances.tsx";
+import { loadFunds, totalOf } from "../balance/load.ts";
+import { ToDo } from "../tasks/ToDo.tsx";
+import { IncomeChart } from "./IncomeChart.tsx";
+import { IncomeFigures } from "./IncomeFigures.tsx";
+import { loadIncome, type Payee } from "./load.ts";
+import { canSell, NoIncome } from "./NoIncome.tsx";
+import { words } from "./words.ts";
+
+export default membersOnly(({ who }) => {
+  const say = words();
+  const payee = { oid: who.oid, currency: "CNY", query: {} };
+  const loaded = useLoaded((signal) => loadIncome(payee, undefined, signal), []);
+  const { proof, proven } = loaded.value ?? {};
+  const isNew = proven?.version === "0";
+  const actions = [
+    <Button icon={FileText} href={to("statements")}>
+      {say.statements}
+    </Button>,
+    canSell(who) && (
+      <Button kind="primary" icon={Plus} href={to("sell")}>
+        {say.sell}
+      </Button>
+    ),
+  ];
+  return (
+    <>
+      <PageHeader
+        title={<UserText text={who.name} />}
+        actions={!isNew && actions}
+        at={proven?.timeMs}
+        proof={proof && <ProofsNote found={[proof]} wanted={1} covers={say.homeCovers} />}
+      />
+      <Answer of={loaded} isPart>
+        {(statement) => {
+          if (!proven) return <EmptyState title={say.hidden}>{say.invalidProof}</EmptyState>;
+          if (isNew) return <NoIncome of={payee} who={who} />;
+          return (
+            <IncomeFigures of={statement}>
+              <Available {...payee} />
+            </IncomeFigures>
+          );
+        }}
+      </Answer>
+      <ToDo who={who} />
+      {isNew ? <Balances who={who} /> : loaded.value && <IncomeChart of={loaded.value} />}
+    </>
+  );
+});
+
+function Available({ oid, currency }: Payee) {
+  const { value, isCutShort } = useLoaded((signal) => loadFunds(oid, signal), []);
+  const amount = value && !isCutShort ? figure(totalOf(value.funds, "avail", currency), currency) : "—";
+  return (
+    <Figure label={words().available} value={amount} unit={currency} href={to("balance")}>
+      {words().allExchanges}
+    </Figure>
+  );
+}

@@ -1,0 +1,160 @@
+import { plainAmount } from "circula";
+import { useMemo, useState } from "preact/hooks";
+import { money } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { FileButton } from "../../components/Button.tsx";
+import { Field } from "../../components/Field.tsx";
+import { Grid, Section } from "../../components/Layout.tsx";
+import { Stepper } from "../../components/Stepper.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { useDrop } from "../../drop.ts";
+import { language } from "../../language.ts";
+import { useLoaded } from "../../loaded.ts";
+import { day as dayText } from "../../time.ts";
+import { AmountParser } from "./bank/cell_amount.ts";
+import { Comparison } from "./bank/comparison.ts";
+import { contains, type DayRange, msPerDay, wholeMonths, widened } from "./bank/days.ts";
+import { readLedgerAccount } from "./bank/ledger_account.ts";
+import type { Profile } from "./bank/read_options.ts";
+import { Refusal } from "./bank/refusal.ts";
+import type { Statement } from "./bank/statement.ts";
+import { readStatement } from "./bank/statement_file.ts";
+import { limits } from "./bank/vocabulary.ts";
+import { words } from "./bank/words.ts";
+import type { Books } from "./load.ts";
+import { balanceText, daysOf, verdictOf } from "./outcome.ts";
+import { ReadingOptions, TextOption } from "./ReadingOptions.tsx";
+import { Result } from "./Result.tsx";
+
+interface Inputs {
+  readonly file?: { readonly name: string; readonly bytes: Uint8Array };
+  readonly profile: Profile;
+  readonly skipRows: readonly number[];
+  /** The closing balance, if the user has entered one. */
+  readonly typed?: string | undefined;
+}
+
+/** Kept in memory, so that the comparison runs again when the user returns from resolving a difference. */
+let latest: { key: string; inputs: Inputs } | undefined;
+
+function useInputs({ exchange, currency, month }: Books) {
+  const key = `${exchange} ${currency} ${month}`;
+  const [inputs, setInputs] = useState<Inputs>(
+    latest?.key === key ? latest.inputs : { profile: {}, skipRows: [] },
+  );
+  if (inputs.file) latest = { key, inputs };
+  return [inputs, (changes: Partial<Inputs>) => setInputs((before) => ({ ...before, ...changes }))] as const;
+}
+
+/** Compares a bank statement, or only its closing balance, with the ledger. The file stays in the browser. */
+export function Reconciliation({ books }: { books: Books }) {
+  const say = words();
+  const { currency } = books;
+  const [{ file, profile, skipRows, typed }, update] = useInputs(books);
+  const read = useMemo(
+    () => file && orRefusal(() => readStatement(file.bytes, { ...profile, currency, skipRows })),
+    [file, profile, currency, skipRows],
+  );
+  const [refusal, statement] = read instanceof Refusal ? [read, undefined] : [undefined, read];
+  const loaded = useLoaded(async (signal) => statement && compare(statement, books, signal), [statement]);
+  const compared = loaded.value?.statement === statement ? loaded.value : undefined;
+  const { bank, period } = compared?.comparison ?? {};
+
+  const take = async ([chosen]: Iterable<File> = []) => {
+    if (chosen)
+      update({ file: { name: chosen.name, bytes: await bytesOf(chosen) }, skipRows: [], typed: undefined });
+  };
+  useDrop(take);
+
+  const text = typed ?? (bank ? plainAmount(bank.closingMinor, currency) : "");
+  const closing = text && orRefusal(() => new AmountParser(currency, ".").parse({ text }, {}));
+  const closingMinor = typeof closing === "bigint" ? closing : undefined;
+  const outcome = file && compared && { ...compared, books, fileName: file.name, closingMinor };
+  const step = outcome ? { partial: 0, needsBalance: 1, differs: 2, reconciled: 3 }[verdictOf(outcome)] : 0;
+  return (
+    <>
+      <Section>
+        <Stepper steps={Object.values(say.steps).map((title) => ({ title }))} current={step} />
+        <Grid>
+          <Field
+            label={say.statement}
+            hint={say.statementHint}
+            error={file && refusal && refusalText(file.name, refusal)}
+          >
+            <FileButton kind={outcome ? undefined : "primary"} onFiles={take}>
+              {say.choose}
+            </FileButton>
+            {file && <UserText text={file.name} />}
+          </Field>
+          <TextOption
+            name={say.balanceOn(dayText(period ? period.last * msPerDay : books.endMs - 1))}
+            hint={say.balanceHint}
+            error={closing instanceof Refusal ? say.invalidAmount(money(123_456_789n, currency)) : undefined}
+            currency={currency}
+            value={text}
+            onValue={(value) => update({ typed: value })}
+          />
+        </Grid>
+        {file && (
+          <ReadingOptions
+            isNeeded={refusal?.setting !== undefined}
+            currency={currency}
+            profile={profile}
+            onProfile={(changed) => update({ profile: changed })}
+            skipRows={skipRows}
+            onSkipRows={(rows) => update({ skipRows: rows })}
+          />
+        )}
+      </Section>
+      {statement && (
+        <Answer of={loaded} isPart>
+          {() => outcome && <Result of={outcome} />}
+        </Answer>
+      )}
+      {!statement && closingMinor !== undefined && (
+        <Banner
+          tone={closingMinor === books.parts.bank ? "info" : "down"}
+          title={balanceText(closingMinor - books.parts.bank, currency)}
+        >
+          {say.needsFile}
+        </Banner>
+      )}
+    </>
+  );
+}
+
+async function compare(statement: Statement, { exchange, currency, month }: Books, signal: AbortSignal) {
+  const period = periodOf(statement, month);
+  const account = await readLedgerAccount(`account/bank/${exchange}@${exchange}/${currency}`, period, signal);
+  return { statement, comparison: new Comparison(statement, account, period) };
+}
+
+/** A dropped folder cannot be read, and is reported like an empty file. */
+async function bytesOf(file: File): Promise<Uint8Array> {
+  const content = file.slice(0, limits.file_bytes + 1).arrayBuffer();
+  return new Uint8Array(await content.catch(() => new ArrayBuffer(0)));
+}
+
+function orRefusal<Value>(read: () => Value): Value | Refusal {
+  try {
+    return read();
+  } catch (fault) {
+    if (fault instanceof Refusal) return fault;
+    throw fault;
+  }
+}
+
+/** The stated period; otherwise the page's month, unless the file is evidently for other months. */
+function periodOf({ period, lines }: Statement, month: string): DayRange {
+  const chosen = daysOf(month);
+  if (period || lines.some(({ day }) => contains(chosen, day))) return period ?? chosen;
+  return wholeMonths(lines.map(({ day }) => day).reduce<DayRange | undefined>(widened, undefined) ?? chosen);
+}
+
+function refusalText(name: string, { message, zh, setting = "" }: Refusal): string {
+  const say = words();
+  const labels: Readonly<Record<string, string>> = say.settings;
+  const label = labels[setting];
+  return say.unreadable(name, language() === "zh" ? zh : message) + (label ? say.resolveWith(label) : "");
+}

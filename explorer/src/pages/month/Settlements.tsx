@@ -1,0 +1,114 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { figure } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { allPages } from "../../ledger/all_pages.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
+import {
+  amountColumn,
+  dayColumn,
+  linkedColumn,
+  organisationColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { CurrencyPicker, PeriodPicker } from "../income/PeriodPicker.tsx";
+import { isPeriod, monthOf, monthsOf, periodText } from "../income/periods.ts";
+import type { Line } from "../market/lines/load.ts";
+import { milestonesOf } from "./before.ts";
+import { exchangesOnly } from "./exchanges_only.tsx";
+import { openContracts } from "./load.ts";
+import { UnsettledTable } from "./UnsettledTable.tsx";
+import { words } from "./words.ts";
+
+export default exchangesOnly(({ who, query }) => {
+  const contracts = useLoaded((signal) => openContracts(who.oid, signal), []);
+  const unsettled = [...(contracts.value?.values() ?? [])]
+    .flatMap(milestonesOf)
+    .filter(({ contract, milestone }) => contract.exchange === who.oid && milestone.status === "accepted")
+    .sort((a, b) => Number(a.milestone.accepted_at_s) - Number(b.milestone.accepted_at_s));
+  return (
+    <>
+      <PageHeader title={words().settlements}>{words().settlementsHint}</PageHeader>
+      <Answer of={contracts} isPart>
+        {(pending) => <UnsettledTable unsettled={unsettled} pending={pending} file="not-settled" />}
+      </Answer>
+      <Settled
+        exchange={who.oid}
+        chosen={query.getAll("period").find(isPeriod)}
+        currency={query.get("currency") ?? "CNY"}
+      />
+    </>
+  );
+});
+
+type Sale = Line<Shape<"EventState">>;
+
+interface Filter {
+  readonly exchange: string;
+  readonly chosen: string | undefined;
+  readonly currency: string;
+}
+
+function Settled(filter: Filter) {
+  const say = words();
+  const { chosen, currency } = filter;
+  const loaded = useLoaded((signal) => loadSales(filter, signal), [chosen, currency]);
+  const gross = amountColumn<Sale>(say.amount, ({ fields }) => fields.gross_minor, currency);
+  const columns: Column<Sale>[] = [
+    titleColumn(say.product, ({ fields }) => fields.product),
+    { ...organisationColumn(say.seller, ({ fields }) => fields.seller), isMinor: true },
+    organisationColumn(say.buyer, ({ fields }) => fields.buyer),
+    dayColumn(say.accepted, ({ fields }) => Number(fields.time_s) * 1000),
+    amountColumn(say.refunded, ({ fields }) => fields.refunded_minor, currency),
+    linkedColumn(gross, ({ id }) => to("sale", id)),
+  ];
+  const total = (sales: readonly Sale[], key: "gross_minor" | "refunded_minor") =>
+    figure(
+      sales.reduce((sum, { fields }) => sum + BigInt(fields[key]), 0n),
+      currency,
+    );
+  return (
+    <Answer of={loaded} isPart>
+      {({ sales, period, nowMs }) => (
+        <Table
+          caption={say.settledIn(periodText(period))}
+          actions={[
+            <CurrencyPicker
+              currency={currency}
+              href={(other) => to("settlements", { period, currency: other })}
+            />,
+            <PeriodPicker
+              period={period}
+              nowMs={nowMs}
+              href={(other) => to("settlements", { period: other, currency })}
+            />,
+          ]}
+          columns={columns}
+          rows={sales}
+          total={[say.total, "", "", "", total(sales, "refunded_minor"), total(sales, "gross_minor")]}
+          file={`settlements-${period}`}
+          empty={say.noSales}
+        />
+      )}
+    </Answer>
+  );
+}
+
+async function loadSales({ exchange, chosen, currency }: Filter, signal: AbortSignal) {
+  const nowMs = await ledgerTime(signal);
+  const period = chosen ?? monthOf(nowMs);
+  const [from, ...later] = monthsOf(period).filter((month) => month <= monthOf(nowMs));
+  if (!from) return { period, nowMs, sales: [] };
+  const query = new URLSearchParams({
+    figure: "sales",
+    of: currency,
+    exchange,
+    from,
+    to: later.at(-1) ?? from,
+  });
+  const sales = await allPages<Sale>(`/v1/market/lines?${query}&limit=1000`, signal);
+  return { period, nowMs, sales: sales.sort((a, b) => Number(b.fields.time_s) - Number(a.fields.time_s)) };
+}

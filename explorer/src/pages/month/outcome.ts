@@ -1,0 +1,83 @@
+// The verdict of a reconciliation, and its explanation for the page and the downloaded report.
+import { count, money } from "../../amount.ts";
+import { month, shortDay } from "../../time.ts";
+import type { Comparison } from "./bank/comparison.ts";
+import { contains, dayOf, msPerDay, wholeMonths, widened } from "./bank/days.ts";
+import { type Statement, sumOf } from "./bank/statement.ts";
+import { words } from "./bank/words.ts";
+import type { Books } from "./load.ts";
+
+export interface Outcome {
+  readonly books: Books;
+  readonly fileName: string;
+  readonly statement: Statement;
+  readonly comparison: Comparison;
+  /** The bank's closing balance, from the file or the user. */
+  readonly closingMinor: bigint | undefined;
+}
+
+const examplesMax = 10;
+
+export const daysOf = (period: string) => wholeMonths(widened(undefined, dayOf(`${period}-01`)));
+
+function coversMonth({ books, comparison: { period } }: Outcome): boolean {
+  const { first, last } = daysOf(books.month);
+  return contains(period, first) && contains(period, last);
+}
+
+/** As in `circula reconcile`, a different reference alone is not a failure. */
+export function verdictOf(outcome: Outcome) {
+  const { books, statement, comparison, closingMinor } = outcome;
+  const linesDiffer = comparison.differences.some(({ kind }) => kind !== "other_reference");
+  if (linesDiffer || comparison.openingDiffers || statement.gaps.length > 0) return "differs";
+  if (closingMinor === undefined) return "needsBalance";
+  if (closingMinor !== comparison.ledger.closingMinor) return "differs";
+  return books.isOver && coversMonth(outcome) ? "reconciled" : "partial";
+}
+
+export function balanceText(differenceMinor: bigint, currency: string): string {
+  const say = words();
+  if (differenceMinor === 0n) return say.balanceMatches;
+  return differenceMinor > 0n
+    ? say.bankHigher(money(differenceMinor, currency))
+    : say.bankLower(money(-differenceMinor, currency));
+}
+
+export function summaryOf(outcome: Outcome): string[] {
+  const say = words();
+  const { books, statement, comparison, closingMinor } = outcome;
+  const { period, agree, differences, ledger } = comparison;
+  return [
+    say.period(shortDay(period.first * msPerDay), shortDay(period.last * msPerDay)) +
+      say.lines(count(agree), count(differences.length)),
+    closingMinor === undefined
+      ? say.noBalance
+      : balanceText(closingMinor - ledger.closingMinor, books.currency),
+    comparison.openingDiffers && say.openingDiffers,
+    statement.gaps.length > 0 && say.inconsistent,
+    !coversMonth(outcome) && say.notCovered(month(books.month)),
+    !books.isOver && say.notOver,
+  ].filter((text) => text !== false);
+}
+
+export function notesOf({ statement: { gaps, skipped, lines }, comparison, books }: Outcome): string[] {
+  const say = words();
+  const { timing, linesOutside } = comparison;
+  const amount = (minor: bigint): string => money(minor, books.currency);
+  const texts: string[] = [];
+  for (const { row, statedMinor, computedMinor } of gaps.slice(0, examplesMax))
+    texts.push(say.gap(String(row), amount(statedMinor), amount(computedMinor)));
+  if (gaps.length > examplesMax) texts.push(say.moreGaps(count(gaps.length - examplesMax)));
+  if (timing.length > 0) texts.push(say.timing(count(timing.length), amount(sumOf(timing))));
+  if (linesOutside > 0) texts.push(say.linesOutside(count(linesOutside)));
+  if (lines.length > 0 && lines.every(({ references }) => references.length === 0))
+    texts.push(say.noReferences);
+  for (const [reason, rows] of skipped)
+    texts.push(
+      say.skipped(
+        say.reasons[reason],
+        rows.slice(0, examplesMax).join(", ") + (rows.length > examplesMax ? ", …" : ""),
+      ),
+    );
+  return texts;
+}
