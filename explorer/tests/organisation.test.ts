@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type Answers, barriers, describePages } from "./browser.ts";
+import { type Answers, barriers, describePages, waitMs } from "./browser.ts";
 
 // What a node of the demo's market answers to an auditor.
 const recorded: Answers = JSON.parse(
@@ -10,32 +10,42 @@ const address = "#/organisation/91990000000001002J";
 const subject = "/v1/subjects/org/91990000000001002J";
 
 describePages("an organisation", (pages) => {
-  test("says who it is, what it holds, sells and has signed, and checks that", async () => {
+  test("shows its profile, products, titles, contracts and agreements, and checks the proofs", async () => {
     const page = await pages.open(address, recorded);
-    expect((await page.locator("h1").innerText()).replaceAll("\u00a0", " ")).toBe(
-      "Xishan Industry Data Services has taken part as data provider since 23 July 2022. " +
-        "It holds 5 titles and has 1 product on sale.",
-    );
-    const holdings = page.getByRole("table", { name: "What it holds" });
-    await holdings.getByRole("row", { name: /Network quality no\. 2.*18\.3521/ }).waitFor();
-    const contracts = page.getByRole("table", { name: "Contracts" });
-    await contracts.getByRole("row", { name: /4,712,359\.67/ }).waitFor();
-    await page.getByText("All 11 match their proofs").waitFor();
+    const openTab = (name: string) => page.locator(".tabs").getByRole("link", { name }).click();
+    expect(await page.locator("h1").innerText()).toBe("Xishan Industry Data Services");
+    await page.locator(".facts", { hasText: /Data provider.*23\sJuly\s2022/ }).waitFor();
+    await page
+      .getByRole("row", { name: /listed/i })
+      .locator("a[href^='#/listing/']")
+      .waitFor();
+    await openTab("Contracts");
+    await page.getByRole("row", { name: /4,712,359\.67/ }).waitFor();
+    await openTab("Agreements");
+    await page.locator("a[href^='#/object/agreement/']").nth(1).waitFor();
+    await openTab("Titles");
+    await page.getByRole("row", { name: /Network quality no\. 2.*18\.3521/ }).waitFor();
+    expect(await page.locator("tbody tr").count()).toBe(5);
+    await page.locator(".proof-matches").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("says when a share that it shows is not the one that was signed", async () => {
+  test("reports a share that differs from its proof", async () => {
     const rights = Object.keys(recorded).find((path) => path.includes("kind=right")) as string;
     const altered = structuredClone(recorded[rights]) as {
       subjects: { fields: { holders: { ppm: number }[] } }[];
     };
     for (const holder of altered.subjects[0]?.fields.holders ?? []) holder.ppm -= 1;
-    const page = await pages.open(address, { ...recorded, [rights]: altered }, { language: "zh" });
-    await page.getByText("11 项中有 1 项与证明不一致").waitFor();
+    const page = await pages.open(
+      `${address}?tab=titles`,
+      { ...recorded, [rights]: altered },
+      { language: "zh" },
+    );
+    await page.getByText("12 项中有 1 项与证明不一致").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("says first that an organisation is suspended, and tells strangers where contracts are", async () => {
+  test("warns of a suspension, and explains that contracts are private", async () => {
     const organisation = structuredClone(recorded[subject]) as { fields: object };
     organisation.fields = {
       ...organisation.fields,
@@ -45,8 +55,47 @@ describePages("an organisation", (pages) => {
     const { "/v1/whoami": _, ...public_ } = recorded;
     const contracts = Object.keys(recorded).find((path) => path.includes("kind=contract")) as string;
     const answers = { ...public_, [subject]: organisation, [contracts]: { subjects: [] } };
-    const page = await pages.open(address, answers, { width: 390 });
-    await page.getByRole("heading", { level: 1, name: "has been suspended since" }).waitFor();
-    await page.getByText("Contracts are for their parties. Sign in to see yours.").waitFor();
+    const page = await pages.open(`${address}?tab=contracts`, answers, { width: 390 });
+    await page.getByText("Suspended since").waitFor();
+    await page.getByText("Contracts are visible only to their parties").waitFor();
+  });
+
+  const member = (
+    id: string,
+    name: string,
+    kind: string,
+    region: string,
+    status: string,
+    admitted_by: string,
+  ) => ({
+    id,
+    fields: { kinds: [kind], profile: { name, region }, status, admitted_by },
+  });
+  const directory = {
+    ...recorded,
+    "/v1/whoami": { oid: "X", name: "Harbour Exchange", kinds: ["exchange"], reads: "members" },
+    "/v1/subjects": {
+      subjects: [
+        member("A", "Road Office", "provider", "350100", "active", "X"),
+        member("B", "Port Insurance", "buyer", "350200", "suspended", "X"),
+        member("C", "River Data", "provider", "310000", "active", "Y"),
+      ],
+    },
+  };
+
+  test("is found in the directory by role and province", async () => {
+    const page = await pages.open("#/organisations?role=provider", directory);
+    const names = () => page.locator("tbody bdi").allInnerTexts();
+    await expect.poll(names, { timeout: waitMs }).toEqual(["Road Office", "River Data"]);
+    await page.getByLabel("Region").selectOption("35");
+    await expect.poll(names, { timeout: waitMs }).toEqual(["Road Office"]);
+  });
+
+  test("appears among the members of its exchange, with the action for its status", async () => {
+    const page = await pages.open("#/sign-in/token?next=%23/members", directory);
+    const target = (name: string) => page.getByRole("link", { name }).getAttribute("href");
+    expect(await target("Suspend")).toBe("#/new/org%20suspend?suspend.oid=A");
+    expect(await target("Reinstate")).toBe("#/new/org%20reinstate?reinstate.oid=B");
+    expect(await page.locator("tbody tr").count()).toBe(2);
   });
 });

@@ -1,6 +1,8 @@
 // Table columns for the ledger's common values. Each formats, sorts, filters and exports its cells.
+import { to } from "../address.ts";
 import { figure, money } from "../amount.ts";
 import type { Column } from "../components/Table.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { isoDay, isoMoment, type Milliseconds, shortDay } from "../time.ts";
 import { Organisation, TitleName } from "./NameLinks.tsx";
 import { nameOf, titleSubject } from "./names.ts";
@@ -69,4 +71,19 @@ export function amountColumn<Row>(
 export const linkedColumn = <Row,>(column: Column<Row>, href: Getter<Row, string>): Column<Row> => ({
   ...column,
   show: (row) => mapped(href, (address) => <a href={address}>{column.show(row)}</a>)(row) || column.show(row),
+});
+
+/** A name that is already loaded, linked to `page`. */
+export const nameColumn = <Row,>(
+  title: string,
+  page: string,
+  get: (row: Row) => { id: string; name: string },
+): Column<Row> => ({
+  title,
+  show: (row) => (
+    <a href={to(page, get(row).id)}>
+      <UserText text={get(row).name} most={80} />
+    </a>
+  ),
+  csv: (row) => get(row).name,
 });

@@ -1,53 +1,42 @@
-import { to } from "../../address.ts";
 import { alignedShares } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { UserText } from "../../components/UserText.tsx";
-import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
+import { nameColumn } from "../../ledger/columns.tsx";
+import { loadTitles, type Right, shareOf, type Title, titleIds } from "../../ledger/holdings.ts";
+import { statusColumn } from "../../ledger/Status.tsx";
+import { stateOf } from "../../ledger/titles.ts";
+import { useLoaded } from "../../loaded.ts";
 import { shortDay } from "../../time.ts";
-import type { Holding, OrganisationRecord } from "./load.ts";
 import { words } from "./words.ts";
 
-const rights = { H: "holding", U: "use", O: "operation" } as const;
-
-/** Each title, with its share of each right to it. */
-export function Holdings({ record: { oid, holdings } }: { record: OrganisationRecord }) {
+export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly Right[]; nowMs: number }) {
+  const titles = useLoaded((signal) => loadTitles(titleIds(rights), signal), [rights]);
   const say = words();
-  const terms = ledgerWords();
-  const columns: Column<Holding>[] = [
-    {
-      title: say.name,
-      show: ({ title: { id, name } }) => (
-        <a href={to("title", id)}>
-          <UserText text={name} most={80} />
-        </a>
-      ),
-      csv: ({ title }) => title.name,
-    },
-    ...(["H", "U", "O"] as const).map((letter): Column<Holding> => {
-      const name = terms.rights[rights[letter]];
-      const aligned = alignedShares(holdings.map(({ ppm }) => ppm[letter]));
-      return {
-        title: name.slice(0, 1).toUpperCase() + name.slice(1),
-        figures: true,
-        show: ({ ppm, title }) =>
-          ppm[letter] ? <a href={to("title", title.id)}>{aligned(ppm[letter])}</a> : aligned(ppm[letter]),
-        csv: ({ ppm }) => String((ppm[letter] ?? 0) / 10_000),
-      };
-    }),
-    {
-      title: say.until,
-      show: ({ state, title }) =>
-        state === "certified" ? say.inForceUntil(shortDay(title.endsMs - 1)) : wordFor(terms.states, state),
-      csv: ({ state }) => state,
-    },
-  ];
+  const shares = new Map(rights.map((right) => [right.id, shareOf(right, oid)]));
+  const aligned = alignedShares([...shares.values()]);
+  const shareColumn = (letter: "H" | "U" | "O"): Column<Title> => ({
+    title: say.rights[letter],
+    figures: true,
+    show: ({ id }) => aligned(shares.get(`${id}/${letter}`)),
+    csv: ({ id }) => String((shares.get(`${id}/${letter}`) ?? 0) / 10_000),
+  });
+  const hasEnded = (title: Title) => stateOf(title, nowMs) !== "certified";
   return (
-    <Table
-      caption={say.holdings}
-      columns={columns}
-      rows={holdings}
-      file={`titles-${oid}`}
-      empty={say.noHoldings}
-    />
+    <Answer of={titles} isPart>
+      {(rows) => (
+        <Table<Title>
+          caption={say.tabs.titles}
+          rows={rows.toSorted((a, b) => Number(hasEnded(a)) - Number(hasEnded(b)))}
+          file={`titles-${oid}`}
+          empty={say.noTitles}
+          columns={[
+            nameColumn(say.title, "title", (title) => title),
+            ...(["H", "U", "O"] as const).map(shareColumn),
+            statusColumn((title) => stateOf(title, nowMs)),
+            { title: say.validUntil, show: (title) => !hasEnded(title) && shortDay(title.endsMs - 1) },
+          ]}
+        />
+      )}
+    </Answer>
   );
 }

@@ -1,59 +1,138 @@
+import type { Answer as Response, Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { Subject, Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Columns, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { historyOf } from "../../ledger/history.ts";
+import { loadRights } from "../../ledger/holdings.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { industryName, regionName } from "../../ledger/places.ts";
+import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { SubjectProof } from "../../proof/Proof.tsx";
 import { agreesWith } from "../../proof/same.ts";
-import { Headline } from "./Headline.tsx";
+import { day } from "../../time.ts";
+import { Agreements, Contracts, Proposals } from "./Dealings.tsx";
 import { Holdings } from "./Holdings.tsx";
-import { readOrganisation } from "./load.ts";
-import { Offers } from "./Offers.tsx";
-import { Particulars } from "./Particulars.tsx";
-import { Signed } from "./Signed.tsx";
-import { words } from "./words.ts";
+import { MembershipButton } from "./MembershipButton.tsx";
+import { Products } from "./Products.tsx";
+import { roleNames, words } from "./words.ts";
 
-/** Who an organisation is, and what it holds, sells and has signed. */
-export default function Organisation({ path: [oid = ""], who }: PageProps) {
-  const organisation = useLoaded((signal) => readOrganisation(oid, signal), [oid]);
-  if (organisation.problem?.code === "E_NOT_FOUND") return <Unknown oid={oid} />;
+const statusChangedEffect = 103;
+const tabs = ["products", "titles", "contracts", "agreements", "proposals"] as const;
+
+async function loadProfile(oid: string, signal: AbortSignal) {
+  const subject = await ask<Subject<Shape<"OrgState">>>(`/v1/subjects/org/${encodeURIComponent(oid)}`, {
+    signal,
+  });
+  const [history, clock, rights] = await Promise.all([
+    historyOf<{ reason?: string }>(`org/${oid}`, signal),
+    ask<Response<"getClock">>("/v1/clock", { signal }),
+    loadRights(oid, signal),
+  ]);
+  return {
+    oid,
+    subject,
+    rights,
+    nowMs: Number(clock.ledger_time_ms),
+    admittedMs: (history?.rows[0] ?? subject.last).time_ms,
+    statusChange: history?.rows.findLast(({ type }) => type === statusChangedEffect),
+  };
+}
+
+type Profile = Awaited<ReturnType<typeof loadProfile>>;
+
+export default function OrganisationPage({ path: [oid = ""], query, who }: PageProps) {
+  const profile = useLoaded((signal) => loadProfile(oid, signal), [oid]);
+  const say = words();
+  if (["E_NOT_FOUND", "E_REQUEST"].includes(profile.problem?.code ?? "")) {
+    return (
+      <PageHeader title={say.notFound} actions={<Button href={to("find", oid)}>{say.search}</Button>}>
+        <UserText text={oid} />
+      </PageHeader>
+    );
+  }
+  const tab = tabs.find((name) => name === query.get("tab")) ?? "products";
+  return <Answer of={profile}>{(value) => <Content profile={value} tab={tab} who={who} />}</Answer>;
+}
+
+function Content({
+  profile,
+  tab,
+  who,
+}: {
+  profile: Profile;
+  tab: (typeof tabs)[number];
+  who: Who | undefined;
+}) {
+  const { oid, subject, rights, nowMs, statusChange } = profile;
+  const { fields } = subject;
+  const say = words();
+  const proofs = [subject, ...(tab === "titles" ? rights : [])].map((shown) => ({
+    href: `/v1/proofs/${shown.subject}`,
+    agrees: agreesWith(shown),
+  }));
+  const since = day((statusChange ?? subject.last).time_ms);
   return (
-    <Answer of={organisation}>
-      {(record) => (
-        <article>
-          <Sentence title={record.subject.fields.profile?.name ?? oid} at={String(record.nowMs)}>
-            <Headline record={record} />
-          </Sentence>
-          <SubjectProof of={record.subject} />
-          <Particulars record={record} />
-          <Holdings record={record} />
-          <AllProofs
-            of={record.rights.map((right) => ({
-              href: `/v1/proofs/${right.subject}`,
-              agrees: agreesWith(right),
-            }))}
-          />
-          <Offers record={record} />
-          <Signed record={record} isSignedIn={who !== undefined} />
-        </article>
+    <>
+      <PageHeader
+        context={<a href={to("organisations")}>{say.organisations}</a>}
+        title={<UserText text={fields.profile?.name ?? oid} most={80} />}
+        status={<Status of={fields.status} />}
+        actions={who?.oid === fields.admitted_by && <MembershipButton member={subject} />}
+        proof={<AllProofs of={proofs} covers={say.proofCovers} />}
+        at={String(nowMs)}
+      />
+      {fields.status !== "active" && (
+        <Banner tone="warning" title={fields.status === "exited" ? say.exited(since) : say.suspended(since)}>
+          {statusChange?.fields.reason && <UserText text={statusChange.fields.reason} />}
+        </Banner>
       )}
-    </Answer>
+      <Tabs
+        label={say.sections}
+        tabs={tabs.map((name) => ({
+          title: say.tabs[name],
+          href: to("organisation", oid, { tab: name }),
+          isCurrent: name === tab,
+        }))}
+      />
+      {tab === "products" && (
+        <Columns side={<About {...profile} />}>
+          <Products oid={oid} nowMs={nowMs} />
+        </Columns>
+      )}
+      {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
+      {tab === "contracts" && <Contracts oid={oid} isSignedIn={who !== undefined} />}
+      {tab === "agreements" && <Agreements oid={oid} />}
+      {tab === "proposals" && <Proposals oid={oid} />}
+    </>
   );
 }
 
-function Unknown({ oid }: { oid: string }) {
+function About({ oid, subject, admittedMs }: Profile) {
+  const { kinds, profile = {}, admitted_by, suspended_by } = subject.fields;
   const say = words();
   return (
-    <>
-      <Sentence title={say.title}>{say.unknown}</Sentence>
-      <p>
-        <UserText text={oid} />
-      </p>
-      <p>{say.unknownHow}</p>
-      <p>
-        <a href={to("find", oid)}>{say.search}</a>
-      </p>
-    </>
+    <Section title={say.profile}>
+      <Facts
+        rows={[
+          [say.role, roleNames(kinds)],
+          [say.region, regionName(profile.region ?? "") || say.nationwide],
+          [say.industry, industryName(profile.industry ?? "")],
+          [say.memberSince, day(admittedMs)],
+          [say.admittedBy, admitted_by ? <Organisation oid={admitted_by} /> : say.consortium],
+          [say.suspendedBy, suspended_by && <Organisation oid={suspended_by} />],
+          [say.parent, profile.parent && <Organisation oid={profile.parent} />],
+          [say.code, oid],
+        ]}
+      />
+    </Section>
   );
 }

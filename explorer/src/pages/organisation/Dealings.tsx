@@ -1,0 +1,146 @@
+// An organisation's contracts, revenue agreements and proposals, as far as the reader has access.
+import type { Shape } from "circula";
+import { signInLink, to } from "../../address.ts";
+import { money } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { Table } from "../../components/Table.tsx";
+import { titleColumn } from "../../ledger/columns.tsx";
+import { subjectsById } from "../../ledger/lookup.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { relatedTo } from "../../ledger/related.ts";
+import { statusColumn } from "../../ledger/Status.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { isoDay, shortDay } from "../../time.ts";
+import { words } from "./words.ts";
+
+async function loadContracts(oid: string, signal: AbortSignal) {
+  const contracts = await relatedTo<Shape<"ContractState">>(`org/${oid}`, ["contract"], signal);
+  return contracts.map(({ id, fields }) => ({
+    ...fields,
+    id,
+    total: money(fields.total_minor, fields.currency),
+  }));
+}
+
+export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolean }) {
+  const contracts = useLoaded((signal) => loadContracts(oid, signal), [oid]);
+  const say = words();
+  const signIn = !isSignedIn && <Button href={signInLink()}>{say.signIn}</Button>;
+  return (
+    <Answer of={contracts} isPart>
+      {(rows) => (
+        <Table<(typeof rows)[number]>
+          caption={say.tabs.contracts}
+          rows={rows}
+          file={`contracts-${oid}`}
+          empty={
+            <EmptyState title={say.noContracts} action={signIn}>
+              {say.contractsPrivate}
+            </EmptyState>
+          }
+          columns={[
+            titleColumn(say.product, (row) => row.product),
+            {
+              title: say.parties,
+              show: (row) => [<Organisation oid={row.seller} />, " → ", <Organisation oid={row.buyer} />],
+              csv: (row) => `${row.seller} → ${row.buyer}`,
+            },
+            {
+              title: say.signed,
+              show: (row) => shortDay(Number(row.signed_at_s) * 1000),
+              csv: (row) => row.signed_at ?? "",
+            },
+            {
+              title: say.amount,
+              figures: true,
+              show: (row) => <a href={to("deal", row.id)}>{row.total}</a>,
+              csv: (row) => row.total,
+            },
+          ]}
+        />
+      )}
+    </Answer>
+  );
+}
+
+/** For each agreement, the dates of the newest version that names the organisation. */
+async function loadAgreements(oid: string, signal: AbortSignal) {
+  const newest = new Map<string, number>();
+  for (const { id } of await relatedTo(`org/${oid}`, ["agreement", "terms"], signal)) {
+    const [agreement = "", version = "0"] = id.split("/");
+    newest.set(agreement, Math.max(Number(version), newest.get(agreement) ?? 0));
+  }
+  const agreements = await subjectsById<Shape<"AgreementState">>("agreement", newest.keys(), signal);
+  return agreements.map(({ id, fields }) => {
+    const { from_s = "0", to_s = "0" } = fields.versions[(newest.get(id) ?? 0) - 1] ?? {};
+    return { id, product: fields.product, fromMs: Number(from_s) * 1000, toMs: Number(to_s) * 1000 };
+  });
+}
+
+export function Agreements({ oid }: { oid: string }) {
+  const agreements = useLoaded((signal) => loadAgreements(oid, signal), [oid]);
+  const say = words();
+  return (
+    <Answer of={agreements} isPart>
+      {(rows) => (
+        <Table<(typeof rows)[number]>
+          caption={say.revenueAgreements}
+          rows={rows}
+          file={`agreements-${oid}`}
+          empty={say.noAgreements}
+          columns={[
+            titleColumn(say.product, (row) => row.product),
+            { title: say.from, show: (row) => shortDay(row.fromMs), csv: (row) => isoDay(row.fromMs) },
+            {
+              title: say.until,
+              show: ({ toMs }) => (toMs ? shortDay(toMs - 1) : "—"),
+              csv: ({ toMs }) => (toMs ? isoDay(toMs - 1) : ""),
+            },
+            {
+              title: say.agreement,
+              show: ({ id }) => <a href={to("object", "agreement", id)}>{say.view}</a>,
+              csv: ({ id }) => id,
+            },
+          ]}
+        />
+      )}
+    </Answer>
+  );
+}
+
+type Proposal = Shape<"DecisionState"> | Shape<"ResolutionState">;
+
+export function Proposals({ oid }: { oid: string }) {
+  const proposals = useLoaded(
+    (signal) => relatedTo<Proposal>(`org/${oid}`, ["decision", "resolution"], signal),
+    [oid],
+  );
+  const say = words();
+  return (
+    <Answer of={proposals} isPart>
+      {(rows) => (
+        <Table<(typeof rows)[number]>
+          caption={say.tabs.proposals}
+          rows={rows}
+          file={`decisions-${oid}`}
+          empty={say.noProposals}
+          columns={[
+            {
+              title: say.proposal,
+              show: ({ kind, id }) => <a href={to("object", kind, id)}>{say.view}</a>,
+              csv: ({ id }) => id,
+            },
+            {
+              title: say.proposed,
+              show: ({ fields }) => shortDay(fields.proposed_at_ms ?? 0),
+              csv: ({ fields }) => fields.proposed_at ?? "",
+            },
+            statusColumn(({ fields }) => fields.status),
+          ]}
+        />
+      )}
+    </Answer>
+  );
+}

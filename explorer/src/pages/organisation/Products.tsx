@@ -1,0 +1,78 @@
+import { to } from "../../address.ts";
+import { money } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
+import { loadApplications, type Title } from "../../ledger/holdings.ts";
+import { type Listing, loadOffers } from "../../ledger/offers.ts";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { Status } from "../../ledger/Status.tsx";
+import { stateOf } from "../../ledger/titles.ts";
+import { choiceWord, words as ledgerWords } from "../../ledger/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { words } from "./words.ts";
+
+interface Row {
+  readonly product: Title;
+  readonly listing?: Listing;
+}
+
+/** Listings on sale, followed by the organisation's other products. */
+async function loadRows(oid: string, signal: AbortSignal): Promise<Row[]> {
+  const made = (await loadApplications(oid, "product", signal)).filter(({ fields }) => !fields.retired);
+  const offers = await loadOffers(
+    oid,
+    made.filter(({ fields }) => fields.live_listings).map(({ id }) => id),
+    signal,
+  );
+  const onSale = offers.filter(({ listing }) => listing.fields.status === "listed");
+  const shown = new Set(onSale.map(({ product }) => product.id));
+  return [...onSale, ...made.filter(({ id }) => !shown.has(id)).map((product) => ({ product }))];
+}
+
+function price({ listing }: Row): string {
+  if (!listing) return "";
+  const { model, price_minor, currency } = listing.fields;
+  return model === "free" ? choiceWord(model) : money(price_minor, currency);
+}
+
+export function Products({ oid, nowMs }: { oid: string; nowMs: number }) {
+  const products = useLoaded((signal) => loadRows(oid, signal), [oid]);
+  const say = words();
+  const name = ({ product, listing }: Row) => (
+    <a href={listing ? to("listing", listing.id) : to("title", product.id)}>
+      <UserText text={product.name} most={80} />
+    </a>
+  );
+  const status = ({ product, listing }: Row) => {
+    const state = listing?.fields.status ?? stateOf(product, nowMs);
+    return (
+      <RestrictionMark subject={listing ? `listing/${listing.id}` : `product/${product.id}`}>
+        {state === "certified" ? <Badge>{say.notListed}</Badge> : <Status of={state} />}
+      </RestrictionMark>
+    );
+  };
+  const exchange = ({ listing }: Row) => listing?.fields.exchange;
+  return (
+    <Answer of={products} isPart>
+      {(rows) => (
+        <Table<Row>
+          caption={say.products}
+          rows={rows}
+          file={`products-${oid}`}
+          empty={say.noProducts}
+          columns={[
+            { title: say.product, show: name, csv: ({ product }) => product.name },
+            ...(rows.every((row) => exchange(row) === oid)
+              ? []
+              : [organisationColumn(say.exchange, exchange)]),
+            { title: ledgerWords().status, show: status },
+            { ...textColumn(say.price, price), figures: true },
+          ]}
+        />
+      )}
+    </Answer>
+  );
+}
