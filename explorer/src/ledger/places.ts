@@ -79,3 +79,6 @@ function named(names: readonly [string, string] | undefined, code: string, isWho
   if (!name) return code;
   return isWhole ? name : `${name}${language() === "zh" ? "，" : ", "}${code}`;
 }
+
+export const provinceCodes = () => Object.keys(provinces);
+export const industryCodes = () => Object.keys(sections);

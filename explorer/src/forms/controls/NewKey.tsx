@@ -1,0 +1,56 @@
+import { isEncryptedKey, provePossession, publicKey, readKeyFile, toHex } from "circula";
+import { useState } from "preact/hooks";
+import { Button } from "../../components/Button.tsx";
+import { Field } from "../../components/Field.tsx";
+import { signingContext } from "../../draft/context.ts";
+import { useLoaded } from "../../loaded.ts";
+import type { AssistantProps } from "../model.ts";
+import { words } from "../words.ts";
+import { FileControl } from "./FileControl.tsx";
+
+const maxKeyFileBytes = 16_384;
+
+/** Derives a public key and its proof of possession from a key file, but only where the page may handle keys. */
+export function NewKey({ by, path, onFill }: AssistantProps) {
+  const context = useLoaded(signingContext, []).value;
+  const [state, setState] = useState<{ file?: File | undefined; isLocked?: boolean; error?: string }>({});
+  const [passphrase, setPassphrase] = useState("");
+  if (!context?.canSign) return null;
+  const say = words();
+  const fill = (key: string, proof: string) =>
+    onFill({ [path]: key, [path.replace("public_key", "possession")]: proof });
+  const open = async (file: File | undefined, secret?: string) => {
+    fill("", "");
+    setPassphrase("");
+    if (!file) return setState({});
+    try {
+      const pem = await file.slice(0, maxKeyFileBytes).text();
+      if (secret === undefined && isEncryptedKey(pem)) return setState({ file, isLocked: true });
+      const seed = await readKeyFile(pem, secret);
+      fill(toHex(publicKey(seed)), toHex(provePossession(context.chainId, by, seed)));
+      seed.fill(0);
+      setState({ file });
+    } catch {
+      setState({ file, isLocked: secret !== undefined, error: say.badKey });
+    }
+  };
+  return (
+    <>
+      <Field label={say.keyFile} hint={say.keyFileHint} error={state.error}>
+        <FileControl value={state.file} onChange={(file) => void open(file || undefined)} />
+      </Field>
+      {state.isLocked && (
+        <Field label={say.passphrase}>
+          <input
+            type="password"
+            autocomplete="off"
+            maxLength={1024}
+            value={passphrase}
+            onInput={(event) => setPassphrase(event.currentTarget.value)}
+          />
+          <Button onClick={() => void open(state.file, passphrase)}>{say.unlock}</Button>
+        </Field>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import { accountDigest, DataDigest, fromHex, referenceForm, type Shape, toView } from "circula";
+import { homeExchange, lookUp } from "../lookup.ts";
+import { payoutAccounts } from "../sources.ts";
+import { words } from "../words.ts";
+import { type Adapter, type Adapters, type Completion, prominent } from "./completion.ts";
+
+const fillExchange = (body: Completion) =>
+  body.fill("exchange", () => homeExchange(body.text("oid") || body.text("payee") || body.by));
+
+/** The account is the digest of a registered one or, for a payout, any text. */
+const withListedAccount = (operation: "order" | "withdraw"): Adapter => ({
+  inputs: () => ({
+    account: {
+      kind: "reference",
+      caption: words().bankAccount,
+      source: { ...payoutAccounts(operation), ...(operation === "order" && { other: "enterOther" }) },
+    },
+    exchange: { required: false },
+    payee: { required: false, defaultsToAuthor: true },
+  }),
+  async complete(body) {
+    const digest = body.text("account");
+    if (fromHex(digest)?.length === 32) body.set("account", { suite: 1, salted: true, digest });
+    await fillExchange(body);
+  },
+});
+
+const withAccountDetails = (operation: "register" | "confirm"): Adapter => ({
+  inputs: () => ({
+    account: { kind: "reference", caption: words().accountDetails },
+    salt: {
+      caption: words().salt,
+      hint: words().hints[`${operation}.salt`],
+      file: operation === "register" ? "new salt" : "salt",
+      required: true,
+    },
+  }),
+  async complete(body) {
+    const details = body.text("account");
+    if (!referenceForm(details).includes(body.text("last_four")))
+      body.refuse("last_four", words().badLastFour);
+    const salt = fromHex(body.text("salt")) ?? body.refuse("salt", words().badSalt);
+    body.set("account", toView(DataDigest, accountDigest(details, salt)));
+    await fillExchange(body);
+  },
+});
+
+export const moneyAdapters: Adapters = {
+  "funds-in": { complete: fillExchange },
+  "deposit correct": {
+    inputs: () => ({ oid: prominent, amount_minor: prominent }),
+    prefill: lookUp<object>,
+    async complete(body) {
+      const { oid, amount_minor = 0 } = await body.state<Shape<"DepositState">>("deposit");
+      await body.fill("oid", () => oid);
+      await body.fill("amount_minor", () => BigInt(amount_minor));
+    },
+  },
+  "payout order": withListedAccount("order"),
+  "PayoutRequest.order": withListedAccount("order"),
+  "payout residual": { complete: fillExchange },
+  "payout repay": { complete: fillExchange },
+  "payout-account register": withAccountDetails("register"),
+  "payout-account confirm": withAccountDetails("confirm"),
+  "payout-account withdraw": withListedAccount("withdraw"),
+};

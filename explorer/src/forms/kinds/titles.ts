@@ -1,0 +1,129 @@
+import { type Answer, fromHex, type JsonObject, type Shape } from "circula";
+import { ask } from "../../api.ts";
+import { fileDigest } from "../../file_digest.ts";
+import { lookUp } from "../lookup.ts";
+import { wholePpm } from "../numbers.ts";
+import { objects } from "../sources.ts";
+import { textOf } from "../values.ts";
+import { words } from "../words.ts";
+import { type Adapter, type Adapters, type Completion, computed, prominent, sum } from "./completion.ts";
+
+const allRights = ["holding", "use", "operation"];
+
+/** The first share takes the remainder. */
+const equalShare = (at: number, count: number) =>
+  wholePpm / BigInt(count) + (at === 0 ? wholePpm % BigInt(count) : 0n);
+
+const application: Adapter = {
+  inputs: () => ({
+    salt: {
+      caption: words().salt,
+      hint: words().hints.salt,
+      file: "new salt",
+      required: true,
+      when: (values) =>
+        !["", "none", "anonymised"].includes(textOf(values["description.personal_information"])),
+    },
+  }),
+  async complete(body) {
+    const file = body.file("content");
+    await body.fill("size_bytes", () => file?.size);
+    const salt = body.text("salt") && fromHex(body.text("salt"));
+    if (!salt) return;
+    const unreadable = () => body.refuse("content", words().badFile);
+    const digest = await fileDigest(file ?? unreadable(), { salt }).catch(unreadable);
+    body.set("content", { suite: 1, salted: true, digest });
+  },
+};
+
+const transfer: Adapter = {
+  inputs: () => ({ ppm: computed }),
+  complete(body) {
+    body.set("ppm", sum(body.rows("to"), "ppm"));
+    if (!Number(body.text("price_minor"))) body.set("currency", undefined);
+  },
+};
+
+/** The applicants, with equal shares of each right of the title. Rules 1 have no `title/` subjects. */
+async function proposedHolders(id: string): Promise<object> {
+  const [state, title] = await Promise.all([
+    lookUp<{ applicant?: string; maker?: string }>(id),
+    lookUp<Shape<"TitleState">>(`title/${id}`),
+  ]);
+  const owners = title?.applicants?.length ? title.applicants : [state?.applicant ?? state?.maker];
+  const holders = owners.map((oid, at) => ({ oid, ppm: equalShare(at, owners.length) }));
+  return Object.fromEntries((title?.rights ?? allRights).map((right) => [right, holders]));
+}
+
+async function completeSources(body: Completion): Promise<void> {
+  const complete = async (row: JsonObject, at: number, all: JsonObject[]) => {
+    const { subject } = row;
+    const [state, right] = await Promise.all([
+      lookUp<Shape<"ProductState">>(String(subject)),
+      lookUp<Shape<"RightState">>(`right/${subject}/U`),
+    ]);
+    if (!state) body.refuse(`description.inputs.${at}.subject`, words().notFound);
+    const isHolder = right?.holders?.some(({ oid }) => oid === body.by) ?? true;
+    const basis = state.maker === body.by ? "own" : isHolder ? "right" : "licence";
+    // The SDK sorts by the first member.
+    return {
+      subject: String(subject),
+      version: state.versions ?? 0,
+      basis,
+      weight_ppm: equalShare(at, all.length),
+      ...row,
+    };
+  };
+  body.set("description.inputs", await Promise.all(body.rows("description.inputs").map(complete)));
+}
+
+export const titleAdapters: Adapters = {
+  asset: application,
+  "title apply": application,
+  transfer,
+  surrender: transfer,
+  "title change": {
+    inputs: () => ({ subject: { source: objects("asset") }, "description.content": computed }),
+    prefill: lookUp<object>,
+  },
+  "certify issue": { prefill: proposedHolders },
+  "TitleDecision.issue": {
+    inputs: () => ({ beside_because: prominent, national_no: prominent }),
+    prefill: async (id) => ({ issue: await proposedHolders(id) }),
+  },
+  "certify note": {
+    inputs: () => ({ national_no: prominent, remarks: prominent }),
+    prefill: (id) => lookUp(`title/${id}`),
+  },
+  "certify group": {
+    inputs: () => ({
+      data: computed,
+      with: { caption: words().sameData, kind: "object", objects: ["asset"], required: true },
+    }),
+    complete: (body) =>
+      body.fill("data", async () => (await body.state<Shape<"TitleState">>("with", "title")).data),
+  },
+  "certify adopt": {
+    complete: (body) => body.fill("description.size_bytes", () => body.file("description.content")?.size),
+  },
+  "licence grant": {
+    complete: (body) =>
+      body.fill(
+        "terms.from_s",
+        async () => BigInt((await ask<Answer<"getClock">>("/v1/clock")).ledger_time_ms) / 1000n,
+      ),
+  },
+  product: { complete: completeSources },
+  "product version": {
+    inputs: () => ({ product: { source: objects("product") }, version: computed }),
+    prefill: async (id) => lookUp(`${id}/${(await lookUp<Shape<"ProductState">>(id))?.versions}`),
+    async complete(body) {
+      await body.fill(
+        "version",
+        async () => ((await body.state<Shape<"ProductState">>("product")).versions ?? 0) + 1,
+      );
+      await completeSources(body);
+    },
+  },
+  "product retire": { inputs: () => ({ product: { source: objects("product") } }) },
+};

@@ -1,0 +1,109 @@
+import type { Shape } from "circula";
+import { ask } from "../../api.ts";
+import type { RelatedSubject } from "../../api_types.ts";
+import { subjectKey } from "../../ledger/subject_address.ts";
+import { lookUp } from "../lookup.ts";
+import { objects } from "../sources.ts";
+import { words } from "../words.ts";
+import { type Adapter, type Adapters, type Completion, computed, sum } from "./completion.ts";
+
+/** A product has at most one agreement. Others can refer to it for royalties. */
+async function agreementOf(product: string) {
+  const { subjects } = await ask<{ subjects: RelatedSubject<Shape<"AgreementState">>[] }>(
+    `/v1/related?to=${subjectKey(product)}&kind=agreement&limit=1000`,
+  );
+  return subjects.find(({ fields }) => fields.product === product);
+}
+
+async function saleTerms(product: string): Promise<object> {
+  const found = await agreementOf(product);
+  return { agreement: found?.id, currency: found?.fields.currency };
+}
+
+const listing = (prefix: "" | "offer."): Adapter => ({
+  inputs: () => ({ [`${prefix}product`]: { source: objects("product") } }),
+  prefill: async (id) => (prefix ? { offer: await saleTerms(id) } : saleTerms(id)),
+  async complete(body) {
+    body.set(`${prefix}model`, Number(body.text(`${prefix}price_minor`)) ? "fixed" : "free");
+    await body.fill(
+      `${prefix}product_version`,
+      async () => (await body.state<Shape<"ProductState">>(`${prefix}product`)).versions,
+    );
+  },
+});
+
+const agreement: Adapter = {
+  inputs: () => ({ agreement: computed, version: computed }),
+  async complete(body) {
+    const current = await agreementOf(body.text("product"));
+    await body.fill("agreement", () => current?.id);
+    await body.fill("version", () => (current?.fields.versions?.length ?? 0) + 1);
+  },
+};
+
+function completeSchedule(body: Completion): void {
+  const milestones = body.rows("milestones").map((row, at) => ({ ...row, n: at + 1 }));
+  body.set("milestones", milestones);
+  body.set("total_minor", sum(milestones, "amount_minor"));
+}
+
+const fillMilestoneAmount = (body: Completion) =>
+  body.fill("amount_minor", async () => {
+    const { milestones } = await body.state<Shape<"ContractState">>("contract");
+    const milestone = milestones?.[Number(body.text("milestone") || 1) - 1];
+    return BigInt(milestone?.amount_minor ?? body.refuse("milestone", words().noMilestone));
+  });
+
+export const tradeAdapters: Adapters = {
+  agreement,
+  "AgreementV2.register": agreement,
+  "listing list": listing(""),
+  "DetailedListing.list": listing("offer."),
+  "listing describe": { prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`) }) },
+  "order place": {
+    inputs: () => ({ price_version: computed, total_minor: computed }),
+    async complete(body) {
+      const { price_version, price_minor = 0 } = await body.state<Shape<"ListingState">>("listing");
+      await body.fill("price_version", () => price_version);
+      await body.fill("total_minor", () => BigInt(price_minor) * BigInt(body.text("quantity") || 1));
+    },
+  },
+  contract: {
+    inputs: () => ({ total_minor: computed }),
+    prefill: saleTerms,
+    async complete(body) {
+      completeSchedule(body);
+      await body.fill(
+        "agreement_version",
+        async () => (await body.state<Shape<"AgreementState">>("agreement")).versions?.length,
+      );
+    },
+  },
+  "contract sign": {
+    inputs: () => ({ total_minor: computed, "licence.exclusivity": computed }),
+    prefill: async (id) => ({
+      milestones: [{ amount_minor: (await lookUp<Shape<"OrderState">>(id))?.total_minor }],
+    }),
+    async complete(body) {
+      completeSchedule(body);
+      await body.fill(
+        "licence.purposes",
+        async () =>
+          (await body.state<Shape<"OrderState">>("order")).purpose ||
+          body.refuse("licence.purposes", words().requiredChoice),
+      );
+    },
+  },
+  "contract amend": {
+    inputs: () => ({ total_minor: computed }),
+    prefill: lookUp<object>,
+    complete: completeSchedule,
+  },
+  "delivery complete": {
+    async complete(body) {
+      if (!body.text("content") && !body.text("endpoint")) body.refuse("content", words().requiredFile);
+      await body.fill("size_bytes", () => body.file("content")?.size);
+    },
+  },
+  "hold place": { inputs: () => ({ amount_minor: computed }), complete: fillMilestoneAmount },
+};

@@ -1,0 +1,44 @@
+// Reads the ledger state on which a form depends.
+import type { Shape } from "circula";
+import { ask, hasCode } from "../api.ts";
+import type { Subject } from "../api_types.ts";
+import { subjectKey } from "../ledger/subject_address.ts";
+import type { InputSet, Values } from "./model.ts";
+import { currentValue, textOf } from "./values.ts";
+
+export const isObjectId = (text: string) => /^[a-z]{2}-[0-9a-z]{26}$/.test(text);
+
+/** Undefined if the subject does not exist or is not readable. */
+export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefined> {
+  try {
+    return (await ask<Subject<Fields>>(`/v1/subjects/${subjectKey(keyOrId)}`)).fields;
+  } catch (fault) {
+    if (["E_NOT_FOUND", "E_NOT_PARTY", "E_REQUEST", "E_NO_ROUTE"].some((code) => hasCode(fault, code)))
+      return undefined;
+    throw fault;
+  }
+}
+
+export const homeExchange = async (oid: string) => (await lookUp<Shape<"OrgState">>(oid))?.admitted_by || oid;
+
+/** The id in the form's first object input, or "" until it is complete. */
+export function selectedObject({ inputs }: InputSet, values: Values): string {
+  const id = textOf(values[inputs.find(({ kind }) => kind === "object")?.path ?? ""]).trim();
+  return isObjectId(id) ? id : "";
+}
+
+export function statedCurrency({ inputs, by, currency }: InputSet, values: Values): string | undefined {
+  const input = inputs.find(({ kind }) => kind === "currency");
+  return input
+    ? textOf(currentValue(input, values, by))
+        .normalize("NFKC")
+        .trim() || input.default
+    : currency;
+}
+
+export async function currencyOf(spec: InputSet, values: Values): Promise<string | undefined> {
+  const stated = statedCurrency(spec, values);
+  const id = selectedObject(spec, values);
+  if (stated || !id || !spec.inputs.some(({ kind }) => kind === "amount")) return stated;
+  return (await lookUp<{ currency?: string }>(id))?.currency;
+}

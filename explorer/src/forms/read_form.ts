@@ -1,0 +1,36 @@
+import { bodyFromForm, LedgerError, toView } from "circula";
+import { ApiProblem } from "../api.ts";
+import type { NewRecord } from "../draft/new_record.ts";
+import { Completion } from "./kinds/completion.ts";
+import type { Errors, Values } from "./model.ts";
+import { InputError } from "./read_text.ts";
+import { readValues } from "./read_values.ts";
+import type { FormSpec } from "./spec.ts";
+import { words } from "./words.ts";
+
+/** Returns either the record or all errors. */
+export async function readForm(
+  spec: FormSpec,
+  values: Values,
+): Promise<{ record?: NewRecord; errors: Errors }> {
+  const { form, by } = spec;
+  try {
+    const { parsed, errors } = await readValues(spec, values);
+    if (Object.keys(errors).length > 0) return { errors };
+    await spec.adapter.complete?.(new Completion(spec, parsed, { ...values, ...spec.fixed }));
+    // Inputs refine the kind and order of their fields. Auxiliary inputs, such as a salt, stay out of the record.
+    const fields = spec.inputs.filter(
+      ({ path }) => path in parsed && form.fields.some((field) => field.path === path),
+    );
+    const known = Object.fromEntries(fields.map(({ path }) => [path, parsed[path] ?? ""]));
+    const omitted = form.fields.filter(({ path }) => !(path in parsed));
+    const body = bodyFromForm({ ...form, fields: [...fields, ...omitted] }, known, { author: by });
+    return { record: { body: form.body.name, fields: toView(form.body, body) } as NewRecord, errors };
+  } catch (fault) {
+    if (fault instanceof InputError) return { errors: { [fault.path]: fault.message } };
+    if (fault instanceof ApiProblem) return { errors: { "": words().failed(fault.problem.code) } };
+    if (!(fault instanceof LedgerError)) throw fault;
+    const input = spec.inputs.find(({ path }) => path === fault.field);
+    return { errors: { [input?.path ?? ""]: words().failed(fault.code) } };
+  }
+}

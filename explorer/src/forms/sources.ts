@@ -1,0 +1,172 @@
+// The lists from which values are picked.
+import {
+  currencyDecimals,
+  fieldsOf,
+  isOrganisationCode,
+  ledgerTerms,
+  Parameters,
+  type Shape,
+  TitleTerms,
+} from "circula";
+import { count } from "../amount.ts";
+import { ask } from "../api.ts";
+import type { RelatedSubject, SearchAnswer } from "../api_types.ts";
+import { language, locale } from "../language.ts";
+import { describeSubject, isPublicKind, type SubjectFields } from "../ledger/describe.ts";
+import { capitalised, fieldLabel, optionLabel } from "../ledger/labels/labels.ts";
+import { nameOf } from "../ledger/names.ts";
+import { industryCodes, industryName, provinceCodes, regionName } from "../ledger/places.ts";
+import { homeExchange, isObjectId, lookUp } from "./lookup.ts";
+import type { Choice, Source, Values } from "./model.ts";
+import { textOf } from "./values.ts";
+
+export const dependenciesOf = ({ dependsOn = [] }: Source, values: Values) =>
+  dependsOn.map((path) => textOf(values[path]));
+
+const maxObjects = 100;
+const maxOrganisations = 1000;
+const byText = (a: Choice, b: Choice) => a[1].localeCompare(b[1], locale());
+const labelled = (values: string[], label: (value: string) => string) =>
+  values.map((value): Choice => [value, capitalised(label(value))]);
+
+export const regions: Source = {
+  list: () =>
+    labelled(
+      provinceCodes().map((code) => `${code}0000`),
+      regionName,
+    ),
+  other: "enterCode",
+};
+export const industries: Source = { list: () => labelled(industryCodes(), industryName), other: "enterCode" };
+export const currencies: Source = {
+  list: () => labelled(Object.keys(currencyDecimals), String),
+  other: "enterCode",
+};
+export const sizeClasses: Source = {
+  list: () => labelled(["100", "1000", "10000", "100000", "1000000"], count),
+};
+
+export const codes = (list: "purposes" | "categories"): Source => ({
+  list: () => Object.entries(ledgerTerms[language()][list]).map(([code, text]) => [code, capitalised(text)]),
+  other: "enterCode",
+});
+
+export const parameters: Source = {
+  list: () =>
+    [...fieldsOf(Parameters), ...fieldsOf(TitleTerms)]
+      .filter(({ repeated }) => !repeated)
+      .map((field) => [field.path, fieldLabel("", field)]),
+};
+
+const inFlight = new Map<string, Promise<{ subjects: unknown[] }>>();
+
+/** Pickers that appear together share one request. */
+async function firstPage<Fields>(path: string): Promise<RelatedSubject<Fields>[]> {
+  const page = inFlight.get(path) ?? ask<{ subjects: unknown[] }>(path).finally(() => inFlight.delete(path));
+  inFlight.set(path, page);
+  return (await page).subjects as RelatedSubject<Fields>[];
+}
+
+/** Names are not unique, so equal ones get their ids. */
+const distinct = (choices: Choice[]) =>
+  choices.map(
+    ([id, text]): Choice => [
+      id,
+      choices.some((other) => other[1] === text && other[0] !== id) ? `${text} (${id.slice(0, 20)})` : text,
+    ],
+  );
+
+const searchFor = (kinds: readonly string[]) => async (text: string, signal: AbortSignal) => {
+  const query = new URLSearchParams({ q: Array.from(text).slice(0, 50).join("") });
+  const { found } = await ask<SearchAnswer>(`/v1/search?${query}`, { signal });
+  return distinct(
+    found
+      .filter(({ kind }) => kinds.includes(kind))
+      .map(({ id, title, name }) => [id, [...new Set([title, name])].filter(Boolean).join(" · ") || id]),
+  );
+};
+
+export const organisations = (role?: string): Source => ({
+  async list() {
+    const all = await firstPage<Shape<"OrgState">>(
+      `/v1/subjects?prefix=org/&view=1&limit=${maxOrganisations}`,
+    );
+    const eligible = all.filter(({ fields }) => !role || fields.kinds?.some((kind) => kind === role));
+    return distinct(eligible.map(({ id, fields }) => [id, fields.profile?.name ?? id])).sort(byText);
+  },
+  other: "search",
+  search: searchFor(["org"]),
+  describe: async (oid) => (isOrganisationCode(oid) ? nameOf(`org/${oid}`) : undefined),
+});
+
+/** The author's open objects come first, then its other objects, then public ones. */
+export function objects(...kinds: string[]): Source {
+  const isSearchable = kinds.some((kind) => ["asset", "product", "listing"].includes(kind));
+  return {
+    async list(by) {
+      const related = `/v1/related?to=org/${by}&kind=${kinds}`;
+      const paths = [
+        `${related}&open=1`,
+        related,
+        ...kinds.filter(isPublicKind).map((kind) => `/v1/subjects?prefix=${kind}/&view=1`),
+      ];
+      const pages = await Promise.all(
+        paths.map((path) => firstPage<SubjectFields>(`${path}&limit=${maxObjects}`)),
+      );
+      const found = new Map(
+        pages
+          .flat()
+          .filter(({ id }) => !id.includes("/"))
+          .map(({ id, fields }) => [id, fields]),
+      );
+      return distinct(
+        await Promise.all(
+          [...found]
+            .slice(0, maxObjects)
+            .map(async ([id, fields]): Promise<Choice> => [id, (await describeSubject(fields, by)) || id]),
+        ),
+      );
+    },
+    ...(isSearchable ? { other: "search", search: searchFor(kinds) } : { other: "enterId" }),
+    describe: async (id) => (isObjectId(id) ? describeSubject((await lookUp(id)) ?? {}) : undefined),
+  };
+}
+
+export const ownKeys: Source = {
+  async list(by) {
+    const keys = await firstPage<Shape<"KeyState">>(`/v1/related?to=org/${by}&kind=key&limit=${maxObjects}`);
+    return keys
+      .filter(({ fields }) => !Number(fields.revoked_at_s))
+      .map(({ id, fields }) => [id, `${optionLabel("usage", fields.usage ?? "")} · ${id.slice(0, 12)}…`]);
+  },
+  other: "enterOther",
+};
+
+export const nodes: Source = {
+  async list() {
+    const { members = [] } = (await lookUp<Shape<"Configuration">>("config/voters")) ?? {};
+    return Promise.all(
+      members.map(
+        async ({ node_id, role = "", oid }): Promise<Choice> => [
+          String(node_id),
+          `${optionLabel("role", role)} ${node_id} · ${(await nameOf(`org/${oid}`)) ?? oid}`,
+        ],
+      ),
+    );
+  },
+};
+
+/** Registered payout accounts, by their digests. */
+export const payoutAccounts = (operation: string): Source => ({
+  dependsOn: ["payee", "exchange", "currency"].map((name) => `${operation}.${name}`),
+  async list(by, [payee, exchange, currency]) {
+    const owner = payee || by;
+    if (!isOrganisationCode(owner)) return [];
+    const key = `payout_accounts/${owner}@${exchange || (await homeExchange(owner))}/${currency || "CNY"}`;
+    const { accounts = [] } = (await lookUp<Shape<"PayoutAccountsState">>(key)) ?? {};
+    return accounts.map(({ account, bank_name, last_four }) => [
+      account?.digest ?? "",
+      `${bank_name} ${last_four}`,
+    ]);
+  },
+});

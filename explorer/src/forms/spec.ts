@@ -1,0 +1,62 @@
+import type { RecordForm } from "circula";
+import { type FormKind, forms } from "./catalogue.ts";
+import { customInput, inputOf } from "./inputs.ts";
+import type { Adapter } from "./kinds/completion.ts";
+import { memberAdapters } from "./kinds/members.ts";
+import { moneyAdapters } from "./kinds/money.ts";
+import { titleAdapters } from "./kinds/titles.ts";
+import { tradeAdapters } from "./kinds/trade.ts";
+import type { Input, InputSet } from "./model.ts";
+import { alternativesOf } from "./values.ts";
+
+/** Fields are identified by their paths in the SDK's form. Fixed fields are not displayed. */
+export interface FormOptions extends Omit<InputSet, "inputs"> {
+  /** Displays just these fields, in this order, without "More options". */
+  readonly only?: readonly string[] | undefined;
+  readonly required?: readonly string[] | undefined;
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+  readonly hints?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface FormSpec extends InputSet {
+  readonly form: RecordForm;
+  readonly adapter: Adapter;
+  /** The start of the paths below the operation, such as "transfer.". */
+  readonly prefix: string;
+}
+
+const adapters = { ...titleAdapters, ...tradeAdapters, ...moneyAdapters, ...memberAdapters };
+
+export function formSpec(kind: FormKind, options: FormOptions): FormSpec {
+  const form = forms.get(kind);
+  if (!form) throw new Error(`unknown form "${kind}"`);
+  const adapter = adapters[kind] ?? {};
+  const prefix = form.operation ? `${form.operation}.` : "";
+  const inputs = new Map(form.fields.map((field) => [field.path, inputOf(form.body.name, field)]));
+  for (const [name, changes] of Object.entries(adapter.inputs?.() ?? {})) {
+    const path = prefix + name;
+    inputs.set(path, { ...(inputs.get(path) ?? customInput(path, "", changes)), ...changes } as Input);
+  }
+  const { by, currency, fixed } = options;
+  return { form, adapter, prefix, by, currency, fixed, inputs: customised([...inputs.values()], options) };
+}
+
+function customised(
+  inputs: readonly Input[],
+  { fixed = {}, only, required, labels, hints }: FormOptions,
+): Input[] {
+  const isFixed = ({ path }: Input) => fixed[path] !== undefined;
+  const rank = ({ path, when }: Input) =>
+    only?.includes(path) ? only.indexOf(path) : when && only ? only.length : -1;
+  return inputs
+    .filter((input) => isFixed(input) || !alternativesOf(input, inputs).some(isFixed))
+    .map((input) => ({
+      ...input,
+      caption: labels?.[input.path] ?? input.caption,
+      hint: hints?.[input.path] ?? input.hint,
+      ...(required?.includes(input.path) && { required: true }),
+      ...(only && { prominent: true, hidden: rank(input) < 0 }),
+      ...(isFixed(input) && { hidden: true }),
+    }))
+    .sort((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,67 @@
+// The state of a form: its values as typed, keyed by the path of each input.
+import { isJsonObject, type Json, type JsonObject, plainAmount } from "circula";
+import { isoMoment } from "../time.ts";
+import type { Input, Value, Values } from "./model.ts";
+
+export const isGroup = (value: Value): value is Values =>
+  typeof value === "object" && !Array.isArray(value) && !(value instanceof File);
+
+export const textOf = (value: Value) => (typeof value === "string" ? value : "");
+
+export function isBlank(value: Value): boolean {
+  if (typeof value === "object") return !(value instanceof File) && Object.values(value).every(isBlank);
+  return value !== true && !textOf(value).trim();
+}
+
+export function currentValue(input: Input, values: Values, by: string): Value {
+  const fallback = input.defaultsToAuthor ? by : input.default;
+  return values[input.path] ?? (input.repeated ? fallback?.split(",") : fallback);
+}
+
+/** A required list always has a first item to fill in. */
+export function itemsOf(input: Input, value: Value): readonly Value[] {
+  const items = Array.isArray(value) ? value : isBlank(value) ? [] : [value];
+  return items.length === 0 && input.required && input.kind !== "choice" ? [undefined] : items;
+}
+
+/** The key under which the selected member of a oneof is stored. */
+export const selectorOf = ({ oneof }: Input) => `?${oneof}`;
+
+export const alternativesOf = (input: Input, siblings: readonly Input[]) =>
+  input.oneof ? siblings.filter(({ oneof }) => oneof === input.oneof) : [input];
+
+/** Omits unselected members of oneofs, and inputs whose condition does not hold. */
+export function activeInputs(inputs: readonly Input[], values: Values): Input[] {
+  return inputs.filter((input) => {
+    const members = alternativesOf(input, inputs);
+    const selected =
+      members.find(({ path }) => path === values[selectorOf(input)]) ??
+      members.find(({ path }) => values[path] !== undefined) ??
+      members[0];
+    return input === selected && (input.when?.(values) ?? true);
+  });
+}
+
+/** The values that reproduce a message in the API's JSON view. */
+export function valuesFromView(inputs: readonly Input[], view: JsonObject, currency: string): Values {
+  const typed = (input: Input, json: Json): Value => {
+    if (Array.isArray(json)) return json.map((item) => typed(input, item));
+    if (isJsonObject(json))
+      return input.kind === "group" ? valuesFromView(input.members, json, currency) : (json as Values);
+    if (typeof json === "boolean") return json;
+    const text = String(json);
+    if (input.kind === "choice") return input.choices.includes(text) ? text : "";
+    if (text === "0" && input.kind !== "text" && input.kind !== "name") return "";
+    if (input.kind === "amount") return plainAmount(BigInt(text), currency);
+    if (input.kind === "ppm") return String(Number(text) / 10_000);
+    return input.kind === "time" ? isoMoment(input.path.endsWith("_ms") ? text : `${text}000`) : text;
+  };
+  const member = (json: Json | undefined, name: string) =>
+    json && isJsonObject(json) ? json[name] : undefined;
+  return Object.fromEntries(
+    inputs.flatMap((input) => {
+      const json = input.path.split(".").reduce(member, view);
+      return json === undefined ? [] : [[input.path, typed(input, json)]];
+    }),
+  );
+}

@@ -1,0 +1,72 @@
+// Names any subject by the fields that kinds have in common.
+import { money } from "../amount.ts";
+import { shortDay } from "../time.ts";
+import { nameOf } from "./names.ts";
+import { subjectKey } from "./subject_address.ts";
+import { choiceWord } from "./words.ts";
+
+const parties = ["buyer", "seller", "licensee", "payee", "objector", "oid", "proposed_by", "by"] as const;
+type TextField =
+  | (typeof parties)[number]
+  | "title"
+  | "product"
+  | "subject"
+  | "asset"
+  | "status"
+  | "currency"
+  | "proposed_at_ms"
+  | `${"total" | "amount" | "gross" | "price"}_minor`;
+
+export type SubjectFields = { readonly [Name in TextField]?: string } & {
+  readonly profile?: { readonly name?: string };
+  readonly description?: { readonly title?: string };
+  readonly freeze?: {
+    readonly subject?: string;
+    readonly organisation?: string;
+    readonly account?: { readonly oid?: string };
+  };
+};
+
+// docs/reference/records/common.md, "Subject visibility"
+const publicKinds =
+  `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
+  decision resolution title data voucher objection reg_order frozen unfrozen grant royalties`.split(/\s+/);
+
+export const isPublicKind = (kind: string) => publicKinds.includes(kind);
+
+const nameOfId = (id: string | undefined) => (id ? nameOf(subjectKey(id)) : undefined);
+
+/** The subject's own name, or else the title and the party (other than `reader`) that it concerns. Can be empty. */
+export async function subjectName(fields: SubjectFields, reader?: string): Promise<string> {
+  const { profile, title, description, product, subject, asset, freeze } = fields;
+  const own = profile?.name ?? title ?? description?.title;
+  if (own) return own;
+  const party = parties.map((name) => fields[name]).find((oid) => oid && oid !== reader);
+  const ids = [
+    product ?? subject ?? asset ?? freeze?.subject,
+    party ?? freeze?.organisation ?? freeze?.account?.oid,
+  ];
+  return (await Promise.all(ids.map(nameOfId))).filter(Boolean).join(" · ");
+}
+
+export function subjectAmount({
+  total_minor,
+  amount_minor,
+  gross_minor,
+  price_minor,
+  currency,
+}: SubjectFields): string {
+  const minor = total_minor ?? amount_minor ?? gross_minor ?? price_minor;
+  return minor && currency ? money(minor, currency) : "";
+}
+
+/** One line that distinguishes the subject from others of its kind. */
+export async function describeSubject(fields: SubjectFields, reader?: string): Promise<string> {
+  const { status, proposed_at_ms } = fields;
+  const details = [
+    subjectAmount(fields),
+    proposed_at_ms && shortDay(proposed_at_ms),
+    status && choiceWord(status),
+  ];
+  return [await subjectName(fields, reader), ...details].filter(Boolean).join(" · ");
+}

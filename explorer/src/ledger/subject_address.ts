@@ -1,0 +1,34 @@
+import { fromHex, isOrganisationCode, type ObjectKind, objectKinds, objectText } from "circula";
+import { to } from "../address.ts";
+
+const customPages = new Map([
+  ["org", "organisation"],
+  ["asset", "title"],
+  ["product", "title"],
+  ["listing", "listing"],
+  ["order", "deal"],
+  ["contract", "deal"],
+  ["event", "sale"],
+  ["approval", "inbox"],
+  ["certificate", "certificate"],
+  ["trade_certificate", "certificate"],
+]);
+
+/** The subject key of an organisation code or an id such as "ct-…". Other text is returned unchanged. */
+export function subjectKey(id: string): string {
+  if (isOrganisationCode(id)) return `org/${id}`;
+  const [kind] = Object.entries(objectKinds).find(([, prefix]) => id.startsWith(`${prefix}-`)) ?? [];
+  return kind ? `${kind}/${id}` : id;
+}
+
+export const objectAddress = (key: string) => to("object", ...key.split("/"));
+
+/** The best page for a subject key, an object id or an organisation code: its own, or else the generic one. */
+export function subjectAddress(keyOrId: string): string {
+  const key = subjectKey(keyOrId);
+  const [kind = "", id = "", ...rest] = key.split("/");
+  const page = customPages.get(kind);
+  if (!page || rest.length > 0) return objectAddress(key);
+  const bytes = kind in objectKinds ? fromHex(id) : undefined;
+  return to(page, bytes?.length === 16 ? objectText(kind as ObjectKind, bytes) : id);
+}
