@@ -161,6 +161,26 @@ Answer show_entry(const Context& context, const Request& request) {
   return response;
 }
 
+// Only effects that anybody could also find by listing subjects and reading their histories. Trade
+// certificates cannot be listed, because that would reveal every seller's turnover.
+Answer list_public_effects(const Backend& backend, const Request& request) {
+  auto index = number_in_path(request, "index");
+  if (!index) return index.error();
+  auto row = final_entry(backend, *index, backend.final_checkpoint().size);
+  if (!row) return row.error();
+  const Caller visitor = Caller::of(backend, std::nullopt);
+  json::array effects;
+  for (const ledger::proto::IndexedEffect& effect : row->effects()) {
+    const auto kind = ledger::find_kind(effect.subject());
+    if (!kind || visibility_of(*kind) != Visibility::public_) continue;
+    if (*kind == ledger::SubjectKind::kTradeCertificate) continue;
+    effects.push_back(effect_view(backend, visitor, effect.subject(), crypto::as_bytes(effect.effect())));
+  }
+  json::object answer;
+  answer["effects"] = std::move(effects);
+  return json_answer(answer);
+}
+
 ledger::Result<FinalCheckpoint> checkpoint(const Backend& backend) {
   FinalCheckpoint newest = backend.final_checkpoint();
   if (newest.size == 0 || newest.note.empty()) {
@@ -269,6 +289,16 @@ Routes log_routes(const ContextPtr& context) {
        queued(
            context, ReadQueue::kLookup, [context](const Request& r) { return show_entry(*context, r); },
            Reads::kFinal),
+       {},
+       {},
+       not_found},
+      {Method::get,
+       "/v1/entries/{index}/effects",
+       Visibility::public_,
+       {"getEntryEffects", "The public effects of an entry", "EntryEffects"},
+       queued(
+           context, ReadQueue::kScan,
+           [context](const Request& r) { return list_public_effects(context->backend, r); }, Reads::kFinal),
        {},
        {},
        not_found},

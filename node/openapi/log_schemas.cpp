@@ -39,6 +39,7 @@ Schemas log_schemas() {
                has("first", decimal()), has("entries", decimal()), has("size", decimal()),
                has("log_root", hex()), has("state_root", hex()), has("final", flag())})},
       {"Entry", entry_schema("An entry of the log with its bytes", has("bytes", base64url()))},
+      {"EntryEffects", object({has("effects", list_of(named("Effect")))})},
       {"Entries", object({has("first", decimal()), has("size", decimal()),
                           has("entries", list_of(named("Entry"))), may_have("next", text())})},
       {"Event", entry_schema("An entry of the log with the time of its block", time("time"))},

@@ -147,7 +147,7 @@ def read_log(caller):
         caller.call("getBlock", height=height)
     for operation in "getStoredBlock", "getChainBlock":
         caller.call(operation, height=1)
-    for operation in "getEntry", "getEntryProof":
+    for operation in "getEntry", "getEntryEffects", "getEntryProof":
         caller.call(operation, index=1)
     for tile in "0/000.p/3", "entries/000.p/3":
         caller.call("getTile", tile=tile)

@@ -106,6 +106,19 @@ TEST_F(ApiLog, entries_are_those_of_the_final_log) {
   EXPECT_TRUE(get("/v1/entries?first=99").json().at("entries").as_array().empty());
 }
 
+TEST_F(ApiLog, an_entry_lists_only_its_public_effects) {
+  grow(1);
+  const json::object answer = get("/v1/entries/2/effects").json();
+  std::vector<std::string> kinds;
+  for (const json::value& effect : answer.at("effects").as_array()) {
+    const std::string subject = text(effect, "subject");
+    kinds.push_back(subject.substr(0, subject.find('/')));
+  }
+  EXPECT_EQ(kinds, (std::vector<std::string>{"org", "key"}));
+  EXPECT_EQ(get("/v1/entries/2/effects", "auditor").json(), answer);
+  EXPECT_EQ(get("/v1/entries/4/effects").code(), "E_NOT_FOUND");
+}
+
 TEST_F(ApiLog, an_entrys_proof_is_good_under_the_policy_that_is_served) {
   grow(2);
   const auto policy = ledger::read_policy(get("/v1/policy").body);

@@ -124,6 +124,7 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/chain/{height}", {"/v1/chain/1", kNotThere}},
         {"GET /v1/entries", {"/v1/entries", kEverybody}},
         {"GET /v1/entries/{index}", {"/v1/entries/2", kEverybody}},
+        {"GET /v1/entries/{index}/effects", {"/v1/entries/2/effects", kEverybody}},
         {"GET /v1/entries/{index}/proof", {"/v1/entries/2/proof", kEverybody}},
         {"GET /checkpoint", {"/checkpoint", kEverybody}},
         {"GET /tile/{tile*}", {"/tile/0/000.p/2", kEverybody}},
