@@ -24,7 +24,7 @@ describePages("a case", (pages) => {
   test("has titles, what was made of them, buyers, and one timeline", async () => {
     const page = await pages.open(sold, recorded);
     expect(await page.locator(".key-value").allInnerTexts()).toEqual(["1", "3", "2", "0"]);
-    await page.getByRole("link", { name: "Contracts and agreements" }).click();
+    await page.getByRole("link", { name: "Contracts" }).click();
     await page.getByRole("table", { name: "Contracts" }).getByRole("row").nth(4).waitFor();
     await page.getByRole("link", { name: "Timeline" }).click();
     const timeline = page.getByRole("table", { name: "Timeline" });

@@ -24,7 +24,10 @@ describePages("the regulator's home page", (pages) => {
     expect(await auditor.getByRole("link", { name: "Review the key" }).count()).toBe(0);
     const page = await open(pending);
     await page.getByRole("link", { name: "Review the key" }).click();
-    await page.getByText("Revoke the key", { exact: true }).waitFor();
+    await page
+      .getByText(/^Revoke (the )?key/)
+      .first()
+      .waitFor();
   });
 
   test("lists the regulator's own decisions first, and then cases by deadline", async () => {

@@ -16,6 +16,7 @@ export const pages: Readonly<Record<string, Page>> = {
   draft: () => import("../pages/inbox/DraftFile.tsx"),
   "exchange-home": () => import("../pages/month/ExchangeHome.tsx"),
   find: () => import("../pages/find/Find.tsx"),
+  freeze: () => import("../pages/regulatory-orders/Freeze.tsx"),
   inbox: () => import("../pages/inbox/Inbox.tsx"),
   income: () => import("../pages/income/Income.tsx"),
   listing: () => import("../pages/listing/Listing.tsx"),

@@ -1,5 +1,4 @@
 import { to } from "../../address.ts";
-import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
@@ -32,7 +31,7 @@ export function OpenTable({ cases, ...rest }: Props) {
       title: say.duty,
       show: ({ id, next, isForReader }) =>
         isForReader ? (
-          <Button href={taskAddress(id, next.action)}>{taskName(next.action)}</Button>
+          <a href={taskAddress(id, next.action)}>{taskName(next.action)}</a>
         ) : (
           taskName(next.action)
         ),

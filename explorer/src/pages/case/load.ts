@@ -66,8 +66,10 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
   const orderIds = [
     ...new Set([
       ...ofKind("reg_order").map(({ id }) => id),
-      ...registers.flatMap(({ lists }) =>
-        lists.flatMap(({ rows }) => rows.flatMap(({ fields }) => fields.reg_orders ?? [])),
+      ...registers.flatMap(({ lists, title }) =>
+        [...lists, ...(title ? [title] : [])].flatMap(({ rows }) =>
+          rows.flatMap(({ fields }) => fields.reg_orders ?? []),
+        ),
       ),
       ...registers.flatMap(({ inherited }) => inherited?.freeze?.reg_order ?? []),
     ]),

@@ -70,7 +70,9 @@ export async function readMoney(
         .length,
       closes: closed.filter(({ isComplete }) => !isComplete).length,
     },
-    isTruncated: [events, subjects, closes].some(({ length }) => length > itemsMax),
+    isTruncated: [events, subjects, closes, ...subjects.map(({ fields }) => fields.versions)].some(
+      ({ length }) => length > itemsMax,
+    ),
   };
 }
 

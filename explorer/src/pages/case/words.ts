@@ -9,7 +9,7 @@ export const words = inBothLanguages(
     onlyObjections: "Applications and requests are listed only for regulators and auditors.",
     orders: "Regulatory orders",
     find: "Find a case",
-    findHint: "Name or certificate number",
+    findHint: "Name or number",
     open: "Open case",
     choose: "Choose a title",
     matches: "Best matches",
@@ -26,7 +26,7 @@ export const words = inBothLanguages(
     tabs: {
       overview: "Overview",
       money: "Money",
-      contracts: "Contracts and agreements",
+      contracts: "Contracts",
       timeline: "Timeline",
     },
     download: "Download case file",

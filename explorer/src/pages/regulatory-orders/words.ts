@@ -6,7 +6,8 @@ type Part = ComponentChildren;
 export const words = inBothLanguages(
   {
     title: "Regulatory orders",
-    summary: "Freezes of titles and money, as reported by the node. Open an order to check its proof.",
+    summary:
+      "Freezes of titles and money, as reported by the node. Select a date to open the order and its proof.",
     active: "Active freezes",
     all: "All orders",
     none: "No regulatory orders",
@@ -28,12 +29,17 @@ export const words = inBothLanguages(
     freezeAgain: "Add another freeze",
     freezeEffect:
       "A frozen title cannot be sold, transferred or licensed until the freeze is lifted. The reason is public.",
+    chooseTitle: "Choose a title",
+    includeProducts: "Also freeze derived products",
+    document: "Written order",
+    viewTitle: "View title",
     lift: "Lift freeze",
-    regulatorsOnly: "Only a regulator can issue or lift a freeze.",
+    liftReason: "Reason for lifting",
+    regulatorsOnly: "Only a regulator can issue or lift a freeze",
   },
   {
     title: "监管命令",
-    summary: "产权登记和资金的冻结情况，由节点报告。打开命令可核对其证明。",
+    summary: "产权登记和资金的冻结情况，由节点报告。点击发布日期可查看命令及其证明。",
     active: "生效中的冻结",
     all: "全部命令",
     none: "暂无监管命令",
@@ -54,7 +60,12 @@ export const words = inBothLanguages(
     freeze: "冻结产权登记",
     freezeAgain: "追加冻结",
     freezeEffect: "冻结解除前，该产权不得出售、转让或许可。冻结理由将公开。",
+    chooseTitle: "选择产权登记",
+    includeProducts: "一并冻结衍生产品",
+    document: "书面命令",
+    viewTitle: "查看产权登记",
     lift: "解除冻结",
-    regulatorsOnly: "只有监管机构可以冻结或解除冻结。",
+    liftReason: "解除理由",
+    regulatorsOnly: "只有监管机构可以冻结或解除冻结",
   },
 );
