@@ -7,6 +7,7 @@ import { newDraft, publicKey, readDraft, writeDraft } from "circula";
 import type { Browser, Page } from "playwright-core";
 import { build } from "vite";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { pemOf } from "../../sdk/js/tests/key_pem.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "./browser.ts";
 
 const proofs = join(import.meta.dirname, "../../tests/vectors/proofs");
@@ -51,25 +52,25 @@ describe.skipIf(!chromiumPath)(
       if (files.length > 0) await page.setInputFiles("input[type=file]", [...files]);
       return page;
     }
-    const heading = (page: Page, text: string | RegExp) =>
-      page.getByRole("heading", { level: 1, name: text }).waitFor();
+    const finding = (page: Page, text: string | RegExp) =>
+      page.locator(".finding", { hasText: text }).waitFor();
 
     test("says who earned how much, with every line", async () => {
       const page = await open([proof("history.bundle.json"), policy, proof("history.bundle.json.details")]);
-      await heading(page, /exchange.* earned 976\.50\sCNY in all/);
+      await finding(page, /exchange.* earned 976\.50\sCNY in total/);
       expect(await page.getByRole("row").count()).toBe(8); // titles, six lines, total
       expect(await barriers(page)).toEqual([]);
     });
 
     test.each([
       ["a period", "period.bundle.json", /earned .* in May 2023/],
-      ["an absence", "absence.bundle.json", /There was no/],
-      ["a value", "value.bundle.json", /This is what the ledger had about/],
-      ["a receipt", "settled.receipt.json", /signed this, and the ledger accepted it: a settlement/],
-      ["a refused record", "refused.receipt.json", /the ledger refused it/],
+      ["an absence", "absence.bundle.json", /contained no such item/],
+      ["a value", "value.bundle.json", /contained the following for/],
+      ["a receipt", "settled.receipt.json", /The ledger accepted a settlement/],
+      ["a refused record", "refused.receipt.json", /The ledger refused .* Insufficient funds/],
       ["a checkpoint", "checkpoint.txt", /The log had 18 entries/],
     ])("reads %s", async (_, name, text) => {
-      await heading(await open([proof(name), policy]), text);
+      await finding(await open([proof(name), policy]), text);
     });
 
     test.each([
@@ -82,18 +83,18 @@ describe.skipIf(!chromiumPath)(
     ])("shows the proven date and its holders: %s", async (name, text) => {
       const files = [`${name}.v2.html`, "policy.txt"].map((file) => proof(`../documents/${file}`));
       const page = await open(files);
-      expect(await page.locator(".document-part h1").innerText()).toMatch(text);
+      expect(await page.locator(".finding").innerText()).toMatch(text);
     });
 
     test("checks evidence and voters with the genesis of their ledger", async () => {
       const finality = (name: string) => join(import.meta.dirname, "../../tests/vectors/finality", name);
       const page = await open([finality("voters.json")]);
-      await page.getByText("This is checked with genesis.json").waitFor();
+      await page.getByText("Add the ledger's genesis.json").waitFor();
       await page.setInputFiles("input[type=file]", finality("genesis.json"));
-      await heading(page, /nodes vote, proven from genesis on/);
-      await heading(
+      await finding(page, /The ledger had \d+ voters/);
+      await finding(
         await open([finality("headers.evidence.json"), finality("genesis.json")]),
-        /The evidence against node \d+ holds/,
+        /The evidence against node \d+ is valid/,
       );
     });
 
@@ -107,17 +108,20 @@ describe.skipIf(!chromiumPath)(
       await writeFile(policyOfCase, recorded["/v1/policy"]);
       await writeFile(file, texts.join(""));
       const page = await open([file, policyOfCase]);
-      await heading(page, /^All \d+ proofs in this file hold/);
+      await finding(page, /^All \d+ proofs in this file are valid/);
       expect(await barriers(page)).toEqual([]);
       await page
         .getByRole("row", { name: /right to use/ })
         .getByRole("button")
         .first()
         .click();
-      await heading(page, /the right to use .*Grid load no\. 6.* was held by .*vendor-b.*100\s%/);
+      await finding(page, /the right to use .*Grid load no\. 6.* was held by .*vendor-b.*100\s%/);
 
       await writeFile(file, texts.join("").replace('"value": "AQQ', '"value": "AQU'));
-      await heading(await open([file, policyOfCase]), /^1 of the \d+ proofs in this file do not hold/);
+      await finding(
+        await open([file, policyOfCase]),
+        /^1 of the \d+ proofs in this file failed verification/,
+      );
     });
 
     test("contains the licence notices of its packages", async () => {
@@ -137,7 +141,8 @@ describe.skipIf(!chromiumPath)(
 
     test("speaks Chinese", async () => {
       const page = await open([proof("period.bundle.json"), policy], "zh-CN");
-      await heading(page, /在2023年5月收入/);
+      await finding(page, /在2023年5月收入/);
+      await page.getByText("截至所示时间，账本的记载与上述内容一致。").waitFor();
       expect(await barriers(page)).toEqual([]);
     });
 
@@ -149,23 +154,23 @@ describe.skipIf(!chromiumPath)(
         return open([path, policy]);
       };
       const forged = text.replace('"number": "1901"', '"number": "0"').replace('"E_FUNDS"', '"E_OK"');
-      await heading(
+      await finding(
         await altered("forged.json", forged),
-        "This file was altered, or the node that made it lied.",
+        "This file was altered, or comes from a dishonest node.",
       );
-      await heading(await altered("cut.json", text.slice(0, 2000)), "This file is damaged.");
+      await finding(await altered("cut.json", text.slice(0, 2000)), "This file is damaged.");
       const saved = text.replaceAll("\n", "\r\n");
-      await heading(await altered("saved.json", saved), "Only the line ends differ.");
+      await finding(await altered("saved.json", saved), "The line endings were changed.");
       const page = await open([proof("settled.receipt.json"), proof("strangers.policy.txt")]);
-      await heading(page, "This trust policy does not know its signers.");
+      await finding(page, "The trust policy does not match this proof's signers.");
     });
 
     test("checks a document that was mailed, and shows what somebody has changed in it", async () => {
       const documents = join(import.meta.dirname, "../../tests/vectors/documents");
       const [mailed, its] = [join(documents, "income.en.html"), join(documents, "policy.txt")];
       const page = await open([mailed, its]);
-      await heading(page, "This document says what its proof shows.");
-      await heading(page, /earned .* in all/);
+      await page.getByText("The document is unaltered").waitFor();
+      await finding(page, /earned .* in total/);
       expect(await barriers(page)).toEqual([]);
 
       const text = await readFile(mailed, "utf8");
@@ -173,7 +178,7 @@ describe.skipIf(!chromiumPath)(
       const path = join(folder, "changed.html");
       await writeFile(path, text.replace(`<b>${total}</b>`, "<b>1.00 CNY</b>"));
       const changed = await open([path, its]);
-      await heading(changed, "This document says something else than its proof.");
+      await finding(changed, "This document differs from its proof.");
       const row = changed.getByRole("row").last();
       expect(await row.innerText()).toMatch(new RegExp(`1\\.00 CNY.*${total}`, "s"));
       expect(await barriers(changed)).toEqual([]);
@@ -182,7 +187,7 @@ describe.skipIf(!chromiumPath)(
     test("takes a trust policy that was saved on Windows", async () => {
       const path = join(folder, "windows.txt");
       await writeFile(path, (await readFile(policy, "utf8")).replaceAll("\n", "\r\n"));
-      await heading(await open([proof("period.bundle.json"), path]), /earned .* in May 2023/);
+      await finding(await open([proof("period.bundle.json"), path]), /earned .* in May 2023/);
     });
 
     test("signs nothing that it cannot read", async () => {
@@ -193,8 +198,8 @@ describe.skipIf(!chromiumPath)(
       const path = join(folder, "newer.draft.json");
       await writeFile(path, writeDraft(newDraft(new Uint8Array(32), records)));
       const page = await open([path]);
-      await page.getByText("This page cannot read all that would be signed").waitFor();
-      expect(await page.getByLabel("Choose your key file").count()).toBe(0);
+      await page.getByText("cannot read every record").waitFor();
+      expect(await page.getByLabel("Key file").count()).toBe(0);
     });
 
     test("shows what a draft says, signs it, and gives it back", async () => {
@@ -212,11 +217,19 @@ describe.skipIf(!chromiumPath)(
       await writeFile(keyPath, pem);
 
       const page = await open([draftPath]);
-      await heading(page, "You are asked to sign a move of the clock.");
-      await page.getByLabel("Choose your key file").setInputFiles(keyPath);
+      await page.locator(".record-summary", { hasText: /ledger time|clock/ }).waitFor();
+      const stranger = {
+        name: "other.pem",
+        mimeType: "",
+        buffer: Buffer.from(pemOf(new Uint8Array(32).fill(99))),
+      };
+      await page.getByLabel("Key file").setInputFiles(stranger);
+      await page.getByRole("button", { name: "Sign", exact: true }).click();
+      await page.getByText("This draft does not require other.pem").waitFor();
+      await page.getByLabel("Key file").setInputFiles(keyPath);
       await page.getByRole("button", { name: "Sign", exact: true }).click();
       const download = page.waitForEvent("download");
-      await page.getByRole("button", { name: "Save the signed draft" }).click();
+      await page.getByRole("button", { name: "Download signed draft" }).click();
       const signed = readDraft(await readFile(await (await download).path(), "utf8"));
       expect([...signed.signatures.keys()]).toEqual([Buffer.from(publicKey(seed)).toString("hex")]);
       expect(await barriers(page)).toEqual([]);

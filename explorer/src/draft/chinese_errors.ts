@@ -1,4 +1,4 @@
-import { translator } from "../ledger/messages.ts";
+import { translator } from "./messages.ts";
 
 const catalogues = import.meta.glob<Record<string, string>>(
   "../../../cli/locale/zh/ledger{,-agreements,-approvals,-assets,-decisions,-market,-members,-money,-revenue,-state,-trade,-values}.json",

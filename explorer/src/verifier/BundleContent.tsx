@@ -14,7 +14,8 @@ import {
   toHex,
 } from "circula";
 import type { ComponentChildren } from "preact";
-import { count, money, share } from "../amount.ts";
+import { count, figure, money, share } from "../amount.ts";
+import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { Fields } from "../ledger/Fields.tsx";
@@ -23,8 +24,10 @@ import { linesOf, totalsOf } from "../ledger/income/lines.ts";
 import { words as incomeWords } from "../ledger/income/words.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
+import { listed } from "../listed.ts";
 import { day, lastValid, moment, period, shortDay } from "../time.ts";
 import type { Beside } from "./beside.ts";
+import { Finding } from "./Finding.tsx";
 import { Moment, provenMoment } from "./Moment.tsx";
 import { words } from "./words.ts";
 
@@ -56,20 +59,27 @@ function Income({ statement, facts, beside }: Props & { statement: IncomeStateme
   const places = incomeWords().places;
   return (
     <>
-      <h1>
-        {say.earned(
+      <Finding
+        title={say.titles.income}
+        claim={say.earned(
           <Named id={owner} names={beside.names} />,
           money(closingMinor - openingMinor, currency),
           when,
         )}
-      </h1>
-      <Moment facts={facts} />
-      <ul class="parts">
+      >
+        <Moment facts={facts} />
+        <p>{say.complete(count(lines.length))}</p>
+      </Finding>
+      <Figures>
         {totalsOf(lines).map(({ place, amountMinor }) => (
-          <li key={place}>{say.parts(wordFor(places, place), money(amountMinor, currency))}</li>
+          <Figure
+            key={place}
+            label={wordFor(places, place)}
+            value={figure(amountMinor, currency)}
+            unit={currency}
+          />
         ))}
-      </ul>
-      <p>{say.complete(count(lines.length))}</p>
+      </Figures>
       <IncomeTable
         lines={lines}
         currency={currency}
@@ -87,8 +97,12 @@ function Account({ statement, facts, beside }: Props & { statement: AccountState
   const sentence = account === "claw" ? say.owed : say.had;
   return (
     <>
-      <h1>{sentence(<Named id={owner} names={beside.names} />, money(closingMinor, currency))}</h1>
-      <Moment facts={facts} />
+      <Finding
+        title={say.titles.account}
+        claim={sentence(<Named id={owner} names={beside.names} />, money(closingMinor, currency))}
+      >
+        <Moment facts={facts} />
+      </Finding>
       <Events events={facts.events} beside={beside} currency={currency} />
     </>
   );
@@ -108,29 +122,34 @@ function Right({ facts, beside }: Props) {
   if (!holders) {
     return (
       <>
-        <h1>{say.holdersUnproven(at, right, name)}</h1>
-        <Moment facts={facts} />
-        <p>{say.askForExtract}</p>
+        <Finding title={say.titles.right} claim={say.holdersUnproven(at, right, name)}>
+          <Moment facts={facts} />
+          <p>{say.askForExtract}</p>
+        </Finding>
         {facts.events.length > 0 && <Events events={facts.events} beside={beside} />}
       </>
     );
   }
   return (
     <>
-      <h1>
-        {holders.length === 0
-          ? say.noHolders(at, right, name)
-          : say.holds(at, right, name, <Holders holders={holders} beside={beside} />, hasEnded)}
-      </h1>
-      <Moment facts={facts} />
-      <p>
-        {certificate
-          ? [
-              say.statusAt(moment(certificate.atMs)),
-              certificateStatus(certificate.number, certificate, certificate.atMs, beside),
-            ]
-          : say.certificateUnproven}
-      </p>
+      <Finding
+        title={say.titles.right}
+        claim={
+          holders.length === 0
+            ? say.noHolders(at, right, name)
+            : say.holds(at, right, name, <Holders holders={holders} beside={beside} />, hasEnded)
+        }
+      >
+        <Moment facts={facts} />
+        <p>
+          {certificate
+            ? [
+                say.statusAt(moment(certificate.atMs)),
+                certificateStatus(certificate.number, certificate, certificate.atMs, beside),
+              ]
+            : say.certificateUnproven}
+        </p>
+      </Finding>
       {changes.length > 0 && (
         <Table caption={say.changes} columns={changeColumns(beside)} rows={changes} file={`right-${id}`} />
       )}
@@ -139,16 +158,8 @@ function Right({ facts, beside }: Props) {
 }
 
 function Holders({ holders, beside }: { holders: readonly Holder[]; beside: Beside }) {
-  const say = words();
   return (
-    <>
-      {holders.map(({ oid, ppm }, at) => (
-        <>
-          {at > 0 && (at === holders.length - 1 ? say.and : ", ")}
-          {say.holder(<Named id={oid} names={beside.names} />, share(ppm))}
-        </>
-      ))}
-    </>
+    <>{listed(holders.map(({ oid, ppm }) => [<Named id={oid} names={beside.names} />, ` ${share(ppm)}`]))}</>
   );
 }
 
@@ -192,15 +203,17 @@ function certificateStatus(number: string, state: CertificateState, atMs: bigint
 function Certificate({ state, facts, beside }: Props & { state: CertificateState }) {
   const [, number = ""] = facts.subject.split("/");
   return (
-    <>
-      <h1>{certificateStatus(number, state, facts.block.time_ms, beside)}</h1>
+    <Finding
+      title={words().titles.certificate}
+      claim={certificateStatus(number, state, facts.block.time_ms, beside)}
+    >
       <Moment facts={facts} />
       <Fields type={CertificateState} fields={state} names={beside.names} />
-    </>
+    </Finding>
   );
 }
 
-/** Whatever has no sentence of its own: its fields, and its events where these were asked for. */
+/** Any other subject, with its fields or events. */
 function Subject({ facts, beside }: Props) {
   const say = words();
   const [kind = "", id = ""] = facts.subject.split("/");
@@ -208,14 +221,18 @@ function Subject({ facts, beside }: Props) {
   const { value, events, question } = facts;
   return (
     <>
-      <h1>{value ? say.stood(<Named id={id} names={beside.names} />) : say.absent(what)}</h1>
-      <Moment facts={facts} />
-      <p>
-        {what} <Id value={facts.subject} />
-      </p>
-      {value?.content.type && value.content.fields && question.ask === "value" && (
-        <Fields type={value.content.type} fields={value.content.fields} names={beside.names} />
-      )}
+      <Finding
+        title={say.titles.subject}
+        claim={value ? say.state(<Named id={id} names={beside.names} />) : say.absent(what)}
+      >
+        <Moment facts={facts} />
+        <p>
+          {what} <Id value={facts.subject} />
+        </p>
+        {value?.content.type && value.content.fields && question.ask === "value" && (
+          <Fields type={value.content.type} fields={value.content.fields} names={beside.names} />
+        )}
+      </Finding>
       {events.length > 0 && <Events events={events} beside={beside} />}
     </>
   );

@@ -1,6 +1,9 @@
 import { type BundleFacts, bundlesIn, Names, toHex, verify } from "circula";
 import { useMemo, useState } from "preact/hooks";
 import { count } from "../amount.ts";
+import { Badge } from "../components/Badge.tsx";
+import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
 import { type Column, Table } from "../components/Table.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
@@ -15,7 +18,7 @@ interface Part {
   readonly facts?: BundleFacts | undefined;
 }
 
-/** A file with many proofs, such as a regulator's case: whether all hold, and each by itself. */
+/** A file with many proofs, such as a regulator's case: the overall result, and each proof. */
 export function Collection({ given }: { given: Given }) {
   const [opened, setOpened] = useState<Part>();
   const parts = useMemo(() => partsOf(given), [given]);
@@ -25,9 +28,7 @@ export function Collection({ given }: { given: Given }) {
     return (
       <>
         <p>
-          <button type="button" onClick={() => setOpened(undefined)}>
-            {say.backToAll}
-          </button>
+          <Button onClick={() => setOpened(undefined)}>{say.backToAll}</Button>
         </p>
         <Verdict given={{ ...given, proof }} />
       </>
@@ -38,9 +39,10 @@ export function Collection({ given }: { given: Given }) {
   const shown = parts.filter(({ facts }) => !facts || !isBeside(facts));
   const all = count(shown.length);
   return (
-    <article class={failed === 0 ? "verdict" : "verdict verdict-bad"}>
-      <p class="verdict-word">{failed === 0 ? `✓ ${say.verified}` : `✗ ${say.notVerified}`}</p>
-      <h1>{failed === 0 ? say.allHold(all) : say.someFail(count(failed), all)}</h1>
+    <article class="verdict stack">
+      <Banner tone={failed === 0 ? "valid" : "down"} title={failed === 0 ? say.verified : say.notVerified}>
+        <p class="finding">{failed === 0 ? say.allValid(all) : say.someFail(count(failed), all)}</p>
+      </Banner>
       <Parts of={shown} names={namesIn(parts)} open={setOpened} />
     </article>
   );
@@ -79,17 +81,15 @@ function Parts({ of: parts, names, open }: PartsProps) {
     {
       title: say.result,
       show: (part) => (
-        <span>
-          {part.facts ? "✓" : "✗"}{" "}
-          <button type="button" onClick={() => open(part)}>
-            {say.openProof}
-          </button>
+        <span class="row">
+          <Badge tone={part.facts ? "valid" : "down"}>{part.facts ? say.verified : say.notVerified}</Badge>
+          <Button onClick={() => open(part)}>{say.openProof}</Button>
         </span>
       ),
       csv: ({ facts }) => (facts ? say.verified : say.notVerified),
     },
   ];
-  return <Table caption={say.eachOpens} columns={columns} rows={parts} file="proofs" />;
+  return <Table caption={say.proofs} columns={columns} rows={parts} file="proofs" />;
 }
 
 function partsOf({ details, policy, earlier }: Given): Part[] {

@@ -1,173 +1,137 @@
 import {
   type Draft,
-  fingerprint,
   fromHex,
+  missingSigners,
   Names,
-  readKeyFile,
-  recordLabel,
-  recordSentence,
+  publicKey,
   signDraft,
   signersOf,
   toHex,
   verifyDraftProofs,
   writeDraft,
 } from "circula";
+import { Download } from "lucide-preact";
 import { useMemo, useState } from "preact/hooks";
-import { Id } from "../components/Id.tsx";
+import { Banner } from "../components/Banner.tsx";
+import { Button, FileButton } from "../components/Button.tsx";
+import { Field } from "../components/Field.tsx";
+import { Form } from "../components/Form.tsx";
+import { Columns, Section } from "../components/Layout.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { downloadText } from "../download.ts";
+import type { ProvenState } from "../draft/review/proven.ts";
+import { isReadable, Records } from "../draft/review/Records.tsx";
+import { Signers } from "../draft/review/Signers.tsx";
+import { words as reviewWords } from "../draft/review/words.ts";
+import { InputError } from "../identity/input.ts";
+import { decryptKey, type KeyFile, readKeyFiles } from "../identity/key_files.ts";
+import { words as keyWords } from "../identity/words.ts";
 import { language } from "../language.ts";
-import { Fields } from "../ledger/Fields.tsx";
-import { Named } from "../ledger/Named.tsx";
-import { isLocked } from "../locked_key.ts";
-import { moment } from "../time.ts";
 import type { Given } from "./given.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly draft: Draft;
-  readonly given: Given;
-}
-
-/** Records on their way to all who must sign them: read here, signed here, and saved. */
-export function DraftContent({ draft: first, given }: Props) {
-  const [draft, setDraft] = useState(first);
+/** Reviews and signs a draft offline. */
+export function DraftContent({ draft: opened, given }: { draft: Draft; given: Given }) {
+  const [draft, setDraft] = useState(opened);
+  const [isSigning, setSigning] = useState(true);
   const say = words();
-  const names = new Names();
-  // The chain id is the hash of the genesis, so a matching genesis proves the founders' original names.
-  if (given.founding && toHex(given.founding.chainId) === toHex(draft.chainId))
-    names.addGenesis(given.founding.genesis);
   const policy = given.policy?.text;
-  const proofs = useMemo(() => verifyDraftProofs(first, policy, language()), [first, policy, language()]);
-  for (const facts of proofs.subjects.values()) names.add(facts);
-  const state = (subject: string) => {
-    const founder = subject.startsWith("org/") && names.nameOf(subject.slice("org/".length));
-    return proofs.state(subject) ?? (founder ? { fields: { profile: { name: founder } } } : undefined);
+  const proofs = useMemo(() => verifyDraftProofs(opened, policy, language()), [policy, language()]);
+  const founders = foundersIn(given, draft);
+  const state: ProvenState = (subject) => proofs.state(subject) ?? founders(subject);
+  const onSigned = (signed: Draft) => {
+    setDraft(signed);
+    setSigning(false);
   };
-  const { records, edited } = draft;
-  const [record] = records;
-  const what =
-    records.length === 1 && record?.name
-      ? recordLabel(language(), record.name)
-      : say.manyRecords(records.length);
+  const save = () => downloadText("signed.draft.json", "application/json", writeDraft(draft));
+  const isComplete = missingSigners(draft).length === 0;
   return (
-    <article class="verdict">
-      <h1>{say.asked(what)}</h1>
-      <p class="quiet">{say.ledgerOf(fingerprint(draft.chainId))}</p>
-      {edited.length > 0 && (
-        <p class="proof-differs" role="alert">
-          {say.edited(edited.slice(0, 5).join(", "))}
-        </p>
-      )}
-      <p>{say.draftHow}</p>
-      {proofs.notice && <p>{proofs.notice}</p>}
-      {records.map((record) => {
-        const { name, bodyType, body, fields } = record;
-        const sentence = recordSentence(record, { state, language: language() });
-        return (
-          <section>
-            {records.length > 1 && name && <h2>{recordLabel(language(), name)}</h2>}
-            {sentence && <p class="problem-sentence">{sentence}</p>}
-            {bodyType && body && <Fields type={bodyType} fields={body} names={names} />}
-            <p>{say.validUntil(moment(fields.expires_at_ms))}</p>
-          </section>
-        );
-      })}
-      <Signatures draft={draft} names={names} />
-      {records.every(({ body }) => body) ? (
-        <Signing draft={draft} onSigned={setDraft} />
-      ) : (
-        <p class="proof-differs" role="alert">
-          {say.unreadableRecord}
-        </p>
-      )}
-    </article>
-  );
-}
-
-function Signatures({ draft, names }: { draft: Draft; names: Names }) {
-  const say = words();
-  return (
-    <>
-      <h2>{say.signatures}</h2>
-      <dl class="facts">
-        {signersOf(draft).map((key) => {
-          const owner = names.ownerOf(fromHex(key) ?? new Uint8Array());
-          const oid = owner ?? draft.oids.get(key);
-          return (
-            <div key={key}>
-              <dt>{draft.signatures.has(key) ? `✓ ${say.signed}` : say.missing}</dt>
-              <dd>
-                {oid && <Named id={oid} names={names} />} <Id value={key} />{" "}
-                {oid && !owner && say.ownerUnverified}
-              </dd>
+    <Columns side={<Signers draft={draft} state={state} />}>
+      <Section title={reviewWords().review(draft.records.length)}>
+        {draft.edited.length > 0 && (
+          <Banner tone="warning" title={reviewWords().edited}>
+            <UserText text={draft.edited.slice(0, 5).join(", ")} />
+          </Banner>
+        )}
+        <Records records={draft.records} state={state} />
+        {proofs.notice && <p class="quiet">{policy ? proofs.notice : say.policyForNames}</p>}
+        {isSigning && isReadable(draft.records) && <KeyForm draft={draft} onSigned={onSigned} />}
+        {draft !== opened && (
+          <>
+            <Banner tone="valid" title={reviewWords().signed}>
+              {isComplete ? say.submitNext : say.forwardNext}
+            </Banner>
+            <div class="actions">
+              <Button kind={isSigning ? undefined : "primary"} icon={Download} onClick={save}>
+                {say.saveDraft}
+              </Button>
+              {!isComplete && !isSigning && <Button onClick={() => setSigning(true)}>{say.signAgain}</Button>}
             </div>
-          );
-        })}
-      </dl>
-    </>
+          </>
+        )}
+      </Section>
+    </Columns>
   );
 }
 
-function Signing({ draft, onSigned }: { draft: Draft; onSigned: (draft: Draft) => void }) {
+/** The chain id is the hash of the genesis, so a matching genesis proves the founders' original names and keys. */
+function foundersIn({ founding }: Given, { chainId }: Draft): ProvenState {
+  const names = new Names();
+  if (founding && toHex(founding.chainId) === toHex(chainId)) names.addGenesis(founding.genesis);
+  return (subject): ReturnType<ProvenState> => {
+    const [kind, id = ""] = subject.split("/");
+    const name = kind === "org" && names.nameOf(id);
+    if (name) return { fields: { profile: { name } } };
+    const oid = kind === "key" && names.ownerOf(fromHex(id) ?? new Uint8Array());
+    return oid ? { fields: { oid } } : undefined;
+  };
+}
+
+function KeyForm({ draft, onSigned }: { draft: Draft; onSigned: (draft: Draft) => void }) {
   const say = words();
-  const [pem, setPem] = useState("");
+  const [file, setFile] = useState<KeyFile>();
   const [passphrase, setPassphrase] = useState("");
-  const [state, setState] = useState<{ busy?: boolean; signed?: boolean; fault?: string }>({});
-  const sign = async (event: Event) => {
-    event.preventDefault();
-    setState({ busy: true });
+  const [error, setError] = useState<InputError>();
+  const [isBusy, setBusy] = useState(false);
+  const attempt = (action: () => Promise<void>) => {
+    setError(undefined);
+    setBusy(true);
+    return action()
+      .catch((fault) => (fault instanceof InputError ? setError(fault) : reportError(fault)))
+      .finally(() => setBusy(false));
+  };
+  const choose = async (files: File[]) => {
+    setFile(undefined);
+    setFile((await readKeyFiles(files))[0]);
+  };
+  const sign = async () => {
+    if (!file) throw new InputError("keys", keyWords().noFile);
+    const seed = await decryptKey(file, passphrase);
     try {
-      const seed = await readKeyFile(pem, passphrase || undefined);
+      if (!signersOf(draft).includes(toHex(publicKey(seed))))
+        throw new InputError("keys", say.otherKey(file.name));
       onSigned(signDraft(draft, seed));
+    } finally {
       seed.fill(0);
-      setPem("");
-      setPassphrase("");
-      setState({ signed: true });
-    } catch (fault) {
-      setState({ fault: fault instanceof Error ? fault.message : String(fault) });
     }
   };
+  const errorAt = (field: string) => (error?.field === field ? error.message : undefined);
   return (
-    <form class="signing" onSubmit={sign}>
-      {state.signed && (
-        <p role="status">
-          {say.signedNow}{" "}
-          <button
-            type="button"
-            onClick={() => downloadText("signed.draft.json", "application/json", writeDraft(draft))}
-          >
-            {say.saveDraft}
-          </button>
-        </p>
-      )}
-      <label class="file-field">
-        <input
-          type="file"
-          onChange={async ({ currentTarget: { files } }) => setPem((await files?.[0]?.text()) ?? "")}
-        />
-        <span>{say.chooseKey}</span>
-      </label>
-      {isLocked(pem) && (
-        <label>
-          {say.passphrase}{" "}
+    <Form submit={say.sign} isBusy={isBusy} onSubmit={() => attempt(sign)}>
+      <Field label={say.keyFile} error={errorAt("keys")}>
+        <FileButton onFiles={(files) => attempt(() => choose(files))}>{say.chooseKey}</FileButton>
+        {file && <UserText text={file.name} />}
+      </Field>
+      {file?.isEncrypted && (
+        <Field label={keyWords().passphrase} error={errorAt("passphrase")}>
           <input
             type="password"
             autocomplete="off"
             value={passphrase}
-            onInput={({ currentTarget }) => setPassphrase(currentTarget.value)}
+            onInput={(event) => setPassphrase(event.currentTarget.value)}
           />
-        </label>
+        </Field>
       )}
-      {pem && (
-        <button type="submit" class="primary" disabled={state.busy}>
-          {state.busy ? say.signing : say.sign}
-        </button>
-      )}
-      {state.fault && (
-        <p role="alert" lang="en">
-          {state.fault}
-        </p>
-      )}
-    </form>
+    </Form>
   );
 }

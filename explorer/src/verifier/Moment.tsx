@@ -23,7 +23,7 @@ export function Moment({ facts }: { facts: BundleFacts }) {
   return (
     <>
       <p class="quiet">
-        {say.asOf(provenMoment(facts), checkpoint.origin)}, {say.signedBy(cosigners.length)}
+        {say.asOf(provenMoment(facts), checkpoint.origin)} · {say.signedBy(cosigners.length)}
       </p>
       {cutoffOf(facts).unreached && <p>{say.unsettled}</p>}
     </>

@@ -1,11 +1,13 @@
 import { outcomes, type ReceiptFacts, recordLabel, recordTypes } from "circula";
-import type { ComponentChildren } from "preact";
 import { Id } from "../components/Id.tsx";
+import { Disclosure } from "../components/Layout.tsx";
 import { language } from "../language.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { Named } from "../ledger/Named.tsx";
+import { listed } from "../listed.ts";
 import { moment } from "../time.ts";
 import type { Beside } from "./beside.ts";
+import { Finding } from "./Finding.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -13,7 +15,7 @@ interface Props {
   readonly beside: Beside;
 }
 
-/** One record: who signed what, what became of it, and what it changed. */
+/** A record with its signers, outcome and effects. */
 export function ReceiptContent({ facts, beside }: Props) {
   const say = words();
   const { record, body, outcome, checkpoint } = facts;
@@ -24,52 +26,45 @@ export function ReceiptContent({ facts, beside }: Props) {
   const withheld = facts.effects.filter(({ subject }) => subject === undefined).length;
   const currency = currencyOf(body.fields, facts);
   return (
-    <>
-      <h1>
-        {outcome.number === 0 ? say.accepted(who, what) : say.refused(who, what, reasonOf(outcome.name))}
-      </h1>
+    <Finding
+      title={say.titles.receipt}
+      claim={outcome.number === 0 ? say.accepted(what) : say.refused(what, reasonOf(outcome.name))}
+    >
+      <p>{say.signers(who)}</p>
       <p class="quiet">
-        {say.signedAt(moment(record.created_at_ms))}, {say.signedBy(checkpoint.cosigners.length)}
+        {say.signedAt(moment(record.created_at_ms))} · {say.signedBy(checkpoint.cosigners.length)}
       </p>
       {body.type && body.fields && (
         <Fields type={body.type} fields={body.fields} names={beside.names} currency={currency} />
       )}
-      {shown.length > 0 && <h2>{say.changed}</h2>}
-      {shown.map(({ subject = "", effect }) => (
-        <section key={subject}>
-          <p>
-            <Id value={subject} />
-          </p>
-          {effect?.content.type && effect.content.fields && (
-            <Fields
-              type={effect.content.type}
-              fields={effect.content.fields}
-              names={beside.names}
-              currency={currency}
-            />
-          )}
-        </section>
-      ))}
-      {withheld > 0 && <p class="quiet">{say.withheld(withheld)}</p>}
-    </>
+      {shown.length + withheld > 0 && (
+        <Disclosure title={say.effects}>
+          {shown.map(({ subject = "", effect }) => (
+            <section key={subject}>
+              <p>
+                <Id value={subject} />
+              </p>
+              {effect?.content.type && effect.content.fields && (
+                <Fields
+                  type={effect.content.type}
+                  fields={effect.content.fields}
+                  names={beside.names}
+                  currency={currency}
+                />
+              )}
+            </section>
+          ))}
+          {withheld > 0 && <p class="quiet">{say.withheld(withheld)}</p>}
+        </Disclosure>
+      )}
+    </Finding>
   );
 }
 
 function Signers({ keys, beside: { names } }: { keys: readonly Uint8Array[]; beside: Beside }) {
   const say = words();
   const owners = [...new Set(keys.map((key) => names.ownerOf(key)))];
-  return (
-    <>
-      {owners.map(
-        (oid, at): ComponentChildren => (
-          <>
-            {at > 0 && (at === owners.length - 1 ? say.and : ", ")}
-            {oid ? <Named id={oid} names={names} /> : say.somebody}
-          </>
-        ),
-      )}
-    </>
-  );
+  return <>{listed(owners.map((oid) => (oid ? <Named id={oid} names={names} /> : say.unknownSigner)))}</>;
 }
 
 function reasonOf(name: string): string {

@@ -11,8 +11,12 @@ import {
 } from "circula";
 import { useMemo } from "preact/hooks";
 import { count } from "../amount.ts";
+import { Banner } from "../components/Banner.tsx";
+import { Facts } from "../components/Facts.tsx";
 import { Id } from "../components/Id.tsx";
+import { Disclosure, Section } from "../components/Layout.tsx";
 import { type Column, Table } from "../components/Table.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import { ProofSteps } from "../proof/ProofSteps.tsx";
@@ -20,11 +24,12 @@ import { words as proofWords } from "../proof/words.ts";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { Changes, DocumentContent } from "./DocumentContent.tsx";
+import { Finding } from "./Finding.tsx";
 import type { Given } from "./given.ts";
 import { ReceiptContent } from "./ReceiptContent.tsx";
 import { words } from "./words.ts";
 
-/** What was proven, in sentences; or why nothing was. */
+/** The result of verifying one file. */
 export function Verdict({ given }: { given: Given }) {
   const { proof, policy, earlier, details, founding, recoveries } = given;
   const found = useMemo(() => {
@@ -39,10 +44,14 @@ export function Verdict({ given }: { given: Given }) {
   }, [found, names, founding]);
   const say = words();
   return (
-    <article class={found.verified ? "verdict" : "verdict verdict-bad"}>
-      <p class="verdict-word">
-        {found.verified ? "✓" : "✗"} {found.verified ? say.verified : say.notVerified}
-      </p>
+    <article class="verdict stack">
+      {found.verified ? (
+        <Banner tone="valid" title={say.verified}>
+          {found.kind === "document" ? say.documentIntact : say.proofValid}
+        </Banner>
+      ) : (
+        <Failure found={found} />
+      )}
       <Content found={found} beside={beside} />
       {found.verified && found.kind !== "document" && !names && !founding && (
         <p class="quiet">{say.nameless}</p>
@@ -70,24 +79,44 @@ function Content({ found, beside }: { found: Verification; beside: Beside }) {
   if (found.kind === "bundle" && found.facts) return <BundleContent facts={found.facts} beside={beside} />;
   if (found.kind === "receipt" && found.facts) return <ReceiptContent facts={found.facts} beside={beside} />;
   if ((found.kind === "checkpoint" || found.kind === "tlog-proof") && found.facts)
-    return <h1>{say.log(count(found.facts.checkpoint.checkpoint.size))}</h1>;
+    return (
+      <Finding title={say.titles.checkpoint} claim={say.log(count(found.facts.checkpoint.checkpoint.size))} />
+    );
   if (found.kind === "evidence" && found.facts)
-    return <h1>{say.evidence(found.facts.signers.map(({ node_id }) => node_id).join(", "))}</h1>;
+    return (
+      <Finding
+        title={say.titles.evidence}
+        claim={say.evidence(found.facts.signers.map(({ node_id }) => node_id).join(", "))}
+      >
+        <p lang="en">{found.shows}</p>
+      </Finding>
+    );
   if (found.kind === "voters" && found.facts) return <Voters of={found.facts.voters.now} beside={beside} />;
+  return null;
+}
+
+function Failure({ found }: { found: Verification }) {
+  const say = words();
   const last = found.steps.at(-1);
   const reason = say.reasons[found.reason ?? "other"];
-  const isOther = found.reason === "other" || found.reason === "too_large";
   return (
-    <>
-      <h1>{reason.what}</h1>
-      {!isOther && <p>{reason.help}</p>}
+    <Banner tone="down" title={say.notVerified}>
+      <p class="finding">{reason.what}</p>
+      <p>{reason.help}</p>
       {last && (
-        <p lang="en">
-          {wordFor(proofWords().steps, last.name)}: {last.text}
+        <p class="quiet">
+          {wordFor(proofWords().steps, last.name)}:{" "}
+          <span lang="en">
+            <UserText text={last.text} most={400} />
+          </span>
         </p>
       )}
-      {isOther && <p lang="en">{found.advice}</p>}
-    </>
+      {(found.reason === "other" || found.reason === "too_large") && (
+        <p class="quiet" lang="en">
+          {found.advice}
+        </p>
+      )}
+    </Banner>
   );
 }
 
@@ -103,33 +132,56 @@ function Voters({ of, beside: { names } }: { of: readonly Member[]; beside: Besi
   ];
   return (
     <>
-      <h1>{say.voters(of.length)}</h1>
+      <Finding title={say.titles.voters} claim={say.voters(of.length)} />
       <Table caption={say.node} columns={columns} rows={of} file="voters" />
     </>
   );
 }
 
+/** The kinds of proof in a verified file. */
+function scopesOf(found: Verification) {
+  if (!found.verified || found.kind === "unknown") return [];
+  if (found.kind !== "document") return [found.kind === "tlog-proof" ? ("checkpoint" as const) : found.kind];
+  const kinds = found.facts?.proven.map((one) =>
+    "subject" in one ? "bundle" : "effects" in one ? "receipt" : "checkpoint",
+  );
+  return [...new Set(kinds)];
+}
+
 function Steps({ found }: { found: Verification }) {
   const say = words();
   return (
-    <section class="how">
-      {found.verified && (
-        <>
-          <h2>{say.shows}</h2>
-          <p lang="en">{found.shows}</p>
-          <p lang="en">{found.doesNotShow}</p>
-        </>
-      )}
-      <details>
-        <summary>{say.howChecked}</summary>
+    <Section title={found.verified && say.scope}>
+      {scopesOf(found).map((kind) => (
+        <Facts
+          key={kind}
+          rows={[
+            [say.proves, say.scopes[kind].proves],
+            [say.omits, say.scopes[kind].omits],
+          ]}
+        />
+      ))}
+      <Disclosure title={say.howChecked}>
+        <Facts
+          rows={[
+            [
+              say.original,
+              found.verified && (
+                <span lang="en">
+                  {found.shows} {found.doesNotShow}
+                </span>
+              ),
+            ],
+          ]}
+        />
         <ProofSteps steps={found.steps} />
         <Hashes found={found} />
-      </details>
-    </section>
+      </Disclosure>
+    </Section>
   );
 }
 
-/** What two people who hold the same proof can read to each other. */
+/** For comparison with another copy of the proof. */
 function Hashes({ found }: { found: Verification }) {
   const say = words();
   const { facts } = found;
@@ -148,13 +200,6 @@ function Hashes({ found }: { found: Verification }) {
     rows.push([ledgerWords().kinds.record, toHex(facts.entry.record_id)]);
   }
   return (
-    <dl class="facts">
-      {rows.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value.length > 40 ? <Id value={value} /> : value}</dd>
-        </div>
-      ))}
-    </dl>
+    <Facts rows={rows.map(([name, value]) => [name, value.length > 40 ? <Id value={value} /> : value])} />
   );
 }

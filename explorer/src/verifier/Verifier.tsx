@@ -1,6 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
-import { visibleText } from "../components/visible_text.ts";
-import { words as shared } from "../components/words.ts";
+import { Banner } from "../components/Banner.tsx";
+import { Button, FileButton } from "../components/Button.tsx";
+import { EmptyState } from "../components/EmptyState.tsx";
+import { Facts } from "../components/Facts.tsx";
+import { Section } from "../components/Layout.tsx";
+import { PageHeader } from "../components/PageHeader.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { useDrop } from "../drop.ts";
 import { chooseLanguage, type Language, language, locale } from "../language.ts";
 import { Collection } from "./Collection.tsx";
@@ -9,17 +14,15 @@ import { type Given, needsGenesis, nothing, withFile } from "./given.ts";
 import { Verdict } from "./Verdict.tsx";
 import { words } from "./words.ts";
 
-/** The whole page: what was given, and what it proves. */
 export function Verifier() {
   const [given, setGiven] = useState<Given>(nothing);
   const [, redraw] = useState(0);
   useEffect(() => {
     document.documentElement.lang = locale();
-    document.title = `${words().title} · Circula`;
   });
-  const take = async (files: FileList | null | undefined) => {
+  const take = async (files: Iterable<File> = []) => {
     let next: Given = { ...given, faults: [] };
-    for (const file of files ?? []) {
+    for (const file of [...files]) {
       next = withFile(next, { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) });
     }
     setGiven(next);
@@ -29,98 +32,74 @@ export function Verifier() {
     chooseLanguage(to);
     redraw((count) => count + 1);
   };
-  const isReady = given.proof && (needsGenesis(given) ? given.founding : given.policy);
+  const say = words();
+  const other = language() === "en" ? "zh" : "en";
+  const result = resultOf(given);
+  const choose = (
+    <FileButton kind={result ? undefined : "primary"} multiple onFiles={take}>
+      {result ? say.add : say.choose}
+    </FileButton>
+  );
+  const clear = given !== nothing && <Button onClick={() => setGiven(nothing)}>{say.clear}</Button>;
   return (
-    <div class="sheet">
-      <header class="head">
-        <div class="head-line">
-          <span class="mark">Circula</span>
-          <nav />
-          <OtherLanguage speak={speak} />
-        </div>
-        <p class="ledger-line">{words().private}</p>
+    <div class="shell">
+      <header class="top-bar">
+        <span class="mark">Circula</span>
+        <button type="button" class="link" lang={other} onClick={() => speak(other)}>
+          {other === "zh" ? "中文" : "English"}
+        </button>
       </header>
-      <main>
-        {given.draft ? (
-          <DraftContent key={given.draft.name} draft={given.draft.draft} given={given} />
-        ) : isReady ? (
-          <Verdict given={given} />
-        ) : given.collection && given.policy && !given.proof ? (
-          <Collection given={given} />
-        ) : (
-          <Question given={given} />
-        )}
+      <main class="stack">
+        <PageHeader title={given.draft ? say.signDraft : say.title} actions={[result && choose, clear]}>
+          {say.offline}
+        </PageHeader>
         {given.faults.map(({ name, text }) => (
-          <p key={name} class="problem" role="alert">
-            {words().unreadable(plain(name), plain(text))}
-          </p>
+          <Banner key={name} tone="down" title={say.unreadable(<UserText text={name} />)}>
+            <p lang="en">
+              <UserText text={text} />
+            </p>
+          </Banner>
         ))}
-        <Files given={given} take={take} />
+        {result ?? (
+          <Section>
+            <EmptyState title={promptFor(given)} action={choose}>
+              {(!given.policy || needsGenesis(given)) && say.trustedSource}
+            </EmptyState>
+          </Section>
+        )}
+        <Files given={given} />
       </main>
     </div>
   );
 }
 
-function Question({ given }: { given: Given }) {
-  const { proof, policy, collection } = given;
-  const say = words();
-  if (needsGenesis(given)) {
-    return (
-      <header class="sentence">
-        <h1>{say.question}</h1>
-        <p>{say.waitsForGenesis}</p>
-      </header>
-    );
-  }
-  return (
-    <header class="sentence">
-      <h1>{say.question}</h1>
-      <p>{policy ? say.waitsForProof : proof || collection ? say.waitsForPolicy : say.drop}</p>
-      {!policy && <p class="quiet">{say.policyFrom}</p>}
-    </header>
-  );
+function resultOf(given: Given) {
+  const { draft, proof, policy, founding, collection } = given;
+  if (draft) return <DraftContent key={draft} draft={draft.draft} given={given} />;
+  if (proof) return (needsGenesis(given) ? founding : policy) && <Verdict given={given} />;
+  return collection && policy ? <Collection key={given.details} given={given} /> : undefined;
 }
 
-function Files({ given, take }: { given: Given; take: (files: FileList | null) => void }) {
+function promptFor(given: Given): string {
   const say = words();
-  const rows = [
+  if (needsGenesis(given)) return say.waitsForGenesis;
+  if (given.policy) return say.waitsForProof;
+  return given.proof || given.collection ? say.waitsForPolicy : say.drop;
+}
+
+function Files({ given }: { given: Given }) {
+  const say = words();
+  const files = [
     [say.draft, given.draft?.name],
     [say.proof, given.proof?.name ?? given.collection],
     [say.policy, given.policy?.name],
-    [say.names, given.details && !given.collection ? "✓" : ""],
-    [say.genesis, given.founding && "✓"],
-  ].filter(([, name]) => name);
+    [say.names, given.details && !given.collection && say.loaded],
+    [say.genesis, given.founding && say.loaded],
+  ] as const;
+  if (!files.some(([, name]) => name)) return null;
   return (
-    <section class="given">
-      {rows.length > 0 && (
-        <dl class="facts">
-          {rows.map(([kind, name]) => (
-            <div key={kind}>
-              <dt>{kind}</dt>
-              <dd>{plain(name ?? "")}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
-      <label class="file-field">
-        <input type="file" multiple onChange={(event) => take(event.currentTarget.files)} />
-        <span>{say.choose}</span>
-      </label>
-    </section>
-  );
-}
-
-/** Names of files come from whoever sent them. */
-const plain = (text: string) =>
-  visibleText(text, shared().blanks)
-    .map((piece) => piece.text)
-    .join("");
-
-function OtherLanguage({ speak }: { speak: (to: Language) => void }) {
-  const isEnglish = language() === "en";
-  return (
-    <button type="button" lang={isEnglish ? "zh" : "en"} onClick={() => speak(isEnglish ? "zh" : "en")}>
-      {isEnglish ? "中文" : "English"}
-    </button>
+    <Section title={say.files}>
+      <Facts rows={files.map(([kind, name]) => [kind, name && <UserText text={name} />])} />
+    </Section>
   );
 }

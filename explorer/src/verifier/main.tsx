@@ -1,7 +1,6 @@
 import { render } from "preact";
 import { Verifier } from "./Verifier.tsx";
 import "../style.css";
-import "./verifier.css";
 
 const place = document.getElementById("pages");
 if (place) render(<Verifier />, place);
