@@ -30,9 +30,9 @@ export function recordSummary(
   options: Omit<SummaryOptions, "names"> = {},
 ): SummaryLine[] | undefined {
   const values: SummaryValue[] = [];
-  const text = render(record, { ...options, mark: (value) => `\0${values.push(value) - 1}\0` });
+  const text = render(record, { ...options, mark: (value) => `\ufffc${values.push(value) - 1}\ufffc` });
   const partsOf = (line: string) =>
-    line.split("\0").flatMap((part, at) => (at % 2 ? values[Number(part)] : part) || []);
+    line.split("\ufffc").flatMap((part, at) => (at % 2 ? values[Number(part)] : part) || []);
   return text
     ?.slice(0, -1)
     .split(/\. |。/)
