@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { stepsOf } from "../src/ledger/deal/steps.ts";
+import { stepsOf } from "../src/pages/deal/steps.ts";
 import { nodes, status, task } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";
 

@@ -9,6 +9,9 @@ interface Props {
   readonly isLarge?: boolean;
   /** Where it leads. */
   readonly page?: string;
+  readonly initial?: string;
+  /** Replaces the navigation to `page`, and also receives an empty text. */
+  readonly onSearch?: (text: string) => void;
 }
 
 const mostCharacters = 200;
@@ -20,6 +23,8 @@ export function SearchField({
   button = words().search,
   isLarge,
   page = "find",
+  initial,
+  onSearch,
 }: Props) {
   const search = (event: SubmitEvent) => {
     event.preventDefault();
@@ -27,12 +32,20 @@ export function SearchField({
     const what = typeof typed === "string" ? typed.trim() : "";
     // A pasted link to a node's page opens here. This is how the signing app follows such links.
     const linked = /^https?:\/\/[^\s/]+\/?(#\/\S*)$/.exec(what)?.[1];
-    if (what) location.hash = linked ?? to(page, what.slice(0, mostCharacters));
+    if (onSearch && !linked) onSearch(what);
+    else if (what) location.hash = linked ?? to(page, what.slice(0, mostCharacters));
   };
   return (
     <search aria-label={hint}>
       <form class={isLarge ? "search search-large" : "search"} onSubmit={search}>
-        <input name="what" type="search" aria-label={hint} placeholder={hint} maxLength={maxLinkLength} />
+        <input
+          name="what"
+          defaultValue={initial}
+          type="search"
+          aria-label={hint}
+          placeholder={hint}
+          maxLength={maxLinkLength}
+        />
         <Button submit icon={Search} label={button} kind={isLarge ? "primary" : undefined}>
           {isLarge && button}
         </Button>

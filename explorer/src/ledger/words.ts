@@ -91,3 +91,7 @@ export function codeLabel(list: "purposes" | "categories", code: string): string
 }
 
 export const choiceWord = (value: string | undefined) => (value ? choiceLabel(language(), value) : "—");
+
+/** The same label, for use outside a sentence. */
+export const choiceTitle = (value: string | undefined) =>
+  choiceWord(value).replace(/^(api|tee|mpc)$|^./, (start) => start.toUpperCase());

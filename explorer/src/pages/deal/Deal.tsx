@@ -1,80 +1,136 @@
-import type { PageProps } from "../../address.ts";
+import { Printer } from "lucide-preact";
+import { type PageProps, to } from "../../address.ts";
+import { count, money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { taskName } from "../../ledger/deal/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { HistoryProof, SubjectProof } from "../../proof/Proof.tsx";
-import { Headline } from "./Headline.tsx";
+import { AllProofs } from "../../proof/AllProofs.tsx";
+import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
+import { AvailableFunds } from "../listing/AvailableFunds.tsx";
+import { History } from "./History.tsx";
 import { Licence } from "./Licence.tsx";
 import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
-import { NotParty } from "./NotParty.tsx";
-import { Steps } from "./Steps.tsx";
+import { NextAction, Progress } from "./Progress.tsx";
+import { DealStatus, dealStatus, ProductName } from "./status.tsx";
 import { words } from "./words.ts";
 
-/** A deal from its listing to the payout: how far it is, and who acts next. */
+/** A purchase order and its contract, under the id of either. */
 export default function Deal({ path: [id = ""], who }: PageProps) {
-  const deal = useLoaded((signal) => loadDeal(id, signal), [id]);
-  const code = deal.problem?.code;
-  if (code === "E_SESSION" || code === "E_NOT_PARTY") return <NotParty isSignedIn={who !== undefined} />;
-  return <Answer of={deal}>{(value) => <Shown deal={value} reader={who?.oid ?? ""} />}</Answer>;
+  const loaded = useLoaded((signal) => loadDeal(id, signal), [id], { everyMs: 15_000 });
+  const { problem } = loaded;
+  if (problem?.code === "E_SESSION" || problem?.code === "E_NOT_PARTY") {
+    return (
+      <>
+        <Problem problem={problem} isWholePage />
+        <p>{words().publicPart}</p>
+        <Button href={to("certificate")}>{words().checkCertificate}</Button>
+      </>
+    );
+  }
+  return <Answer of={loaded}>{(deal) => <Content deal={deal} reader={who?.oid ?? ""} />}</Answer>;
 }
 
-function Shown({ deal, reader }: { deal: LoadedDeal; reader: string }) {
+function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
+  const { order, contract, licence, terms, tasks, milestones, histories } = deal;
   const say = words();
-  const [first] = deal.tasks;
-  const { order, contract, licence, histories } = deal;
-  const { product = "", buyer = "", seller = "", exchange = "" } = contract?.fields ?? order?.fields ?? {};
-  const party = (oid: string | undefined) => oid && <Organisation oid={oid} />;
+  const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
+  const status = dealStatus(contract ? { ...contract.fields, milestones } : terms);
+  const subjects = [contract, order, licence].filter((subject) => subject !== undefined);
+  const proofs = [
+    ...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })),
+    ...histories.map((history) => ({
+      href: `/v1/proofs/${history.subject}?history=1`,
+      agrees: agreesWithHistory(history),
+    })),
+  ];
+  // A refresh that changes any displayed value restarts the checks.
+  const shown = JSON.stringify([subjects.map(({ fields }) => fields), histories.map(({ rows }) => rows)]);
+  const toFund = own?.action === "hold" && milestones[(own.milestone ?? 1) - 1];
   return (
     <>
-      <Sentence title={say.title} at={String(deal.nowMs)}>
-        <Headline deal={deal} reader={reader} />
-      </Sentence>
-      {first?.actors.includes(reader) && (
-        <p>
-          <a href={taskAddress((contract ?? order)?.id ?? "", first.action, first.milestone)}>{say.doIt}</a>
-        </p>
+      <PageHeader
+        context={
+          [terms.buyer, terms.seller].includes(reader) ? <a href={to("orders")}>{say.orders}</a> : say.deal
+        }
+        title={<ProductName id={terms.product} />}
+        status={<DealStatus of={status} />}
+        at={String(deal.nowMs)}
+        proof={<AllProofs key={shown} of={proofs} covers={say.covers} />}
+        actions={
+          <>
+            <Button icon={Printer} onClick={() => print()}>
+              {say.print}
+            </Button>
+            {order?.fields.status === "open" && terms.buyer === reader && (
+              <Button kind="danger" href={to("new", "order cancel", { "cancel.order": order.id })}>
+                {say.cancel}
+              </Button>
+            )}
+            {own && (
+              <Button kind="primary" href={taskAddress(own.id, own.action, own.milestone)}>
+                {taskName(own.action)}
+              </Button>
+            )}
+          </>
+        }
+      />
+      {order && <Progress status={status} isFree={terms.total_minor === "0"} />}
+      {[...new Set([own, tasks[0]])].map(
+        (task) => task && <NextAction task={task} reader={reader} milestones={milestones.length} />,
       )}
+      {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
+      <Columns side={<History deal={deal} />}>
+        <Summary deal={deal} />
+        {contract && <Milestones deal={deal} reader={reader} />}
+        {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}
+      </Columns>
+    </>
+  );
+}
+
+function Summary({ deal: { order, contract, terms, milestones } }: { deal: LoadedDeal }) {
+  const say = words();
+  const party = (oid: string | undefined) => oid && <Organisation oid={oid} />;
+  const settled = milestones.reduce((sum, { settled_minor }) => sum + BigInt(settled_minor), 0n);
+  return (
+    <Section
+      title={say.summary}
+      actions={order && <Button href={to("listing", order.fields.listing)}>{say.viewListing}</Button>}
+    >
       <Facts
         rows={[
-          [say.product, product && <TitleName id={product} />],
-          [say.seller, party(seller)],
-          [say.buyer, party(buyer)],
-          [say.exchange, exchange ? party(exchange) : say.offExchange],
+          [say.total, <strong>{money(terms.total_minor, terms.currency)}</strong>],
+          [say.settled, settled > 0n && money(settled, terms.currency)],
+          [say.product, <TitleName id={terms.product} />],
+          [say.quantity, order && count(order.fields.quantity)],
+          [say.purpose, order?.fields.purpose && <CodeLabel list="purposes" code={order.fields.purpose} />],
+          [say.seller, party(terms.seller)],
+          [say.buyer, party(terms.buyer)],
+          [say.exchange, party(terms.exchange) || say.reported],
           [say.arbitrator, party(contract?.fields.forum)],
-          [say.contract, contract && <Id value={contract.id} />],
-          [say.order, order && <Id value={order.id} />],
         ]}
       />
-      <p>
-        <button type="button" onClick={() => print()}>
-          {say.print}
-        </button>
-      </p>
-      {contract && (
-        <Milestones
-          contract={{ ...contract.fields, milestones: deal.milestones }}
-          tasks={deal.tasks}
-          reader={reader}
-        />
-      )}
-      <Steps deal={deal} />
-      {licence && <Licence fields={licence.fields} />}
-      <section>
-        <h2>{say.proofs}</h2>
+      <Disclosure title={say.details}>
         <Facts
           rows={[
-            [say.amounts, contract && <SubjectProof of={contract} />],
-            [say.price, order && <SubjectProof of={order} />],
-            [say.licence, licence && <SubjectProof of={licence} />],
-            [say.steps, histories.map((history) => <HistoryProof key={history.subject} of={history} />)],
+            [say.orderId, order && <Id value={order.id} href={to("object", "order", order.id)} />],
+            [
+              say.contractId,
+              contract && <Id value={contract.id} href={to("object", "contract", contract.id)} />,
+            ],
           ]}
         />
-      </section>
-    </>
+      </Disclosure>
+    </Section>
   );
 }

@@ -1,32 +1,48 @@
-import type { Shape } from "circula";
+import { count } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
-import { CodeLabel } from "../../ledger/CodeLabel.tsx";
-import { choiceWord, wordFor } from "../../ledger/words.ts";
-import { listed } from "../../listed.ts";
-import { lastMoment } from "../../time.ts";
+import { Section } from "../../components/Layout.tsx";
+import { regionName } from "../../ledger/places.ts";
+import { Status } from "../../ledger/Status.tsx";
+import { choiceTitle } from "../../ledger/words.ts";
+import { day, lastValid } from "../../time.ts";
+import { Purposes } from "../listing/offer.tsx";
+import { type AnyLicence, licenceStatus } from "./status.tsx";
 import { words } from "./words.ts";
 
-/** What the buyer may do with the data. */
-export function Licence({ fields: { terms = {}, status } }: { fields: Shape<"LicenceState"> }) {
+export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }) {
+  const {
+    acts,
+    modes,
+    purposes,
+    territory,
+    from_s = "0",
+    to_s = "0",
+    uses_max = "0",
+    retention_days,
+  } = fields.terms ?? {};
   const say = words();
-  const { acts = [], modes = [], purposes = [], territory = [], to_s, retention_days } = terms;
   return (
-    <section>
-      <h2>{say.licence}</h2>
+    <Section title={say.licence}>
       <Facts
         rows={[
-          [say.state, wordFor(say.licenceStates, status)],
-          [say.mayDo, acts.map(choiceWord).join(" · ")],
           [
-            say.purposes,
-            purposes.length > 0 && listed(purposes.map((code) => <CodeLabel list="purposes" code={code} />)),
+            say.status,
+            [
+              <Status of={licenceStatus(fields, nowMs)} />,
+              " ",
+              fields.status === "conditional" && say.conditional,
+            ],
           ],
-          [say.territory, territory.length > 0 ? territory.join(" · ") : say.wholeCountry],
-          [say.delivery, modes.map(choiceWord).join(" · ")],
-          [say.until, to_s && lastMoment(Number(to_s) * 1000)],
-          [say.deleted, retention_days ? say.daysLater(retention_days) : undefined],
+          [say.acts, acts?.map(choiceTitle).join(" · ")],
+          [say.purpose, <Purposes of={purposes} />],
+          [say.territory, territory?.map(regionName).join(" · ") || say.nationwide],
+          [say.stages.delivery, modes?.map(choiceTitle).join(" · ")],
+          [say.uses, uses_max !== "0" && count(uses_max)],
+          [say.validFrom, from_s !== "0" && day(Number(from_s) * 1000)],
+          [say.validUntil, to_s !== "0" && lastValid(to_s)],
+          [say.deletion, retention_days ? say.withinDays(retention_days) : undefined],
         ]}
       />
-    </section>
+    </Section>
   );
 }

@@ -1,86 +1,70 @@
-import { plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
-import { Id } from "../../components/Id.tsx";
+import { Button } from "../../components/Button.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import type { Contract, Milestone } from "../../ledger/deal/contract.ts";
-import { NextStep } from "../../ledger/deal/NextStep.tsx";
-import type { Next } from "../../ledger/deal/next.ts";
-import { wordFor } from "../../ledger/words.ts";
-import { isoMoment, lastMoment } from "../../time.ts";
+import { amountColumn, textColumn } from "../../ledger/columns.tsx";
+import type { Milestone } from "../../ledger/deal/contract.ts";
+import { isoMoment, lastValid } from "../../time.ts";
+import type { Deal } from "./load.ts";
+import { DealStatus, NextTask } from "./status.tsx";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly contract: Contract;
-  readonly tasks: readonly Next[];
-  /** Who is signed in. */
-  readonly reader: string;
-}
+type Row = Milestone & { readonly number: number };
 
-interface Row {
-  readonly n: number;
-  readonly milestone: Milestone;
-}
-
-/** The parts of a contract, each with its amount and what is next. */
-export function Milestones({ contract, tasks, reader }: Props) {
+export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
+  const { currency, total_minor } = deal.terms;
   const say = words();
-  const { currency, total_minor } = contract;
-  const rows = contract.milestones.map((milestone, at) => ({ n: at + 1, milestone }));
-  const dueOf = ({ milestone: { due_s } }: Row) => (due_s === "0" ? "—" : lastMoment(Number(due_s) * 1000));
   const columns: Column<Row>[] = [
-    { title: say.number, show: ({ n }) => say.nth(n), csv: ({ n }) => String(n) },
+    textColumn(say.number, ({ number }) => String(number)),
     {
-      title: say.dueBy,
-      show: dueOf,
-      csv: ({ milestone: { due_s } }) => (due_s === "0" ? "" : isoMoment(Number(due_s) * 1000)),
+      title: say.deliveryDue,
+      show: ({ due_s }) => (due_s === "0" ? "—" : lastValid(due_s)),
+      csv: ({ due_s }) => (due_s === "0" ? "" : isoMoment(Number(due_s) * 1000)),
     },
     {
-      title: say.state,
-      show: (row) => <State of={row.milestone} currency={currency} />,
-      csv: ({ milestone }) => milestone.status,
+      title: say.status,
+      show: (row) => <Outcome of={row} currency={currency} />,
+      csv: ({ status }) => status,
     },
     {
       title: say.next,
-      show: ({ n }) => {
-        const next = tasks.find(({ milestone }) => milestone === n);
-        return next ? (
-          <div>
-            <NextStep next={next} reader={reader} isFirst />
-          </div>
-        ) : (
-          "—"
-        );
-      },
+      show: ({ number }) => (
+        <NextTask of={deal.tasks.filter(({ milestone }) => milestone === number)} reader={reader} />
+      ),
     },
-    {
-      title: say.amount(currency),
-      figures: true,
-      show: ({ milestone }) => figure(milestone.amount_minor, currency),
-      csv: ({ milestone }) => plainAmount(BigInt(milestone.amount_minor), currency),
-    },
+    amountColumn(say.amount, (row) => row.amount_minor, currency),
   ];
+  const rows = deal.milestones.map((milestone, index) => ({ ...milestone, number: index + 1 }));
   const total = [say.total, "", "", "", figure(total_minor, currency)];
-  return <Table caption={say.parts} columns={columns} rows={rows} total={total} file="deal-parts" />;
+  return (
+    <Table
+      caption={say.milestones}
+      columns={columns}
+      rows={rows}
+      file="deal-parts"
+      {...(rows.length > 1 && { total })}
+    />
+  );
 }
 
-function State({ of: milestone, currency }: { of: Milestone; currency: string }) {
-  const say = words();
+function Outcome({ of: milestone, currency }: { of: Milestone; currency: string }) {
   const { status, event, trade_certificate, settled_minor, amount_minor } = milestone;
+  const say = words();
   return (
-    <div>
-      {wordFor(say.states, status)}
-      {event && settled_minor !== amount_minor && say.of(money(settled_minor, currency))}
+    <>
+      <DealStatus of={status} /> {event && settled_minor !== amount_minor && money(settled_minor, currency)}
       {event && (
         <div>
-          <a href={to("sale", event)}>{say.howShared}</a>
+          <Button kind="link" href={to("sale", event)}>
+            {say.split}
+          </Button>
         </div>
       )}
       {trade_certificate && (
-        <div>
-          {say.tradeCertificate} <Id value={trade_certificate} href={to("certificate", trade_certificate)} />
-        </div>
+        <Button kind="link" href={to("certificate", trade_certificate)}>
+          {say.tradeCertificate}
+        </Button>
       )}
-    </div>
+    </>
   );
 }

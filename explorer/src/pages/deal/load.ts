@@ -1,17 +1,20 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
+import { ApiProblem, ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import { byDeadline, loadTasks, type Next } from "../../ledger/deal/next.ts";
-import type { StepFields } from "../../ledger/deal/steps.ts";
+import { byDeadline, loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import type { DealTask } from "./status.tsx";
+import type { StepFields } from "./steps.ts";
 
-export type Order = Shape<"OrderState">;
+type Order = Shape<"OrderState">;
 type Payout = Shape<"PayoutState">;
 
 export interface Deal {
-  /** Absent of a deal that was made off the exchange. */
+  /** The contract or, until there is one, the order. */
+  readonly terms: Contract | Order;
+  /** Absent for a reported deal. */
   readonly order: Subject<Order> | undefined;
   /** Absent until an order has become one. */
   readonly contract: Subject<Contract> | undefined;
@@ -21,7 +24,7 @@ export interface Deal {
   /** The first that the seller has ordered since the last settlement, as far as the reader may see it. */
   readonly payout: RelatedSubject<Payout> | undefined;
   /** Earliest deadline first. */
-  readonly tasks: readonly Next[];
+  readonly tasks: readonly DealTask[];
   /** As of ledger time, whereas `contract` is the stored state. */
   readonly milestones: Contract["milestones"];
   readonly nowMs: number;
@@ -36,7 +39,9 @@ export async function loadDeal(id: string, signal: AbortSignal): Promise<Deal> {
     ? await read<Contract>(`contract/${encodeURIComponent(contractId)}`)
     : undefined;
   const orderId = contract?.fields.order;
-  const key = (contract ?? named)?.subject ?? "";
+  const latest = contract ?? named;
+  if (!latest) throw new ApiProblem({ code: "E_NOT_FOUND", title: "", status: 404 });
+  const { subject: key, fields: terms } = latest;
   const [order, licence, payout, clock, pending] = await Promise.all([
     named ?? (orderId ? read<Order>(`order/${orderId}`) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
@@ -52,12 +57,13 @@ export async function loadDeal(id: string, signal: AbortSignal): Promise<Deal> {
   const histories = await Promise.all(subjects.map((subject) => historyOf<StepFields>(subject, signal)));
   const current = pending.find(({ subject }) => subject === key);
   return {
+    terms,
     order,
     contract,
     licence,
     payout,
     histories: histories.filter((history) => history !== undefined),
-    tasks: pending.flatMap(({ tasks }) => tasks).sort(byDeadline),
+    tasks: pending.flatMap(({ id, tasks }) => tasks.map((task) => ({ ...task, id }))).sort(byDeadline),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs: Number(clock.ledger_time_ms),
   };

@@ -1,5 +1,5 @@
 // Shows every component with sample data. The page is for developers, so it is in English only.
-import { Download } from "lucide-preact";
+import { Download, Truck } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
 import { figure } from "../../amount.ts";
@@ -7,6 +7,7 @@ import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button, FileButton } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
+import { Facet } from "../../components/Facet.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Field } from "../../components/Field.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
@@ -18,6 +19,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
 import { Table } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
+import { Tile } from "../../components/Tile.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { type Tone, toneIcons } from "../../components/tone.ts";
 import { UserText } from "../../components/UserText.tsx";
@@ -34,6 +36,7 @@ const sales = Array.from({ length: 12 }, (_, index) => ({
 }));
 
 export default function Design({ query }: PageProps) {
+  const [isSelected, setSelected] = useState(true);
   const tab = query.get("tab") ?? "Overview";
   const actions = [<Button icon={Download}>Secondary</Button>, <Button kind="danger">Destructive</Button>];
   return (
@@ -76,6 +79,22 @@ export default function Design({ query }: PageProps) {
         <SampleTable />
         <SampleForm />
       </Columns>
+      <Grid>
+        <Tile
+          href={to("catalogue")}
+          icon={Truck}
+          title="Tile"
+          subtitle="Supplier"
+          footer={<Badge>Dataset</Badge>}
+        >
+          A short description.
+        </Tile>
+        <Facet
+          title="Facet"
+          options={[{ value: "transport", label: "Transport", matches: 12, isSelected }]}
+          onToggle={() => setSelected(!isSelected)}
+        />
+      </Grid>
       <Grid>
         {tones.map((tone) => (
           <Banner key={tone} tone={tone} title={tone}>

@@ -1,82 +1,102 @@
-import type { Shape } from "circula";
-import type { PageProps } from "../../address.ts";
-import { money } from "../../amount.ts";
-import { ask } from "../../api.ts";
-import type { Subject } from "../../api_types.ts";
+import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Facts } from "../../components/Facts.tsx";
-import { Id } from "../../components/Id.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
-import { CodeLabel } from "../../ledger/CodeLabel.tsx";
-import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
-import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
-import { listed } from "../../listed.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Columns } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { SignInRequired } from "../../components/Problem.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { SubjectProof } from "../../proof/Proof.tsx";
-import { day, lastValid } from "../../time.ts";
-import { Details } from "./Details.tsx";
+import { AllProofs } from "../../proof/AllProofs.tsx";
+import { agreesWith } from "../../proof/same.ts";
+import { Description, Provenance } from "./Description.tsx";
+import { loadListing, type ProductPage } from "./load.ts";
 import { OrderForm } from "./OrderForm.tsx";
+import { OtherOffers } from "./OtherOffers.tsx";
+import { Price } from "./offer.tsx";
+import { Seller } from "./Seller.tsx";
+import { Terms } from "./Terms.tsx";
 import { words } from "./words.ts";
 
-/** What is offered, at which price and where; whoever is signed in can order it. */
-export default function Listing({ path: [id = ""], who }: PageProps) {
-  const offer = useLoaded((signal) => load(id, signal), [id]);
-  return <Answer of={offer}>{(loaded) => <Offer {...loaded} buyer={who?.oid} />}</Answer>;
-}
+const canOrder = ({ status, restriction, obstacle }: ProductPage) =>
+  status === "listed" && !restriction && !obstacle;
 
-type Listed = Subject<Required<Shape<"ListingState">>>;
-
-async function load(id: string, signal: AbortSignal) {
-  const [listing, clock] = await Promise.all([
-    ask<Listed>(`/v1/subjects/listing/${encodeURIComponent(id)}`, { signal }),
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-  ]);
-  const restriction =
-    listing.fields.status === "listed" ? await restrictionOf(`listing/${listing.id}`) : undefined;
-  return { listing, restriction, nowMs: clock.ledger_time_ms };
-}
-
-interface Props {
-  readonly listing: Listed;
-  readonly restriction: Restriction | undefined;
-  readonly nowMs: string;
-  readonly buyer: string | undefined;
-}
-
-function Offer({ listing, restriction, nowMs, buyer }: Props) {
-  const { product, exchange, price_minor, currency, purposes, offer, from_s, to_s, status } = listing.fields;
-  const say = words();
-  const isOver = to_s !== "0" && Number(to_s) * 1000 <= Number(nowMs);
-  const isOpen = status === "listed" && !isOver && !restriction;
-  const price = price_minor === "0" ? say.free : money(price_minor, currency);
-  const name = <TitleName id={product} />;
+/** The product page, and at "…/order" its order form. */
+export default function Listing({ path: [id = "", step], who }: PageProps) {
+  const loaded = useLoaded((signal) => loadListing(id, who?.oid, signal), [id]);
   return (
-    <article>
-      <Sentence title={say.title} at={nowMs}>
-        {isOpen ? say.offered(name, price, <Organisation oid={exchange} />) : say.notOffered(name)}
-      </Sentence>
-      {restriction && <RestrictionNotice of={restriction} />}
-      <SubjectProof of={listing} />
-      <Facts
-        rows={[
-          [
-            say.purposes,
-            purposes.length > 0
-              ? listed(purposes.map((one) => <CodeLabel list="purposes" code={one} />))
-              : say.anyPurpose,
-          ],
-          [say.since, day(Number(from_s) * 1000)],
-          [say.until, to_s !== "0" && lastValid(to_s)],
-          [say.terms, offer?.digest && <Id value={offer.digest} />],
-          [say.number, <Id value={listing.id} />],
-        ]}
+    <Answer of={loaded}>
+      {(page) => {
+        if (step !== "order" || !canOrder(page)) return <Product page={page} reader={who?.oid} />;
+        return who ? <OrderForm page={page} buyer={who.oid} /> : <SignInRequired />;
+      }}
+    </Answer>
+  );
+}
+
+function Product({ page, reader }: { page: ProductPage; reader: string | undefined }) {
+  const { id, offer, product, status, restriction, obstacle } = page;
+  const say = words();
+  const order = to("listing", id, "order");
+  const proofs = page.subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) }));
+  const alternatives = (
+    <Button href={obstacle?.exchange ? to("catalogue", { exchange: obstacle.exchange }) : to("catalogue")}>
+      {say.browse}
+    </Button>
+  );
+  return (
+    <>
+      <PageHeader
+        context={<a href={to("catalogue")}>{say.catalogue}</a>}
+        title={<UserText text={product.title ?? id} />}
+        status={
+          restriction ? (
+            <RestrictionBadge isFrozen={restriction.freeze !== undefined} />
+          ) : (
+            <Status of={status} />
+          )
+        }
+        proof={<AllProofs of={proofs} covers={say.covers} />}
+        actions={
+          <div class="row">
+            <span class="key-value">
+              <Price of={offer} unit={product.unit} />
+            </span>
+            {canOrder(page) && (
+              <Button kind="primary" href={reader ? order : to("sign-in", { next: order })}>
+                {reader ? say.order : say.signInToOrder}
+              </Button>
+            )}
+          </div>
+        }
       />
-      {offer?.digest && <p class="quiet">{say.termsHow}</p>}
-      <Details listing={listing.id} />
-      {isOpen && (
-        <OrderForm listing={listing.id} fields={listing.fields} nowMs={Number(nowMs)} buyer={buyer} />
+      {restriction && <RestrictionNotice of={restriction} />}
+      {status !== "listed" && (
+        <Banner tone="inactive" actions={alternatives}>
+          {status === "pending" ? say.notStarted : say.closed}
+        </Banner>
       )}
-    </article>
+      {status === "listed" && !restriction && obstacle && (
+        <Banner
+          tone="info"
+          actions={obstacle.exchange ? alternatives : <Button href={to("listings")}>{say.manage}</Button>}
+        >
+          {obstacle.reason === "otherExchange"
+            ? say.otherExchange(
+                <Organisation oid={offer.exchange} />,
+                <Organisation oid={obstacle.exchange} />,
+              )
+            : say[obstacle.reason]}
+        </Banner>
+      )}
+      <Columns side={[<Seller page={page} />, <Provenance page={page} />]}>
+        <Description page={page} />
+        <Terms page={page} />
+        <OtherOffers page={page} />
+      </Columns>
+    </>
   );
 }

@@ -1,102 +1,137 @@
-import type { Shape } from "circula";
+import { ledgerTerms, objectText, type Shape } from "circula";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { money } from "../../amount.ts";
+import { count, money } from "../../amount.ts";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
 import { Field } from "../../components/Field.tsx";
-import { Problem } from "../../components/Problem.tsx";
+import { Select } from "../../components/FilterBar.tsx";
+import { Form } from "../../components/Form.tsx";
+import { Columns, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { codeLabel } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
+import { AvailableFunds } from "./AvailableFunds.tsx";
+import type { ProductPage } from "./load.ts";
+import { Price } from "./offer.tsx";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly listing: string;
-  readonly fields: Required<Shape<"ListingState">>;
-  readonly nowMs: number;
-  readonly buyer: string | undefined;
+const maxQuantity = 1_000_000;
+const maxDays = 365;
+
+/** A whole number from 1 to `max`, or undefined. */
+function wholeNumber(text: string, max: number): number | undefined {
+  const digits = text
+    .normalize("NFKC")
+    .trim()
+    .replace(/,(?=\d{3}\b)/g, "");
+  return /^[1-9]\d*$/.test(digits) && Number(digits) <= max ? Number(digits) : undefined;
 }
 
-const dayMs = 86_400_000;
-const mostUnits = 1_000_000;
-/** How long the seller may think about it, unless the buyer says otherwise. */
-const usualDays = 30;
-
-/** Ends in a draft of the order. */
-export function OrderForm({ listing, fields, nowMs, buyer }: Props) {
-  const { price_minor, price_version, currency, purposes } = fields;
+export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string }) {
+  const { id, offer, product } = page;
+  const [typed, setTyped] = useState({ quantity: "1", days: "30" });
+  const [purpose, setPurpose] = useState(offer.purposes[0] ?? "");
+  const [showsErrors, setShowsErrors] = useState(false);
+  const [place, setPlace] = useState<Shape<"OrderPlace">>();
+  const [placed, setPlaced] = useState<Uint8Array>();
   const say = words();
-  const [quantity, setQuantity] = useState(1);
-  const [purpose, setPurpose] = useState(purposes[0] ?? "");
-  const [days, setDays] = useState(usualDays);
-  const [order, setOrder] = useState<Shape<"OrderPlace">>();
-  const [isPlaced, setPlaced] = useState(false);
-  if (!buyer) return <Problem problem={{ code: "E_SESSION", title: "", status: 401 }} />;
+  const quantity = wholeNumber(typed.quantity, maxQuantity);
+  const total = BigInt(offer.price_minor) * BigInt(quantity ?? 0);
+  const purposes = offer.purposes.length > 0 ? offer.purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
 
-  const total = (BigInt(price_minor) * BigInt(quantity)).toString();
-  const place = (event: Event) => {
-    event.preventDefault();
-    const open_until_s = String(Math.floor((nowMs + days * dayMs) / 1000));
-    setOrder({ listing, price_version, quantity, total_minor: total, purpose, open_until_s });
+  const review = () => {
+    setShowsErrors(true);
+    const days = wholeNumber(typed.days, maxDays);
+    if (!quantity || !days) return;
+    const open_until_s = String(Math.floor(page.nowMs / 1000) + days * 86_400);
+    setPlace({
+      listing: id,
+      price_version: offer.price_version,
+      quantity,
+      total_minor: String(total),
+      purpose,
+      open_until_s,
+    });
   };
-  if (order) {
-    return (
-      <section>
+  const numberField = (name: keyof typeof typed, max: number, hint?: string) => (
+    <Field
+      label={say[name]}
+      hint={hint}
+      error={showsErrors && !wholeNumber(typed[name], max) ? say.wholeNumber(count(max)) : undefined}
+    >
+      <input
+        inputMode="numeric"
+        maxLength={12}
+        value={typed[name]}
+        onInput={(event) => setTyped({ ...typed, [name]: event.currentTarget.value })}
+      />
+    </Field>
+  );
+  const side = (
+    <Section title={say.next}>
+      <ol>
+        <li>{say.nextContract}</li>
+        {offer.price_minor !== "0" && <li>{say.nextFund}</li>}
+        <li>{say.nextAccept}</li>
+      </ol>
+      {offer.price_minor !== "0" && <AvailableFunds buyer={buyer} at={offer} required={total} />}
+    </Section>
+  );
+  return (
+    <>
+      <PageHeader context={say.newOrder} title={<UserText text={product.title ?? id} />} />
+      {place ? (
         <DraftToSign
           by={buyer}
-          records={[{ body: "Order", fields: { place: order } }]}
-          onAccepted={() => setPlaced(true)}
+          records={[{ body: "Order", fields: { place } }]}
+          onBack={() => setPlace(undefined)}
+          onAccepted={([order]) => setPlaced(order)}
+          onward={
+            placed && (
+              <Button kind="primary" href={to("deal", objectText("order", placed))}>
+                {say.viewOrder}
+              </Button>
+            )
+          }
         />
-        {isPlaced ? (
-          <p>
-            {say.placed} <a href={to("tasks")}>{say.tasks}</a>
-          </p>
-        ) : (
-          <button type="button" onClick={() => setOrder(undefined)}>
-            {say.change}
-          </button>
-        )}
-      </section>
-    );
-  }
-  return (
-    <form class="fields" onSubmit={place}>
-      <h2>{say.order}</h2>
-      <Field label={say.quantity}>
-        <input
-          type="number"
-          min="1"
-          max={mostUnits}
-          required
-          value={quantity}
-          onChange={({ currentTarget }) => setQuantity(currentTarget.valueAsNumber || 1)}
-        />
-      </Field>
-      {purposes.length > 0 && (
-        <Field label={say.purpose}>
-          <select value={purpose} onChange={({ currentTarget }) => setPurpose(currentTarget.value)}>
-            {purposes.map((one) => (
-              <option key={one} value={one}>
-                {codeLabel("purposes", one) ?? one}
-              </option>
-            ))}
-          </select>
-        </Field>
+      ) : (
+        <Columns side={side}>
+          <Section>
+            <Form
+              submit={say.review}
+              onSubmit={review}
+              actions={<Button href={to("listing", id)}>{say.cancel}</Button>}
+            >
+              <Select
+                label={say.purpose}
+                value={purpose}
+                onChange={setPurpose}
+                options={purposes.map((code) => [
+                  code,
+                  code ? (codeLabel("purposes", code) ?? code) : say.noPurpose,
+                ])}
+              />
+              {numberField("quantity", maxQuantity)}
+              {numberField("days", maxDays, say.daysHint)}
+              <Facts
+                rows={[
+                  [say.seller, listed(page.sellers.map((oid) => <Organisation oid={oid} />))],
+                  [say.exchange, <Organisation oid={offer.exchange} />],
+                  [say.price, <Price of={offer} unit={product.unit} />],
+                  [
+                    say.total,
+                    <output class="key-value">{quantity ? money(total, offer.currency) : "—"}</output>,
+                  ],
+                ]}
+              />
+            </Form>
+          </Section>
+        </Columns>
       )}
-      <Field label={say.days}>
-        <input
-          type="number"
-          min="1"
-          max="365"
-          required
-          value={days}
-          onChange={({ currentTarget }) => setDays(currentTarget.valueAsNumber || usualDays)}
-        />
-      </Field>
-      <p>{say.total(money(total, currency))}</p>
-      <p>
-        <button type="submit" class="primary">
-          {say.prepare}
-        </button>
-      </p>
-    </form>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 // What has been done for a deal, and when, out of the histories of its listing, order and contract.
-import type { HistoryRow } from "../history.ts";
-import type { Contract } from "./contract.ts";
+
+import type { Contract } from "../../ledger/deal/contract.ts";
+import type { HistoryRow } from "../../ledger/history.ts";
 
 /** The effects of docs/reference/formats.md that are steps of a deal. */
 const stepTypes = {

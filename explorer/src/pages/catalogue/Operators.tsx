@@ -1,0 +1,26 @@
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { NodesAnswer } from "../../api_types.ts";
+import { UserText } from "../../components/UserText.tsx";
+import { listed } from "../../listed.ts";
+import { useLoaded } from "../../loaded.ts";
+import { words } from "./words.ts";
+
+const maxNames = 5;
+
+/** The organisations that run voters. */
+export function Operators() {
+  const { value } = useLoaded((signal) => ask<NodesAnswer>("/v1/nodes", { signal }), []);
+  const names = new Map(
+    value?.nodes.flatMap(({ role, name, oid = "" }) => (role === "voter" && name ? [[name, oid]] : [])),
+  );
+  if (names.size === 0) return null;
+  const say = words();
+  const links = [...names].slice(0, maxNames).map(([name, oid]) => (
+    <a key={name} href={to("organisation", oid)}>
+      <UserText text={name} />
+    </a>
+  ));
+  if (names.size > maxNames) links.push(<a href={to("nodes")}>{say.more(names.size - maxNames)}</a>);
+  return <p class="quiet">{say.operatedBy(listed(links))}</p>;
+}

@@ -1,0 +1,70 @@
+import {
+  Building2,
+  CloudSun,
+  Database,
+  Factory,
+  FlaskConical,
+  HeartPulse,
+  Landmark,
+  Leaf,
+  Luggage,
+  ShoppingBag,
+  Siren,
+  Truck,
+  Wheat,
+  Zap,
+} from "lucide-preact";
+import { to } from "../../address.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Tile } from "../../components/Tile.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { choiceTitle } from "../../ledger/words.ts";
+import { Price, Purposes } from "../listing/offer.tsx";
+import type { Entry } from "./load.ts";
+import { words } from "./words.ts";
+
+const categoryIcons = new Map(
+  Object.entries({
+    agriculture: Wheat,
+    commerce: ShoppingBag,
+    emergency: Siren,
+    energy: Zap,
+    environment: Leaf,
+    finance: Landmark,
+    health: HeartPulse,
+    manufacturing: Factory,
+    science: FlaskConical,
+    tourism: Luggage,
+    transport: Truck,
+    urban: Building2,
+    weather: CloudSun,
+  }),
+);
+
+export function ProductTile({ entry }: { entry: Entry }) {
+  const { id, title, offer, product, supplier } = entry;
+  const { category = "", description } = entry.details;
+  return (
+    <Tile
+      href={to("listing", id)}
+      icon={categoryIcons.get(category) ?? Database}
+      title={<UserText text={title} />}
+      subtitle={<UserText text={supplier.label} />}
+      footer={
+        <>
+          <Price of={offer} unit={product.unit} />
+          <RestrictionMark subject={`listing/${id}`}>
+            <Badge>{choiceTitle(product.kind)}</Badge>
+          </RestrictionMark>
+        </>
+      }
+    >
+      {description ? (
+        <UserText text={description} most={description.length} />
+      ) : (
+        [words().purposes, <Purposes of={offer.purposes} />]
+      )}
+    </Tile>
+  );
+}

@@ -1,0 +1,47 @@
+import type { Shape } from "circula";
+import { ask } from "../../api.ts";
+import { publicSubjects } from "../../ledger/public_subjects.ts";
+import { type Offer, statusAt } from "../listing/offer.tsx";
+
+export interface Entry {
+  readonly id: string;
+  readonly title: string;
+  readonly offer: Offer;
+  readonly details: Shape<"ListingDetails">;
+  readonly product: Shape<"ProductDescription">;
+  readonly supplier: Choice;
+  readonly exchange: Choice;
+}
+
+export interface Choice {
+  readonly value: string;
+  readonly label: string;
+}
+
+/** Joins the current listings with their products and organisations, using one request per 1,000 subjects. */
+export async function loadEntries(signal: AbortSignal): Promise<Entry[]> {
+  const byId = async <Fields>(prefix: string) =>
+    new Map((await publicSubjects<Fields>(prefix, signal)).map(({ id, fields }) => [id, fields]));
+  const [listings, details, products, organisations] = await Promise.all([
+    byId<Offer>("listing/"),
+    byId<Entry["details"]>("listing_details/"),
+    byId<Partial<Shape<"ProductState"> & Shape<"ProductVersionState">>>("product/"),
+    byId<Shape<"OrgState">>("org/"),
+  ]);
+  // Read last, so that a new listing does not appear to start in the future.
+  const clock = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal });
+  const named = (oid = "") => ({ value: oid, label: organisations.get(oid)?.profile?.name ?? oid });
+  return [...listings].flatMap(([id, offer]) => {
+    const product = products.get(`${offer.product}/${offer.product_version}`)?.description;
+    if (!product || statusAt(offer, Number(clock.ledger_time_ms)) !== "listed") return [];
+    return {
+      id,
+      title: product.title ?? id,
+      offer,
+      details: details.get(id) ?? {},
+      product,
+      supplier: named(products.get(offer.product)?.maker),
+      exchange: named(offer.exchange),
+    };
+  });
+}

@@ -1,0 +1,103 @@
+import { plainAmount } from "circula";
+import { Download } from "lucide-preact";
+import { to } from "../../address.ts";
+import { money } from "../../amount.ts";
+import { Button } from "../../components/Button.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { words as common } from "../../components/words.ts";
+import { csvText, downloadText, textCell } from "../../download.ts";
+import { isoDay } from "../../time.ts";
+import type { Deal } from "./load.ts";
+import { type Step, stepsOf } from "./steps.ts";
+import { words } from "./words.ts";
+
+type Event = Omit<Step, "name"> & {
+  readonly name: Step["name"] | "payout_ordered" | "payout_paid";
+  readonly href?: string;
+};
+
+const byBuyer = ["ordered", "order_cancelled", "funded", "acknowledged", "accepted", "rejected"];
+const bySeller = [
+  "order_accepted",
+  "delivery_started",
+  "delivery_suspended",
+  "delivered",
+  "delivery_ended",
+  "payout_ordered",
+];
+const partyOf = ({ name }: Event) =>
+  byBuyer.includes(name) ? "buyer" : bySeller.includes(name) ? "seller" : undefined;
+
+export function History({ deal }: { deal: Deal }) {
+  const { currency } = deal.terms;
+  const say = words();
+  const events: Event[] = [
+    ...deal.histories.flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields)),
+    ...payoutEvents(deal),
+  ];
+  const nameOf = ({ name, milestone }: Event) =>
+    milestone && deal.milestones.length > 1 ? say.ofMilestone(say.events[name], milestone) : say.events[name];
+  const save = () => {
+    const rows = events.map((event) => {
+      const party = partyOf(event);
+      const amount = event.amountMinor ? plainAmount(BigInt(event.amountMinor), currency) : "";
+      return [nameOf(event), isoDay(event.ms), party ? textCell(deal.terms[party]) : "", amount];
+    });
+    downloadText(
+      "deal-steps.csv",
+      "text/csv",
+      csvText([[say.step, say.date, say.by, `${say.amount} (${currency})`], ...rows]),
+    );
+  };
+  const entries = events.map((event) => {
+    const party = partyOf(event);
+    const href = event.event ? to("sale", event.event) : event.href;
+    const facts = [party && say[party], event.amountMinor && money(event.amountMinor, currency)];
+    return {
+      title: href ? <a href={href}>{nameOf(event)}</a> : nameOf(event),
+      at: event.ms,
+      detail: [
+        facts.filter(Boolean).join(" · "),
+        event.reason && (
+          <p>
+            <UserText text={event.reason} />
+          </p>
+        ),
+      ],
+    };
+  });
+  return (
+    <Section
+      title={say.timeline}
+      actions={
+        <Button icon={Download} label={common().download} onClick={save}>
+          CSV
+        </Button>
+      }
+    >
+      <Timeline events={entries.toReversed()} />
+      {deal.payout && <p class="quiet">{say.payoutNote}</p>}
+    </Section>
+  );
+}
+
+function payoutEvents({ payout }: Deal): Event[] {
+  if (!payout) return [];
+  const {
+    amount_minor: amountMinor,
+    ordered_at_s,
+    ended_at_s,
+    status,
+    payee,
+    exchange,
+    currency,
+  } = payout.fields;
+  const ms = Number(ordered_at_s) * 1000;
+  const href = to("account", "avail", payee, exchange, currency, isoDay(ms).slice(0, 7));
+  const ordered: Event = { name: "payout_ordered", ms, amountMinor, href };
+  return status === "paid"
+    ? [ordered, { name: "payout_paid", ms: Number(ended_at_s) * 1000, amountMinor }]
+    : [ordered];
+}

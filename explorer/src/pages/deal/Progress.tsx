@@ -1,0 +1,49 @@
+import { Banner } from "../../components/Banner.tsx";
+import { Stepper } from "../../components/Stepper.tsx";
+import { Actors } from "../../ledger/deal/NextStep.tsx";
+import type { Next } from "../../ledger/deal/next.ts";
+import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
+import { lastMoment } from "../../time.ts";
+import { words } from "./words.ts";
+
+/** Each stage, with the statuses in which it is the current one. */
+const stages = {
+  order: ["open"],
+  contract: ["confirmed"],
+  funding: ["signed"],
+  delivery: ["signed", "funded", "delivering"],
+  acceptance: ["delivered"],
+  settlement: ["accepted"],
+};
+
+/** Empty for a deal that ended early. */
+export function Progress({ status, isFree }: { status: string; isFree: boolean }) {
+  const names = (Object.keys(stages) as (keyof typeof stages)[]).filter(
+    (name) => !(isFree && ["funding", "settlement"].includes(name)),
+  );
+  const current = ["settled", "closed"].includes(status)
+    ? names.length
+    : names.findIndex((name) => stages[name].includes(status));
+  return (
+    current >= 0 && (
+      <Stepper steps={names.map((name) => ({ title: words().stages[name] }))} current={current} />
+    )
+  );
+}
+
+export function NextAction({ task, reader, milestones }: { task: Next; reader: string; milestones: number }) {
+  const { action, milestone, due_ms, overdue, otherwise, blocked, optional } = task;
+  const say = words();
+  const name = milestone && milestones > 1 ? say.ofMilestone(taskName(action), milestone) : taskName(action);
+  return (
+    <Banner
+      tone={overdue ? "overdue" : blocked ? "warning" : "pending"}
+      title={(optional ? say.option : say.nextStep)(name)}
+    >
+      {say.responsible(<Actors of={task} reader={reader} />)}
+      {due_ms && (overdue ? say.wasDue : say.due)(lastMoment(Number(due_ms)))}
+      {otherwise && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
+      {blocked && <p>{blocked.code === "E_FROZEN" ? say.frozen : say.blockedBy(blocked.detail)}</p>}
+    </Banner>
+  );
+}

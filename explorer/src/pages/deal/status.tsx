@@ -1,0 +1,78 @@
+// Labels that the deal page shares with the lists of orders and licences.
+import type { Shape } from "circula";
+import { Badge } from "../../components/Badge.tsx";
+import type { Tone } from "../../components/tone.ts";
+import { UserText } from "../../components/UserText.tsx";
+import type { Contract } from "../../ledger/deal/contract.ts";
+import { Actors } from "../../ledger/deal/NextStep.tsx";
+import type { Next } from "../../ledger/deal/next.ts";
+import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { taskName } from "../../ledger/deal/words.ts";
+import { titleSubject, useName } from "../../ledger/names.ts";
+import { wordFor } from "../../ledger/words.ts";
+import { words } from "./words.ts";
+
+const finalTones: Readonly<Record<string, Tone>> = {
+  settled: "valid",
+  closed: "valid",
+  rejected: "down",
+  cancelled: "inactive",
+  expired: "inactive",
+  terminated: "inactive",
+};
+
+export const isInProgress = (status: string) => !(status in finalTones);
+
+/** The status of a purchase order, or of a contract's first unfinished milestone. */
+export function dealStatus(deal: Shape<"OrderState"> | Contract): string {
+  if ("milestones" in deal)
+    return deal.milestones.find(({ status }) => isInProgress(status))?.status ?? deal.status;
+  return deal.status === "accepted" ? "confirmed" : deal.status;
+}
+
+export function DealStatus({ of: status }: { of: string }) {
+  return <Badge tone={finalTones[status] ?? "pending"}>{wordFor(words().statuses, status)}</Badge>;
+}
+
+export type AnyLicence = Shape<"LicenceState"> & Shape<"GrantState">;
+
+/** The stored status does not change when a term starts or ends. A direct grant stores only its early end. */
+export function licenceStatus({ status = "active", terms, ended_at_s }: AnyLicence, nowMs: number): string {
+  const hasPassed = (seconds = "0") => seconds !== "0" && Number(seconds) * 1000 <= nowMs;
+  if (status === "terminated" || hasPassed(ended_at_s)) return "terminated";
+  if (status === "ended" || hasPassed(terms?.to_s)) return "expired";
+  return status === "conditional" || Number(terms?.from_s) * 1000 > nowMs ? "pending" : status;
+}
+
+export function ProductName({ id }: { id: string }) {
+  return <UserText text={useName(titleSubject(id)) ?? id} />;
+}
+
+/** A task with the id of its subject. */
+export type DealTask = Next & { readonly id: string };
+
+/** A table cell: a link to the reader's own task, or else the party that acts next. */
+export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reader: string }) {
+  const own = tasks.find(({ actors }) => actors.includes(reader));
+  const task = own ?? tasks[0];
+  if (!task) return "—";
+  const say = words();
+  return (
+    <>
+      {own ? (
+        <a href={taskAddress(own.id, own.action, own.milestone)}>{taskName(own.action)}</a>
+      ) : (
+        taskName(task.action)
+      )}{" "}
+      {task.overdue && <Badge tone="overdue">{say.overdue}</Badge>}
+      {task.blocked && <Badge tone="warning">{say.blocked}</Badge>}
+      <div class="quiet">
+        {own
+          ? own.optional
+            ? say.optional
+            : say.yourTurn
+          : say.waitingFor(<Actors of={task} reader={reader} />)}
+      </div>
+    </>
+  );
+}

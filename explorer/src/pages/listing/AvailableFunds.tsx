@@ -1,0 +1,39 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { money } from "../../amount.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { readOptional } from "./load.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly buyer: string;
+  readonly at: { readonly exchange: string; readonly currency: string };
+  readonly required: bigint;
+}
+
+/** The buyer's balance at an exchange, and any shortfall. */
+export function AvailableFunds({ buyer, at: { exchange, currency }, required }: Props) {
+  const key = `account/avail/${buyer}@${exchange}/${currency}`;
+  const loaded = useLoaded(
+    async (signal) =>
+      BigInt((await readOptional<Shape<"AccountState">>(key, signal))?.fields.balance_minor ?? 0),
+    [key],
+  );
+  const say = words();
+  return (
+    <Answer of={loaded} isPart>
+      {(balance) =>
+        balance >= required ? (
+          <Banner tone="valid">{say.balance(money(balance, currency))}</Banner>
+        ) : (
+          <Banner tone="info" actions={<Button href={to("balance", { add: "1" })}>{say.addFunds}</Button>}>
+            {say.balance(money(balance, currency))} {say.shortfall(money(required - balance, currency))}
+          </Banner>
+        )
+      }
+    </Answer>
+  );
+}

@@ -1,0 +1,79 @@
+import { to } from "../../address.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
+import { ExternalLink } from "../../components/ExternalLink.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { CodeLabel } from "../../ledger/CodeLabel.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { choiceTitle } from "../../ledger/words.ts";
+import { lastValid } from "../../time.ts";
+import type { ProductPage } from "./load.ts";
+import { words } from "./words.ts";
+
+export function Description({ page: { details, product } }: { page: ProductPage }) {
+  const {
+    description,
+    category,
+    data_items = [],
+    coverage,
+    update_frequency = "unspecified",
+    sample_url,
+  } = details;
+  const say = words();
+  const items = data_items.map((item) => (
+    <Badge>
+      <UserText text={item} />
+    </Badge>
+  ));
+  return (
+    <Section title={say.overview}>
+      {description ? (
+        <p>
+          <UserText text={description} most={description.length} />
+        </p>
+      ) : (
+        <p class="quiet">{say.noDescription}</p>
+      )}
+      <Facts
+        rows={[
+          [say.type, choiceTitle(product.kind)],
+          [say.category, category && <CodeLabel list="categories" code={category} />],
+          [say.dataItems, items.length > 0 && <div class="row">{items}</div>],
+          [say.coverage, coverage && <UserText text={coverage} />],
+          [say.updates, update_frequency !== "unspecified" && choiceTitle(update_frequency)],
+          [say.delivery, details.modes?.map(choiceTitle).join(" · ")],
+          [say.personal, choiceTitle(product.personal_information)],
+          [say.sample, sample_url && <ExternalLink url={sample_url} />],
+        ]}
+      />
+      {description && <p class="quiet">{say.bySeller}</p>}
+    </Section>
+  );
+}
+
+export function Provenance({ page: { registration, product, offer } }: { page: ProductPage }) {
+  const { certificate, registrar, valid_to_s } = registration;
+  const say = words();
+  return (
+    <Section title={say.provenance}>
+      <Facts
+        rows={[
+          [say.certificate, certificate && <a href={to("certificate", certificate)}>{certificate}</a>],
+          [say.registrar, registrar && <Organisation oid={registrar} />],
+          [say.validUntil, certificate && lastValid(valid_to_s)],
+          [
+            say.sources,
+            product.inputs?.map(({ subject = "" }) => (
+              <div>
+                <TitleName id={subject} />
+              </div>
+            )),
+          ],
+        ]}
+      />
+      <Button href={to("title", offer.product)}>{say.viewTitle}</Button>
+    </Section>
+  );
+}

@@ -1,0 +1,49 @@
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Table } from "../../components/Table.tsx";
+import { organisationColumn } from "../../ledger/columns.tsx";
+import { relatedTo } from "../../ledger/related.ts";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { useLoaded } from "../../loaded.ts";
+import type { ProductPage } from "./load.ts";
+import { type Offer, Price, statusAt } from "./offer.tsx";
+import { words } from "./words.ts";
+
+export function OtherOffers({ page }: { page: ProductPage }) {
+  const loaded = useLoaded(
+    async (signal) => {
+      const all = await relatedTo<Offer>(`product/${page.offer.product}`, ["listing"], signal, {
+        open: true,
+      });
+      return all.filter(({ id, fields }) => id !== page.id && statusAt(fields, page.nowMs) === "listed");
+    },
+    [page.id],
+  );
+  const say = words();
+  return (
+    <Answer of={loaded} isPart>
+      {(rows) =>
+        rows.length > 0 && (
+          <Table<(typeof rows)[number]>
+            caption={say.otherOffers}
+            rows={rows}
+            columns={[
+              organisationColumn(say.exchange, ({ fields }) => fields.exchange),
+              {
+                title: say.price,
+                figures: true,
+                show: ({ id, fields }) => [
+                  <RestrictionMark subject={`listing/${id}`} />,
+                  " ",
+                  <a href={to("listing", id)}>
+                    <Price of={fields} />
+                  </a>,
+                ],
+              },
+            ]}
+          />
+        )
+      }
+    </Answer>
+  );
+}

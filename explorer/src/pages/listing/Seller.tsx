@@ -1,0 +1,35 @@
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
+import { ExternalLink } from "../../components/ExternalLink.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { listed } from "../../listed.ts";
+import type { ProductPage } from "./load.ts";
+import { words } from "./words.ts";
+
+export function Seller({
+  page: {
+    sellers,
+    registration: { maker },
+    offer,
+    details,
+  },
+}: {
+  page: ProductPage;
+}) {
+  const say = words();
+  return (
+    <Section title={say.seller}>
+      <div>{listed(sellers.map((oid) => <Organisation oid={oid} />))}</div>
+      <Facts
+        rows={[
+          [say.supplier, !sellers.includes(maker) && <Organisation oid={maker} />],
+          [say.exchange, <Organisation oid={offer.exchange} />],
+          [say.contact, details.contact_url && <ExternalLink url={details.contact_url} />],
+        ]}
+      />
+      <Button href={to("catalogue", { supplier: maker })}>{say.moreProducts}</Button>
+    </Section>
+  );
+}

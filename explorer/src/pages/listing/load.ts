@@ -1,0 +1,59 @@
+import type { Shape } from "circula";
+import { ask, hasCode } from "../../api.ts";
+import type { Subject } from "../../api_types.ts";
+import { restrictionOf } from "../../ledger/restriction/load.ts";
+import { type Offer, statusAt } from "./offer.tsx";
+
+const read = <Fields>(key: string, signal: AbortSignal) =>
+  ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
+
+export const readOptional = <Fields>(key: string, signal: AbortSignal) =>
+  read<Fields>(key, signal).catch((fault) => {
+    if (hasCode(fault, "E_NOT_FOUND")) return undefined;
+    throw fault;
+  });
+
+export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
+
+export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
+  const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
+  const offer = listing.fields;
+  const [details, product, version, right, restriction, clock] = await Promise.all([
+    readOptional<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal),
+    read<Shape<"ProductState">>(`product/${offer.product}`, signal),
+    read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
+    read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
+    offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
+    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+  ]);
+  const nowMs = Number(clock.ledger_time_ms);
+  const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
+  return {
+    id: listing.id,
+    offer,
+    details: details?.fields ?? {},
+    registration: product.fields,
+    product: version.fields.description ?? {},
+    sellers,
+    status: statusAt(offer, nowMs),
+    restriction,
+    obstacle: reader ? await obstacleFor(reader, offer, sellers, signal) : undefined,
+    nowMs,
+    subjects: [listing, details, product, version, right].filter((subject) => subject !== undefined),
+  };
+}
+
+/** Anticipates the refusals that no input can fix. The dry run before signing applies the full rules. */
+async function obstacleFor(buyer: string, offer: Offer, sellers: readonly string[], signal: AbortSignal) {
+  if (sellers.length === 1 && sellers[0] === buyer) return { reason: "ownProduct" } as const;
+  if (offer.price_minor === "0") return undefined;
+  if (offer.exchange === buyer) return { reason: "ownExchange" } as const;
+  const { admitted_by: exchange } = (await read<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
+  if (!exchange || exchange === offer.exchange) return undefined;
+  const config = await readOptional<Shape<"Successors">>("config/successors", signal);
+  // An exchange that has exited passes its members on, so the dry run decides for them.
+  const hasSuccessor = config?.fields.successors?.some(
+    ({ oid, duty }) => oid === exchange && duty === "exchange",
+  );
+  return hasSuccessor ? undefined : ({ reason: "otherExchange", exchange } as const);
+}

@@ -1,0 +1,33 @@
+// Presents a listing's terms in the catalogue and on the product page.
+import type { Shape } from "circula";
+import { money } from "../../amount.ts";
+import { CodeLabel } from "../../ledger/CodeLabel.tsx";
+import { wordFor } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
+import { words } from "./words.ts";
+
+export type Offer = Shape<"ListingState">;
+
+/** The stored status does not reflect the start date, and can lag behind the end date. */
+export function statusAt({ status, from_s, to_s }: Offer, nowMs: number): string {
+  if (status !== "listed") return status;
+  if (to_s !== "0" && Number(to_s) * 1000 <= nowMs) return "expired";
+  return Number(from_s) * 1000 > nowMs ? "pending" : status;
+}
+
+export function Price({ of: offer, unit }: { of: Offer; unit?: Shape<"ProductUnit"> | undefined }) {
+  const say = words();
+  if (offer.price_minor === "0") return <strong>{say.free}</strong>;
+  return (
+    <span>
+      <strong>{money(offer.price_minor, offer.currency)}</strong>{" "}
+      {unit && <span class="quiet">{wordFor(say.perUnit, unit)}</span>}
+    </span>
+  );
+}
+
+export function Purposes({ of: codes = [] }: { of: readonly string[] | undefined }) {
+  return codes.length > 0
+    ? listed(codes.map((code) => <CodeLabel list="purposes" code={code} />))
+    : words().anyPurpose;
+}

@@ -1,0 +1,33 @@
+import { Answer } from "../../components/Answer.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { membersOnly } from "../../members_only.tsx";
+import { loadLicences } from "./load.ts";
+import { Sides } from "./Sides.tsx";
+import { LicenceTable } from "./tables.tsx";
+import { words } from "./words.ts";
+
+export default membersOnly(function Licences({ who, ...address }) {
+  const loaded = useLoaded((signal) => loadLicences(who.oid, signal), [who.oid]);
+  const say = words();
+  return (
+    <>
+      <PageHeader title={say.licences}>{say.licencesSummary}</PageHeader>
+      <Answer of={loaded} isPart>
+        {(lists) => (
+          <Sides address={address} lists={lists}>
+            {(side) => (
+              <LicenceTable
+                key={side}
+                caption={say.sides[side]}
+                rows={lists[side]}
+                isSeller={side === "granted"}
+                file={`licences-${side}`}
+              />
+            )}
+          </Sides>
+        )}
+      </Answer>
+    </>
+  );
+});

@@ -1,0 +1,90 @@
+import type { ComponentChildren } from "preact";
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import {
+  amountColumn,
+  dateColumn,
+  dayColumn,
+  organisationColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
+import { statusColumn } from "../../ledger/Status.tsx";
+import { wordFor } from "../../ledger/words.ts";
+import { DealStatus, NextTask, ProductName } from "../deal/status.tsx";
+import { words as dealWords } from "../deal/words.ts";
+import { Purposes } from "../listing/offer.tsx";
+import type { LicenceRow, OrderRow } from "./load.ts";
+import { words } from "./words.ts";
+
+interface Props<Row> {
+  readonly caption: string;
+  readonly rows: readonly Row[];
+  readonly isSeller?: boolean;
+  readonly file?: string;
+  readonly actions?: ComponentChildren;
+}
+
+const productColumn = <Row extends { product: string }>(href: (row: Row) => string): Column<Row> => ({
+  ...titleColumn(dealWords().product, (row: Row) => row.product),
+  show: (row) => (
+    <a href={href(row)}>
+      <ProductName id={row.product} />
+    </a>
+  ),
+});
+
+function Empty({ title, isSeller }: { title: string; isSeller: boolean }) {
+  const say = words();
+  return (
+    <EmptyState
+      title={title}
+      action={<Button href={to(isSeller ? "sell" : "catalogue")}>{isSeller ? say.sell : say.browse}</Button>}
+    />
+  );
+}
+
+export function OrderTable({ isSeller = false, reader, ...table }: Props<OrderRow> & { reader: string }) {
+  const say = dealWords();
+  const party = isSeller ? "buyer" : "seller";
+  const columns: Column<OrderRow>[] = [
+    productColumn(({ id }) => to("deal", id)),
+    { ...organisationColumn(say[party], (row) => row[party]), isMinor: !isSeller },
+    {
+      title: say.status,
+      show: ({ status }) => <DealStatus of={status} />,
+      csv: ({ status }) => wordFor(say.statuses, status),
+    },
+    { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
+    { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
+    amountColumn(
+      say.total,
+      (row) => row.total_minor,
+      (row) => row.currency,
+    ),
+  ];
+  return (
+    <Table {...table} columns={columns} empty={<Empty title={words().noOrders} isSeller={isSeller} />} />
+  );
+}
+
+export function LicenceTable({ isSeller = false, ...table }: Props<LicenceRow>) {
+  const say = words();
+  const party = isSeller ? "licensee" : "licensor";
+  const columns: Column<LicenceRow>[] = [
+    productColumn(({ id, contract }) => (contract ? to("deal", contract) : to("object", "grant", id))),
+    organisationColumn(say[party], (row) => row[party]),
+    {
+      title: dealWords().purpose,
+      show: ({ terms }) => <Purposes of={terms?.purposes} />,
+      csv: ({ terms }) => terms?.purposes?.join(" ") ?? "",
+      isMinor: true,
+    },
+    statusColumn((row) => row.status),
+    dayColumn(dealWords().validUntil, ({ terms }) =>
+      Number(terms?.to_s) ? Number(terms?.to_s) * 1000 - 1 : undefined,
+    ),
+  ];
+  return <Table {...table} columns={columns} empty={<Empty title={say.noLicences} isSeller={isSeller} />} />;
+}
