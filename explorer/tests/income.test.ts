@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { boundsOf, isPeriod, monthAfter, monthOf, periodAfter } from "../src/pages/income/periods.ts";
 import { status, subject } from "./answers.ts";
 import { type Answers, barriers, describePages } from "./browser.ts";
-import { openEach } from "./opened_figures.ts";
+import { chartTotal, downloaded, keyFigure } from "./figures.ts";
 
 const recorded = (name: string) =>
   readFileSync(new URL(`../../tests/vectors/${name}`, import.meta.url), "utf8");
@@ -57,19 +57,18 @@ test("months follow one another over the end of a year, and begin at UTC+8", () 
   expect(monthOf(Date.parse("2026-10-31T16:00:00Z"))).toBe("2026-11");
 });
 
-describePages("My income", (pages) => {
+const signedIn = (address: string) => `#/sign-in/abc?next=${encodeURIComponent(address)}`;
+
+describePages("income", (pages) => {
   test("shows a month out of its proof, with the name of the buyer and the sum of the lines", async () => {
-    const page = await pages.open("#/sign-in/abc", {
+    const page = await pages.open(signedIn("#/income/2023-05"), {
       ...answers,
       [proofPath]: vector("period.bundle.json"),
     });
-    await page.goto(page.url().replace(/#.*/, "#/income/2023-05"));
-    await page.getByRole("heading", { name: /You earned 809\.99\sCNY in May 2023/ }).waitFor();
+    await keyFigure(page, "Total income", "809.99");
     await page.getByText("Matches its proof").waitFor();
     expect(await page.getByText("Tide Analytics").count()).toBeGreaterThan(0);
-    const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download statement with proof" }).click();
-    const saved = readFileSync(await (await saving).path(), "utf8");
+    const saved = await downloaded(page.getByRole("button", { name: "Download statement" }));
     expect(saved).toContain("809.99");
     expect(verify(saved, vector("policy.txt"))).toMatchObject({ kind: "document", verified: true });
     expect(await barriers(page)).toEqual([]);
@@ -80,28 +79,23 @@ describePages("My income", (pages) => {
     const [, value = ""] = /"value": "([^"]+)"/.exec(text) ?? [];
     const altered = `${value.slice(0, 40)}${value[40] === "A" ? "B" : "A"}${value.slice(41)}`;
     const answered = { ...answers, [proofPath]: text.replace(value, altered) };
-    const page = await pages.open("#/sign-in/abc", answered);
-    await page.goto(page.url().replace(/#.*/, "#/income/2023-05"));
-    await page.getByRole("heading", { name: /cannot be checked/ }).waitFor();
+    const page = await pages.open(signedIn("#/income/2023-05"), answered);
+    await page.getByText("Amounts are hidden").waitFor();
     await page.getByText("Does not match its proof").waitFor();
-    expect(await page.getByRole("table").count()).toBe(0);
+    expect(await page.locator("table, .key-figures").count()).toBe(0);
   });
 
   test("takes no good proof of another month", async () => {
-    const page = await pages.open("#/sign-in/abc", {
+    const page = await pages.open(signedIn("#/income/2023-04"), {
       ...answers,
       [proofPath]: vector("period.bundle.json"),
     });
-    await page.goto(page.url().replace(/#.*/, "#/income/2023-04"));
     await page.getByText("Does not match its proof").waitFor();
-    expect(await page.getByRole("table").count()).toBe(0);
+    expect(await page.locator("table, .key-figures").count()).toBe(0);
   });
 
-  const openAs = async (oid: string, at: string, given: Answers) => {
-    const page = await pages.open("#/sign-in/abc", { ...given, "/v1/whoami": { ...who, oid } });
-    await page.goto(page.url().replace(/#.*/, at));
-    return page;
-  };
+  const openAs = (oid: string, at: string, given: Answers) =>
+    pages.open(signedIn(at), { ...given, "/v1/whoami": { ...who, oid } });
 
   test("shows a quarter by month, with refunds and guarantees apart", async () => {
     const page = await openAs(provider, "#/income/2022-Q4", {
@@ -110,14 +104,13 @@ describePages("My income", (pages) => {
       [`/v1/proofs/income/${provider}/CNY`]: demo("quarter.bundle.json"),
       [`/v1/lines/income/${provider}/CNY`]: quarterTimes,
     });
-    await page.getByRole("heading", { name: /You earned 271,918\.06\sCNY in Q4\s2022\./ }).waitFor();
-    await page.getByText("sales 145,819.81 · guarantees −90,000.00").waitFor();
-    // A picture for eyes, and for everybody else what it shows most of.
-    await page.getByRole("img", { name: /^Most came from .* 202,666\.59\sCNY/ }).waitFor();
-    expect(await page.locator(".flows p").innerText()).toMatch(
-      /^Net sales in this chart 361,918\.06\sCNY · Guarantees −90,000\.00\sCNY · Total income 271,918\.06\sCNY$/,
-    );
+    await keyFigure(page, "Total income", "271,918.06");
+    await page.getByRole("row", { name: "Guarantees −90,000.00" }).waitFor();
+    await page.getByRole("img", { name: /highest bar is November\s2022: 209,113\.31\sCNY/ }).waitFor();
+    expect(await chartTotal(page)).toBe(27_191_806n);
+    await page.getByRole("link", { name: "Months" }).click();
     const rows = page.getByRole("table", { name: "By month" }).getByRole("row");
+    await rows.first().waitFor();
     expect((await rows.allInnerTexts()).slice(1).map((row) => row.split(/\s+/).at(-1))).toEqual([
       "8,134.05",
       "209,113.31",
@@ -125,19 +118,75 @@ describePages("My income", (pages) => {
       "271,918.06",
     ]);
     expect(await barriers(page)).toEqual([]);
-    const opened = [
-      ...(await openEach(page, page.locator(".parts a"), "Every line")),
-      ...(await openEach(
-        page,
-        page.getByRole("table", { name: "By product" }).locator("td:last-child a").first(),
-        "Every line",
-      )),
-    ];
-    expect(opened).toContain("−90,000.00");
-    await page.getByRole("link", { name: "−90,000.00" }).first().click();
-    await page
-      .getByRole("heading", { name: /^You paid 90,000\.00\sCNY in Q4\s2022 \(guarantees, / })
-      .waitFor();
+
+    const total = (amount: string) =>
+      page
+        .getByRole("table", { name: "Income lines" })
+        .getByRole("row", { name: `Total ${amount}` })
+        .waitFor();
+    for (const name of ["55,819.81", "216,098.25"]) {
+      await page.locator(".key-figures").getByRole("link", { name }).click();
+      await total(name);
+    }
+    for (const [tab, name] of [
+      ["Buyers", "By buyer"],
+      ["Overview", "By product"],
+    ] as const) {
+      await page.getByRole("link", { name: tab, exact: true }).click();
+      const largest = page.getByRole("table", { name }).getByRole("row").nth(1);
+      const amount = await largest.getByRole("cell").last().innerText();
+      await largest.getByRole("link").click();
+      await total(amount);
+    }
+    await page.getByRole("link", { name: "Clear filters" }).click();
+    await total("271,918.06");
+    await page.getByLabel("Type").selectOption("Guarantees");
+    await total("−90,000.00");
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test("lists statements back to the first income, and refuses to download one with a wrong proof", async () => {
+    const page = await openAs(oid, "#/statements", {
+      ...answers,
+      [proofPath]: vector("period.bundle.json"),
+      "/v1/subjects?prefix=bank/&limit=1000": { subjects: [{ id: `${oid}/USD` }] },
+      [`/v1/history/income/${oid}/CNY`]: (query: URLSearchParams) => {
+        const end = query.get("to") ?? "";
+        return {
+          rows: end < "2022-06" ? [] : [{ fields: { total_minor: end < "2023-06" ? "100" : "81099" } }],
+        };
+      },
+    });
+    await page.getByRole("row", { name: "May 2023 809.99" }).waitFor();
+    await page.getByRole("button", { name: "CSV, April 2023" }).click();
+    await page.getByText("Download failed. The node's proof could not be verified.").waitFor();
+    await page.getByRole("link", { name: "Earlier months" }).click();
+    await page.getByRole("row", { name: "May 2022 1.00" }).waitFor();
+    expect(await page.locator("tbody tr").count()).toBe(2);
+    await page.getByLabel("Currency").selectOption("USD");
+    await page.getByText("No income in USD yet").waitFor();
+  });
+
+  test("the vendor's home page separates paid from reported income", async () => {
+    const page = await pages.open("#/sign-in/abc", JSON.parse(demo("home.json")), { width: 390 });
+    await keyFigure(page, "Total income", "180,000.00");
+    await keyFigure(page, "Reported deals", "180,000.00");
+    await keyFigure(page, "Paid at exchanges", "0.00");
+    await page.getByText("July 2023 to date").waitFor();
+    await page.getByText("Matches its proof").waitFor();
+    await page.getByRole("heading", { name: "To do" }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test("the home page leads a vendor without income to selling", async () => {
+    const page = await pages.open("#/sign-in/abc", {
+      ...answers,
+      "/v1/whoami": { ...who, oid: department, kinds: ["provider"] },
+      "/v1/policy": demo("policy.txt"),
+      [`/v1/proofs/income/${department}/CNY`]: demo("never.bundle.json"),
+    });
+    await page.getByText("No income in CNY yet").waitFor();
+    expect(await page.getByRole("link", { name: "Sell data" }).getAttribute("href")).toBe("#/sell");
   });
 
   test("says so when an organisation never earned anything", async () => {
@@ -147,17 +196,18 @@ describePages("My income", (pages) => {
       "/v1/policy": demo("policy.txt"),
       [`/v1/proofs/income/${department}/CNY`]: demo("never.bundle.json"),
     });
-    await page.getByRole("heading", { name: "You earned nothing in CNY so far." }).waitFor();
+    await page.getByText("No income in CNY yet").waitFor();
     await page.getByText("Matches its proof").waitFor();
   });
 
   test("opens the sale behind a line, from the price to each share, and computes it again", async () => {
     const page = await openAs(vendor, `#/sale/${sale}`, saleAnswers);
-    await page.getByRole("heading", { name: /^6,485\.69\sCNY of this sale for 25,235\.59\sCNY/ }).waitFor();
+    await keyFigure(page, "Your share", "6,485.69");
+    await keyFigure(page, "Sale amount", "25,235.59");
     const rows = page.getByRole("table").first().getByRole("row");
-    expect(await rows.nth(2).innerText()).toMatch(/percentage, .*631\.29\s+24,604\.30/s);
-    expect(await rows.last().innerText()).toMatch(/share, .*1,153\.83\s+0\.00/s);
-    await page.getByText("every amount is right").waitFor();
+    expect(await rows.nth(2).innerText()).toMatch(/Percentage fee.*%.*631\.29\s+24,604\.30/s);
+    expect(await rows.last().innerText()).toMatch(/Revenue share.*%.*1,153\.83\s+0\.00/s);
+    await page.getByText("all amounts match").waitFor();
     await page.getByText("Matches its proof").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
@@ -170,12 +220,14 @@ describePages("My income", (pages) => {
     };
     const at = "#/sale/ev-mse6fgws3v2av8hhv2546c0d1w";
     const page = await openAs(vendor, at, given);
-    await page.getByRole("heading", { name: /^2,723\.54\sCNY of this sale for 13,018\.99\sCNY/ }).waitFor();
-    await page.getByText(/1,361\.78\sCNY of that came out of the 4,085\.32\sCNY/).waitFor();
+    await keyFigure(page, "Your share", "2,723.54");
+    await keyFigure(page, "Sale amount", "13,018.99");
+    await page.getByText("Partly refunded").waitFor();
+    await page.getByText("4,085.32 less refunds of 1,361.78").waitFor();
 
     const part = "/v1/proofs/event/a65c67c3991ec4ada231d88a43300d0f/0";
     const second = await openAs(vendor, at, { ...given, [part]: demo("never.bundle.json") });
-    await second.getByRole("heading", { name: /cannot be checked/ }).waitFor();
+    await second.getByText("Amounts are hidden").waitFor();
   });
 
   test("does not believe a node that hides a refund", async () => {
@@ -189,29 +241,29 @@ describePages("My income", (pages) => {
       [`/v1/history/event/${id}`]: { rows: rows.slice(0, 1) },
     });
     await page.getByText("Does not match its proof").waitFor();
-    expect(await page.getByRole("table").count()).toBe(0);
+    expect(await page.locator("table, .key-figures").count()).toBe(0);
   });
 
   test("says so when the agreements of a sale are not proven, or the receipt is that of another one", async () => {
     const keys = Object.keys(saleAnswers).filter((path) => path.startsWith("/v1/proofs/agreement/"));
     const [first = "", second = ""] = keys;
     const page = await openAs(vendor, `#/sale/${sale}`, { ...saleAnswers, [second]: saleAnswers[first] });
-    await page.getByText("could not be computed again").waitFor();
+    await page.getByText("could not be recalculated").waitFor();
 
     const stranger = `ev-${"0".repeat(26)}`;
     const mixed = Object.entries(saleAnswers).map(([path, answer]) => [path.replace(sale, stranger), answer]);
     const other = await openAs(vendor, `#/sale/${stranger}`, Object.fromEntries(mixed) as Answers);
     await other.getByText("Does not match its proof").waitFor();
-    expect(await other.getByRole("table").count()).toBe(0);
+    expect(await other.locator("table, .key-figures").count()).toBe(0);
   });
 
   test("says what was paid out, and what is left at the exchange", async () => {
-    const page = await openAs(vendor, "#/income/2023-06", {
+    const page = await openAs(vendor, "#/income/2023-06?tab=accounts", {
       ...answers,
       "/v1/clock": { ledger_time_ms: String(Date.parse("2023-07-31T09:00:00+08:00")) },
       ...(JSON.parse(demo("account.json")) as Answers),
     });
-    const account = page.getByRole("table", { name: /^Account at/ });
+    const account = page.getByRole("table", { name: /^Available funds/ });
     await account.waitFor();
     const amounts = async (table: Locator) =>
       (await table.getByRole("row").allInnerTexts()).slice(1).map((row) => row.split(/\s+/).at(-1));

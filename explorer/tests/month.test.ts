@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { referenceDigest, toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { nodes, status } from "./answers.ts";
+import { nodes, nodesWithOneAway, status } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
+import { downloaded, keyFigure } from "./figures.ts";
 
 /** What a node has answered an exchange that closes April on 4 May 2026, when what was open has been settled and paid. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/month.json", import.meta.url), "utf8"));
@@ -32,28 +33,27 @@ const answers = {
 };
 
 describePages("month's end", (pages) => {
-  const open = async (view: View = {}, node: Readonly<Record<string, unknown>> = answers) => {
-    const page = await pages.open("#/month", node, view);
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
-    await page.reload();
-    return page;
-  };
+  const open = (view: View = {}, node: Readonly<Record<string, unknown>> = answers) =>
+    pages.open("#/sign-in/abc?next=%23/month", node, view);
+  const follow = (page: Page, name: string) => page.getByRole("link", { name, exact: true }).click();
+  const verdict = (page: Page, name: string) => page.getByRole("heading", { name, exact: true }).waitFor();
   const drop = (page: Page, name: string, text: string) =>
     page
-      .locator("main input[type=file]")
-      .first()
+      .getByLabel(/Bank statement|银行对账单/)
       .setInputFiles({ name, mimeType: "", buffer: Buffer.from(text) });
 
   test("says what is open and what the bank should have, and proves it", async () => {
     const page = await open();
-    const sentence =
-      "At the end of April 2026 1 acceptance was not settled, 1 payout was open, and the bank's account should have stood at 299,000.00 CNY.";
-    await page.locator("h1", { hasText: sentence }).waitFor();
+    await keyFigure(page, "Expected bank balance", "299,000.00");
+    await keyFigure(page, "Awaiting settlement", "1");
+    await keyFigure(page, "Payouts in transit", "1");
+    // A printout contains every tab.
+    await page.emulateMedia({ media: "print" });
     await page.getByText("Matches its proof").waitFor();
     // Of `circula market` at that time: 5 holds of 10,000 and one of 4,000.
-    expect(await page.getByRole("row", { name: /^On hold/ }).innerText()).toContain("54,000.00");
-    await page.getByRole("row", { name: /settled since, on 4 May 2026/ }).waitFor();
-    await page.getByRole("row", { name: /paid since, on 4 May 2026/ }).waitFor();
+    expect(await page.getByRole("row", { name: /^Held/ }).innerText()).toContain("54,000.00");
+    await page.getByRole("row", { name: /Settled on 4 May 2026/ }).waitFor();
+    await page.getByRole("row", { name: /Paid on 4 May 2026/ }).waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
@@ -61,9 +61,9 @@ describePages("month's end", (pages) => {
     const all = (kind: string) => `/v1/related?to=org/919900000000000018&kind=${kind}&limit=1000`;
     const none = { subjects: [] };
     const page = await open({}, { ...answers, [all("contract")]: none, [all("payout")]: none });
-    const sentence =
-      "At the end of April 2026 everything that was accepted was settled, and every payout was paid;";
-    await page.locator("h1", { hasText: sentence }).waitFor();
+    await follow(page, "Open items");
+    await page.getByText("All accepted deliveries are settled").waitFor();
+    await page.getByText("No payouts in transit").waitFor();
   });
 
   test("opens what the bank's account consists of, down to each movement", async () => {
@@ -76,30 +76,29 @@ describePages("month's end", (pages) => {
         [movements]: answers[history],
       },
     );
-    await page
-      .getByRole("row", { name: /^On hold/ })
-      .getByRole("link")
-      .click();
-    const holds = page.getByRole("table", { name: "On hold for deals" });
+    await follow(page, "Balance breakdown");
+    await page.getByRole("row", { name: /^Held/ }).getByRole("link").click();
+    const holds = page.getByRole("table", { name: "Held for contracts" });
     await holds.getByRole("row", { name: /^Total 54,000.00/ }).waitFor();
     // 5 holds of 10,000, one of 4,000, the headings and the total.
     expect(await holds.getByRole("row").count()).toBe(8);
-    await page
-      .getByRole("row", { name: /^The bank's account/ })
-      .getByRole("link")
-      .click();
-    await page.getByRole("heading", { name: /at its bank stood at .* at the end of April 2026/ }).waitFor();
-    await page.getByRole("row", { name: /deposit .*300,000.00 300,000.00/ }).waitFor();
+    await follow(page, "View movements");
+    await keyFigure(page, "Closing balance", "299,000.00");
+    await page.getByRole("row", { name: /Deposit .*300,000.00 300,000.00/ }).waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
   test("adds nothing up from a list that is too long to be read", async () => {
     const holds = "/v1/related?to=org/919900000000000018&kind=hold&limit=1000&open=1";
     const page = await open({}, { ...answers, [holds]: { ...recorded[holds], next: holds } });
-    await page.getByRole("heading", { name: /stood at 299,000.00 CNY; there is too much/ }).waitFor();
-    await page.getByText("A list was too long to be read to its end.").waitFor();
-    expect(await page.getByRole("row", { name: /^On hold/ }).count()).toBe(0);
-    await page.getByRole("row", { name: /settled since, on 4 May 2026/ }).waitFor();
+    await keyFigure(page, "Expected bank balance", "299,000.00");
+    await keyFigure(page, "Awaiting settlement", "—");
+    await follow(page, "Balance breakdown");
+    await page.locator(".empty-state", { hasText: "Too many items" }).waitFor();
+    await page.getByText("A list is too long to load in full").waitFor();
+    expect(await page.getByRole("row", { name: /^Held/ }).count()).toBe(0);
+    await follow(page, "Open items");
+    await page.getByRole("row", { name: /Settled on 4 May 2026/ }).waitFor();
   });
 
   test("finds the line that the ledger does not have, in a statement that stays here", async () => {
@@ -110,12 +109,16 @@ describePages("month's end", (pages) => {
       "Date,Reference,Amount,Balance\n2026-04-22,t – 1,300000.00,300000.00\n" +
         "2026-04-24,T-2,-1000.00,299000.00\n2026-04-28,FEE-9,-12.50,298987.50\n",
     );
-    await page.getByText("Your bank has 12.50 CNY less than the ledger.").waitFor();
-    await page.getByText("2 lines agree, 1 differs.").waitFor();
+    await page.getByText("The bank balance is 12.50 CNY lower").waitFor();
+    await page.getByText("2 lines match, 1 differs.").waitFor();
     await page.getByRole("row", { name: /^missing in the ledger .*FEE-9.*−12.50/ }).waitFor();
+    const report = await downloaded(page.getByRole("button", { name: "Download result" }));
+    expect(report).toContain("Result,Differences found");
+    expect(report).toContain("Closing balance,298987.50,299000.00,-12.50");
+    expect(report).toContain("missing in the ledger,2026-04-28,FEE-9,-12.50,");
     await drop(page, "april.pdf", "%PDF-1.7");
     await page.getByText("“april.pdf” cannot be read: this is a file in PDF format").waitFor();
-    expect(await page.getByText(/lines agree|Your bank has/).count()).toBe(0);
+    expect(await page.getByText(/lines match|The bank balance is|Differences found/).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
 
@@ -137,7 +140,72 @@ describePages("month's end", (pages) => {
     await page.reload();
     await drop(page, "april.csv", file);
     await page.getByLabel("Load a profile").setInputFiles(profile);
-    await page.getByText("1 line agrees, 1 differs.").waitFor();
+    await page.getByText("1 line matches, 1 differs.").waitFor();
+  });
+
+  const april = "Date,Reference,Amount\n2026-04-22,T-1,300000.00\n2026-04-24,T-2,-1000.00\n";
+
+  test("is reconciled only when both the lines and the closing balance match", async () => {
+    const page = await open();
+    const enter = async (amount: string) => {
+      await page.getByLabel("Bank balance on").fill(amount);
+      await page.keyboard.press("Enter");
+    };
+    await enter("much");
+    await page.getByText("Enter an amount such as").waitFor();
+    await enter("299,000.00");
+    await page.getByText("Add the bank statement to compare each line.").waitFor();
+    await drop(page, "april.csv", april);
+    await verdict(page, "Closing balance required");
+    await enter("299000.01");
+    await verdict(page, "Differences found");
+    await enter("299000");
+    await verdict(page, "Reconciled");
+    expect(await downloaded(page.getByRole("button", { name: "Download result" }))).toContain(
+      "Result,Reconciled",
+    );
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test.each([
+    ["T-1,300000.00,300005.00", "299005.00", "Differences found", "The opening balances differ."],
+    ["T-1,300000.00,300000.00", "298000.00", "Differences found", "do not follow from its lines"],
+    ["T-9,300000.00,300000.00", "299000.00", "Reconciled", "Check that both are the same transfer."],
+  ])(
+    "judges a file with the deposit %s and the closing balance %s",
+    async (deposit, closing, result, advice) => {
+      const page = await open();
+      await drop(
+        page,
+        "april.csv",
+        `Date,Reference,Amount,Balance\n2026-04-22,${deposit}\n2026-04-24,T-2,-1000.00,${closing}\n`,
+      );
+      await verdict(page, result);
+      await page.getByText(advice).waitFor();
+    },
+  );
+
+  test("links to a missing deposit's form, and compares the same file again on return", async () => {
+    const node = structuredClone(answers);
+    const page = await open({}, node);
+    await drop(page, "april.csv", `${april}2026-04-30,T-3,50.00\n`);
+    await follow(page, "Record deposit");
+    await page.getByRole("heading", { name: "Month end" }).waitFor({ state: "detached" });
+    expect(page.url()).toContain("#/deposits");
+    node[history.replace("history", "movements")].rows.push(movement("deposit", "2026-04-30", "5000", "T-3"));
+    await page.goBack();
+    await page.getByText("3 lines match, 0 differ.").waitFor();
+  });
+
+  test("the exchange's home page shows the month to close and the nodes that are up", async () => {
+    const page = await pages.open("#/sign-in/abc", { ...answers, "/v1/nodes": nodesWithOneAway });
+    await keyFigure(page, "Nodes up", "3 / 4");
+    await page.getByText("Start it or correct its address").waitFor();
+    await keyFigure(page, "Awaiting settlement", "1");
+    await page.getByRole("heading", { name: "To do" }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await follow(page, "Reconcile April 2026");
+    await page.getByLabel("Bank statement").waitFor();
   });
 
   test("reads camt.053, also in Chinese and on a phone", async () => {
@@ -152,6 +220,7 @@ describePages("month's end", (pages) => {
     await drop(page, "april.xml", file);
     await page.getByText("与账本一致。").waitFor();
     await page.getByText("1 笔一致，0 笔有差异。").waitFor();
+    await verdict(page, "未发现差异，但尚未核对全月");
     const amount = page.locator("tbody td:nth-child(2):last-child").first();
     expect(await amount.evaluate((cell) => getComputedStyle(cell).display)).toBe("table-cell");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

@@ -2,7 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 /** Opens each of these figures, and finds it again as the total of the table behind it. */
-export async function openEach(page: Page, figures: Locator, table: string): Promise<string[]> {
+async function openEach(page: Page, figures: Locator, table: string): Promise<string[]> {
   const found: string[] = [];
   await figures.first().waitFor();
   for (let at = 0; at < (await figures.count()); at += 1) {

@@ -6,16 +6,23 @@ import { askForText } from "../api.ts";
 import type { History } from "../ledger/history.ts";
 import type { Proven } from "./checked.ts";
 
-/** A proof that names more is read with codes for the rest. */
-const mostNames = 100;
+/** 500 organisations, and 500 ids that are tried as an asset and as a product. Further ones appear by id only. */
+const mostNames = 1500;
+const batchSize = 50;
 
 export async function detailsOf({ subject, fields, events }: Proven): Promise<string> {
   const named = namedIn([subject.split(/[/@]/), fields ?? {}, events.map((event) => event.fields ?? {})]);
   const [, title] = /^(?:right|title)\/([0-9a-f]{32})/.exec(subject) ?? [];
   if (title) named.unshift(`asset/${title}`, `product/${title}`);
-  const proofs = named.slice(0, mostNames).map((each) => askForText(`/v1/proofs/${each}`).catch(() => ""));
+  const proofs: string[] = [];
+  while (proofs.length < Math.min(named.length, mostNames)) {
+    const batch = named.slice(proofs.length, proofs.length + batchSize);
+    proofs.push(
+      ...(await Promise.all(batch.map((each) => askForText(`/v1/proofs/${each}`).catch(() => "")))),
+    );
+  }
   const isThere = (proof: string) => proof !== "" && !proof.includes('"kind": "absence"');
-  return (await Promise.all(proofs)).filter(isThere).join("");
+  return proofs.filter(isThere).join("");
 }
 
 /** The subjects that have names for the codes and ids in it. */

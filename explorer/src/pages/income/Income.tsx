@@ -82,7 +82,7 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
           {tab === "overview" && <Overview of={of} />}
           {tab === "months" && <ByMonth of={of} />}
           {tab === "buyers" && <Ranking of={of} by="buyer" />}
-          {tab === "lines" && <Lines of={of} selection={selection} />}
+          {tab === "lines" && <Lines of={of} path={path} selection={selection} />}
           {tab === "accounts" && (
             <Answer of={accounts} isPart>
               {(found) => found && <Accounts of={found} statement={of} />}

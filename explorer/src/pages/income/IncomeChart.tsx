@@ -12,7 +12,7 @@ import type { Statement } from "./load.ts";
 import { select } from "./selection.ts";
 import { words } from "./words.ts";
 
-const plotHeight = 160;
+const plotHeight = 137;
 
 /** Stacked bars that add up to the total income. Widths are percentages, so labels keep their size on a phone. */
 export function IncomeChart({ of }: { of: Statement }) {
@@ -54,7 +54,7 @@ export function IncomeChart({ of }: { of: Statement }) {
           <g transform={`translate(0 ${y(value)})`}>
             <line x2="100%" />
             <text x={-8} dy="0.35em" text-anchor="end">
-              {roughFigure(value, of.currency)}
+              {roughFigure(value, of.currency).replace("-", "−")}
             </text>
           </g>
         ))}

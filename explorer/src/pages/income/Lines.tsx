@@ -7,7 +7,7 @@ import { words as lineWords } from "../../ledger/income/words.ts";
 import { type KnownNames, soldId } from "../../ledger/Named.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import type { Statement } from "./load.ts";
-import { type Facet, facetNames, facets, linesAddress, type Selection, select } from "./selection.ts";
+import { type Facet, facetNames, facets, type Selection, select } from "./selection.ts";
 import { words } from "./words.ts";
 
 const any = "*";
@@ -20,17 +20,27 @@ export function facetLabel(facet: Facet, value: string, names: KnownNames): stri
   return names.nameOf(value) ?? (soldId(value, names) || say.noProduct);
 }
 
-export function Lines({ of, selection }: { of: Statement; selection: Selection }) {
+export function Lines({
+  of,
+  path,
+  selection,
+}: {
+  of: Statement;
+  path: readonly string[];
+  selection: Selection;
+}) {
   const say = words();
   const { oid, period, lines, currency, names, proven, nowMs } = of;
   const isFiltered = Object.keys(selection).length > 0;
+  // A new path would reload the page and move the focus.
+  const address = (chosen: Selection) => to("income", ...path, { ...of.query, tab: "lines", ...chosen });
   const filter = (facet: Facet) => {
     const { [facet]: chosen, ...others } = selection;
     const options = [...new Set(lines.map(facets[facet]).concat(chosen ?? []))]
       .map((value) => [value, shownText(facetLabel(facet, value, names))] as const)
       .sort((a, b) => a[1].localeCompare(b[1]));
     const choose = (value: string) =>
-      location.assign(linesAddress(of, value === any ? others : { ...others, [facet]: value }));
+      location.assign(address(value === any ? others : { ...others, [facet]: value }));
     return (
       <Select
         label={say.facets[facet]}
@@ -44,7 +54,7 @@ export function Lines({ of, selection }: { of: Statement; selection: Selection }
     <>
       <FilterBar>
         {facetNames.map(filter)}
-        {isFiltered && <Button href={linesAddress(of)}>{say.clear}</Button>}
+        {isFiltered && <Button href={address({})}>{say.clear}</Button>}
       </FilterBar>
       <IncomeTable
         lines={select(lines, selection)}

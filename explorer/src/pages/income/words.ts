@@ -27,13 +27,13 @@ export const words = inBothLanguages(
 
     totalIncome: "Total income",
     placeHints: {
-      account: "Credited to your balance",
+      account: "Credited to the balance",
       reported: "Paid outside the exchanges",
       suspense: "Withheld at the exchange",
     },
     available: "Available balance",
     allExchanges: "At all exchanges",
-    sales: "Sales",
+    sales: "Number of sales",
     buyers: "Buyers",
     buyerCount: (count: string) => `${count} ${count === "1" ? "buyer" : "buyers"}`,
     tabs: { overview: "Overview", months: "Months", buyers: "Buyers", lines: "Lines", accounts: "Accounts" },

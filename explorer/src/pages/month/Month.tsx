@@ -34,7 +34,10 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
   const say = words();
   const { month, currency, nowMs } = books;
   const part = query.get("part");
-  const tab = views.find((name) => name === query.get("tab")) ?? (part ? "funds" : "bank");
+  const tab =
+    views.find((name) => name === query.get("tab")) ??
+    (part === "transit" ? "open" : part ? "funds" : "bank");
+  const panel = (name: typeof tab) => (name === tab ? "stack" : "stack print-only");
   const address = (other: string, changes = {}) => to("month", other, { currency, tab, ...changes });
   return (
     <>
@@ -62,11 +65,17 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
           isCurrent: name === tab,
         }))}
       />
-      {tab === "bank" && <Reconciliation books={books} />}
-      {tab === "open" && <UnsettledTable {...books} file={`not-settled-${month}`} />}
-      {tab === "funds" && <Parts books={books} />}
-      {books.isWhole && isOpened(part) && <PartLines key={part} books={books} part={part} />}
-      {(tab === "open" || part === "transit") && <OpenPayouts books={books} />}
+      <div class={panel("bank")}>
+        <Reconciliation books={books} />
+      </div>
+      <div class={panel("open")}>
+        <UnsettledTable {...books} file={`not-settled-${month}`} />
+        <OpenPayouts books={books} />
+      </div>
+      <div class={panel("funds")}>
+        <Parts books={books} />
+        {books.isWhole && isOpened(part) && <PartLines key={part} books={books} part={part} />}
+      </div>
     </>
   );
 }

@@ -99,7 +99,7 @@ function Settled(filter: Filter) {
 
 async function loadSales({ exchange, chosen, currency }: Filter, signal: AbortSignal) {
   const nowMs = await ledgerTime(signal);
-  const period = chosen ?? monthOf(nowMs);
+  const period = chosen ?? monthOf(nowMs).slice(0, 4);
   const [from, ...later] = monthsOf(period).filter((month) => month <= monthOf(nowMs));
   if (!from) return { period, nowMs, sales: [] };
   const query = new URLSearchParams({

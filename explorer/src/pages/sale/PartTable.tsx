@@ -66,7 +66,7 @@ export function PartTable({ part, oid, currency, names }: Props) {
             ]
       }
       actions={
-        <a href={to("object", "agreement", `${part.agreement}@${part.version}`)}>
+        <a href={to("object", "agreement", part.agreement, String(part.version))}>
           {say.agreement(String(part.version))}
         </a>
       }

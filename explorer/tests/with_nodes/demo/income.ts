@@ -1,20 +1,17 @@
 import { readFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Page } from "playwright-core";
+import { verify } from "circula";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
-
+import { chartTotal, downloaded, keyFigure } from "../../figures.ts";
 import { answer, demo, open, picture, pictures, signIn } from "./fixture.ts";
 
 const languages = [
   {
     locale: "en-GB",
     overview: "overview.png",
-    year: "2023",
-    month: "May 2023",
-    may: /^You earned .* in May\s2023/,
+    total: "Total income",
     matches: "Matches its proof",
     save: "Save the proof",
     proven: /earned .* in May\s2023/,
@@ -22,9 +19,7 @@ const languages = [
   {
     locale: "zh-CN",
     overview: "overview.zh.png",
-    year: "2023年",
-    month: "2023年5月",
-    may: /^您在2023年5月收入/,
+    total: "收入合计",
     matches: "与证明一致",
     save: "保存证明",
     proven: /在2023年5月收入/,
@@ -32,24 +27,16 @@ const languages = [
 ] as const;
 
 export default function tests(): void {
-  async function overviewPicture(page: Page, file: string) {
-    if (!pictures) return;
-    await page.evaluate(() => scrollTo(0, 0));
-    const top = await page.locator("h1").evaluate((heading) => heading.getBoundingClientRect().top);
-    const bottom = await page.locator("svg.flow").evaluate((chart) => chart.getBoundingClientRect().bottom);
-    const clip = { x: 0, y: top - 24, width: 1000, height: bottom - top + 32 };
-    await page.screenshot({ path: join(pictures, file), fullPage: true, clip });
-  }
   test.each(languages)("a vendor sees a month's income, and proves it elsewhere: $locale", async (say) => {
     const page = await signIn("vendor-b", say.locale, "income");
-    for (const name of [say.year, say.month]) await page.getByRole("link", { name, exact: true }).click();
-    await answer(page, say.may);
+    await page.locator(".page-header select").last().selectOption("2023-05");
     const statement = demo.run("vendor-b", "statement", "--income", "--month", "2023-05");
     const [, amount = "none"] = /: ([\d,.]+) CNY/.exec(statement) ?? [];
-    expect(await page.locator("h1").innerText()).toContain(amount);
+    await keyFigure(page, say.total, amount);
+    expect(await chartTotal(page)).toBe(BigInt(amount.replace(/[,.]/g, "")));
     expect(await barriers(page)).toEqual([]);
     await picture(page, "income");
-    await overviewPicture(page, say.overview);
+    if (pictures) await page.screenshot({ path: join(pictures, say.overview) });
 
     await page.getByText(say.matches).first().click();
     const saved = (ending: string) =>
@@ -66,6 +53,64 @@ export default function tests(): void {
     await answer(elsewhere, say.proven);
     expect(await barriers(elsewhere)).toEqual([]);
     await picture(elsewhere, "verify");
+  });
+
+  test("a statement downloads in two clicks from the home page, with its proof or as CSV", async () => {
+    const page = await signIn("vendor-b", "en-GB", "statements");
+    const command = (...more: string[]) =>
+      demo.run("vendor-b", "statement", "--income", "--currency", "CNY", "-q", ...more);
+    const march = page.getByRole("row", { name: "March 2023" });
+    const total = await march.getByRole("cell").nth(1).innerText();
+    expect(total.replace(/[,.]/g, "")).toBe(
+      String(JSON.parse(command("--month", "2023-03", "--json")).lines_minor),
+    );
+    expect(await downloaded(march.getByRole("button", { name: "CSV" }))).toBe(
+      command("--month", "2023-03", "--format", "csv"),
+    );
+    const html = await downloaded(march.getByRole("button", { name: "Statement" }));
+    expect(html).toContain(total);
+    const policy = readFileSync(join(demo.directory, "policy.txt"), "utf8");
+    expect(verify(html, policy)).toMatchObject({ kind: "document", verified: true });
+
+    // A whole year needs more than one batch of name proofs.
+    await page.goto(new URL("#/income/2023", page.url()).href);
+    const year = await downloaded(page.getByRole("button", { name: "Download statement" }));
+    const file = join(demo.directory, "income-2023.html");
+    command("--year", "2023", "--format", "html", "-o", file);
+    const rows = (text: string) => text.match(/<tr.*<\/tr>/g);
+    expect(rows(year)?.length).toBeGreaterThan(100);
+    expect(rows(year)).toEqual(rows(readFileSync(file, "utf8")));
+  });
+
+  test("the balance matches its proofs, and opens the account", async () => {
+    const page = await signIn("vendor-b", "en-GB", "balance");
+    const available = page.locator("td[data-title=Available] a").first();
+    const [amount = ""] = (await available.innerText()).split(/\s/);
+    await page.locator(".proof-matches").waitFor();
+    await available.click();
+    await keyFigure(page, "Closing balance", amount);
+  });
+
+  test("an exchange reconciles a month, and opens a settled sale", async () => {
+    const page = await signIn("exchange-a", "en-GB", "settlements");
+    const settle = page
+      .getByRole("table", { name: "Awaiting settlement" })
+      .getByRole("link", { name: "Settle", exact: true });
+    expect(await settle.first().getAttribute("href")).toMatch(/^#\/tasks\/ct-\w+\/settle\/1$/);
+    const sale = page.getByRole("table", { name: "Settled in 2023" }).locator("td:last-child a").first();
+    const amount = await sale.innerText();
+    await sale.click();
+    await keyFigure(page, "Sale amount", amount);
+
+    await page.goto(new URL("#/month/2023-03", page.url()).href);
+    const options =
+      "--account --exchange @exchange-a --kind bank --currency CNY --month 2023-03 --format csv -q";
+    const buffer = Buffer.from(demo.run("exchange-a", "statement", ...options.split(" ")));
+    await page
+      .getByLabel("Bank statement")
+      .setInputFiles({ name: "march.csv", mimeType: "text/csv", buffer });
+    await page.getByRole("heading", { name: "Reconciled" }).waitFor();
+    await picture(page, "month");
   });
 
   /** An admitted buyer, which has one account. Founding members have one at every exchange. */
@@ -93,14 +138,12 @@ export default function tests(): void {
     expect(lines.length).toBeGreaterThan(1);
     const page = await open(demo.run(member, "page").trim(), locale);
     await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
-    const address = kind ? `#/account/${kind}/${org}/${exchange}/CNY/2023` : "#/income/2023";
+    const address = kind ? `#/account/${kind}/${org}/${exchange}/CNY/2023` : "#/income/2023/lines";
     await page.goto(new URL(address, page.url()).href);
     const table = page.locator("figure.table").filter({ hasText: /Posting date|入账日期/ });
     await page.locator(".proof-matches").first().waitFor();
 
-    const saving = page.waitForEvent("download");
-    await table.getByRole("button", { name: /CSV/ }).click();
-    expect(await readFile(await (await saving).path(), "utf8")).toBe(command("--format", "csv"));
+    expect(await downloaded(table.getByRole("button", { name: /CSV/ }))).toBe(command("--format", "csv"));
 
     const total = await table.locator("tfoot td").last().innerText();
     expect(BigInt(total.replace(/[,.]/g, ""))).toBe(BigInt(kind ? closing_minor : lines_minor));
