@@ -29,7 +29,7 @@ export const words = inBothLanguages(
     addFunds: "Add funds",
     byTransfer: "Pay by bank transfer",
     steps: {
-      ask: "Ask the exchange where you want to buy for its bank account details.",
+      ask: "Get the bank account details from the exchange that lists the product.",
       transfer: (oid: string) => `Make the transfer, and quote your organisation code: ${oid}.`,
       wait: "The funds become available at that exchange when its settlement bank records the deposit.",
     },

@@ -23,7 +23,7 @@ import { readStatement } from "./bank/statement_file.ts";
 import { limits } from "./bank/vocabulary.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
-import { balanceText, daysOf, verdictOf } from "./outcome.ts";
+import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";
 import { ReadingOptions, TextOption } from "./ReadingOptions.tsx";
 import { Result } from "./Result.tsx";
 
@@ -71,7 +71,7 @@ export function Reconciliation({ books }: { books: Books }) {
   const closing = text && orRefusal(() => new AmountParser(currency, ".").parse({ text }, {}));
   const closingMinor = typeof closing === "bigint" ? closing : undefined;
   const outcome = file && compared && { ...compared, books, fileName: file.name, closingMinor };
-  const step = outcome ? { partial: 0, needsBalance: 1, differs: 2, reconciled: 3 }[verdictOf(outcome)] : 0;
+  const step = outcome ? stepOf(outcome) : 0;
   return (
     <>
       <Section>
@@ -122,6 +122,13 @@ export function Reconciliation({ books }: { books: Books }) {
       )}
     </>
   );
+}
+
+/** An incomplete month needs another statement, so it returns to the first step. */
+function stepOf(outcome: Outcome): number {
+  if (outcome.closingMinor === undefined) return 1;
+  const verdict = verdictOf(outcome);
+  return verdict === "reconciled" ? 3 : verdict === "differs" ? 2 : 0;
 }
 
 async function compare(statement: Statement, { exchange, currency, month }: Books, signal: AbortSignal) {

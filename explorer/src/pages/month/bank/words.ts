@@ -59,7 +59,7 @@ export const words = inBothLanguages(
     recordDeposit: "Record deposit",
     review: { deposits: "Review deposits", payouts: "Review payouts" },
     remedies: {
-      deposits: "Interest has no ledger entry.",
+      deposits: "Identify the member that paid. Interest has no ledger entry.",
       payouts: "Ask the bank to record the payout. Fees have no ledger entry.",
       missing_at_bank: "Ask the bank to trace the transfer.",
       other_amount: "Ask the bank to correct the amount.",
@@ -179,7 +179,7 @@ export const words = inBothLanguages(
     recordDeposit: "记录入金",
     review: { deposits: "查看入金", payouts: "查看出金" },
     remedies: {
-      deposits: "利息不计入账本。",
+      deposits: "请先确认付款成员。利息不计入账本。",
       payouts: "请银行确认该笔出金。手续费不计入账本。",
       missing_at_bank: "请银行查询该笔转账。",
       other_amount: "请银行更正金额。",
