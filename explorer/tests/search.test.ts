@@ -21,12 +21,12 @@ const titles: SearchAnswer = {
 describePages("the search", (pages) => {
   test("finds what covers a file, by a digest that the browser has computed", async () => {
     const file = Buffer.alloc(3_000_000, "data");
-    const page = await pages.open("", { "/v1/status": status, "/v1/search": titles });
+    const page = await pages.open("#/find", { "/v1/status": status, "/v1/search": titles });
     const asked = page.waitForRequest(/\/v1\/search/);
-    const field = page.getByLabel("Choose a file");
+    const field = page.getByLabel("Search by data file");
     await field.setInputFiles({ name: "readings.csv", mimeType: "text/csv", buffer: file });
     expect((await asked).url()).toContain(createHash("sha256").update(file).digest("hex"));
-    await page.getByRole("heading", { name: "One title covers the file" }).waitFor();
+    await page.getByRole("link", { name: "Valid until 2099" }).waitFor();
   });
 
   test("shows a title that looks like markup as the text that it is", async () => {
@@ -37,9 +37,19 @@ describePages("the search", (pages) => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  const record = "ab".repeat(32);
+  test.each([
+    ["1,204", "#/block/1204", []],
+    [record, `#/record/${record}`, [{ kind: "record", id: record }]],
+    ["ct-7k2m4x", "#/deal/ct-7k2m4x", []],
+  ])("opens %s directly", async (query, address, found) => {
+    const page = await pages.open(`#/find/${query}`, { "/v1/status": status, "/v1/search": { found } });
+    expect(new URL(page.url()).hash).toBe(address);
+  });
+
   test("says what to do when nothing is found", async () => {
     const page = await pages.open("#/find/rivre", { "/v1/status": status, "/v1/search": { found: [] } });
-    await page.getByRole("heading", { name: "rivre" }).waitFor();
-    await page.getByText("Fewer words find more").waitFor();
+    await page.getByText("rivre", { exact: true }).waitFor();
+    await page.getByText("try fewer words").waitFor();
   });
 });
