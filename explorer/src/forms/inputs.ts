@@ -16,7 +16,7 @@ export function inputOf(parent: string, field: FormField): Input {
     caption: fieldLabel(parent, field),
     hint: bySuffix(words().hints, place),
     members: field.kind === "group" ? fieldsOf(field.type).map((member) => inputOf(place, member)) : [],
-    ...(field.kind !== "group" || field.repeated ? bySuffix(traits, place) : {}),
+    ...(field.kind === "group" && field.oneof ? {} : bySuffix(traits, place)),
     ...statedLimit(field),
   } as Input;
   return { source: defaultSource(input), ...input };

@@ -2,11 +2,9 @@
 import type { Shape } from "circula";
 import { ask, hasCode } from "../api.ts";
 import type { Subject } from "../api_types.ts";
-import { subjectKey } from "../ledger/subject_address.ts";
+import { isObjectId, subjectKey } from "../ledger/subject_address.ts";
 import type { InputSet, Values } from "./model.ts";
 import { currentValue, textOf } from "./values.ts";
-
-export const isObjectId = (text: string) => /^[a-z]{2}-[0-9a-z]{26}$/.test(text);
 
 /** Undefined if the subject does not exist or is not readable. */
 export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefined> {

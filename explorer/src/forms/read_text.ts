@@ -11,7 +11,7 @@ import {
   toHex,
 } from "circula";
 import { count, figure } from "../amount.ts";
-import { isObjectId } from "./lookup.ts";
+import { isObjectId } from "../ledger/subject_address.ts";
 import type { Input } from "./model.ts";
 import { decimalsOf, halfWidth, readAmount, readDecimal, readPercent } from "./numbers.ts";
 import { words } from "./words.ts";

@@ -73,6 +73,8 @@ async function readList(
   const shares = list.flatMap((item) => (input.shares && (item as JsonObject)[input.shares]) ?? []);
   const total = shares.reduce((sum: number, ppm) => sum + Number(ppm), 0);
   if (shares.length > 0 && total !== Number(wholePpm)) errors[position] = words().badTotal(share(total));
+  // The SDK sorts only the lists at the top level of a form.
+  if (input.sorted && input.kind === "text") list.sort();
   return list.length > 0 ? list : undefined;
 }
 

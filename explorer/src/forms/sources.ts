@@ -5,6 +5,7 @@ import {
   isOrganisationCode,
   ledgerTerms,
   Parameters,
+  recordTypes,
   type Shape,
   TitleTerms,
 } from "circula";
@@ -13,10 +14,11 @@ import { ask } from "../api.ts";
 import type { RelatedSubject, SearchAnswer } from "../api_types.ts";
 import { language, locale } from "../language.ts";
 import { describeSubject, isPublicKind, type SubjectFields } from "../ledger/describe.ts";
-import { capitalised, fieldLabel, optionLabel } from "../ledger/labels/labels.ts";
+import { capitalised, fieldLabel, optionLabel, recordTypeLabel } from "../ledger/labels/labels.ts";
 import { nameOf } from "../ledger/names.ts";
 import { industryCodes, industryName, provinceCodes, regionName } from "../ledger/places.ts";
-import { homeExchange, isObjectId, lookUp } from "./lookup.ts";
+import { isObjectId } from "../ledger/subject_address.ts";
+import { homeExchange, lookUp } from "./lookup.ts";
 import type { Choice, Source, Values } from "./model.ts";
 import { textOf } from "./values.ts";
 
@@ -56,6 +58,13 @@ export const parameters: Source = {
     [...fieldsOf(Parameters), ...fieldsOf(TitleTerms)]
       .filter(({ repeated }) => !repeated)
       .map((field) => [field.path, fieldLabel("", field)]),
+};
+
+export const stoppableTypes: Source = {
+  list: () =>
+    recordTypes
+      .filter(({ name, version }) => version === 1 && name !== "GOVERN" && name !== "CLOCK")
+      .map(({ type, name }) => [String(type), recordTypeLabel(name)]),
 };
 
 const inFlight = new Map<string, Promise<{ subjects: unknown[] }>>();

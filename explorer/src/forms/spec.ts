@@ -2,6 +2,7 @@ import type { RecordForm } from "circula";
 import { type FormKind, forms } from "./catalogue.ts";
 import { customInput, inputOf } from "./inputs.ts";
 import type { Adapter } from "./kinds/completion.ts";
+import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
 import { titleAdapters } from "./kinds/titles.ts";
@@ -25,7 +26,13 @@ export interface FormSpec extends InputSet {
   readonly prefix: string;
 }
 
-const adapters = { ...titleAdapters, ...tradeAdapters, ...moneyAdapters, ...memberAdapters };
+const adapters = {
+  ...titleAdapters,
+  ...tradeAdapters,
+  ...moneyAdapters,
+  ...memberAdapters,
+  ...governanceAdapters,
+};
 
 export function formSpec(kind: FormKind, options: FormOptions): FormSpec {
   const form = forms.get(kind);

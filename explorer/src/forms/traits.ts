@@ -12,6 +12,7 @@ import {
   parameters,
   regions,
   sizeClasses,
+  stoppableTypes,
 } from "./sources.ts";
 
 const format = (pattern: RegExp, example: string): Traits => ({ format: { pattern, example } });
@@ -26,7 +27,12 @@ const purpose = { ...format(code, "traffic-planning"), source: codes("purposes")
 export const traits: Readonly<Record<string, Traits>> = {
   ...each("payee party guarantor overflow advance.to seller buyer successor parent", organisation()),
   ...each("exchange guaranteed_at", organisation("exchange")),
-  ...each("bank.before bank.after", organisation("bank")),
+  ...each("before before_ms", { hidden: true, required: false }),
+  "bank.after": organisation("bank"),
+  // Title parameters are not stored until their first change, so their current value may have to be entered.
+  "parameter.before": { required: false },
+  "stop.type": { source: stoppableTypes },
+  "rules.approvals": { hidden: true },
   ...each("Org.register.oid admit.oid", { source: undefined }),
   forum: organisation("arbitrator"),
 
@@ -55,7 +61,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   last_four: format(/^[0-9A-Z]{4}$/, "4711"),
   id: format(/^[\w.-]{1,32}$/, "advance-1"),
   ...each("sample_url terms_url contact_url", format(/^https:\/\/\S+$/, "https://example.com/data")),
-  ...each("holidays workdays", format(/^\d{4}-\d\d-\d\d$/, "2027-10-01")),
+  ...each("holidays workdays", { ...format(/^\d{4}-\d\d-\d\d$/, "2027-10-01"), sorted: true }),
   ...each("possession signature", { hexLength: 128 }),
   ...each("order.account order.reference", { kind: "reference" }),
   standards: { ...bytes(40), sorted: true },
@@ -64,7 +70,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   acceptance_days: { range: [1, 90] },
   onward_depth: { range: [0, 4] },
   data_subjects_bucket: { source: sizeClasses },
-  ...each("accepted_at_s signed_at_s compromised_since_s from_ms to_ms before_ms until_ms", {
+  ...each("accepted_at_s signed_at_s compromised_since_s from_ms to_ms until_ms", {
     withTime: true,
   }),
   ...each("holding use operation", { shares: "ppm", sorted: true, prominent: true }),
@@ -86,7 +92,7 @@ export const traits: Readonly<Record<string, Traits>> = {
 
 /** Fields without a command-line option are required, except for these. */
 export const optionalFields: ReadonlySet<string> = new Set(
-  `advance agreement_version approvals bank.before before_ms calendar.before cap category contact contact_url coverage
+  `advance agreement_version approvals cap category contact contact_url coverage
   data_items data_subjects_bucket details.modes effective_from_s effective_to_s evidence exclusivity from_s guarantee_period
   guaranteed_at guarantees holding holidays industry inputs.basis inputs.version level max_minor min_minor national_no operation
   parent price_minor product_version profile.licence purposes region registrar_code remarks rows royalty_steps sample_url schema sources

@@ -2,6 +2,7 @@ import {
   type FieldDefinition,
   fieldsOf,
   isOrganisationCode,
+  type Json,
   type JsonObject,
   type MessageType,
   parseObjectId,
@@ -16,86 +17,89 @@ import { language } from "../language.ts";
 import { endInstant, moment } from "../time.ts";
 import { CodeLabel } from "./CodeLabel.tsx";
 import { type KnownNames, Named } from "./Named.tsx";
+import { isObjectId } from "./subject_address.ts";
 import { choiceWord, words } from "./words.ts";
 
-interface Props {
+interface Message {
   readonly type: MessageType<object>;
-  readonly fields: object;
-  readonly names: KnownNames;
-  /** Of the amounts; the message's own, where it names one. */
+  /** The currency of amounts, unless the message has its own. */
   readonly currency?: string | undefined;
 }
 
-/**
- * Every field of a message, decoded from its bytes: amounts with their currency, names before ids, and what somebody
- * wrote in quotes.
- */
-export function Fields({ type, fields, names, currency: outer }: Props) {
-  const values = fields as Record<string, unknown>;
-  const view = toView(type, fields);
-  const { currency: own } = values;
-  const currency = typeof own === "string" && own ? own : outer;
-  const shown = fieldsOf(type).filter(({ path }) => Object.hasOwn(view, path));
-  return (
-    <dl class="facts">
-      {shown.map((field) => (
-        <div key={field.path}>
-          <dt>{field.label[language()]}</dt>
-          <dd>{contentOf(field, view, values[field.path], { names, currency })}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+/** Every field of a decoded message. It makes no requests, and shows only the given names. */
+export function Fields({ fields, names, ...message }: Message & { fields: object; names: KnownNames }) {
+  const format: FieldFormat = {
+    label: ({ label }) => label[language()],
+    name: (id) => <Named id={isObjectId(id) ? toHex(parseObjectId(id).id) : id} text={id} names={names} />,
+  };
+  return <FieldTree {...message} view={toView(message.type, fields)} format={format} />;
 }
 
-interface Context {
-  readonly names: KnownNames;
-  readonly currency: string | undefined;
+export interface FieldFormat {
+  label(field: FieldDefinition): string;
+  /** Displays an organisation code or an object id. */
+  name(id: string): ComponentChildren;
+  omits?(field: FieldDefinition, value: Json): boolean;
+  /** Replaces the display of a value, unless it returns undefined. */
+  value?(field: FieldDefinition, value: Json): ComponentChildren;
 }
 
-function contentOf(
+interface TreeProps extends Message {
+  readonly view: JsonObject;
+  readonly format: FieldFormat;
+}
+
+/** The fields of a message in the API's JSON view. */
+export function FieldTree({ type, view, format, currency: outer }: TreeProps) {
+  const { currency: own } = view;
+  const context = { type, view, format, currency: typeof own === "string" && own ? own : outer };
+  const row = (field: FieldDefinition) => {
+    const value = view[field.path];
+    if (value === undefined || format.omits?.(field, value)) return null;
+    const show = (item: Json) => format.value?.(field, item) ?? display(field, item, context);
+    return (
+      <div key={field.path}>
+        <dt>{format.label(field)}</dt>
+        <dd>
+          {Array.isArray(value) ? (
+            <ol>
+              {value.map((item) => (
+                <li>{show(item)}</li>
+              ))}
+            </ol>
+          ) : (
+            show(value)
+          )}
+        </dd>
+      </div>
+    );
+  };
+  return <dl class="facts field-tree">{fieldsOf(type).map(row)}</dl>;
+}
+
+function display(
   field: FieldDefinition,
-  view: JsonObject,
-  value: unknown,
-  context: Context,
+  value: Json,
+  { view, format, currency }: TreeProps,
 ): ComponentChildren {
-  if (!field.repeated) return oneOf(field, view, view[field.path], value, context);
-  const texts = view[field.path] as unknown[];
-  return (
-    <ol>
-      {(value as unknown[]).map((element, at) => (
-        <li>{oneOf(field, view, texts[at], element, context)}</li>
-      ))}
-    </ol>
-  );
-}
-
-function oneOf(
-  field: FieldDefinition,
-  view: JsonObject,
-  shown: unknown,
-  value: unknown,
-  context: Context,
-): ComponentChildren {
-  const { names, currency } = context;
-  const text = String(shown);
+  const text = String(value);
   switch (field.kind) {
     case "group":
     case "digest":
-      return <Fields type={field.type} fields={value as object} names={names} currency={currency} />;
+      return <FieldTree type={field.type} view={value as JsonObject} format={format} currency={currency} />;
     case "flag":
       return value ? words().yes : words().no;
     case "choice":
       return choiceWord(text);
     case "object":
     case "hex":
-      return <Bytes text={text} names={names} />;
+      return isObjectId(text) ? format.name(text) : <Id value={text} />;
     case "number":
       return text;
     case "ppm":
       return share(text);
     case "amount":
-      return currency ? money(text, currency) : text;
+      return currency ? money(text, currency) : words().minorUnits(text);
     case "time": {
       const time = view[field.path.replace(/_m?s$/, "")]; // absent if out of range
       return typeof time === "string" ? (field.exclusive ? endInstant : moment)(Date.parse(time)) : text;
@@ -104,12 +108,6 @@ function oneOf(
       if (/^purposes?$/.test(field.path)) return <CodeLabel list="purposes" code={text} />;
       if (field.path === "category") return <CodeLabel list="categories" code={text} />;
       if (field.kind === "currency" && /^[A-Z]{3}$/.test(text)) return text;
-      return isOrganisationCode(text) ? <Named id={text} names={names} /> : <UserText text={text} />;
+      return isOrganisationCode(text) ? format.name(text) : <UserText text={text} />;
   }
-}
-
-function Bytes({ text, names }: { text: string; names: KnownNames }) {
-  if (!/^[a-z]{2}-[0-9a-z]{26}$/.test(text)) return <Id value={text} />;
-  const id = toHex(parseObjectId(text).id);
-  return <Named id={id} text={text} names={names} />;
 }

@@ -14,6 +14,8 @@ const customPages = new Map([
   ["trade_certificate", "certificate"],
 ]);
 
+export const isObjectId = (text: string) => /^[a-z]{2}-[0-9a-z]{26}$/.test(text);
+
 /** The subject key of an organisation code or an id such as "ct-…". Other text is returned unchanged. */
 export function subjectKey(id: string): string {
   if (isOrganisationCode(id)) return `org/${id}`;
@@ -32,3 +34,9 @@ export function subjectAddress(keyOrId: string): string {
   const bytes = kind in objectKinds ? fromHex(id) : undefined;
   return to(page, bytes?.length === 16 ? objectText(kind as ObjectKind, bytes) : id);
 }
+
+/** The organisations and objects in a composite id, such as "as-…/O". */
+export const ownersIn = (id: string) =>
+  [...new Set(id.split(/[/@]/))].filter((part) => isObjectId(part) || isOrganisationCode(part));
+
+export const currencyInId = (id: string) => /\/([A-Z]{3})$/.exec(id)?.[1];

@@ -9,6 +9,7 @@ export const words = inBothLanguages(
   {
     kinds: { ...en.subjects, record: "record" },
     status: "Status",
+    minorUnits: (amount: string) => `${amount} minor units`,
     yes: "yes",
     no: "no",
     rights: { holding: en.rights.H, use: en.rights.U, operation: en.rights.O },
@@ -44,6 +45,7 @@ export const words = inBothLanguages(
   {
     kinds: { ...zh.subjects, record: "记录" },
     status: "状态",
+    minorUnits: (amount) => `${amount}（最小货币单位）`,
     yes: "是",
     no: "否",
     rights: { holding: zh.rights.H, use: zh.rights.U, operation: zh.rights.O },

@@ -135,7 +135,7 @@ export function ProofDetails({ file, checked }: Extract<ProofState, { file: stri
   const { kind, proven, sale } = checked;
   const about = proven?.subject.replaceAll("/", "-") ?? (sale ? `sale-${sale.event}` : "proof");
   const save = async () => {
-    const name = `${about}.${kind}.json`;
+    const name = kind === "tlog-proof" ? "entry.tlog-proof" : `${about}.${kind}.json`;
     downloadText(name, "application/json", file);
     const details = proven && (await detailsOf(proven));
     if (details) downloadText(`${name}.details`, "text/plain", details);

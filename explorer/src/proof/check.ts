@@ -10,12 +10,18 @@ import type { Job, JobReply, Jobs } from "./worker.ts";
 import ProofWorker from "./worker.ts?worker";
 
 /** `beside` has the files that it takes to compute again what the first one shows. */
-export async function checkProof(file: string, ...beside: readonly string[]): Promise<Checked> {
+export const checkProof = (file: string, ...beside: readonly string[]) =>
+  withPolicy((policy) => inWorker("check", file, policy, ...beside));
+
+export const checkInclusion = (file: string, entry: string) =>
+  withPolicy((policy) => inWorker("entry", file, policy, entry));
+
+async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
   const policy = await trustedPolicy();
-  const checked = await inWorker("check", file, policy, ...beside);
+  const checked = await check(policy);
   if (checked.reason !== "policy") return checked;
   const renewed = await renew(policy);
-  return renewed ? inWorker("check", file, renewed, ...beside) : checked;
+  return renewed ? check(renewed) : checked;
 }
 
 /** A printable document that contains these bundles. Rejects unless all of them verify. */

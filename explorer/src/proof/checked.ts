@@ -3,6 +3,7 @@
 import {
   type BundleFacts,
   type Content,
+  fromBase64Url,
   type IncomeStatement,
   type JsonObject,
   readGenesis,
@@ -66,6 +67,15 @@ export function checkFile(file: string, policy: string, ...agreements: readonly 
     ...found,
     proven: facts && "subject" in facts ? provenBy(facts) : undefined,
     sale: facts && "effects" in facts ? saleIn(facts.effects, subjectsIn(agreements, policy)) : undefined,
+  };
+}
+
+export function checkEntry(file: string, policy: string, entry: string): Checked {
+  const { facts: _, ...found } = verify(file, policy, { entry: fromBase64Url(entry) ?? new Uint8Array() });
+  // The node supplied both the entry and its proof, so a mismatch is a contradiction.
+  return {
+    ...found,
+    contradicts: found.contradicts || found.steps.some(({ name, ok }) => name === "entry" && !ok),
   };
 }
 

@@ -1,11 +1,13 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
 import { makeDocument } from "circula";
-import { type Checked, checkFile, renewedPolicy } from "./checked.ts";
+import { type Checked, checkEntry, checkFile, renewedPolicy } from "./checked.ts";
 
 export interface Jobs {
   /** What a proof file shows by a trust policy, and with the files beside it. */
   check(file: string, policy: string, ...beside: readonly string[]): Checked;
+  /** Checks the inclusion proof of a log entry, given in base64url. */
+  entry(file: string, policy: string, entry: string): Checked;
   /** The trust policy of now, if the voters of the one before have led there. */
   renew(genesis: string, voters: string, before: string): string;
   /** A printable document that contains these bundles. */
@@ -14,6 +16,7 @@ export interface Jobs {
 
 const jobs: Jobs = {
   check: checkFile,
+  entry: checkEntry,
   renew: renewedPolicy,
   document: (policy, language, details, ...proofs) => makeDocument(proofs, details, policy, language),
 };

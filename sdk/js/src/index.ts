@@ -22,7 +22,7 @@ export {
   statementOf,
 } from "./content/statement.ts";
 export { chainOfTitle, type TitleChange } from "./content/title.ts";
-export { fromHex, toHex } from "./crypto/bytes.ts";
+export { fromBase64, fromBase64Url, fromHex, toHex } from "./crypto/bytes.ts";
 export { type Checkpoint, formatCheckpoint, parseCheckpoint } from "./crypto/checkpoint.ts";
 export { publicKey } from "./crypto/ed25519.ts";
 export { Fault, type FaultKind } from "./crypto/fault.ts";
@@ -81,7 +81,7 @@ export type { EarlierPolicy } from "./proof/policies.ts";
 export type { ReceiptFacts, RecordEffect } from "./proof/receipt.ts";
 export { signedCheckpointIn } from "./proof/signed_checkpoint.ts";
 export { type Content, contentAs, type Effect, type StateValue } from "./proof/subject.ts";
-export { isSubjectKey } from "./proof/subject_key.ts";
+export { isSubjectKey, stateTypeOf } from "./proof/subject_key.ts";
 export type { VerifyStep } from "./proof/verdict.ts";
 export {
   type Draft,
@@ -117,7 +117,7 @@ export { checkOrganisationCode, isOrganisationCode } from "./values/organisation
 export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
-export { fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
+export { effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";
 export { makeDocument } from "./verify/make_document.ts";

@@ -1,6 +1,6 @@
 import type { FieldDefinition } from "circula";
 import { language } from "../../language.ts";
-import { choiceWord } from "../words.ts";
+import { choiceWord, words as ledgerWords, wordFor } from "../words.ts";
 import { words } from "./words.ts";
 
 export const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
@@ -20,3 +20,17 @@ export const fieldLabel = (parent: string, { path, label }: FieldDefinition) =>
 
 export const optionLabel = (path: string, choice: string) =>
   bySuffix(words().choices, `${path}.${choice}`) ?? capitalised(choiceWord(choice));
+
+/** "Deposit" for "FUNDS_IN". */
+export const recordTypeLabel = (name: string | undefined) => wordFor(words().records, name);
+
+export const subjectKindLabel = (kind: string) =>
+  capitalised(wordFor({ ...ledgerWords().kinds, ...words().subjects }, kind));
+
+/** The kind, with the part of the id that tells siblings apart: a right's letter, or a version or milestone number. */
+export function subjectLabel(kind: string, id: string): string {
+  const right = kind === "right" && { H: "holding", U: "use", O: "operation" }[id.slice(-1)];
+  if (right) return optionLabel("right", right);
+  const part = kind === "config" ? id : /\/(\d{1,4})$/.exec(id)?.[1];
+  return part ? `${subjectKindLabel(kind)} (${part})` : subjectKindLabel(kind);
+}

@@ -5,7 +5,7 @@ import { objectKinds } from "../generated/values.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import type { Effect } from "../proof/subject.ts";
 import { type ObjectKind, objectText } from "../values/object_id.ts";
-import { type DocumentLanguage, word, wordOr } from "../values/words.ts";
+import { type DocumentLanguage, effectLabel, word } from "../values/words.ts";
 import type { Beside } from "./beside.ts";
 import { currencyNamed, rowsOf, viewOf } from "./rows.ts";
 import { dayText, type Values } from "./texts.ts";
@@ -53,9 +53,8 @@ export function effectValues(
 ): Values {
   const view = viewOf(content);
   const name = effectTypes[type]?.name ?? String(type);
-  const inWords = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`).trim();
   return {
-    event: wordOr(language, "events", name, inWords),
+    event: effectLabel(language, name),
     rows: rowsOf(view, currencyNamed(view, currency), beside, language),
   };
 }

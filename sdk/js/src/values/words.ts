@@ -27,6 +27,12 @@ export function termWord(language: DocumentLanguage, name: string): string {
 /** "a deposit" for "FUNDS_IN" */
 export const recordLabel = (language: DocumentLanguage, name: string) => word(language, "records", name);
 
+/** "order placed" for the message name "OrderPlaced" */
+export function effectLabel(language: DocumentLanguage, name: string): string {
+  const inWords = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`).trim();
+  return wordOr(language, "events", name, inWords);
+}
+
 /** Whether a time field of this name, such as "valid_to", is the first instant after a validity period or deadline. */
 export function isExclusiveEnd(name: string): boolean {
   return words.ends.some((end) => end === name);

@@ -1,0 +1,66 @@
+import { decode, fromBase64, Invite, type JsonObject, Member, type Shape, toView } from "circula";
+import { isoDay } from "../../time.ts";
+import { lookUp } from "../lookup.ts";
+import { words } from "../words.ts";
+import { type Adapter, type Adapters, computed } from "./completion.ts";
+
+function guestIn(invitation: string): Member | undefined {
+  try {
+    return decode(Invite, fromBase64(JSON.parse(invitation).invite) ?? new Uint8Array()).guest;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A new node is a learner, unless it replaces a voter. */
+const invitedNode: Adapter = {
+  inputs: () => ({
+    add: computed,
+    invitation: { caption: words().invitation, file: "text", required: true },
+  }),
+  async complete(body) {
+    const guest = guestIn(body.text("invitation")) ?? body.refuse("invitation", words().badInvitation);
+    const { members = [] } = (await lookUp<Shape<"Configuration">>("config/voters")) ?? {};
+    const leaving = members.find(({ node_id }) => body.text("remove").split(",").includes(String(node_id)));
+    body.set("add", [{ ...toView(Member, guest), role: leaving?.role ?? "learner" }]);
+  },
+};
+
+/** A proposal states the value that it replaces, so that the ledger can detect a concurrent change. */
+const replacedValues: Readonly<Record<string, (change: JsonObject) => Promise<object>>> = {
+  async standing({ oid }) {
+    const { kinds, profile, registrar_code } = (await lookUp<Shape<"OrgState">>(`org/${oid}`)) ?? {};
+    return { before: { kinds, region: profile?.region, industry: profile?.industry, registrar_code } };
+  },
+  bank: async ({ exchange, currency }) => ({
+    before: (await lookUp<Shape<"BankState">>(`bank/${exchange}/${currency}`))?.bank,
+  }),
+  async calendar({ year }) {
+    const { holidays, workdays } = (await lookUp<Shape<"Parameters">>("config/parameters")) ?? {};
+    const inYear = (days: readonly number[] = []) =>
+      days.map((day) => isoDay(day * 86_400_000)).filter((date) => date.startsWith(`${year}-`));
+    return { before: { holidays: inYear(holidays), workdays: inYear(workdays) } };
+  },
+  async parameter({ parameter }) {
+    const current = {
+      ...(await lookUp<JsonObject>("config/parameters")),
+      ...(await lookUp<JsonObject>("config/title_terms")),
+    };
+    return { before: current[String(parameter)] };
+  },
+  async stop({ type }) {
+    const { stops } = (await lookUp<Shape<"Stops">>("config/stops")) ?? {};
+    return { before_ms: BigInt(stops?.find((stop) => stop.type === Number(type))?.until_ms ?? 0) };
+  },
+};
+
+export const governanceAdapters: Adapters = {
+  "node add": invitedNode,
+  "node replace": invitedNode,
+  "Resolution.propose": {
+    async complete(body) {
+      for (const [topic, replaced] of Object.entries(replacedValues))
+        for (const change of body.rows(topic)) body.set(topic, { ...(await replaced(change)), ...change });
+    },
+  },
+};

@@ -1,0 +1,169 @@
+import { type Code, outcomes, toHex } from "circula";
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { type PageProps, signInLink, to } from "../../address.ts";
+import { count } from "../../amount.ts";
+import { ApiProblem, askForText, problemOf } from "../../api.ts";
+import type { ProblemDetails } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Id } from "../../components/Id.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { downloadText } from "../../download.ts";
+import { language } from "../../language.ts";
+import { recordTypeLabel } from "../../ledger/labels/labels.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { moment } from "../../time.ts";
+import { Effects } from "./Effects.tsx";
+import { Inclusion } from "./Inclusion.tsx";
+import { type FinalRecord, loadRecord, numberIn, useRefreshWhile } from "./load.ts";
+import { ActivityLink, BlockLink, entryColumns, NotFound, Outcome } from "./parts.tsx";
+import { words } from "./words.ts";
+
+export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
+  const index = numberIn(query.get("entry"));
+  const page = useLoaded((signal) => loadRecord(id.toLowerCase(), index, Boolean(who), signal), [id, index]);
+  useRefreshWhile(page.value?.state === "pending", page);
+  const say = words();
+  return (
+    <Answer of={page}>
+      {(found) => {
+        switch (found.state) {
+          case "final":
+            return <Final record={found} isMember={Boolean(who)} />;
+          case "envelope":
+            return (
+              <>
+                <PageHeader title={say.envelope} context={<ActivityLink />} />
+                <Table caption={say.records} columns={entryColumns()} rows={found.events} />
+              </>
+            );
+          case "pending":
+            return (
+              <PageHeader
+                title={say.record}
+                context={<ActivityLink />}
+                status={<Badge tone="pending">{say.notFinal}</Badge>}
+              >
+                {say.notFinalWhy}
+              </PageHeader>
+            );
+          default:
+            return <NotFound title={say.noRecord} />;
+        }
+      }}
+    </Answer>
+  );
+}
+
+function Final({ record, isMember }: { record: FinalRecord; isMember: boolean }) {
+  const { entry, block, effects, full } = record;
+  const [problem, setProblem] = useState<ProblemDetails>();
+  const say = words();
+  const saveReceipt = async () => {
+    setProblem(undefined);
+    try {
+      downloadText(
+        `${entry.record.slice(0, 12)}.receipt.json`,
+        "application/json",
+        await askForText(`/v1/records/${entry.record}/receipt`),
+      );
+    } catch (fault) {
+      setProblem(fault instanceof ApiProblem ? fault.problem : problemOf(fault as Error));
+    }
+  };
+  const isInBlock = Number(block.first) <= Number(entry.index) && Number(entry.index) < Number(block.index);
+  const isConsistent = isInBlock && (!full || toHex(full.decoded.id) === entry.record);
+  return (
+    <>
+      <PageHeader
+        title={recordTypeLabel(entry.type_name ?? String(entry.type))}
+        context={[<ActivityLink />, ` / ${say.record}`]}
+        status={<Outcome of={entry.outcome} />}
+        actions={
+          full?.receipt && (
+            <Button icon={Download} onClick={saveReceipt}>
+              {say.receipt}
+            </Button>
+          )
+        }
+        proof={<Inclusion entries={[entry, block]} isConsistent={isConsistent} covers={say.recordCovers} />}
+      />
+      {problem && <Problem problem={problem} again={saveReceipt} />}
+      {entry.outcome !== 0 && (
+        <Banner tone="down" title={outcomes[entry.code as Code]?.[language()] ?? entry.code}>
+          {full?.detail && (
+            <p lang="en">
+              <UserText text={full.detail} />
+            </p>
+          )}
+        </Banner>
+      )}
+      <Columns side={<Overview {...record} />}>
+        {full ? (
+          <Content full={full} />
+        ) : (
+          <Banner tone="info" actions={!isMember && <Button href={signInLink()}>{say.signIn}</Button>}>
+            {say.restricted}
+          </Banner>
+        )}
+        {entry.outcome === 0 && <Effects title={full ? say.effects : say.publicEffects} effects={effects} />}
+      </Columns>
+    </>
+  );
+}
+
+const loadSummaries = () =>
+  import("../../draft/Contents.tsx").catch((fault) => Promise.reject(new ApiProblem(problemOf(fault))));
+
+function Content({ full }: { full: NonNullable<FinalRecord["full"]> }) {
+  return (
+    <Section title={words().content}>
+      <Answer of={useLoaded(loadSummaries, [])} isPart>
+        {({ Contents }) => <Contents records={[full.decoded]} />}
+      </Answer>
+    </Section>
+  );
+}
+
+function Overview({ entry, block, full }: FinalRecord) {
+  const say = words();
+  const signers =
+    full &&
+    new Map(
+      [full.author, ...full.signers].map(({ key, oid }) => [
+        oid ?? key,
+        <div>{oid ? <Organisation oid={oid} /> : <Id value={key} />}</div>,
+      ]),
+    );
+  return (
+    <Section title={say.overview}>
+      <Facts
+        rows={[
+          [say.time, moment(block.time_ms)],
+          [say.block, <BlockLink height={block.height} />],
+          [say.author, full?.author.oid && <Organisation oid={full.author.oid} />],
+          [say.signers, signers && [...signers.values()]],
+        ]}
+      />
+      <Disclosure title={say.details}>
+        <Facts
+          rows={[
+            [say.recordId, <Id value={entry.record} />],
+            [say.envelopeId, <Id value={entry.envelope} href={to("record", entry.envelope)} />],
+            [say.index, count(entry.index)],
+            [say.code, entry.code],
+          ]}
+        />
+      </Disclosure>
+    </Section>
+  );
+}

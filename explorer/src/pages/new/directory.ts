@@ -1,0 +1,71 @@
+// The title and group of each form, and the chains that accept it.
+import { recordTypes, type Shape } from "circula";
+import { ask } from "../../api.ts";
+import type { Status, Subject } from "../../api_types.ts";
+import { type FormKind, forms } from "../../forms/catalogue.ts";
+import { language } from "../../language.ts";
+import { recordTypeLabel } from "../../ledger/labels/labels.ts";
+import { words } from "./words.ts";
+
+export type Group = keyof typeof words.en.groups;
+
+export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
+  readonly rules: number;
+}
+
+const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
+  data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE"],
+  products: ["PRODUCT", "LISTING"],
+  trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE"],
+  income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
+  money: ["FUNDS_IN", "PAYOUT"],
+  members: ["ORG", "KEY"],
+  registry: ["CERTIFY", "OBJECTION"],
+  governance: ["REG_ORDER", "GOVERN", "CLOCK"],
+  other: [],
+};
+
+export const groups = Object.keys(typesByGroup) as Group[];
+
+/** Record bodies by the rules version that added them. Genesis lists the active types of rules 1. */
+const addedBodies: Readonly<Record<number, readonly string[]>> = {
+  2: [
+    "TitleApplication",
+    "TitleUpdate",
+    "TitleDecision",
+    "Objection",
+    "Licence",
+    "DepositChange",
+    "PayoutRequest",
+    "RegOrder",
+    "Resolution",
+  ],
+  3: ["DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery"],
+};
+
+const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);
+
+export const groupOf = (kind: FormKind) =>
+  groups.find((group) => typesByGroup[group].includes(typeOf(kind)?.name ?? "")) ?? "other";
+
+export function formTitle(kind: FormKind): string {
+  const titles: Readonly<Record<string, string>> = words().titles;
+  return titles[kind] ?? forms.get(kind)?.title?.[language()] ?? recordTypeLabel(typeOf(kind)?.name);
+}
+
+export function supports({ rules, active = [], clock }: Chain, kind: FormKind): boolean {
+  const record = typeOf(kind);
+  if (!record || (record.name === "CLOCK" && clock !== "scripted")) return false;
+  const [since] = Object.entries(addedBodies).find(([, bodies]) => bodies.includes(record.body.name)) ?? [];
+  return since
+    ? rules >= Number(since)
+    : active.some(({ type, version }) => type === record.type && version === record.version);
+}
+
+export async function loadChain(signal: AbortSignal): Promise<Chain> {
+  const [{ rules }, { fields }] = await Promise.all([
+    ask<Status>("/v1/status", { signal }),
+    ask<Subject<Shape<"ChainState">>>("/v1/subjects/config/chain", { signal }),
+  ]);
+  return { ...fields, rules: rules.in_force };
+}

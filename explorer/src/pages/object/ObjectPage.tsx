@@ -1,0 +1,106 @@
+import { stateTypeOf, subjectKinds } from "circula";
+import { type PageProps, to } from "../../address.ts";
+import { count } from "../../amount.ts";
+import { ask } from "../../api.ts";
+import type { Subject } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Id } from "../../components/Id.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { ifReadable } from "../../ledger/access.ts";
+import { type SubjectFields, subjectName } from "../../ledger/describe.ts";
+import { LinkedFields } from "../../ledger/LinkedFields.tsx";
+import { subjectLabel } from "../../ledger/labels/labels.ts";
+import { Status } from "../../ledger/Status.tsx";
+import { SubjectLink } from "../../ledger/SubjectLink.tsx";
+import {
+  currencyInId,
+  objectAddress,
+  ownersIn,
+  subjectAddress,
+  subjectKey,
+} from "../../ledger/subject_address.ts";
+import { listed } from "../../listed.ts";
+import { useLoaded } from "../../loaded.ts";
+import { SubjectProof } from "../../proof/Proof.tsx";
+import { History } from "./History.tsx";
+import { OpenTasks } from "./OpenTasks.tsx";
+import { Related } from "./Related.tsx";
+import { words } from "./words.ts";
+
+async function load(key: string, signal: AbortSignal) {
+  const read = (one: string) => ask<Subject<SubjectFields>>(`/v1/subjects/${one}`, { signal });
+  const isKey =
+    /^\w+(\/\w[\w@.:-]*|\/@[\w.-]+)+$/.test(key) &&
+    subjectKinds.some(({ name }) => key.startsWith(`${name}/`));
+  if (!isKey) return null;
+  const subject = await read(key);
+  const { kind, id, fields } = subject;
+  // A part of another object, such as a version of an agreement, takes its name and currency from that object.
+  const owners = ownersIn(id).filter((owner) => subjectKey(owner) !== `${kind}/${id}`);
+  const parent = owners[0] ? (await ifReadable(read(subjectKey(owners[0]))))?.fields : undefined;
+  const name = (await subjectName(fields)) || (await subjectName(parent ?? {}));
+  return { subject, owners, name, currency: fields.currency ?? currencyInId(id) ?? parent?.currency };
+}
+
+/** The page for any subject, built from its field definitions. */
+export default function ObjectPage({ path, who }: PageProps) {
+  const key = subjectKey(path.join("/"));
+  const say = words();
+  return (
+    <Answer of={useLoaded((signal) => load(key, signal), [key])}>
+      {(found) => {
+        if (!found) return <PageHeader title={say.notFound}>{say.notFoundWhy}</PageHeader>;
+        const { subject, owners, name, currency } = found;
+        const { kind, id, fields, last } = subject;
+        const { status, ...view } = fields;
+        const type = stateTypeOf(subject.subject);
+        const mainPage = subjectAddress(subject.subject);
+        const label = subjectLabel(kind, id);
+        return (
+          <>
+            <PageHeader
+              title={name ? <UserText text={name} /> : label}
+              context={name && label}
+              status={<Status of={status} />}
+              actions={
+                mainPage !== objectAddress(subject.subject) && <Button href={mainPage}>{say.open}</Button>
+              }
+              proof={<SubjectProof of={subject} covers={say.covers} />}
+            />
+            <Columns side={kind !== "replay" && <History subject={subject.subject} currency={currency} />}>
+              <OpenTasks subject={subject.subject} reader={who?.oid} />
+              <Section title={say.overview}>
+                <div>
+                  <Facts
+                    rows={[
+                      [
+                        say.belongsTo,
+                        owners.length > 0 && listed(owners.map((owner) => <SubjectLink id={owner} />)),
+                      ],
+                    ]}
+                  />
+                  <LinkedFields type={type} view={view} currency={currency} />
+                </div>
+                <Disclosure title={say.details}>
+                  <Facts
+                    rows={[
+                      [say.id, <Id value={id} />],
+                      [say.version, count(subject.version)],
+                      [say.lastBlock, <a href={to("block", last.height)}>{count(last.height)}</a>],
+                    ]}
+                  />
+                  <LinkedFields type={type} view={fields} currency={currency} withHashes />
+                </Disclosure>
+              </Section>
+              <Related subject={subject.subject} />
+            </Columns>
+          </>
+        );
+      }}
+    </Answer>
+  );
+}

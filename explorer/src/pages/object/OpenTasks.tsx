@@ -1,0 +1,54 @@
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Late } from "../../components/Late.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { Actors } from "../../ledger/deal/NextStep.tsx";
+import { byDeadline, loadTasks, type Next } from "../../ledger/deal/next.ts";
+import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { taskName } from "../../ledger/deal/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { lastMoment } from "../../time.ts";
+import { words } from "./words.ts";
+
+type Row = Next & { readonly id: string };
+
+async function load(subject: string, signal: AbortSignal): Promise<Row[]> {
+  const [, kind] = /^(\w+)\/[0-9a-f]{32}$/.exec(subject) ?? [];
+  const found = kind ? await loadTasks({ of: subject, kind }, signal) : [];
+  return found
+    .filter((one) => one.subject === subject)
+    .flatMap(({ id, tasks }) => tasks.map((task) => ({ ...task, id })))
+    .sort(byDeadline);
+}
+
+export function OpenTasks({ subject, reader }: { subject: string; reader: string | undefined }) {
+  const say = words();
+  const columns: Column<Row>[] = [
+    {
+      title: say.task,
+      show: ({ id, action, milestone, actors, blocked }) => (
+        <>
+          {reader && actors.includes(reader) ? (
+            <a href={taskAddress(id, action, milestone)}>{taskName(action)}</a>
+          ) : (
+            taskName(action)
+          )}{" "}
+          {blocked && <Badge tone="warning">{say.blocked}</Badge>}
+        </>
+      ),
+    },
+    { title: say.assignee, show: (task) => <Actors of={task} reader={reader} isFirst /> },
+    {
+      title: say.due,
+      show: ({ due_ms, overdue }) => {
+        const until = due_ms ? lastMoment(Number(due_ms)) : "";
+        return overdue ? <Late until={until} /> : until;
+      },
+    },
+  ];
+  return (
+    <Answer of={useLoaded((signal) => load(subject, signal), [subject])} isPart>
+      {(rows) => rows.length > 0 && <Table caption={say.tasks} columns={columns} rows={rows} />}
+    </Answer>
+  );
+}
