@@ -7,7 +7,7 @@ const exchange = "919900000000000018";
 const place = `${payee}@${exchange}/CNY`;
 const orderedAtS = Number(status.ledger_time_ms) / 1000 - 3600;
 
-/** Somebody has 9,800 yuan at an exchange, and ordered 100 of others an hour ago. */
+/** The payee has 9,800 CNY available, and requested 100 CNY an hour ago. */
 const answers = {
   "/v1/status": status,
   "/v1/nodes": nodes,
@@ -32,34 +32,49 @@ const answers = {
 };
 
 describePages("a payout", (pages) => {
-  const open = async (given: object = {}, language: "en" | "zh" = "en", at: string = exchange) => {
-    const page = await pages.open(`#/payout/${at}/CNY`, { ...answers, ...given }, { language, width: 390 });
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
-    await page.reload();
-    return page;
-  };
+  const open = (given: object = {}, language: "en" | "zh" = "en", at = `${exchange}/CNY`) =>
+    pages.open(`#/sign-in/abc?next=%23/payout/${at}`, { ...answers, ...given }, { language, width: 390 });
 
-  test("is of what is there, and not ordered twice by mistake", async () => {
+  test("is limited to the balance, and warns about a duplicate", async () => {
     const page = await open();
-    await page.getByRole("heading", { level: 1, name: /^You can be paid 9,800\.00\sCNY/ }).waitFor();
-    const amount = page.getByLabel("Amount, CNY");
+    await page.locator(".facts", { hasText: /Available balance9,800\.00\sCNY/ }).waitFor();
+    const amount = page.getByLabel("Amount");
     expect(await amount.inputValue()).toBe("9800.00");
     await amount.fill("9800.01");
-    await page.getByText(/You have 9,800\.00\sCNY/).waitFor();
+    await page.getByText(/no more than your available balance of 9,800\.00\sCNY/).waitFor();
     await amount.fill("1,5");
-    await page.getByText("Type the amount as 9800.00").waitFor();
+    await page.getByRole("button", { name: "Review" }).click();
+    await page.getByText("such as 9800.00").waitFor();
+    await page.getByText("Enter a bank account.").waitFor();
     await amount.fill("100.00");
-    await page.getByText("If you order it again, it is paid twice.").waitFor();
+    await page.getByText("A second request is paid separately.").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("is ordered at an exchange, and at nobody else", async () => {
+  test("requires an exchange", async () => {
     for (const stranger of [payee, "as-03wxssnpcghxb43v612pr63wrm"]) {
       const page = await open({}, "en", stranger);
-      await page.getByRole("heading", { name: "The ledger knows no exchange by this code." }).waitFor();
+      await page.getByText("The exchange in this link does not exist").waitFor();
       await page.getByText(stranger).first().waitFor();
       expect(await barriers(page)).toEqual([]);
     }
+  });
+
+  test("offers a choice between the payee's own accounts that have funds", async () => {
+    const account = (key: string, balance_minor: string) =>
+      subject(`account/avail/${key}`, { balance_minor });
+    const subjects = [
+      account(place, "980000"),
+      account(`${payee}@${exchange}/USD`, "100"),
+      account(`${payee}@${exchange}/EUR`, "0"),
+      account(`${exchange}@${exchange}/CNY`, "100"),
+    ];
+    const page = await open({ "/v1/related": { subjects } }, "en", "");
+    const choices = page.getByRole("link", { name: "Choose" });
+    await choices.first().waitFor();
+    expect(await choices.count()).toBe(2);
+    await choices.first().click();
+    expect(await page.getByLabel("Amount").inputValue()).toBe("9800.00");
   });
 
   test("goes to an account that the payee has registered, if there is one", async () => {
@@ -71,7 +86,7 @@ describePages("a payout", (pages) => {
     const page = await open({ [`/v1/subjects/${key}`]: subject(key, { accounts }) }, "zh");
     const choices = page.getByLabel("收款银行账户").locator("option");
     await choices.getByText("ICBC 4710").waitFor({ state: "attached" });
-    expect(await choices.allInnerTexts()).toEqual(["", "ICBC 4710"]);
+    expect(await choices.allInnerTexts()).toEqual(["选择", "ICBC 4710"]);
     expect(await barriers(page)).toEqual([]);
   });
 });

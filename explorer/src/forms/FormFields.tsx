@@ -31,9 +31,12 @@ interface Props {
   readonly values: Values;
   readonly errors: Errors;
   readonly onChange: (values: Values) => void;
+  /** Set if the initial values are the page's own defaults, so that "More options" can stay closed. */
+  readonly startsCollapsed?: boolean;
 }
 
 interface Context {
+  readonly startsCollapsed: boolean;
   readonly by: string;
   readonly currency: string | undefined;
   readonly errors: Errors;
@@ -43,10 +46,15 @@ const errorWithin = (errors: Errors, position: string) =>
   Object.entries(errors).find(([key]) => `${key}.`.startsWith(`${position}.`))?.[1];
 
 /** The inputs of a form, for use inside a <Form>. */
-export function FormFields({ spec, values: entered, errors, onChange }: Props) {
+export function FormFields({ spec, values: entered, errors, onChange, startsCollapsed = false }: Props) {
   const values = { ...entered, ...spec.fixed };
   const ofObject = useLoaded(() => currencyOf(spec, values), [selectedObject(spec, values)]).value;
-  const context = { by: spec.by, currency: statedCurrency(spec, values) ?? ofObject, errors };
+  const context = {
+    by: spec.by,
+    currency: statedCurrency(spec, values) ?? ofObject,
+    errors,
+    startsCollapsed,
+  };
   const hidden = spec.inputs.filter((input) => input.hidden && errorWithin(errors, input.path));
   return (
     <>
@@ -81,7 +89,9 @@ function Group({ inputs, values, prefix, context, onChange }: GroupProps) {
   ];
   const more = shown.filter((input) => !main.includes(input));
   // Initial values can come from a link, so they are never tucked away.
-  const [startsOpen] = useState(!prefix && more.some(({ path }) => !isBlank(values[path])));
+  const [startsOpen] = useState(
+    !prefix && !context.startsCollapsed && more.some(({ path }) => !isBlank(values[path])),
+  );
   const render = (input: Input) => {
     const { path, oneof, Assistant } = input;
     const options = alternativesOf(input, inputs)
@@ -111,7 +121,8 @@ function Group({ inputs, values, prefix, context, onChange }: GroupProps) {
       </Fragment>
     );
   };
-  if (main.length === 0 || more.length < 2) return <>{[...main, ...more].map(render)}</>;
+  if ((main.length === 0 && !context.startsCollapsed) || more.length < 2)
+    return <>{[...main, ...more].map(render)}</>;
   return (
     <>
       {main.map(render)}

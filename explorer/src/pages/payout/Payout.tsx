@@ -1,85 +1,94 @@
-import type { Shape } from "circula";
-import { useState } from "preact/hooks";
-import { type PageProps, to } from "../../address.ts";
-import { money } from "../../amount.ts";
+import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import { Organisation } from "../../ledger/NameLinks.tsx";
+import { amountColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadPurse, type Place, type Purse } from "./load.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { type MemberAccount, ownAccounts } from "../balance/load.ts";
+import { loadPayoutContext, type PayeeAccount } from "./load.ts";
 import { PayoutForm } from "./PayoutForm.tsx";
 import { words } from "./words.ts";
 
-/** "#/payout/<exchange>/CNY": what an exchange can pay out, and the order for it. */
-export default function Payout({ path: [exchange = "", currency = "CNY"], who }: PageProps) {
-  if (!who) return <Problem problem={{ code: "E_SESSION", title: "", status: 401 }} isWholePage />;
-  return <PayoutOf place={{ payee: who.oid, exchange, currency }} />;
+/** "#/payout/EXCHANGE/CURRENCY" requests a payout from that account, and "#/payout" finds the account first. */
+function Payout({ path: [exchange, currency = "CNY"], who }: MemberPageProps) {
+  const say = words();
+  return (
+    <>
+      <PageHeader context={<a href={to("payouts")}>{say.payouts}</a>} title={say.request} />
+      {exchange ? (
+        <Request payee={who.oid} exchange={exchange} currency={currency} />
+      ) : (
+        <AccountChoice payee={who.oid} />
+      )}
+    </>
+  );
 }
 
-function PayoutOf({ place }: { place: Place }) {
-  const { payee, exchange, currency } = place;
-  const loaded = useLoaded((signal) => loadPurse(place, signal), [payee, exchange, currency]);
+function AccountChoice({ payee }: { payee: string }) {
+  const say = words();
+  const choice = (accounts: readonly MemberAccount[]) => {
+    const funded = accounts.filter(
+      ({ kind, fields }) => kind === "avail" && BigInt(fields.balance_minor) > 0n,
+    );
+    const [first] = funded;
+    if (!first) return <Unavailable title={say.noBalance} />;
+    if (funded.length === 1)
+      return <Request payee={payee} exchange={first.exchange} currency={first.currency} />;
+    return (
+      <Table<MemberAccount>
+        caption={say.chooseBalance}
+        rows={funded}
+        columns={[
+          organisationColumn(say.exchange, ({ exchange }) => exchange),
+          amountColumn(
+            say.available,
+            ({ fields }) => fields.balance_minor,
+            ({ currency }) => currency,
+          ),
+          {
+            title: say.action,
+            show: ({ exchange, currency }) => (
+              <Button href={to("payout", exchange, currency)}>{say.choose}</Button>
+            ),
+          },
+        ]}
+      />
+    );
+  };
   return (
-    <Answer of={loaded}>
-      {(purse) =>
-        purse === "no exchange" ? <NoExchange id={exchange} /> : <Room place={place} purse={purse} />
-      }
+    <Answer of={useLoaded((signal) => ownAccounts(payee, signal), [payee])} isPart>
+      {choice}
     </Answer>
   );
 }
 
-function NoExchange({ id }: { id: string }) {
+function Request(account: PayeeAccount) {
   const say = words();
   return (
-    <>
-      <Sentence title={say.title}>{say.noExchange}</Sentence>
-      {id && (
-        <p>
-          <UserText text={id} />
-        </p>
-      )}
-      <p>{say.noExchangeHow}</p>
-      <p>
-        <a href={to("income")}>{say.income}</a>
-      </p>
-    </>
+    <Answer of={useLoaded((signal) => loadPayoutContext(account, signal), [account.payee])} isPart>
+      {(context) => {
+        if (context === "no exchange")
+          return <Unavailable title={say.noExchange} detail={account.exchange} />;
+        return context.availableMinor > 0n ? (
+          <PayoutForm from={account} context={context} />
+        ) : (
+          <Unavailable title={say.noBalance} />
+        );
+      }}
+    </Answer>
   );
 }
 
-function Room({ place, purse }: { place: Place; purse: Purse }) {
-  const { exchange, currency, payee } = place;
-  const { availableMinor, nowMs } = purse;
-  const [order, setOrder] = useState<Shape<"PayoutOrder">>();
-  const [isOrdered, setOrdered] = useState(false);
-  const say = words();
-  const at = <Organisation oid={exchange} />;
-  const hasMoney = availableMinor > 0n;
+function Unavailable({ title, detail }: { title: string; detail?: string }) {
   return (
-    <>
-      <Sentence title={say.title} at={String(nowMs)}>
-        {hasMoney ? say.available(money(availableMinor, currency), at) : say.nothing(at)}
-      </Sentence>
-      {hasMoney && !order && <PayoutForm place={place} purse={purse} order={setOrder} />}
-      {order && (
-        <DraftToSign
-          by={payee}
-          records={[{ body: "Payout", fields: { order } }]}
-          onAccepted={() => setOrdered(true)}
-        />
-      )}
-      {order && !isOrdered && (
-        <button type="button" onClick={() => setOrder(undefined)}>
-          {say.change}
-        </button>
-      )}
-      {isOrdered && (
-        <p>
-          {say.ordered} <a href={to("income")}>{say.income}</a>
-        </p>
-      )}
-    </>
+    <EmptyState title={title} action={<Button href={to("balance")}>{words().viewBalance}</Button>}>
+      {detail && <UserText text={detail} />}
+    </EmptyState>
   );
 }
+
+export default membersOnly(Payout);

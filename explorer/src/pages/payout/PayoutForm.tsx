@@ -1,94 +1,118 @@
-import { parseAmount, plainAmount, referenceDigest, type Shape, toHex } from "circula";
+import { LedgerError, plainAmount, referenceDigest, type Shape, shownText, toHex } from "circula";
 import { useState } from "preact/hooks";
+import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
 import { Field } from "../../components/Field.tsx";
+import { Form } from "../../components/Form.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { readAmount } from "../../forms/numbers.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { moment } from "../../time.ts";
-import type { Place, Purse } from "./load.ts";
+import type { PayeeAccount, PayoutContext } from "./load.ts";
 import { words } from "./words.ts";
 
-interface Props {
-  readonly place: Place;
-  readonly purse: Purse;
-  readonly order: (order: Shape<"PayoutOrder">) => void;
-}
-
-const dayMs = 86_400_000;
-
-/** How much, and to which account. */
-export function PayoutForm({ place, purse, order }: Props) {
-  const { currency } = place;
-  const { availableMinor, accounts, payouts, nowMs } = purse;
+export function PayoutForm({ from, context }: { from: PayeeAccount; context: PayoutContext }) {
   const say = words();
-  const [amount, setAmount] = useState(plainAmount(availableMinor, currency));
+  const { payee, exchange, currency } = from;
+  const { availableMinor, bankAccounts, recent } = context;
+  const everything = plainAmount(availableMinor, currency);
+  const [amount, setAmount] = useState(everything);
   const [account, setAccount] = useState("");
-  const minor = amountIn(amount, currency);
-  const mistake =
-    minor === undefined
-      ? say.noAmount(plainAmount(availableMinor, currency))
-      : minor > availableMinor
-        ? say.tooMuch(money(availableMinor, currency))
-        : undefined;
-  const same = payouts.find(
-    ({ fields }) =>
-      fields.amount_minor === String(minor) && Number(fields.ordered_at_s) * 1000 > nowMs - dayMs,
-  );
-  const send = (event: Event) => {
-    event.preventDefault();
-    if (mistake) return;
-    const registered = accounts[Number(account)]?.account;
-    order({ ...place, amount_minor: String(minor), account: registered ?? digestOf(account) });
+  const [isSubmitted, setSubmitted] = useState(false);
+  const [order, setOrder] = useState<Shape<"PayoutOrder">>();
+  if (order) {
+    return (
+      <DraftToSign
+        by={payee}
+        records={[{ body: "Payout", fields: { order } }]}
+        onBack={() => setOrder(undefined)}
+        onward={
+          <Button kind="primary" href={to("payouts")}>
+            {say.viewPayouts}
+          </Button>
+        }
+      />
+    );
+  }
+
+  const available = money(availableMinor, currency);
+  const minor = readAmount(amount, currency) ?? 0n;
+  const tooMuch = minor > availableMinor ? say.tooMuch(available) : undefined;
+  const amountError = minor > 0n ? tooMuch : say.invalidAmount(everything);
+  const isListed = bankAccounts.length > 0;
+  const digest = isListed
+    ? bankAccounts.find((listed) => listed.account?.digest === account)?.account
+    : digestOf(account);
+  const accountError = isListed ? say.chooseAccount : say.enterAccount;
+  const duplicate = recent.find(({ amount_minor }) => amount_minor === String(minor));
+  const review = () => {
+    setSubmitted(true);
+    if (digest && !amountError)
+      setOrder({ payee, exchange, currency, amount_minor: String(minor), account: digest });
   };
   return (
-    <form class="fields" onSubmit={send}>
-      <Field label={say.amount(currency)} error={mistake}>
-        <input
-          inputMode="decimal"
-          required
-          value={amount}
-          onInput={({ currentTarget }) => setAmount(currentTarget.value)}
+    <div class="narrow">
+      <Section>
+        <Facts
+          rows={[
+            [say.exchange, <Organisation oid={exchange} />],
+            [say.available, available],
+          ]}
         />
-      </Field>
-      <Field label={say.account}>
-        {accounts.length > 0 ? (
-          <select required value={account} onChange={({ currentTarget }) => setAccount(currentTarget.value)}>
-            <option value="" />
-            {accounts.map(({ bank_name, last_four }, at) => (
-              <option key={`${bank_name} ${last_four}`} value={at}>
-                {bank_name} {last_four}
-              </option>
-            ))}
-          </select>
-        ) : (
-          <input required value={account} onInput={({ currentTarget }) => setAccount(currentTarget.value)} />
-        )}
-      </Field>
-      {accounts.length === 0 && <p class="quiet">{say.accountHow}</p>}
-      {same && (
-        <p role="status">
-          {say.again(
-            money(same.fields.amount_minor ?? "0", currency),
-            moment(`${same.fields.ordered_at_s}000`),
+        <Form submit={say.review} onSubmit={review}>
+          <Field label={say.amount} error={isSubmitted ? amountError : tooMuch}>
+            <input
+              inputMode="decimal"
+              maxLength={40}
+              value={amount}
+              onInput={(event) => setAmount(event.currentTarget.value)}
+            />
+            <span class="quiet">{currency}</span>
+          </Field>
+          <Field
+            label={say.account}
+            hint={!isListed && say.accountHint}
+            error={isSubmitted && !digest ? accountError : undefined}
+          >
+            {isListed ? (
+              <select value={account} onChange={(event) => setAccount(event.currentTarget.value)}>
+                <option value="">{say.choose}</option>
+                {bankAccounts.map((listed) => (
+                  <option value={listed.account?.digest}>
+                    {shownText(`${listed.bank_name} ${listed.last_four}`)}
+                  </option>
+                ))}
+              </select>
+            ) : (
+              <input
+                maxLength={200}
+                value={account}
+                onInput={(event) => setAccount(event.currentTarget.value)}
+              />
+            )}
+          </Field>
+          {duplicate && (
+            <Banner tone="warning" title={say.duplicate}>
+              {say.duplicateWhy(money(minor, currency), moment(`${duplicate.ordered_at_s}000`))}
+            </Banner>
           )}
-        </p>
-      )}
-      <p>
-        <button type="submit" class="primary">
-          {say.prepare}
-        </button>
-      </p>
-    </form>
+        </Form>
+      </Section>
+    </div>
   );
 }
 
-function amountIn(text: string, currency: string): bigint | undefined {
+function digestOf(account: string): Shape<"DataDigest"> | undefined {
+  if (!account.trim()) return undefined;
   try {
-    return parseAmount(text.trim(), currency);
-  } catch {
-    return undefined;
+    const { digest, ...rest } = referenceDigest(account);
+    return { ...rest, digest: toHex(digest) };
+  } catch (fault) {
+    if (fault instanceof LedgerError) return undefined;
+    throw fault;
   }
-}
-
-function digestOf(account: string): Shape<"DataDigest"> {
-  const { digest, ...rest } = referenceDigest(account);
-  return { ...rest, digest: toHex(digest) };
 }

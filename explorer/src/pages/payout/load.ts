@@ -1,51 +1,41 @@
-// What somebody can be paid out, to which bank accounts, and what was ordered lately.
 import type { Shape } from "circula";
-import { ApiProblem, ask } from "../../api.ts";
-import type { RelatedSubject, Subject } from "../../api_types.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import { subjectFields } from "../../ledger/subject_fields.ts";
 
-export interface Place {
+export interface PayeeAccount {
   readonly payee: string;
   readonly exchange: string;
   readonly currency: string;
 }
 
-export interface Purse {
+export interface PayoutContext {
   readonly availableMinor: bigint;
-  /** Those that the payee has registered and its bank confirmed; since rules 2. */
-  readonly accounts: readonly Shape<"PayoutAccount">[];
-  readonly payouts: readonly RelatedSubject<Shape<"PayoutState">>[];
-  readonly nowMs: number;
+  /** Registered by the payee and confirmed by the bank. Requires rules 2. */
+  readonly bankAccounts: readonly Shape<"PayoutAccount">[];
+  /** The payee's requests from this account in the last 24 hours. */
+  readonly recent: readonly Shape<"PayoutState">[];
 }
 
-export async function loadPurse(
-  { payee, exchange, currency }: Place,
+export async function loadPayoutContext(
+  { payee, exchange, currency }: PayeeAccount,
   signal: AbortSignal,
-): Promise<Purse | "no exchange"> {
-  const subject = `org/${encodeURIComponent(exchange)}`;
-  const organisation = exchange ? await fieldsOf<Shape<"OrgState">>(subject, signal) : undefined;
+): Promise<PayoutContext | "no exchange"> {
+  const organisation = await subjectFields<Shape<"OrgState">>(`org/${encodeURIComponent(exchange)}`, signal);
   if (!organisation?.kinds.includes("exchange")) return "no exchange";
-  const place = `${payee}@${exchange}/${currency}`;
-  const [clock, available, registered, payouts] = await Promise.all([
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
-    fieldsOf<Shape<"AccountState">>(`account/avail/${place}`, signal),
-    fieldsOf<Shape<"PayoutAccountsState">>(`payout_accounts/${place}`, signal),
+  const key = `${payee}@${exchange}/${encodeURIComponent(currency)}`;
+  const [nowMs, available, registered, payouts] = await Promise.all([
+    ledgerTime(signal),
+    subjectFields<Shape<"AccountState">>(`account/avail/${key}`, signal),
+    subjectFields<Shape<"PayoutAccountsState">>(`payout_accounts/${key}`, signal),
     relatedTo<Shape<"PayoutState">>(`org/${payee}`, ["payout"], signal),
   ]);
+  const isRecent = (payout: Shape<"PayoutState">) =>
+    `${payout.payee}@${payout.exchange}/${payout.currency}` === key &&
+    Number(payout.ordered_at_s) > nowMs / 1000 - 86_400;
   return {
     availableMinor: BigInt(available?.balance_minor ?? 0),
-    accounts: registered?.accounts?.filter(({ status }) => status === "confirmed") ?? [],
-    payouts: payouts.filter(({ fields }) => fields.exchange === exchange && fields.currency === currency),
-    nowMs: Number(clock.ledger_time_ms),
+    bankAccounts: registered?.accounts?.filter(({ status }) => status === "confirmed") ?? [],
+    recent: payouts.map(({ fields }) => fields).filter(isRecent),
   };
-}
-
-/** Undefined when there is none. */
-async function fieldsOf<Fields>(subject: string, signal: AbortSignal): Promise<Fields | undefined> {
-  try {
-    return (await ask<Subject<Fields>>(`/v1/subjects/${subject}`, { signal })).fields;
-  } catch (fault) {
-    if (fault instanceof ApiProblem && fault.problem.code === "E_NOT_FOUND") return undefined;
-    throw fault;
-  }
 }

@@ -1,38 +1,73 @@
-import type { Shape } from "circula";
-import type { Contract } from "../../ledger/deal/contract.ts";
-import type { Next } from "../../ledger/deal/next.ts";
+// An organisation's tasks, as reported by the node.
+import { to } from "../../address.ts";
+import {
+  type CommonFields,
+  counterparty,
+  type Next,
+  type TaskSubject,
+  titleOf,
+} from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 
-/** The subject kinds that have a form. Tasks of other kinds are displayed without one. */
-export type About =
-  | { readonly kind: "order"; readonly fields: Shape<"OrderState"> }
-  | { readonly kind: "contract"; readonly fields: Contract; readonly n: number }
-  | {
-      readonly kind: "payout";
-      readonly fields: Shape<"PayoutState">;
-      readonly frozenBy?: Shape<"FrozenBy"> | undefined;
-    }
-  | { readonly kind: "recovery"; readonly fields: Shape<"PendingRecovery"> }
-  | { readonly kind: "title_request"; readonly fields: Shape<"TitleRequestState"> }
-  | { readonly kind: "objection"; readonly fields: Shape<"ObjectionState"> }
-  | { readonly kind: "approval"; readonly fields: { readonly draft: string } }
-  | { readonly kind: "title"; readonly applicants: readonly string[]; readonly rights: readonly string[] }
-  | { readonly kind: "decision" | "resolution"; readonly hex: string };
+type TaskFields = CommonFields & { readonly milestones?: readonly { readonly amount_minor: string }[] };
 
-export interface Task {
-  /** "ct-…", "po-…": what it is about. */
-  readonly id: string;
+export interface Task extends TaskSubject<TaskFields> {
   readonly next: Next;
-  readonly about: About;
-  /** The title that it is about, "as-…" or "pd-…". */
-  readonly title?: string | undefined;
-  /** The other side. */
-  readonly party?: string | undefined;
-  readonly amountMinor?: string | undefined;
-  readonly currency?: string | undefined;
+  /** The id of the asset or product. */
+  readonly title: string | undefined;
+  readonly party: string | undefined;
+  readonly amountMinor: string | undefined;
+  readonly currency: string;
+  /** The draft in the approval inbox that would complete this task. */
+  readonly approval?: string | undefined;
+  /** That draft is waiting for the reader. */
+  readonly needsSignature?: boolean;
 }
 
-/** Two tasks can be about one part of a deal: to deliver, and to end it because somebody is late. */
-export function addressOf({ id, next }: Task): string {
-  return taskAddress(id, next.action, next.milestone);
+export interface Queue {
+  readonly nowMs: number;
+  /** Sorted by deadline. */
+  readonly tasks: readonly Task[];
 }
+
+export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: string): Task {
+  const { fields } = subject;
+  const priced = next.milestone ? fields.milestones?.[next.milestone - 1] : fields;
+  return {
+    ...subject,
+    next,
+    title: titleOf(subject),
+    party: counterparty(subject, reader),
+    amountMinor: priced?.amount_minor ?? fields.total_minor,
+    currency: fields.currency ?? "",
+  };
+}
+
+export const addressOf = ({ id, next }: Task) => taskAddress(id, next.action, next.milestone);
+
+/** Identifies a task among those with the same action. */
+export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);
+
+/** Records per signature. A dry run accepts at most 64. */
+export const maxBatch = 50;
+
+/** Routine actions. The others need individual terms or an individual decision. */
+const batchActions = [
+  "answer_order",
+  "hold",
+  "deliver",
+  "finish",
+  "accept",
+  "settle",
+  "pay",
+  "accept_application",
+  "examine",
+  "issue",
+];
+
+/** A task with a warning must be opened, so that the warning is seen. */
+export const canBatch = ({ next, frozen_by, approval }: Task) =>
+  batchActions.includes(next.action) && !next.blocked && !frozen_by && !approval;
+
+export const batchAddress = (action: string, keys: readonly string[]) =>
+  to("tasks", "batch", action, { of: keys.slice(0, maxBatch).join(",") });

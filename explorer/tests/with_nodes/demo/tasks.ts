@@ -1,32 +1,37 @@
 import { execFileSync } from "node:child_process";
+import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { program } from "../demo.ts";
-import { newPerson } from "../people.ts";
+import { newPerson, submitKeys } from "../people.ts";
+import { confirm } from "../signing.ts";
+import { defaultFills, openTask, review } from "../tasks.ts";
 
 import { browser, complaints, demo, output } from "./fixture.ts";
 
 export default function tests(): void {
-  const noInput = async () => {};
-  const enter = (label: string | RegExp, text: string) => (page: Page) => page.getByLabel(label).fill(text);
-  const invoice = { name: "invoice.txt", mimeType: "text/plain", buffer: Buffer.from("invoice") };
-
-  test.each<[string, string, (page: Page) => Promise<void>]>([
-    ["provider", "Accept or reject the order", noInput],
-    ["vendor-b", "Deliver", noInput],
-    ["exchange-a", "Settle the sale", (page) => page.getByLabel("Invoice").setInputFiles(invoice)],
-    ["buyer", "Accept or reject the delivery", noInput],
-    ["registrar", "Issue the certificate", enter("Valid until", "2025-07-31")],
-    ["bank", "Pay out the money", enter(/reference/, "T-1")],
-    ["regulator", "Decide on the overdue objection", enter("Reason", "No evidence")],
-  ])("%s completes a task with the printed link and key: %s", async (member, task, fill) => {
-    const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
-    expect(link).toMatch(/^http:/);
-    const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
-    const market = { directory: demo.directory, run };
-    const person = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
-    await person.take(task, () => fill(person.page));
-    await person.sign(key);
-    await person.send();
-  });
+  test.each<[string, string, ((page: Page) => Promise<void>)?]>([
+    ["provider", "answer_order"],
+    ["vendor-b", "deliver"],
+    ["exchange-a", "settle"],
+    ["buyer", "accept"],
+    ["registrar", "issue"],
+    ["bank", "pay"],
+    ["regulator", "decide_instead", (page) => page.getByLabel("Reason").fill("No evidence")],
+  ])(
+    "%s completes a task with the printed link and key: %s",
+    async (member, action, fill = defaultFills[action]) => {
+      const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
+      expect(link).toMatch(/^http:/);
+      const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
+      const market = { directory: demo.directory, run };
+      const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
+      await openTask(page, action);
+      await fill?.(page);
+      await review(page);
+      await submitKeys(page, [join(demo.directory, "homes", member, "keys", `${key}.pem`)]);
+      await confirm(page);
+      await page.locator("[data-result=accepted]").waitFor();
+    },
+  );
 }

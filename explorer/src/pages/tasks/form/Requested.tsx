@@ -1,10 +1,10 @@
 import { fromView, isOrganisationCode, type Json, type Shape, TitleRequestState } from "circula";
-import { Fields } from "../../ledger/Fields.tsx";
-import { askNames } from "../../ledger/known_names.ts";
-import { useLoaded } from "../../loaded.ts";
+import { Fields } from "../../../ledger/Fields.tsx";
+import { askNames } from "../../../ledger/known_names.ts";
+import { useLoaded } from "../../../loaded.ts";
 import { words } from "./words.ts";
 
-/** What holders ask of the registrar: a transfer with its receivers, a later end, another description. */
+/** The transfer, renewal or other change that the registrar is asked to approve. */
 export function Requested({ request }: { request: Shape<"TitleRequestState"> }) {
   const { change, renew, deregister, transfer, surrender } = request;
   const asked = Object.entries({ change, renew, deregister, transfer, surrender }).filter(

@@ -1,10 +1,10 @@
 import { readRecord } from "circula";
-import { ask } from "../../api.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { Contents } from "../../draft/Contents.tsx";
-import { useLoaded } from "../../loaded.ts";
+import { ask } from "../../../api.ts";
+import { Answer } from "../../../components/Answer.tsx";
+import { Contents } from "../../../draft/Contents.tsx";
+import { useLoaded } from "../../../loaded.ts";
 
-/** What somebody wants decided, out of the record that proposed it: whose first half is the decision's id. */
+/** The record that made a proposal. The proposal's id is a prefix of the record's. */
 export function Proposed({ hex }: { hex: string }) {
   const records = useLoaded(async (signal) => [await recordOf(hex, signal)], [hex]);
   return (

@@ -1,0 +1,102 @@
+import { shownText } from "circula";
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { FilterBar, Select } from "../../components/FilterBar.tsx";
+import { lazy } from "../../components/lazy.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
+import { nameOf } from "../../ledger/names.ts";
+import { useLoaded } from "../../loaded.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { type BankAccount, loadBankAccounts } from "./load.ts";
+import { RecentDeposits } from "./RecentDeposits.tsx";
+import { words } from "./words.ts";
+
+const DepositForm = lazy(() => import("./DepositForm.tsx"));
+
+const keyOf = ({ exchange, currency }: BankAccount) => `${exchange}-${currency}`;
+
+/** "#/deposits" lists recent deposits, and "#/deposits/new" records more. */
+function Deposits({ who, path, query }: MemberPageProps) {
+  const say = words();
+  const isNew = path[0] === "new";
+  const loaded = useLoaded(
+    (signal) => Promise.all([loadBankAccounts(who.oid, signal), ledgerTime(signal)]),
+    [who.oid],
+  );
+  const [accounts = []] = loaded.value ?? [];
+  const account = accounts.find((one) => keyOf(one) === query.get("account")) ?? accounts[0];
+  const current = { account: account ? keyOf(account) : "" };
+  const list = to("deposits", current);
+  return (
+    <>
+      <PageHeader
+        context={isNew && <a href={list}>{say.title}</a>}
+        title={isNew ? say.record : say.title}
+        actions={
+          account &&
+          !isNew && (
+            <Button kind="primary" href={to("deposits", "new", current)}>
+              {say.record}
+            </Button>
+          )
+        }
+      >
+        {isNew && account && account.bank !== who.oid ? say.bankSigns : say.summary}
+      </PageHeader>
+      <Answer of={loaded} isPart>
+        {([, nowMs]) =>
+          account ? (
+            <>
+              {accounts.length > 1 && (
+                <AccountFilter accounts={accounts} value={current.account} path={path} />
+              )}
+              {isNew ? (
+                <DepositForm key={current.account} account={account} nowMs={nowMs} list={list} />
+              ) : (
+                <RecentDeposits account={account} canCorrect={account.bank === who.oid} />
+              )}
+            </>
+          ) : (
+            <EmptyState
+              title={say.noAccount}
+              action={<Button href={to("balance")}>{say.viewBalance}</Button>}
+            />
+          )
+        }
+      </Answer>
+    </>
+  );
+}
+
+function AccountFilter({
+  accounts,
+  value,
+  path,
+}: {
+  accounts: readonly BankAccount[];
+  value: string;
+  path: readonly string[];
+}) {
+  const names = useLoaded(
+    () => Promise.all(accounts.map(({ exchange }) => nameOf(`org/${exchange}`))),
+    [accounts],
+  ).value;
+  return (
+    <FilterBar>
+      <Select
+        label={words().exchange}
+        value={value}
+        options={accounts.map((one, index) => [
+          keyOf(one),
+          `${shownText(names?.[index] ?? one.exchange)} · ${one.currency}`,
+        ])}
+        onChange={(account) => location.assign(to("deposits", ...path, { account }))}
+      />
+    </FilterBar>
+  );
+}
+
+export default membersOnly(Deposits);

@@ -1,0 +1,66 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import type { RelatedSubject, Who } from "../../api_types.ts";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { amountColumn, dateColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { taskName } from "../../ledger/deal/words.ts";
+import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { words } from "./words.ts";
+
+export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "frozen_by">;
+
+interface Props {
+  readonly payouts: readonly Payout[];
+  readonly who: Who;
+  /** The reader's pending action, by payout id. */
+  readonly actions: ReadonlyMap<string, string | undefined>;
+  readonly allowsLateReturn: boolean;
+}
+
+export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) {
+  const say = words();
+  const requested = dateColumn<Payout>(say.requested, ({ fields }) => `${fields.ordered_at_s}000`);
+  const status = statusColumn<Payout>(statusOf);
+  const party = (role: "payee" | "exchange") =>
+    payouts.some(({ fields }) => fields[role] !== who.oid)
+      ? [organisationColumn<Payout>(say[role], ({ fields }) => fields[role])]
+      : [];
+  const button = ({ id, fields }: Payout) => {
+    const action = actions.get(id);
+    if (action)
+      return (
+        <Button href={taskAddress(id, action)}>{action === "pay" ? say.confirm : taskName(action)}</Button>
+      );
+    if (fields.status !== "paid" || !allowsLateReturn) return undefined;
+    return <Button href={to("new", "payout returned", { "returned.payout": id })}>{say.lateReturn}</Button>;
+  };
+  const columns: Column<Payout>[] = [
+    {
+      ...requested,
+      show: (payout) => <a href={to("object", "payout", payout.id)}>{requested.show(payout)}</a>,
+    },
+    ...party("payee"),
+    ...party("exchange"),
+    amountColumn(
+      say.amount,
+      ({ fields }) => fields.amount_minor,
+      ({ fields }) => fields.currency,
+    ),
+    {
+      ...status,
+      show: (payout) =>
+        payout.frozen_by ? <Badge tone="frozen">{say.frozen}</Badge> : <Status of={statusOf(payout)} />,
+    },
+    {
+      ...dateColumn(say.completed, ({ fields }) => Number(fields.ended_at_s) * 1000 || undefined),
+      isMinor: true,
+    },
+    ...(payouts.some(button) ? [{ title: say.action, show: button }] : []),
+  ];
+  return <Table caption={say.history} columns={columns} rows={payouts} file="payouts" empty={say.empty} />;
+}
+
+const statusOf = ({ fields, frozen_by }: Payout) => (frozen_by ? "frozen" : fields.status);

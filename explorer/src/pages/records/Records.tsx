@@ -1,0 +1,137 @@
+// An institution's completed and ongoing work, with one tab for each kind of subject that refers to it.
+import { to } from "../../address.ts";
+import type { RelatedSubject } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
+import {
+  amountColumn,
+  dateColumn,
+  organisationColumn,
+  textColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
+import { relatedTo } from "../../ledger/related.ts";
+import { statusColumn } from "../../ledger/Status.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { words } from "./words.ts";
+
+const subjectKinds = {
+  registrations: ["asset", "product"],
+  requests: ["title_request"],
+  objections: ["objection"],
+  payouts: ["payout"],
+  agreements: ["agreement"],
+  licences: ["grant"],
+} as const;
+
+type View = keyof typeof subjectKinds;
+type FieldName =
+  | "applicant"
+  | "maker"
+  | "by"
+  | "objector"
+  | "payee"
+  | "licensee"
+  | "subject"
+  | "status"
+  | "certificate"
+  | "valid_to_s"
+  | "amount_minor"
+  | "currency";
+type Row = RelatedSubject<Partial<Record<FieldName, string>> & { terms?: { product?: string } }>;
+
+const viewsByKind: Readonly<Record<string, readonly View[]>> = {
+  registrar: ["registrations", "requests", "objections"],
+  bank: ["payouts"],
+  department: ["registrations", "licences"],
+};
+
+function Records({ who, query }: MemberPageProps) {
+  const say = words();
+  const views = [
+    ...new Set<View>([...who.kinds.flatMap((kind) => viewsByKind[kind] ?? []), "agreements", "objections"]),
+  ];
+  const view = views.find((name) => name === query.get("tab")) ?? views[0] ?? "agreements";
+  const tabs = views.map((tab) => ({
+    title: say.views[tab],
+    href: to("records", { tab }),
+    isCurrent: tab === view,
+  }));
+  return (
+    <>
+      <PageHeader title={say.title}>{say.summary}</PageHeader>
+      <Tabs label={say.title} tabs={tabs} />
+      <RecordTable key={view} oid={who.oid} view={view} />
+    </>
+  );
+}
+
+function RecordTable({ oid, view }: { oid: string; view: View }) {
+  const say = words();
+  const loaded = useLoaded(
+    (signal) => relatedTo<Row["fields"]>(`org/${oid}`, subjectKinds[view], signal),
+    [oid],
+  );
+  const empty = <EmptyState title={say.empty} action={<Button href={to("tasks")}>{say.toDo}</Button>} />;
+  const columns: Column<Row>[] = [
+    ...columnsOf(view),
+    ...(view === "agreements" || view === "licences"
+      ? []
+      : [statusColumn<Row>(({ fields }) => fields.status)]),
+    { ...dateColumn(say.updated, ({ last }) => last.time_ms), isMinor: true },
+    {
+      title: say.details,
+      show: ({ kind, id }) => <a href={to("object", kind, ...id.split("/"))}>{say.open}</a>,
+      csv: ({ id }) => id,
+    },
+  ];
+  return (
+    <Answer of={loaded} isPart>
+      {(rows) => <Table caption={say.views[view]} columns={columns} rows={rows} file={view} empty={empty} />}
+    </Answer>
+  );
+}
+
+function columnsOf(view: View): Column<Row>[] {
+  const say = words();
+  const data = titleColumn<Row>(say.data, ({ fields }) => fields.subject ?? fields.terms?.product);
+  switch (view) {
+    case "registrations":
+      return [
+        titleColumn(say.data, ({ id }) => id),
+        organisationColumn(say.applicant, ({ fields }) => fields.applicant ?? fields.maker),
+        {
+          ...textColumn(say.certificate, ({ fields }) => fields.certificate ?? ""),
+          show: ({ fields: { certificate } }) =>
+            certificate && <a href={to("certificate", certificate)}>{certificate}</a>,
+        },
+        dateColumn(say.validUntil, ({ fields }) =>
+          fields.certificate ? Number(fields.valid_to_s) * 1000 - 1000 : undefined,
+        ),
+      ];
+    case "requests":
+      return [data, organisationColumn(say.applicant, ({ fields }) => fields.by)];
+    case "objections":
+      return [data, organisationColumn(say.objector, ({ fields }) => fields.objector)];
+    case "licences":
+      return [data, organisationColumn(say.licensee, ({ fields }) => fields.licensee)];
+    case "agreements":
+      return [data, textColumn(say.version, ({ id }) => id.split("/")[1] ?? "")];
+    case "payouts":
+      return [
+        organisationColumn(say.payee, ({ fields }) => fields.payee),
+        amountColumn(
+          say.amount,
+          ({ fields }) => fields.amount_minor,
+          ({ fields }) => fields.currency ?? "",
+        ),
+      ];
+  }
+}
+
+export default membersOnly(Records);

@@ -1,0 +1,84 @@
+import { plainAmount } from "circula";
+import { to } from "../../address.ts";
+import { Badge } from "../../components/Badge.tsx";
+import type { Column } from "../../components/Table.tsx";
+import { csvText, textCell } from "../../download.ts";
+import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
+import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
+import { isoMoment, lastMoment } from "../../time.ts";
+import { addressOf, type Task } from "./task.ts";
+import { words } from "./words.ts";
+
+export function TaskBadges({ task: { next, frozen_by, approval, needsSignature } }: { task: Task }) {
+  const say = words();
+  return (
+    <>
+      {next.overdue && <Badge tone="overdue">{say.overdue}</Badge>}{" "}
+      {frozen_by && <Badge tone="frozen">{say.frozen}</Badge>}{" "}
+      {next.blocked && <Badge tone="warning">{say.blocked}</Badge>}{" "}
+      {approval && <Badge tone="pending">{needsSignature ? say.toSign : say.inInbox}</Badge>}
+    </>
+  );
+}
+
+export function milestoneOf({ next, fields: { milestones = [] } }: Task): string | undefined {
+  return next.milestone && milestones.length > 1
+    ? words().milestone(next.milestone, milestones.length)
+    : undefined;
+}
+
+export function Deadline({ task: { next } }: { task: Task }) {
+  if (!next.due_ms) return null;
+  return (
+    <>
+      {lastMoment(Number(next.due_ms))}
+      {next.otherwise && <div class="quiet">{words().ifMissed(outcomeLabel(next.otherwise))}</div>}
+    </>
+  );
+}
+
+/** Omits columns that would be empty: a bank's tasks have no product, and a registrar's no amount. */
+export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Task>[]] {
+  const say = words();
+  const ifUsed = (get: (task: Task) => unknown, column: Column<Task>) => (tasks.some(get) ? [column] : []);
+  return [
+    {
+      title: say.task,
+      text: ({ next }) => taskName(next.action),
+      show: (task) => (
+        <div>
+          <a href={task.approval ? to("inbox", task.approval) : addressOf(task)}>
+            {taskName(task.next.action)}
+          </a>{" "}
+          <TaskBadges task={task} />
+          <div class="quiet">{milestoneOf(task)}</div>
+        </div>
+      ),
+    },
+    ...ifUsed(titleOf, titleColumn(say.data, titleOf)),
+    ...ifUsed(partyOf, organisationColumn(say.party, partyOf)),
+    ...ifUsed(
+      amountOf,
+      amountColumn(say.amount, amountOf, (task) => task.currency),
+    ),
+    ...ifUsed(dueOf, { title: say.deadline, text: dueOf, show: (task) => <Deadline task={task} /> }),
+  ];
+}
+
+const titleOf = (task: Task) => task.title;
+const partyOf = (task: Task) => task.party;
+const amountOf = (task: Task) => task.amountMinor;
+const dueOf = ({ next }: Task) => (next.due_ms ? isoMoment(next.due_ms) : "");
+
+/** A bank may pay from this file without opening the task, so the name includes any warning. */
+export function tasksCsv(tasks: readonly Task[]): string {
+  const say = words().csv;
+  const line = (task: Task) => {
+    const { id, next, frozen_by, title = id, party = "", amountMinor, currency } = task;
+    const blocked = next.blocked ? say.blocked(next.blocked.code) : "";
+    const amount = amountMinor ? `${plainAmount(BigInt(amountMinor), currency)} ${currency}` : "";
+    const name = taskName(next.action) + blocked + (frozen_by ? say.frozen : "");
+    return [...[name, title, party].map(textCell), amount, dueOf(task)];
+  };
+  return csvText([say.headings.split(","), ...tasks.map(line)]);
+}

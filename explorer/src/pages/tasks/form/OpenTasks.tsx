@@ -1,0 +1,119 @@
+import { type Code, outcomes } from "circula";
+import { useEffect } from "preact/hooks";
+import { to } from "../../../address.ts";
+import { Answer } from "../../../components/Answer.tsx";
+import { Banner } from "../../../components/Banner.tsx";
+import { Button } from "../../../components/Button.tsx";
+import { PageHeader } from "../../../components/PageHeader.tsx";
+import { UserText } from "../../../components/UserText.tsx";
+import { language } from "../../../language.ts";
+import { taskName } from "../../../ledger/deal/words.ts";
+import { Organisation } from "../../../ledger/NameLinks.tsx";
+import { useLoaded } from "../../../loaded.ts";
+import type { MemberPageProps } from "../../../members_only.tsx";
+import { TaskBadges } from "../columns.tsx";
+import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
+import { addressOf, canBatch, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
+import { words as listWords } from "../words.ts";
+import { loadEntries } from "./entries.ts";
+import { loadItems } from "./items.ts";
+import { TaskForm } from "./TaskForm.tsx";
+import { words } from "./words.ts";
+
+/** "#/tasks/ID/ACTION[/MILESTONE]" opens one task, and "#/tasks/batch/ACTION?of=…" several. */
+export default function OpenTasks({ queue, path, query, who }: MemberPageProps & { queue: Queue }) {
+  const say = words();
+  const [id = "", action = ""] = path;
+  const keys = query.get("of")?.split(",") ?? [];
+  const isWanted = (task: Task) =>
+    id === "batch"
+      ? task.next.action === action && canBatch(task) && keys.includes(itemKey(task))
+      : addressOf(task) === to("tasks", ...path);
+  const tasks = queue.tasks.filter(isWanted).slice(0, maxBatch);
+  const form = useLoaded(
+    async (signal) => {
+      const items = await loadItems(tasks, queue.nowMs, signal);
+      return { items, entries: await loadEntries(items, who.oid) };
+    },
+    [keys.join()],
+  );
+  useEffect(() => {
+    if (id.startsWith("ap-")) location.replace(to("inbox", id));
+  }, []);
+  const [first] = tasks;
+  const context = <a href={to("tasks")}>{listWords().title}</a>;
+  if (!first) {
+    const back = (
+      <Button kind="primary" href={to("tasks")}>
+        {say.backToList}
+      </Button>
+    );
+    return (
+      <PageHeader context={context} title={say.gone} actions={back}>
+        {say.goneWhy}
+      </PageHeader>
+    );
+  }
+  const isSingle = tasks.length === 1;
+  return (
+    <>
+      <PageHeader
+        context={context}
+        title={taskName(action)}
+        status={isSingle && <TaskBadges task={first} />}
+        actions={isSingle && <Button href={detailsAddress(first)}>{say.viewDetails}</Button>}
+      />
+      {keys.length > tasks.length && <Banner tone="info" title={say.omitted(keys.length - tasks.length)} />}
+      <Warnings task={first} />
+      <Answer of={form} isPart>
+        {(loaded) => <TaskForm {...loaded} by={who.oid} />}
+      </Answer>
+    </>
+  );
+}
+
+const detailsAddress = ({ kind, id }: Task) =>
+  kind === "order" || kind === "contract" ? to("deal", id) : to("object", kind, id);
+
+function Warnings({ task }: { task: Task }) {
+  const say = words();
+  const {
+    frozen_by,
+    approval,
+    next: { blocked },
+  } = task;
+  return (
+    <>
+      <RecoveryWarnings tasks={[task]} />
+      {frozen_by && (
+        <Banner
+          tone="down"
+          actions={<Button href={to("object", "reg_order", frozen_by.reg_order)}>{say.viewOrder}</Button>}
+        >
+          <p>{say.frozen(<Organisation oid={frozen_by.regulator} />)}</p>
+        </Banner>
+      )}
+      {blocked && (
+        <Banner
+          tone="warning"
+          title={say.blocked(outcomes[blocked.code as Code]?.[language()] ?? blocked.code)}
+        >
+          <UserText text={blocked.detail} />
+        </Banner>
+      )}
+      {approval && (
+        <Banner
+          tone="pending"
+          title={say.inInbox}
+          actions={
+            <Button kind="primary" href={to("inbox", approval)}>
+              {say.openRequest}
+            </Button>
+          }
+        >
+          {say.inInboxWhy}
+        </Banner>
+      )}
+    </>
+  );
+}

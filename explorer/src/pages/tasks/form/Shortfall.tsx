@@ -1,0 +1,30 @@
+import { to } from "../../../address.ts";
+import { money } from "../../../amount.ts";
+import { Banner } from "../../../components/Banner.tsx";
+import { Button } from "../../../components/Button.tsx";
+import type { Item } from "./items.ts";
+import { words } from "./words.ts";
+
+/** Warns about each account whose balance does not cover the holds on it. */
+export function Shortfall({ items }: { items: readonly Item[] }) {
+  const say = words();
+  const warning = (item: Item) => {
+    const { funds, currency } = item;
+    const holds = items.filter((other) => other.funds?.account === funds?.account);
+    if (!funds || holds[0] !== item) return null;
+    const needed = holds.reduce((sum, { amountMinor = "0" }) => sum + BigInt(amountMinor), 0n);
+    const missing = needed - funds.availableMinor;
+    return (
+      missing > 0n && (
+        <Banner
+          tone="warning"
+          title={say.shortfall(money(missing, currency))}
+          actions={<Button href={to("balance", { add: "1" })}>{say.addFunds}</Button>}
+        >
+          {say.shortfallWhy(money(needed, currency), money(funds.availableMinor, currency))}
+        </Banner>
+      )
+    );
+  };
+  return <>{items.map(warning)}</>;
+}

@@ -1,0 +1,114 @@
+// The information on which a task is decided.
+import type { ComponentChildren } from "preact";
+import { count, money } from "../../../amount.ts";
+import { Facts } from "../../../components/Facts.tsx";
+import { UserText } from "../../../components/UserText.tsx";
+import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
+import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
+import { industryName, regionName } from "../../../ledger/places.ts";
+import { choiceWord, words as ledgerWords, wordFor } from "../../../ledger/words.ts";
+import { listed } from "../../../listed.ts";
+import { moment } from "../../../time.ts";
+import { Deadline, milestoneOf } from "../columns.tsx";
+import { words as listWords } from "../words.ts";
+import { type Item, stateOf } from "./items.ts";
+import { words } from "./words.ts";
+
+type Row = readonly [string, ComponentChildren];
+
+const text = (value: string | undefined) => value && <UserText text={value} most={400} />;
+const choice = (value: string | undefined) => value && value !== "unspecified" && choiceWord(value);
+const organisation = (oid: string | undefined) => oid && <Organisation oid={oid} />;
+const time = (seconds: string | undefined) => Number(seconds) > 0 && moment(`${seconds}000`);
+
+/** `isBrief` keeps only the rows that identify an item of a batch. */
+export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) {
+  const say = words().facts;
+  const common = listWords();
+  const { title, party, amountMinor, currency, paid_to, fields, next, registration } = item;
+  const role = (["buyer", "seller", "payee", "objector", "applicant", "maker"] as const).find(
+    (name) => fields[name] === party,
+  );
+  const parties = registration?.applicants?.length
+    ? listed(registration.applicants.map(organisation))
+    : organisation(party);
+  const account = paid_to && [
+    text(paid_to.bank_name && `${paid_to.bank_name} ${paid_to.last_four} `),
+    paid_to.status === "not registered" && say.unregistered,
+    paid_to.status === "withdrawn since" && say.withdrawn,
+  ];
+  const brief: Row[] = [
+    [common.data, title && <TitleName id={title} />],
+    [role ? say[role === "maker" ? "applicant" : role] : common.party, parties],
+    [
+      common.amount,
+      amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
+    ],
+    [say.account, account],
+  ];
+  if (isBrief) return <Facts rows={brief} />;
+  const deadline: Row = [common.deadline, next.due_ms && <Deadline task={item} />];
+  return (
+    <Facts rows={[...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline]} />
+  );
+}
+
+function dealRows(item: Item): Row[] {
+  const say = words().facts;
+  const order = stateOf(item, "order");
+  const payout = stateOf(item, "payout");
+  const milestone = stateOf(item, "contract")?.milestones[(item.next.milestone ?? 0) - 1];
+  return [
+    [say.quantity, order && count(order.quantity)],
+    [say.purpose, order?.purpose && <CodeLabel list="purposes" code={order.purpose} />],
+    [say.region, text(order?.territory && regionName(order.territory))],
+    [say.available, item.funds && money(item.funds.availableMinor, item.currency)],
+    [say.delivered, time(milestone?.delivered_at_s)],
+    [say.accepted, time(milestone?.accepted_at_s)],
+    [say.exchange, organisation(payout?.exchange)],
+    [say.requested, time(payout?.ordered_at_s)],
+  ];
+}
+
+function applicationRows(item: Item): Row[] {
+  const say = words().facts;
+  const asset = stateOf(item, "asset")?.description;
+  const product = item.version?.description;
+  const description = asset ?? product;
+  if (!description) return [];
+  const { basis, restrictions, rights = asset?.rights_claimed ?? [] } = item.registration ?? {};
+  const sources = [
+    ...(asset?.sources ?? []).map(({ how, asset: id }) => (id ? <TitleName id={id} /> : choiceWord(how))),
+    ...(product?.inputs ?? []).map(({ subject = "" }) => <TitleName id={subject} />),
+  ];
+  return [
+    [say.description, text(asset?.summary)],
+    [say.type, choice(asset?.form ?? product?.kind)],
+    [say.dataClass, choice(asset?.asset_class)],
+    [say.grade, description.grade],
+    [say.personal, choice(description.personal_information)],
+    [say.industry, text(industryName(asset?.industry ?? ""))],
+    [say.region, text(regionName(asset?.region ?? ""))],
+    [say.sources, sources.length > 0 && listed(sources)],
+    [say.rights, rights.length > 0 && listed(rights.map((right) => wordFor(ledgerWords().rights, right)))],
+    [say.basis, choice(basis)],
+    [say.restrictions, text(restrictions)],
+  ];
+}
+
+function objectionRows(item: Item): Row[] {
+  const say = words().facts;
+  const { ground, note, answers = [] } = stateOf(item, "objection") ?? {};
+  const replies = answers.map(({ by, note }) => (
+    <p>
+      {organisation(by)}
+      <br />
+      {text(note)}
+    </p>
+  ));
+  return [
+    [say.ground, choice(ground)],
+    [say.description, text(note)],
+    [say.replies, replies.length > 0 && replies],
+  ];
+}

@@ -1,0 +1,115 @@
+import { useState } from "preact/hooks";
+import { to } from "../../../address.ts";
+import { Button } from "../../../components/Button.tsx";
+import { EmptyState } from "../../../components/EmptyState.tsx";
+import { Form, Option } from "../../../components/Form.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import { DraftToSign } from "../../../draft/DraftToSign.tsx";
+import { useBatch } from "../../../forms/use_batch.tsx";
+import { words as listWords } from "../words.ts";
+import type { Entry } from "./entries.ts";
+import { type Item, stateOf } from "./items.ts";
+import { Proposed } from "./Proposed.tsx";
+import { Requested } from "./Requested.tsx";
+import { Shortfall } from "./Shortfall.tsx";
+import { TaskFacts } from "./TaskFacts.tsx";
+import { words } from "./words.ts";
+
+interface Props {
+  /** Tasks with the same action. */
+  readonly items: readonly Item[];
+  readonly entries: readonly Entry[];
+  readonly by: string;
+}
+
+/** The form and then the review, for one task or a batch. */
+export function TaskForm({ items, entries: all, by }: Props) {
+  const say = words();
+  const names = [...new Set(all.map(({ response }) => response.name))];
+  const [name, setName] = useState(names[0]);
+  const batch = useBatch(all.filter(({ response }) => response.name === name));
+  const { entries } = batch;
+  if (batch.draft) {
+    const onward = (
+      <Button kind="primary" href={to("tasks")}>
+        {say.backToList}
+      </Button>
+    );
+    return <DraftToSign key={entries.length} {...batch.draft} by={by} onward={onward} />;
+  }
+
+  const [first] = entries;
+  const single = items.length === 1 ? items[0] : undefined;
+  if (single?.approval) return <Background item={single} />;
+  const notes: Partial<Record<string, string>> = say.notes;
+  const decision = name && (
+    <>
+      {names.length > 1 && (
+        <fieldset aria-label={say.decision}>
+          {names.map((option) => (
+            <Option key={option} group="response" checked={option === name} onChange={() => setName(option)}>
+              {say.responses[option]}
+            </Option>
+          ))}
+        </fieldset>
+      )}
+      {notes[name] && <p class="quiet">{notes[name]}</p>}
+    </>
+  );
+  const batchItem = (entry: Entry, index: number) => (
+    <fieldset key={entry.key} class="card stack" aria-label={say.item(index + 1)}>
+      <div class="spread">
+        <h3>{say.item(index + 1)}</h3>
+        {entries.length > 1 && (
+          <Button kind="link" onClick={() => batch.remove(index)}>
+            {say.remove}
+          </Button>
+        )}
+      </div>
+      <TaskFacts item={entry.item} isBrief />
+      {batch.fields(entry, entry.response.each ?? [])}
+    </fieldset>
+  );
+  const title = name && (names.length > 1 ? say.decision : say.responses[name]);
+  const form = (
+    <Section title={single ? title : say.forAll(entries.length)}>
+      {first ? (
+        <Form submit={say.review} onSubmit={batch.review} isBusy={batch.isBusy}>
+          {decision}
+          {single
+            ? batch.fields(first)
+            : [batch.sharedFields(first, first.response.shared ?? []), entries.map(batchItem)]}
+        </Form>
+      ) : (
+        <EmptyState title={say.noForm} action={<Button href={to("new")}>{listWords().allForms}</Button>}>
+          {say.noFormWhy}
+        </EmptyState>
+      )}
+    </Section>
+  );
+  return (
+    <>
+      <Shortfall items={entries.map(({ item }) => item)} />
+      {single ? (
+        <div class="columns halves">
+          <Background item={single} />
+          {form}
+        </div>
+      ) : (
+        <div class="narrow">{form}</div>
+      )}
+    </>
+  );
+}
+
+function Background({ item }: { item: Item }) {
+  const request = stateOf(item, "title_request");
+  const [kind, hex = ""] = item.subject.split("/");
+  return (
+    <Section title={words().summary}>
+      <TaskFacts item={item} />
+      {request && <Requested request={request} />}
+      {(kind === "decision" || kind === "resolution") && <Proposed hex={hex} />}
+    </Section>
+  );
+}

@@ -1,0 +1,40 @@
+import { prefill } from "../../../forms/prefill.ts";
+import { type FormSpec, formSpec } from "../../../forms/spec.ts";
+import type { BatchEntry } from "../../../forms/use_batch.tsx";
+import { itemKey } from "../task.ts";
+import type { Item } from "./items.ts";
+import { responsesTo, type TaskResponse } from "./responses.ts";
+
+/** One response to one task, ready to be filled in. */
+export interface Entry extends BatchEntry {
+  readonly item: Item;
+  readonly response: TaskResponse;
+}
+
+export function specOf(
+  { kind, fixed, shared = [], each = [], more = [] }: TaskResponse,
+  by: string,
+  currency: string,
+): FormSpec {
+  const required = [...shared, ...each];
+  const spec = formSpec(kind, { by, currency, fixed, required, only: [...required, ...more] });
+  const inputs = spec.inputs.map((input) =>
+    more.includes(input.path) ? { ...input, required: false, prominent: false } : input,
+  );
+  return { ...spec, inputs };
+}
+
+export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]> {
+  const entry = async (item: Item, response: TaskResponse): Promise<Entry> => {
+    const spec = specOf(response, by, item.currency);
+    const stored = await prefill(spec, response.fixed);
+    const initial = { ...stored, ...(await soleArbitrator(spec)), ...response.initial };
+    return { key: itemKey(item), item, response, spec, initial };
+  };
+  return Promise.all(items.flatMap((item) => responsesTo(item).map((response) => entry(item, response))));
+}
+
+async function soleArbitrator({ inputs, by }: FormSpec) {
+  const choices = await inputs.find(({ path }) => path === "sign.forum")?.source?.list(by, []);
+  return choices?.length === 1 ? { "sign.forum": choices[0]?.[0] } : {};
+}

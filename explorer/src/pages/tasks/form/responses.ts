@@ -1,0 +1,251 @@
+// The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
+import { plainAmount } from "circula";
+import type { FormKind } from "../../../forms/catalogue.ts";
+import type { Values } from "../../../forms/model.ts";
+import { isoDay, isoMoment } from "../../../time.ts";
+import { type Item, stateOf } from "./items.ts";
+import type { words } from "./words.ts";
+
+/** Fields are identified by their paths in the SDK's form. */
+export interface TaskResponse {
+  readonly name: keyof ReturnType<typeof words>["responses"];
+  readonly kind: FormKind;
+  readonly fixed: Values;
+  readonly initial?: Values;
+  /** Required inputs that a batch fills in once. */
+  readonly shared?: readonly string[];
+  /** Required inputs of each item. */
+  readonly each?: readonly string[];
+  /** Optional inputs, which a batch omits. */
+  readonly more?: readonly string[];
+}
+
+type Responder = (item: Item) => TaskResponse[];
+
+const dayMs = 86_400_000;
+/** The ledger requires a hold to outlast the acceptance period by this much. */
+const holdMarginDays = 5;
+
+function lastDayAfter(years: number, nowMs: number): string {
+  const date = new Date(isoDay(nowMs));
+  return isoDay(date.setUTCFullYear(date.getUTCFullYear() + years) - dayMs);
+}
+
+const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
+const amount = ({ amountMinor = "0", currency }: Item) => plainAmount(BigInt(amountMinor), currency);
+
+const signContract: Responder = (item) => {
+  const hasPurpose = Boolean(stateOf(item, "order")?.purpose);
+  const paths = (...names: string[]) => names.map((name) => `sign.${name}`);
+  return [
+    {
+      name: "sign",
+      kind: "contract sign",
+      fixed: { "sign.order": item.id },
+      initial: {
+        "sign.milestones": [{ amount_minor: amount(item), due_s: isoDay(item.nowMs + 30 * dayMs) }],
+        "sign.acceptance_days": "5",
+        "sign.licence.acts": ["process", "derive"],
+        "sign.licence.to_s": lastDayAfter(1, item.nowMs),
+      },
+      each: paths(
+        "text",
+        "milestones",
+        "acceptance_days",
+        "licence.acts",
+        ...(hasPurpose ? [] : ["licence.purposes"]),
+        "licence.modes",
+        "licence.to_s",
+        "forum",
+      ),
+      more: paths(
+        "licence.territory",
+        "licence.from_s",
+        "licence.uses_max",
+        "licence.retention_days",
+        "cure_days",
+      ),
+    },
+  ];
+};
+
+const hold: Responder = (item) => {
+  const { milestones = [], acceptance_days = 0 } = stateOf(item, "contract") ?? {};
+  const lastDueS = Math.max(...milestones.map(({ due_s }) => Number(due_s)), Math.ceil(item.nowMs / 1000));
+  const fixed = {
+    "place.contract": item.id,
+    "place.milestone": String(item.next.milestone),
+    "place.amount_minor": amount(item),
+    "place.expires_s": isoMoment(lastDueS * 1000 + (acceptance_days + holdMarginDays) * dayMs),
+  };
+  return [{ name: "hold", kind: "hold place", fixed }];
+};
+
+const startDelivery: Responder = (item) => {
+  const transfer = `${item.id}.${item.next.milestone}`;
+  const initial = {
+    "start.mode": item.licence?.terms?.modes?.[0],
+    "start.environment": "plain",
+    "start.provider_process": transfer,
+    "start.consumer_process": transfer,
+  };
+  return [
+    { name: "start", kind: "delivery start", fixed: milestone(item), initial, more: Object.keys(initial) },
+  ];
+};
+
+const finishDelivery: Responder = (item) => [
+  { name: "deliverFile", kind: "delivery complete", fixed: milestone(item), each: ["complete.content"] },
+  { name: "deliverAccess", kind: "delivery complete", fixed: milestone(item), each: ["complete.endpoint"] },
+];
+
+const settlement = (item: Item): TaskResponse => ({
+  name: "settle",
+  kind: "settle",
+  fixed: { ...milestone(item), amount_minor: amount(item) },
+  each: ["invoice"],
+});
+
+const refusal = ({ id }: Item): TaskResponse => ({
+  name: "refuse",
+  kind: "certify refuse",
+  fixed: { "refuse.subject": id },
+  shared: ["refuse.reason", "refuse.note"],
+});
+
+/** Version 1, which rules 1 require, would silently shorten a term that is too long under later rules. */
+const issue: Responder = (item) => {
+  const isVersion1 = item.rules < 2;
+  const path = (name: string) => (isVersion1 ? `issue.${name}` : `issue.issue.${name}`);
+  const { applicants = [], rights = ["holding", "use", "operation"] } = item.registration ?? {};
+  const isJoint = applicants.length > 1;
+  const certificate: TaskResponse = {
+    name: "issue",
+    kind: isVersion1 ? "certify issue" : "TitleDecision.issue",
+    fixed: { [path("subject")]: item.id },
+    initial: { [path("valid_to_s")]: lastDayAfter(3, item.nowMs) },
+    shared: [path("valid_to_s")],
+    each: isJoint ? rights.map(path) : [],
+    more: [
+      ...(isVersion1 ? [] : ["issue.national_no", "issue.beside_because"]),
+      ...(isJoint ? [] : rights.map(path)),
+    ],
+  };
+  return [certificate, refusal(item)];
+};
+
+const decideObjection: Responder = ({ id }) => [
+  {
+    name: "dismiss",
+    kind: "objection resolve",
+    fixed: { "resolve.objection": id },
+    each: ["resolve.reason"],
+  },
+  {
+    name: "uphold",
+    kind: "objection resolve",
+    fixed: { "resolve.objection": id, "resolve.upheld": true },
+    each: ["resolve.reason", "resolve.document"],
+  },
+];
+
+function onProposal({ kind, subject }: Item, name: "agree" | "veto" | "enact"): TaskResponse {
+  const operation = name === "agree" ? "vote" : name;
+  return {
+    name,
+    kind: kind === "decision" ? `decision ${name}` : `Resolution.${operation}`,
+    fixed: { [`${operation}.decision`]: subject.split("/")[1] },
+    each: name === "veto" ? ["veto.reason"] : [],
+  };
+}
+
+const responders: Readonly<Record<string, Responder>> = {
+  answer_order: ({ id }) => [
+    { name: "acceptOrder", kind: "order accept", fixed: { "accept.order": id } },
+    { name: "rejectOrder", kind: "order reject", fixed: { "reject.order": id }, shared: ["reject.reason"] },
+  ],
+  sign_contract: signContract,
+  hold,
+  deliver: startDelivery,
+  resume: startDelivery,
+  finish: finishDelivery,
+  deliver_again: finishDelivery,
+  end: ({ id }) => [{ name: "end", kind: "contract terminate", fixed: { "terminate.contract": id } }],
+  accept: (item) =>
+    (["accept", "reject"] as const).map((name) => ({
+      name,
+      kind: `acceptance ${name}`,
+      fixed: milestone(item),
+      initial: { [`${name}.score_ppm`]: name === "accept" ? "100" : "0" },
+      shared: [`${name}.score_ppm`],
+      each: name === "reject" ? ["findings"] : [],
+    })),
+  settle: (item) => [settlement(item)],
+  settle_instead: (item) => [settlement(item)],
+  report: (item) => [
+    {
+      ...settlement(item),
+      initial: { accepted_at_s: isoMoment(item.nowMs - (item.nowMs % 1000)) },
+      shared: ["accepted_at_s"],
+    },
+  ],
+
+  pay: ({ id }) =>
+    (["paid", "returned"] as const).map((name) => ({
+      name,
+      kind: `payout ${name}`,
+      fixed: { [`${name}.payout`]: id },
+      each: [`${name}.bank_reference`],
+    })),
+  take_over: ({ id }) => [
+    {
+      name: "takeOver",
+      kind: "payout take-over",
+      fixed: { "take_over.payout": id },
+      each: ["take_over.approver"],
+    },
+  ],
+
+  accept_application: (item) => [
+    { name: "admit", kind: "certify accept", fixed: { "accept.subject": item.id } },
+    refusal(item),
+  ],
+  examine: (item) => [
+    { name: "publish", kind: "certify notice", fixed: { "notice.subject": item.id } },
+    refusal(item),
+  ],
+  issue,
+  answer_request: ({ id }) => [
+    { name: "approve", kind: "certify answer", fixed: { "answer.title_request": id } },
+    {
+      name: "refuse",
+      kind: "certify answer",
+      fixed: { "answer.title_request": id, "answer.refused": true },
+      each: ["answer.reason"],
+    },
+  ],
+  decide_objection: decideObjection,
+  decide_instead: decideObjection,
+  reply_objection: ({ id }) => [
+    {
+      name: "reply",
+      kind: "objection reply",
+      fixed: { "reply.objection": id },
+      each: ["reply.note"],
+      more: ["reply.evidence"],
+    },
+  ],
+
+  review_recovery: ({ id }) => [
+    { name: "revokeKey", kind: "key revoke", fixed: { "revoke.public_key": id }, each: ["revoke.reason"] },
+  ],
+  agree: (item) => [onProposal(item, "agree")],
+  object: (item) => [onProposal(item, "veto"), onProposal(item, "agree")],
+  enact: (item) => [onProposal(item, "enact")],
+};
+
+/** Empty for an action that this version does not know. */
+export function responsesTo(item: Item): TaskResponse[] {
+  const { action } = item.next;
+  return (Object.hasOwn(responders, action) && responders[action]?.(item)) || [];
+}

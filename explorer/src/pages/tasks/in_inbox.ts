@@ -1,0 +1,50 @@
+// Finds the tasks whose record is already collecting signatures.
+import { isJsonObject, type Json, toView } from "circula";
+import { pendingRequests, type SignatureRequest } from "../../draft/requests.ts";
+import { forms } from "../../forms/catalogue.ts";
+import { responsesTo } from "./form/responses.ts";
+import type { Queue, Task } from "./task.ts";
+
+export async function withApprovals(
+  { tasks, nowMs }: Queue,
+  oid: string,
+  signal: AbortSignal,
+): Promise<Queue> {
+  const requests = (await pendingRequests(oid, signal)).map(viewOf);
+  const approvalOf = (task: Task) => {
+    const responses = responsesTo({ ...task, nowMs, rules: 3 });
+    const hexId = task.subject.split("/")[1];
+    return requests.find(({ bodyType, view }) =>
+      responses.some(({ kind, fixed }) => {
+        const { body, operation } = forms.get(kind) ?? {};
+        if (body !== bodyType || (operation && !valueAt(view, operation))) return false;
+        return Object.entries(fixed).every(([path, value]) => {
+          const requested = String(valueAt(view, path));
+          if (value === task.id || value === hexId) return requested === task.id || requested === hexId;
+          return !path.endsWith("milestone") || requested === value;
+        });
+      }),
+    )?.id;
+  };
+  const marked = tasks.map((task) => ({ ...task, approval: approvalOf(task) }));
+  // A signer has both the task and the request to sign. Only the task is listed, as it names the deal.
+  const linked = new Set(marked.flatMap(({ approval, next }) => (next.optional ? [] : approval)));
+  const toSign = new Set(tasks.map(({ id }) => id));
+  return {
+    nowMs,
+    tasks: marked
+      .filter(({ id }) => !linked.has(id))
+      .map((task) => ({ ...task, needsSignature: toSign.has(task.approval ?? "") })),
+  };
+}
+
+const viewOf = ({ id, record: { bodyType, body } }: SignatureRequest) => ({
+  id,
+  bodyType,
+  view: bodyType && body ? toView(bodyType, body) : {},
+});
+
+const valueAt = (view: Json, path: string) =>
+  path
+    .split(".")
+    .reduce<Json | undefined>((json, name) => (json && isJsonObject(json) ? json[name] : undefined), view);
