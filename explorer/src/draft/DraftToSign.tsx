@@ -1,10 +1,9 @@
-import { ApiProblem, problemOf } from "../api.ts";
+import { importFailed } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
 import { useLoaded } from "../loaded.ts";
 import type { DraftProps } from "./new_record.ts";
 
-const load = () =>
-  import("./DraftFlow.tsx").catch((fault) => Promise.reject(new ApiProblem(problemOf(fault))));
+const load = () => import("./DraftFlow.tsx").catch(importFailed);
 
 /** The review, the signature and the result. It keeps its first `records`; change its `key` to replace them. */
 export function DraftToSign(props: DraftProps) {

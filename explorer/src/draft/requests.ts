@@ -24,6 +24,7 @@ export interface SignatureRequest {
   readonly waitingFor: readonly string[];
   /** Unlike the stored status, this reflects expiry. */
   readonly status: string;
+  readonly declinedBy: string | undefined;
   readonly reason: string;
   readonly updatedMs: string;
 }
@@ -45,6 +46,22 @@ export async function listRequests(
 
 export async function pendingRequests(oid: string, signal: AbortSignal): Promise<SignatureRequest[]> {
   return (await listRequests(oid, signal, true)).filter(({ status }) => status === "open");
+}
+
+/** The 100 newest requests, followed by older open ones. Unlike the full list, this is cheap enough to poll. */
+export async function recentRequests(
+  oid: string,
+  nowMs: number,
+  signal: AbortSignal,
+): Promise<SignatureRequest[]> {
+  const path = `/v1/related?to=org%2F${oid}&kind=approval&limit=100`;
+  const { subjects, next } = await ask<{ subjects: RelatedSubject<Shape<"ApprovalState">>[]; next?: string }>(
+    path,
+    { signal },
+  );
+  const newest = subjects.flatMap((subject) => decode(subject, BigInt(nowMs)) ?? []);
+  const open = next ? await pendingRequests(oid, signal) : [];
+  return [...newest, ...open.filter(({ id }) => !newest.some((request) => request.id === id))];
 }
 
 /** The JSON view of the requested record, if it has this body: `bodyOf(request, "Contract")?.sign?.order`. */
@@ -72,6 +89,7 @@ function decode(
       requester,
       waitingFor,
       status: statusAt(status, record, nowMs),
+      declinedBy: fields.declined_by,
       reason,
       updatedMs: last.time_ms,
     };

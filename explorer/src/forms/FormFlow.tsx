@@ -14,6 +14,7 @@ import type { Errors, Values } from "./model.ts";
 import { prefill } from "./prefill.ts";
 import { readForm } from "./read_form.ts";
 import { type FormOptions, formSpec } from "./spec.ts";
+import { remainingErrors } from "./values.ts";
 import { words } from "./words.ts";
 
 export interface RecordFormProps extends FormOptions, ResultProps, Pick<DraftInput, "signers"> {
@@ -42,9 +43,8 @@ export function FormFlow(props: RecordFormProps) {
 
   const change = (next: Values) => {
     const changed = Object.entries(next).filter(([path, value]) => value !== values[path]);
-    const isStale = (position: string) => changed.some(([path]) => `${position}.`.startsWith(`${path}.`));
     setEdits((before) => ({ ...before, ...Object.fromEntries(changed) }));
-    setErrors(Object.fromEntries(Object.entries(errors).filter(([position]) => !isStale(position))));
+    setErrors(remainingErrors(errors, values, next));
   };
   const review = async () => {
     setBusy(true);

@@ -1,10 +1,9 @@
-import { ApiProblem, problemOf } from "../api.ts";
+import { importFailed } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
 import { useLoaded } from "../loaded.ts";
 import type { RecordFormProps } from "./FormFlow.tsx";
 
-const load = () =>
-  import("./FormFlow.tsx").catch((fault) => Promise.reject(new ApiProblem(problemOf(fault))));
+const load = () => import("./FormFlow.tsx").catch(importFailed);
 
 /** The form for any kind of record, followed by its review. Its code is loaded on demand. */
 export function RecordForm(props: RecordFormProps) {

@@ -1,7 +1,7 @@
 // The state of a form: its values as typed, keyed by the path of each input.
 import { isJsonObject, type Json, type JsonObject, plainAmount } from "circula";
 import { isoMoment } from "../time.ts";
-import type { Input, Value, Values } from "./model.ts";
+import type { Errors, Input, Value, Values } from "./model.ts";
 
 export const isGroup = (value: Value): value is Values =>
   typeof value === "object" && !Array.isArray(value) && !(value instanceof File);
@@ -16,6 +16,13 @@ export function isBlank(value: Value): boolean {
 export function currentValue(input: Input, values: Values, by: string): Value {
   const fallback = input.defaultsToAuthor ? by : input.default;
   return values[input.path] ?? (input.repeated ? fallback?.split(",") : fallback);
+}
+
+/** Drops the errors of the inputs that have changed. */
+export function remainingErrors(errors: Errors, before: Values, after: Values): Errors {
+  const changed = Object.keys(after).filter((path) => after[path] !== before[path]);
+  const isStale = (position: string) => changed.some((path) => `${position}.`.startsWith(`${path}.`));
+  return Object.fromEntries(Object.entries(errors).filter(([position]) => !isStale(position)));
 }
 
 /** A required list always has a first item to fill in. */

@@ -19,7 +19,7 @@ const otherOption = "?other";
 const maxMatches = 8;
 
 /** An <option> cannot contain <UserText>. */
-const escaped = (text: string) =>
+export const escaped = (text: string) =>
   visibleText(text, () => "␣␣")
     .map((piece) => (piece.named ? `[${piece.text}]` : piece.text))
     .join("");

@@ -1,36 +1,159 @@
-import type { PageProps } from "../../address.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { Problem } from "../../components/Problem.tsx";
-import { Sentence } from "../../components/Sentence.tsx";
-import { useLoaded } from "../../loaded.ts";
-import { SaleForm } from "./SaleForm.tsx";
-import { loadMarket } from "./wares.ts";
-import { words } from "./words.ts";
-import "./sell.css";
+// The guided flow from registering data to listing a product.
 
-/** From a product that one holds to its offer at an exchange. */
-export default function Sell({ who, query }: PageProps) {
-  if (!who) return <Problem problem={{ code: "E_SESSION", title: "", status: 401 }} isWholePage />;
-  return <Offer oid={who.oid} product={query.get("product") ?? undefined} />;
+import { useState } from "preact/hooks";
+import { type PageProps, to } from "../../address.ts";
+import { hasCode, importFailed } from "../../api.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Stepper } from "../../components/Stepper.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { isProduct, loadTitles } from "../../ledger/holdings.ts";
+import { titleSubject } from "../../ledger/names.ts";
+import { isLive, loadOffers } from "../../ledger/offers.ts";
+import { restrictionOf } from "../../ledger/restriction/load.ts";
+import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { Status } from "../../ledger/Status.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { membersOnly } from "../../members_only.tsx";
+import type { StageProps } from "./forms/props.ts";
+import { ListingTable } from "./ListingTable.tsx";
+import {
+  loadProgress,
+  loadSeller,
+  newestRequest,
+  type Progress,
+  type Seller,
+  type Stage,
+  stages,
+} from "./progress.ts";
+import { Ended, NextParty, Objections, Registration, RequestNotice } from "./Waiting.tsx";
+import { words } from "./words.ts";
+
+const refreshMs = 3000;
+
+async function loadFlow(oid: string, id: string | undefined, signal: AbortSignal) {
+  const seller = await loadSeller(oid, signal);
+  if (!id) return { seller };
+  try {
+    const titles = await loadTitles([encodeURIComponent(id)], signal);
+    const subject = titleSubject(titles[0]?.id ?? id);
+    const [[progress], restriction] = await Promise.all([
+      loadProgress(seller, titles, subject, signal),
+      restrictionOf(subject),
+    ]);
+    return { seller, progress, restriction, request: progress?.request };
+  } catch (fault) {
+    // An application that is still collecting signatures exists only in the inbox.
+    const request = newestRequest(seller, id);
+    if (request && hasCode(fault, "E_NOT_FOUND")) return { seller, request };
+    throw fault;
+  }
 }
 
-function Offer({ oid, product }: { oid: string; product: string | undefined }) {
-  const market = useLoaded((signal) => loadMarket(oid, signal), [oid]);
+type Flow = Awaited<ReturnType<typeof loadFlow>>;
+
+/** `?stage=` opens a form out of turn, for example to change a split or to list at a second exchange. */
+function locate({ progress, request }: Flow, query: PageProps["query"]): Pick<Progress, "stage" | "turn"> {
+  const wanted = query.get("stage");
+  if (!progress) {
+    if (request) return { stage: request.stage, turn: "signers" };
+    return { stage: wanted === "product" ? wanted : "data", turn: "seller" };
+  }
+  const isPossible = wanted === "split" || (wanted === "listing" && progress.stage === wanted);
+  return isPossible && progress.state === "certified" ? { stage: wanted, turn: "seller" } : progress;
+}
+
+export default membersOnly(function Sell({ who, path, query }) {
+  const id = path[0] ?? query.get("product") ?? undefined;
+  const [signatures, setSignatures] = useState(0);
+  const flow = useLoaded((signal) => loadFlow(who.oid, id, signal), [id, signatures], {
+    everyMs: id ? refreshMs : 0,
+  });
+  const onSigned = (title: string) => {
+    location.hash = to("sell", title);
+    setSignatures((count) => count + 1);
+  };
   return (
-    <Answer of={market}>
-      {(value) =>
-        value.wares.length > 0 ? <SaleForm oid={oid} market={value} product={product} /> : <NothingToSell />
-      }
+    <Answer of={flow}>
+      {(value) => <Steps flow={value} {...locate(value, query)} onSigned={onSigned} />}
+    </Answer>
+  );
+});
+
+interface StepsProps extends Pick<Progress, "stage" | "turn">, Pick<StageProps, "onSigned"> {
+  readonly flow: Flow;
+}
+
+function Steps({ flow: { seller, progress, request, restriction }, stage, turn, onSigned }: StepsProps) {
+  const say = words();
+  const id = progress?.title.id;
+  const list = (id ? isProduct(id) : stage === "product") ? "products" : "data";
+  const restart = (stage: Stage) => (id ? to("sell", id, { stage }) : to("sell", { stage }));
+  const note = turn !== "done" && say.waiting[turn];
+  const shortcut = stage === "data" && <Button href={restart("product")}>{say.alreadyRegistered}</Button>;
+  return (
+    <>
+      <PageHeader
+        context={<a href={to(list)}>{say[list].title}</a>}
+        title={progress ? <UserText text={progress.title.name} most={80} /> : say.sell}
+        status={!restriction && <Status of={progress?.state} />}
+        actions={id ? <Button href={to("title", id)}>{say.viewTitle}</Button> : shortcut}
+      />
+      <Stepper
+        current={turn === "done" ? stages.length : stages.indexOf(stage)}
+        steps={stages.map((name) => ({ title: say.stages[name], note: name === stage && note }))}
+      />
+      {restriction && <RestrictionNotice of={restriction} />}
+      {progress && <Objections progress={progress} seller={seller} />}
+      {request && turn !== "ended" && (
+        <RequestNotice
+          request={request}
+          restart={turn === "seller" && stage === request.stage ? undefined : restart(request.stage)}
+        />
+      )}
+      {turn === "seller" && <LazyForm key={stage} {...{ stage, seller, progress, onSigned }} />}
+      {progress && turn === "registrar" && <Registration progress={progress} seller={seller} />}
+      {progress && turn === "scheduled" && (
+        <Banner tone="pending">
+          <NextParty progress={progress} seller={seller} />
+        </Banner>
+      )}
+      {progress && turn === "ended" && <Ended {...progress} />}
+      {progress && turn === "done" && <OnSale progress={progress} seller={seller} />}
+    </>
+  );
+}
+
+function LazyForm(props: StageProps) {
+  const forms = useLoaded(() => import("./forms/StageForm.tsx").catch(importFailed), []);
+  return (
+    <Answer of={forms} isPart>
+      {({ StageForm }) => <StageForm {...props} />}
     </Answer>
   );
 }
 
-function NothingToSell() {
+function OnSale({ progress: { title }, seller }: { progress: Progress; seller: Seller }) {
+  const { id } = title;
+  const offers = useLoaded((signal) => loadOffers(seller.oid, [id], signal), [id], { everyMs: refreshMs });
   const say = words();
   return (
     <>
-      <Sentence title={say.title}>{say.nothing}</Sentence>
-      <p>{say.nothingHow}</p>
+      <Answer of={offers} isPart>
+        {(rows) => (
+          <ListingTable
+            caption={say.listings.title}
+            rows={rows.filter(({ product, listing }) => product.id === id && isLive(listing))}
+          />
+        )}
+      </Answer>
+      <p class="quiet">{say.ordersArrive}</p>
+      <div class="actions">
+        <Button href={to("sell", id, { stage: "listing" })}>{say.listElsewhere}</Button>
+        <Button href={to("sell", id, { stage: "split" })}>{say.changeSplit}</Button>
+      </div>
     </>
   );
 }

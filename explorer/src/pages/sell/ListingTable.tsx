@@ -1,0 +1,63 @@
+import type { ComponentChildren } from "preact";
+import { to } from "../../address.ts";
+import { Button } from "../../components/Button.tsx";
+import { Table } from "../../components/Table.tsx";
+import { amountColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { isLive, type Offer } from "../../ledger/offers.ts";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly caption: string;
+  readonly rows: readonly Offer[];
+  readonly empty?: ComponentChildren;
+  /** Shows each product's maker instead of the exchange. */
+  readonly isExchange?: boolean;
+}
+
+export function ListingStatus({ listing }: Pick<Offer, "listing">) {
+  const status = <Status of={listing.fields.status} />;
+  return isLive(listing) ? (
+    <RestrictionMark key={listing.id} subject={`listing/${listing.id}`}>
+      {status}
+    </RestrictionMark>
+  ) : (
+    status
+  );
+}
+
+export function ListingTable({ isExchange, ...table }: Props) {
+  const say = words();
+  const action = ({ listing, product }: Offer) =>
+    isLive(listing) ? (
+      <Button href={to("listings", listing.id)}>{say.manage}</Button>
+    ) : (
+      !isExchange && <Button href={to("sell", product.id)}>{say.listAgain}</Button>
+    );
+  return (
+    <Table<Offer>
+      {...table}
+      file="listings"
+      columns={[
+        nameColumn(say.product, "listing", ({ listing, product }) => ({
+          id: listing.id,
+          name: product.name,
+        })),
+        isExchange
+          ? organisationColumn(say.maker, ({ product }) => product.fields.maker)
+          : organisationColumn(say.exchange, ({ listing }) => listing.fields.exchange),
+        amountColumn(
+          say.price,
+          ({ listing }) => listing.fields.price_minor,
+          ({ listing }) => listing.fields.currency,
+        ),
+        {
+          ...statusColumn(({ listing }) => listing.fields.status),
+          show: ({ listing }) => <ListingStatus listing={listing} />,
+        },
+        { title: say.action, show: action },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,64 @@
+import { Plus } from "lucide-preact";
+import { to } from "../../address.ts";
+import { importFailed } from "../../api.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
+import { isProduct, loadRights, titleIds } from "../../ledger/holdings.ts";
+import { isLive, loadOffers } from "../../ledger/offers.ts";
+import { useLoaded } from "../../loaded.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { ListingTable } from "./ListingTable.tsx";
+import { words } from "./words.ts";
+
+export default membersOnly((props) => (props.path[0] ? <OneListing {...props} /> : <Listings {...props} />));
+
+function OneListing(props: MemberPageProps) {
+  const page = useLoaded(() => import("./forms/ManageListing.tsx").catch(importFailed), []);
+  return <Answer of={page}>{({ ManageListing }) => <ManageListing {...props} />}</Answer>;
+}
+
+function Listings({ who: { oid, kinds }, query }: MemberPageProps) {
+  const offers = useLoaded(
+    async (signal) => {
+      const products = titleIds(await loadRights(oid, signal), "O").filter(isProduct);
+      return loadOffers(oid, products, signal);
+    },
+    [oid],
+  );
+  const say = words().listings;
+  const isExchange = kinds.includes("exchange");
+  const shown = query.get("tab") === "ended" ? "ended" : "current";
+  const action = isExchange ? (
+    <Button href={to("inbox")}>{say.requests}</Button>
+  ) : (
+    <Button kind="primary" icon={Plus} href={to("products")}>
+      {say.add}
+    </Button>
+  );
+  return (
+    <>
+      <PageHeader title={say.title} actions={action} />
+      <Tabs
+        label={say.title}
+        tabs={(["current", "ended"] as const).map((tab) => ({
+          title: say[tab],
+          href: to("listings", { tab }),
+          isCurrent: tab === shown,
+        }))}
+      />
+      <Answer of={offers} isPart>
+        {(rows) => (
+          <ListingTable
+            caption={isExchange ? say.hosted : say.own}
+            rows={rows.filter(({ listing }) => isLive(listing) === (shown === "current"))}
+            isExchange={isExchange}
+            empty={<EmptyState title={say.empty}>{shown === "current" && say.emptyHint}</EmptyState>}
+          />
+        )}
+      </Answer>
+    </>
+  );
+}

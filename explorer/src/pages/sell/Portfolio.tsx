@@ -1,0 +1,96 @@
+// The lists of a seller's data and products, at #/data and #/products.
+import { Plus } from "lucide-preact";
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Table } from "../../components/Table.tsx";
+import { dateColumn, nameColumn } from "../../ledger/columns.tsx";
+import { isProduct, loadApplications, loadRights, loadTitles, titleIds } from "../../ledger/holdings.ts";
+import { titleSubject } from "../../ledger/names.ts";
+import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { membersOnly } from "../../members_only.tsx";
+import { loadProgress, loadSeller, type Progress, type Seller } from "./progress.ts";
+import { NextParty } from "./Waiting.tsx";
+import { words } from "./words.ts";
+
+/** The organisation's applications, and the titles in which it holds a share. */
+async function loadPortfolio(oid: string, kind: "asset" | "product", signal: AbortSignal) {
+  const [seller, applied, rights] = await Promise.all([
+    loadSeller(oid, signal),
+    loadApplications(oid, kind, signal),
+    loadRights(oid, signal),
+  ]);
+  const held = new Set(titleIds(rights).filter((id) => isProduct(id) === (kind === "product")));
+  const own = applied.filter(({ id, certificate }) => !certificate || held.has(id));
+  for (const { id } of own) held.delete(id);
+  const titles = [...own, ...(await loadTitles([...held], signal))];
+  return {
+    seller,
+    rows: await loadProgress(seller, titles, `org/${oid}`, signal),
+    usable: new Set(titleIds(rights, kind === "asset" ? "U" : "O")),
+  };
+}
+
+export default membersOnly(function Portfolio({ who, page }) {
+  const isData = page === "data";
+  const portfolio = useLoaded(
+    (signal) => loadPortfolio(who.oid, isData ? "asset" : "product", signal),
+    [isData],
+  );
+  const say = words();
+  const list = isData ? say.data : say.products;
+  const stage = isData ? "data" : "product";
+  const add = (
+    <Button kind="primary" icon={Plus} href={to("sell", { stage })}>
+      {say.stages[stage]}
+    </Button>
+  );
+  const status = ({ title, state }: Progress) => (
+    <RestrictionMark key={title.id} subject={titleSubject(title.id)}>
+      <Status of={state} />
+    </RestrictionMark>
+  );
+  return (
+    <>
+      <PageHeader title={list.title} actions={add} />
+      <Answer of={portfolio} isPart>
+        {({ seller, rows, usable }) => (
+          <Table<Progress>
+            caption={list.caption}
+            rows={rows}
+            file={page}
+            empty={<EmptyState title={list.empty}>{list.emptyHint}</EmptyState>}
+            columns={[
+              nameColumn(say.name, "sell", ({ title }) => title),
+              { ...statusColumn(({ state }) => state), show: status },
+              {
+                ...dateColumn(say.validUntil, ({ title, state }) =>
+                  state === "certified" ? title.endsMs - 1 : undefined,
+                ),
+                isMinor: true,
+              },
+              {
+                title: say.nextStep,
+                show: (row) => <Step progress={row} seller={seller} hasRight={usable.has(row.title.id)} />,
+              },
+            ]}
+          />
+        )}
+      </Answer>
+    </>
+  );
+});
+
+function Step({ progress, seller, hasRight }: { progress: Progress; seller: Seller; hasRight: boolean }) {
+  const say = words();
+  const { title, turn, stage } = progress;
+  const button = (text: string) => <Button href={to("sell", title.id)}>{text}</Button>;
+  if (turn === "ended") return button(say.viewDetails);
+  if (turn === "done") return button(say.viewListings);
+  if (turn === "seller") return hasRight ? button(say.stages[stage]) : "—";
+  return <NextParty progress={progress} seller={seller} />;
+}

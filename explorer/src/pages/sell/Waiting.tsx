@@ -1,0 +1,154 @@
+// Shows who must act next and by when, and the way forward after a refusal.
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { Timeline, type TimelineEvent } from "../../components/Timeline.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { NextStep } from "../../ledger/deal/NextStep.tsx";
+import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { taskName } from "../../ledger/deal/words.ts";
+import { historyOf } from "../../ledger/history.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { titleSubject } from "../../ledger/names.ts";
+import { choiceWord } from "../../ledger/words.ts";
+import { listed } from "../../listed.ts";
+import { useLoaded } from "../../loaded.ts";
+import { lastMoment, lastValid, moment } from "../../time.ts";
+import { nextStartMs, type Progress, type Seller } from "./progress.ts";
+import type { StageRequest } from "./requests.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly progress: Progress;
+  readonly seller: Seller;
+}
+
+const refusedEffect = 804;
+
+/** One line on the party or date for which the title is waiting. */
+export function NextParty({ progress: { title, turn, tasks, request, agreement }, seller }: Props) {
+  const say = words();
+  const { notice_ends_s = "0", registrar = "" } = title.fields;
+  if (turn === "signers" && request) return <AwaitedSigners request={request} />;
+  if (turn === "scheduled") return say.splitStarts(moment(nextStartMs(agreement, seller.nowMs) ?? 0));
+  const task = tasks.find(({ id }) => id === title.id);
+  if (task?.blocked) return say.certificateBlocked;
+  if (task) return <NextStep next={task} reader={seller.oid} isFirst />;
+  return (
+    title.status === "notice" && say.noticeUntil(lastValid(notice_ends_s), <Organisation oid={registrar} />)
+  );
+}
+
+function AwaitedSigners({ request: { waitingFor, record } }: { request: StageRequest }) {
+  const deadline = lastMoment(Number(record.fields.expires_at_ms));
+  const signers = listed(waitingFor.map((oid) => <Organisation oid={oid} />));
+  return waitingFor.length > 0 ? words().mustSign(signers, deadline) : words().mustSubmit(deadline);
+}
+
+export function Registration({ progress, seller }: Props) {
+  const say = words();
+  const { state, tasks } = progress;
+  const isNoticeOver = tasks.some(({ action }) => action === "issue");
+  const current = state === "applied" ? 1 : isNoticeOver ? 3 : 2;
+  const events = Object.values(say.registration).map(
+    (name, index): TimelineEvent => ({
+      title: name,
+      tone: index < current ? "valid" : index === current ? "pending" : undefined,
+      detail: index === current && <NextParty progress={progress} seller={seller} />,
+    }),
+  );
+  return (
+    <Section title={say.waiting.registrar}>
+      <Timeline events={events} />
+      <p class="quiet">{say.resume}</p>
+    </Section>
+  );
+}
+
+export function Objections({ progress: { title, tasks }, seller }: Props) {
+  const ids = new Set(tasks.map(({ id }) => id).filter((id) => id !== title.id));
+  return Array.from(ids, (id) => {
+    const pending = tasks.filter((task) => task.id === id);
+    const own = pending.find(({ actors }) => actors.includes(seller.oid));
+    const actions = [
+      <Button href={to("object", "objection", id)}>{words().viewObjection}</Button>,
+      own && <Button href={taskAddress(id, own.action)}>{taskName(own.action)}</Button>,
+    ];
+    return (
+      <Banner key={id} tone="warning" title={words().objection} actions={actions}>
+        {pending.map((task) => (
+          <p>
+            <NextStep next={task} reader={seller.oid} isFirst />
+          </p>
+        ))}
+      </Banner>
+    );
+  });
+}
+
+/** `restart` is the address of the request's form, unless that form is already shown. */
+export function RequestNotice({ request, restart }: { request: StageRequest; restart: string | undefined }) {
+  const say = words();
+  const { id, status, declinedBy, reason } = request;
+  if (status === "executed") return null;
+  const actions = [
+    <Button href={to("inbox", id)}>{say.viewRequest}</Button>,
+    restart && <Button href={restart}>{say.startAgain}</Button>,
+  ];
+  if (status === "open") {
+    return (
+      <Banner tone="pending" title={say.waiting.signers} actions={actions}>
+        <p>
+          <AwaitedSigners request={request} />
+        </p>
+        <p>{restart ? say.resume : say.staysOpen}</p>
+      </Banner>
+    );
+  }
+  const closed = status === "expired" ? say.requestExpired : say.requestFailed;
+  return (
+    <Banner
+      tone="warning"
+      title={declinedBy ? say.declined(<Organisation oid={declinedBy} />) : closed}
+      actions={actions}
+    >
+      {reason && <p>{say.reason(<UserText text={reason} />)}</p>}
+      <p>{say.requestAgain}</p>
+    </Banner>
+  );
+}
+
+export function Ended({ title, state, stage }: Progress) {
+  const say = words();
+  const again = (
+    <Button kind="primary" href={to("sell", { stage })}>
+      {say.applyAgain}
+    </Button>
+  );
+  return (
+    <Banner tone="warning" title={state === "refused" ? say.refused : say.notSaleable} actions={again}>
+      {state === "refused" && <RefusalReason id={title.id} />}
+      {state === "lapsed" && <p>{say.lapsed(lastMoment(title.endsMs))}</p>}
+    </Banner>
+  );
+}
+
+function RefusalReason({ id }: { id: string }) {
+  const refusal = useLoaded(
+    async (signal) => {
+      const history = await historyOf<Shape<"AssetRefused">>(titleSubject(id), signal);
+      return history?.rows.findLast(({ type }) => type === refusedEffect)?.fields ?? {};
+    },
+    [id],
+  );
+  return (
+    <Answer of={refusal} isPart>
+      {({ reason, note }) => (
+        <p>{words().reason([choiceWord(reason), note && [" · ", <UserText text={note} />]])}</p>
+      )}
+    </Answer>
+  );
+}

@@ -1,0 +1,33 @@
+import { objectText } from "circula";
+import { readForm } from "../../../forms/read_form.ts";
+import { formSpec } from "../../../forms/spec.ts";
+import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
+import type { StageProps } from "./props.ts";
+import { words } from "./words.ts";
+
+/** The ledger refuses the other values. */
+export const personalInformation = () => ({ choices: ["none", "anonymised"], hint: words().personalHint });
+
+export function DataForm({ seller, onSigned }: StageProps) {
+  const say = words();
+  const hasBasis = seller.rules >= 2;
+  const spec = withQuestions(formSpec(hasBasis ? "title apply" : "asset", { by: seller.oid }), {
+    "description.title": { caption: say.dataName },
+    "description.summary": { caption: say.description },
+    "description.content": { caption: say.dataFile },
+    ...(hasBasis && {
+      basis: { caption: say.origin, choices: ["own", "agreement", "derived", "published", "fused"] },
+      replaces_nothing: { when: ({ basis }) => basis === "published" },
+      partners: { when: ({ basis }) => basis === "fused" },
+    }),
+    "description.personal_information": personalInformation(),
+  });
+  return (
+    <GuidedForm
+      stage="data"
+      spec={spec}
+      read={(values) => readForm(spec, values)}
+      onSigned={(id) => onSigned(objectText("asset", id))}
+    />
+  );
+}

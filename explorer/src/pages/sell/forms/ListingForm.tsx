@@ -1,0 +1,67 @@
+import type { JsonObject } from "circula";
+import { to } from "../../../address.ts";
+import { Button } from "../../../components/Button.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import { bodyOf } from "../../../draft/requests.ts";
+import type { Values } from "../../../forms/model.ts";
+import { readForm } from "../../../forms/read_form.ts";
+import { formSpec } from "../../../forms/spec.ts";
+import { textOf, valuesFromView } from "../../../forms/values.ts";
+import { words as flowWords } from "../words.ts";
+import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
+import type { SaleProps } from "./props.ts";
+import { SplitPreview } from "./SplitPreview.tsx";
+import { words } from "./words.ts";
+
+export function ListingForm({ seller, progress: { title, agreement, request }, sale, onSigned }: SaleProps) {
+  const { currency, current, signers } = sale;
+  const say = words();
+  const hasDetails = seller.rules >= 3;
+  const path = (name: string) => (hasDetails ? `list.offer.${name}` : `list.${name}`);
+  const fixed = {
+    [path("product")]: title.id,
+    [path("agreement")]: agreement?.id,
+    [path("currency")]: currency,
+  };
+  const spec = withQuestions(
+    formSpec(hasDetails ? "DetailedListing.list" : "listing list", { by: seller.oid, fixed }),
+    {
+      [path("exchange")]: { source: { list: () => sale.exchanges } },
+      free: { kind: "flag", caption: say.free },
+      [path("price_minor")]: { caption: say.price, hint: "", required: true, when: ({ free }) => !free },
+      ...(hasDetails && {
+        "list.details.description": { caption: say.description },
+        "list.details.category": {},
+      }),
+      [path("purposes")]: { caption: say.purposes, hint: say.purposesHint },
+      [path("offer")]: { caption: say.terms },
+      ...(hasDetails && { "list.details.sample_url": {}, "list.details.contact_url": {} }),
+    },
+  );
+  // An earlier request saves retyping, but its version and dates may be out of date.
+  const earlier = request?.requester === seller.oid ? bodyOf(request, "DetailedListing") : undefined;
+  const reusable = spec.inputs.filter(({ kind }) => kind !== "number" && kind !== "time");
+  const initial = {
+    [path("exchange")]: sale.exchange,
+    [path("purposes")]: [""],
+    ...valuesFromView(reusable, (earlier ?? {}) as JsonObject, currency),
+    free: earlier?.list?.offer?.model === "free",
+  };
+  const preview = ({ free, [path("price_minor")]: price }: Values) => (
+    <Section title={say.preview}>
+      {!free && <SplitPreview terms={current?.terms} price={textOf(price)} currency={currency} />}
+      {current?.confidential && <p class="quiet">{say.confidentialTerms}</p>}
+      <div class="actions">
+        <Button href={to("sell", title.id, { stage: "split" })}>{flowWords().changeSplit}</Button>
+      </div>
+    </Section>
+  );
+  return (
+    <GuidedForm
+      stage="listing"
+      {...{ spec, initial, signers, preview }}
+      read={(values) => readForm(spec, values)}
+      onSigned={() => onSigned(title.id)}
+    />
+  );
+}

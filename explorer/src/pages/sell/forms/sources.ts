@@ -1,0 +1,61 @@
+// The assets and products that an organisation can offer as sources of a new product. The review's dry run decides.
+import type { Shape } from "circula";
+import { loadApplications, loadRights, loadTitles, type Title, titleIds } from "../../../ledger/holdings.ts";
+import { titleSubject } from "../../../ledger/names.ts";
+import { relatedTo } from "../../../ledger/related.ts";
+import { stateOf } from "../../../ledger/titles.ts";
+import type { Seller } from "../progress.ts";
+
+interface Permission {
+  readonly through: "right" | "grant" | "purchase";
+  readonly royaltyPpm?: number;
+  /** A purchased licence covers one version. */
+  readonly version?: number;
+}
+
+export type Source = Title & Permission;
+
+export async function loadSources({ oid, nowMs, rules }: Seller, signal: AbortSignal): Promise<Source[]> {
+  const [rights, grants, purchases] = await Promise.all([
+    loadRights(oid, signal),
+    relatedTo<Shape<"GrantState">>(`org/${oid}`, ["grant"], signal),
+    rules < 3 ? [] : relatedTo<Shape<"LicenceState">>(`org/${oid}`, ["licence"], signal),
+  ]);
+  const allowsDeriving = ({ licensee, terms = {} }: Shape<"GrantState"> | Shape<"LicenceState">) =>
+    licensee === oid &&
+    terms.acts?.includes("derive") &&
+    Number(terms.from_s ?? 0) * 1000 <= nowMs &&
+    nowMs < Number(terms.to_s) * 1000;
+
+  // Later entries take precedence, as in the ledger.
+  const permissions = new Map<string, Permission>();
+  for (const { fields } of purchases.toReversed()) {
+    const { product = "", product_version = 1, status } = fields;
+    if (status === "active" && allowsDeriving(fields))
+      permissions.set(product, { through: "purchase", version: product_version });
+  }
+  for (const { fields } of grants) {
+    const { subject = "", royalty_ppm = 0, ended_at_s } = fields;
+    const royaltyPpm = Math.min(royalty_ppm, permissions.get(subject)?.royaltyPpm ?? royalty_ppm);
+    if (!Number(ended_at_s) && allowsDeriving(fields))
+      permissions.set(subject, { through: "grant", royaltyPpm });
+  }
+  for (const id of titleIds(rights, "U")) permissions.set(id, { through: "right" });
+
+  return (await loadTitles([...permissions.keys()], signal)).flatMap((title) => {
+    const permission = permissions.get(title.id);
+    return permission && stateOf(title, nowMs) === "certified" && !title.fields.retired
+      ? [{ ...title, ...permission }]
+      : [];
+  });
+}
+
+/** The organisation's products that already use a source. */
+export async function loadDerived(oid: string, source: string, signal: AbortSignal): Promise<Title[]> {
+  const [made, versions] = await Promise.all([
+    loadApplications(oid, "product", signal),
+    relatedTo(titleSubject(source), ["product"], signal),
+  ]);
+  const derived = new Set(versions.map(({ id }) => id.split("/")[0]));
+  return made.filter(({ id }) => derived.has(id));
+}

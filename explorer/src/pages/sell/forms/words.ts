@@ -1,0 +1,172 @@
+import type { ComponentChildren } from "preact";
+import { inBothLanguages } from "../../../language.ts";
+
+type Part = ComponentChildren;
+
+export const words = inBothLanguages(
+  {
+    afterSigning: "After you sign",
+    next: {
+      data: "The application becomes public; the data does not. A registrar examines it, publishes a notice and issues a certificate. This usually takes several working days.",
+      product:
+        "A registrar examines the product and issues a separate certificate for it. You can then set the revenue split.",
+      split: "The split takes effect once every payee has signed, as well as the exchange if it takes a fee.",
+      listing: "The exchange reviews and signs the listing. The product then appears in the catalogue.",
+    },
+    holdersOnly: "Only a holder of the right to operate can take this step.",
+
+    dataName: "Name of the data",
+    description: "Description",
+    dataFile: "Data file",
+    origin: "Origin of the data",
+    personalHint: "Personal information must be anonymised before registration.",
+
+    derived: "Your products from this data",
+    noSources: "No data available for a product",
+    noSourcesHint: "You need certified data, or a licence that allows derived products.",
+    productName: "Product name",
+    source: "Source",
+    sourceHint: (most: number) => `Up to ${most} assets or products that you hold or have licensed.`,
+    tooManySources: (most: number) => `Select at most ${most} sources.`,
+    licensed: "licensed",
+    process: "Processing document",
+    processHint: "Describes how the product is made.",
+    gradeHint: "The default is the highest grade of the sources.",
+    gradeTooLow: (least: number) => `A source has grade ${least}. Enter at least ${least}.`,
+    revealsPurchase:
+      "A product's sources are public, so this reveals that you bought a licence. The contract and its price stay private.",
+    owesRoyalty: (rate: string) => `Your licence requires a royalty of ${rate} on the product's income.`,
+    splitRoyalties: "Set up royalty income",
+
+    fee: "Exchange fee",
+    feeHint: "The share of the price agreed with the exchange. Enter 0 for no fee.",
+    royalty: (source: string) => `Royalty for ${source}`,
+    royaltyHint: (rate: string) => `The licence requires at least ${rate} of the price.`,
+    royaltyTooLow: (rate: string) => `Enter at least ${rate}.`,
+    deductionsTooHigh: (total: string) =>
+      `The fee and royalties total ${total}. Reduce them to 100% or less.`,
+    payees: "Payees",
+    payeesHint: "Payees share the income after fees and royalties. Their shares must total 100%.",
+    tooManyPayees: (most: number) => `Enter at most ${most} payees.`,
+    organisation: "Organisation",
+    share: "Share",
+    confidential: "Keep the terms confidential",
+    publicTerms: "Anyone will be able to read these terms.",
+    confidentialTerms:
+      "These terms are confidential. Payees, holders, their supervisors and node operators can read them; buyers cannot.",
+    advanced: "Advanced terms",
+    replacesTerms:
+      "This split replaces all earlier terms, including any that this form does not show, such as taxes, caps and guarantees. Signed contracts keep their terms.",
+    sourceNeedsSplit: (source: Part): Part => [
+      source,
+      " has no revenue agreement, so it cannot receive its royalty. Ask its holders to open it under My data or Products and set one up.",
+    ],
+    preview: "Split of one sale",
+    samplePrice: "Sample price",
+    previewNeedsPrice: "Enter a price to see each party's amount.",
+    previewIncomplete: "The amounts appear once the split is complete and its shares total 100%.",
+
+    free: "Offer free of charge",
+    price: "Unit price",
+    purposes: "Permitted purposes",
+    purposesHint: "Up to 16. Leave empty to allow any purpose.",
+    terms: "Terms of sale",
+
+    viewPage: "View product page",
+    operations: {
+      describe: "Edit details",
+      price: "Change price",
+      suspend: "Suspend",
+      resume: "Resume",
+      delist: "Withdraw",
+    },
+    effects: {
+      describe: "The product page changes once the seller and the exchange have signed.",
+      price: "The seller and the exchange both sign. Existing orders keep their price.",
+      suspend: "No orders can be placed or accepted until the listing is resumed.",
+      resume: "Buyers can order again once the seller and the exchange have signed.",
+      delist:
+        "Withdrawal ends this listing permanently. Signed contracts continue, and the product can be listed again.",
+    },
+  },
+  {
+    afterSigning: "签署之后",
+    next: {
+      data: "申请信息将公开，数据本身不公开。登记机构审查、公示后核发登记凭证，通常需要数个工作日。",
+      product: "登记机构审查产品并单独核发登记凭证，之后即可设置收益分配。",
+      split: "各收款方及收取手续费的数据交易机构均签署后，收益分配即生效。",
+      listing: "数据交易机构审核并签署后，产品即显示在产品目录中。",
+    },
+    holdersOnly: "此步骤须由数据经营权的权利人办理。",
+
+    dataName: "数据名称",
+    description: "简介",
+    dataFile: "数据文件",
+    origin: "数据取得方式",
+    personalHint: "个人信息须经匿名化处理后方可登记。",
+
+    derived: "已使用该数据的产品",
+    noSources: "暂无可用于创建产品的数据",
+    noSourcesHint: "须有已取得登记凭证的数据，或允许开发衍生产品的许可。",
+    productName: "产品名称",
+    source: "数据来源",
+    sourceHint: (most) => `本机构持有或已获许可的数据资产、产品，最多 ${most} 项。`,
+    tooManySources: (most) => `请将数据来源减至 ${most} 项以内。`,
+    licensed: "已获许可",
+    process: "加工说明文件",
+    processHint: "说明产品的加工过程。",
+    gradeHint: "默认为各数据来源的最高级别。",
+    gradeTooLow: (least) => `数据来源中最高为 ${least} 级，请勿低于该级别。`,
+    revealsPurchase: "产品的数据来源是公开的，使用该来源将公开您购买过其许可。合同及价格仍不公开。",
+    owesRoyalty: (rate) => `根据许可，须按产品收入的 ${rate} 支付许可使用费。`,
+    splitRoyalties: "设置许可使用费的分配",
+
+    fee: "交易手续费",
+    feeHint: "与数据交易机构约定的比例，按价格计算。不收取则填 0。",
+    royalty: (source) => `许可使用费：${source}`,
+    royaltyHint: (rate) => `许可要求不低于价格的 ${rate}。`,
+    royaltyTooLow: (rate) => `请输入不低于 ${rate} 的比例。`,
+    deductionsTooHigh: (total) => `手续费与许可使用费合计 ${total}，请调整至 100% 以内。`,
+    payees: "收款方",
+    payeesHint: "收款方分配扣除各项费用后的收入，比例合计须为 100%。",
+    tooManyPayees: (most) => `请将收款方减至 ${most} 个以内。`,
+    organisation: "机构",
+    share: "比例",
+    confidential: "对分配条款保密",
+    publicTerms: "分配条款将向所有人公开。",
+    confidentialTerms: "分配条款保密：收款方、权利人及其监管方和节点运维方可查看，买方不可查看。",
+    advanced: "高级条款",
+    replacesTerms:
+      "新的分配将取代原有全部条款，包括本表单未显示的税费、上限和保底等。已签合同仍按原条款执行。",
+    sourceNeedsSplit: (source) => [
+      source,
+      "尚无收益分配协议，无法收取许可使用费。请联系其权利人先在数据或产品列表中设置。",
+    ],
+    preview: "单笔收益试算",
+    samplePrice: "试算价格",
+    previewNeedsPrice: "输入价格后显示各方金额。",
+    previewIncomplete: "分配信息填写完整且比例合计为 100% 后，显示各方金额。",
+
+    free: "免费提供",
+    price: "单价",
+    purposes: "允许的用途",
+    purposesHint: "最多 16 项，不选则不限用途。",
+    terms: "销售条款文件",
+
+    viewPage: "查看产品页面",
+    operations: {
+      describe: "编辑详情",
+      price: "调整价格",
+      suspend: "暂停",
+      resume: "恢复",
+      delist: "摘牌",
+    },
+    effects: {
+      describe: "卖方和数据交易机构均签署后，产品页面即更新。",
+      price: "须由卖方和数据交易机构共同签署。已有订单的价格不变。",
+      suspend: "暂停期间不能下单或接受订单。",
+      resume: "卖方和数据交易机构均签署后，买方可再次下单。",
+      delist: "摘牌后不可恢复。已签合同继续履行，产品可重新挂牌。",
+    },
+  },
+);

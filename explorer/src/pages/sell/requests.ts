@@ -1,0 +1,25 @@
+// Matches the requests in an organisation's inbox with the stages of selling.
+import { objectText } from "circula";
+import { createdBy } from "../../draft/created.ts";
+import { bodyOf, recentRequests, type SignatureRequest } from "../../draft/requests.ts";
+
+export type StageRequest = SignatureRequest & NonNullable<ReturnType<typeof subjectOf>>;
+
+export async function loadRequests(oid: string, nowMs: number, signal: AbortSignal): Promise<StageRequest[]> {
+  return (await recentRequests(oid, nowMs, signal)).flatMap((request) => {
+    const subject = subjectOf(request);
+    return subject ? [{ ...request, ...subject }] : [];
+  });
+}
+
+function subjectOf(request: SignatureRequest) {
+  const created = createdBy(request.record);
+  const asset = bodyOf(request, "TitleApplication") ?? bodyOf(request, "AssetRegister");
+  if (asset) return { stage: "data", title: objectText("asset", created) } as const;
+  if (bodyOf(request, "Product")?.register)
+    return { stage: "product", title: objectText("product", created) } as const;
+  const split = (bodyOf(request, "AgreementV2") ?? bodyOf(request, "Agreement"))?.register;
+  if (split) return { stage: "split", title: split.product ?? "" } as const;
+  const offer = bodyOf(request, "DetailedListing")?.list?.offer ?? bodyOf(request, "Listing")?.list;
+  return offer && ({ stage: "listing", title: offer.product ?? "" } as const);
+}
