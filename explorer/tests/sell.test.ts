@@ -1,7 +1,8 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { nodes, status, subject } from "./answers.ts";
-import { type Answers, barriers, describePages, type View } from "./browser.ts";
+import { type Answers, barriers, describePages, type View, waitMs } from "./browser.ts";
+import { addPayee } from "./with_nodes/selling.ts";
 
 const provider = "91990000000000006P";
 const vendor = "91990000000000007T";
@@ -10,6 +11,9 @@ const product = "pd-68scepcq9cetz4mkyp4rnw8w6w";
 const agreement = "ag-5j6j71fxqdt3vs6gafn713xf6c";
 
 const organisations = { [provider]: "Road Office", [vendor]: "Vendor B", [exchange]: "Harbour Exchange" };
+const members = Object.entries(organisations).map(([oid, name]) =>
+  subject(`org/${oid}`, { profile: { name }, status: "active" }),
+);
 const certified = {
   title: "Traffic index",
   status: "certified",
@@ -33,101 +37,118 @@ const terms = {
   ],
 };
 
-function answers({ ware = certified, isAgreed = false } = {}): Answers {
+function answers({ title = certified, isAgreed = false, from_s = "1700000000" } = {}): Answers {
   const right = subject(`right/${product}/O`, { holders: [{ oid: provider, ppm: 1_000_000 }] });
-  const agreed = { product, currency: "CNY", versions: [{ from_s: "1700000000", to_s: "0" }] };
+  const agreed = { product, currency: "CNY", versions: [{ from_s, to_s: "0" }] };
   return {
-    "/v1/status": status,
+    "/v1/status": { ...status, rules: { in_force: 2 } },
     "/v1/nodes": nodes,
     "/v1/clock": { ledger_time_ms: status.ledger_time_ms },
     "/v1/whoami": { oid: provider, name: "Road Office", kinds: ["provider"], reads: "own" },
-    [`/v1/related?to=org%2F${provider}&kind=right&limit=1000`]: {
-      subjects: [{ ...right, id: `${product}/O` }],
-    },
+    "/v1/related": { subjects: [] },
+    [`/v1/subjects/right/${product}/O`]: right,
     [`/v1/related?to=product%2F${product}&kind=agreement&limit=1000`]: {
       subjects: isAgreed ? [subject(`agreement/${agreement}`, agreed)] : [],
     },
     [`/v1/subjects/agreement/${agreement}/1`]: subject(`agreement/${agreement}/1`, { terms }),
-    "/v1/subjects": { subjects: [{ id: `${exchange}/CNY` }] },
-    "/v1/search": { found: [{ kind: "org", id: vendor, name: "Vendor B" }] },
-    [`/v1/subjects/product/${product}`]: subject(`product/${product}`, ware),
-    ...Object.fromEntries(
-      Object.entries(organisations).map(([oid, name]) => [
-        `/v1/subjects/org/${oid}`,
-        subject(`org/${oid}`, { profile: { name } }),
-      ]),
-    ),
+    "/v1/subjects": (query: URLSearchParams) => ({
+      subjects: query.get("prefix") === "org/" ? members : [{ id: `${exchange}/CNY` }],
+    }),
+    [`/v1/subjects/product/${product}`]: subject(`product/${product}`, title),
+    ...Object.fromEntries(members.map((member) => [`/v1/subjects/org/${member.id}`, member])),
   };
 }
 
-describePages("whoever sells", (pages) => {
-  async function open(given: Answers, view: View = {}): Promise<Page> {
-    const page = await pages.open("#/", given, view);
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
-    await page.goto(`${page.url().split("#")[0]}#/sell`);
-    await page.reload();
-    await page.locator(".sale").waitFor();
-    return page;
-  }
-  const says = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
-  /** Of a sale for 6,000 yuan vendor-b can have 1,764 paid out, and not a fen more. */
-  async function sharesSixThousand(page: Page) {
-    await says(page, /You get 4,116\.00\sCNY/);
-    const rows = await page.locator(".sale tbody tr").allInnerTexts();
-    expect(rows.map((row) => row.split(/\s+/).at(-1))).toEqual(["120.00", "4,116.00", "1,764.00"]);
+describePages("selling", (pages) => {
+  const open = (given: Answers, view: View = {}, address = `#/sell?product=${product}`) =>
+    pages.open(`#/sign-in/token?next=${encodeURIComponent(address)}`, given, view);
+  const shows = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+  const review = (page: Page) => page.getByRole("button", { name: "Review" }).click();
+  async function previewSixThousand(page: Page) {
+    await page.getByLabel(/^(Unit|Sample) price$/).fill("6,000.00");
+    await expect
+      .poll(() => page.locator(".side dd strong").allInnerTexts(), { timeout: waitMs })
+      .toEqual(["120.00", "4,116.00", "1,764.00"].map((amount) => `${amount}\u00a0CNY`));
   }
 
-  test("sees confidential terms, marked as such", async () => {
+  test("previews confidential terms, marked as such", async () => {
     const page = await open({
       ...answers({ isAgreed: true }),
       [`/v1/subjects/agreement/${agreement}/1`]: subject(`agreement/${agreement}/1`, {}),
       [`/v1/subjects/terms/${agreement}/1`]: subject(`terms/${agreement}/1`, { terms }),
     });
-    await says(page, "These terms are confidential");
-    await page.getByLabel("Price of a unit").fill("6000");
-    await sharesSixThousand(page);
+    await shows(page, "These terms are confidential");
+    await previewSixThousand(page);
   });
 
-  test("sees who gets what by the agreement in force", async () => {
+  test("validates a listing, and previews it with the agreement in force", async () => {
     const page = await open(answers({ isAgreed: true }));
-    await says(page, "An agreement on its income is in force");
-    await page.getByLabel("Price of a unit").fill("6000");
-    await sharesSixThousand(page);
+    await review(page);
+    await shows(page, "Enter a value.");
+    await shows(page, "Choose a file.");
+    await page.getByLabel("Unit price").fill("0");
+    await page.getByLabel("Permitted purposes 1", { exact: true }).selectOption("Not in this list…");
+    await page.getByLabel("Enter a code").fill("Research");
+    await review(page);
+    await shows(page, "Enter a value above 0.");
+    await shows(page, "such as traffic-planning");
+    await previewSixThousand(page);
   });
 
-  test("says who gets what, and is told beside the field what is wrong", async () => {
+  test("validates a split, and previews it as it is typed", async () => {
     const page = await open(answers());
-    const prepare = page.getByRole("button", { name: "Prepare the offer" });
-    await prepare.click();
-    await says(page, "Say what a unit costs");
-    await says(page, "Choose the file with the terms");
-    await page.getByLabel("Price of a unit").fill("0");
-    await says(page, "A price is above 0");
-    await page.getByLabel("Purposes").fill("Research");
-    await says(page, /“Research” cannot be a purpose/);
-    await page.getByLabel("Share 1, in %").fill("70");
-    await says(page, /The shares come to 70\s%: 30\s% are missing/);
+    await page.getByLabel("Share", { exact: true }).fill("70");
+    await review(page);
+    await shows(page, /The shares total 70\s?%/);
+    await shows(page, "once the split is complete");
     expect(await barriers(page)).toEqual([]);
+    await addPayee(page, vendor, 30);
+    await previewSixThousand(page);
+  });
 
-    await page.getByRole("button", { name: "Add an organisation" }).click();
-    await page.getByLabel("Share 2, in %").fill("30");
-    await page.getByLabel("Name of an organisation").fill("vendor");
-    await page.getByRole("button", { name: "Vendor B" }).click();
-    await page.getByLabel("Price of a unit").fill("6,000.00");
-    await sharesSixThousand(page);
+  test("waits for an agreement that starts later", async () => {
+    const from_s = String(Date.parse("2027-06-01T00:00:00+08:00") / 1000);
+    await shows(await open(answers({ isAgreed: true, from_s })), /takes effect on 1\sJune\s2027/);
+  });
+
+  test("reads a long list of products without a request for each", async () => {
+    const ids = Array.from({ length: 61 }, (_, index) => `pd-${index}`);
+    const rights = ids
+      .slice(1)
+      .map((id) => ({ id: `${id}/O`, fields: { holders: [{ oid: provider, ppm: 1 }] } }));
+    const page = await open(
+      {
+        ...answers(),
+        "/v1/related": (query: URLSearchParams) => ({
+          subjects: query.get("kind") === "right" ? rights : [],
+        }),
+        "/v1/subjects": (query: URLSearchParams) => ({
+          subjects:
+            query.get("prefix") === "product/"
+              ? ids.map((id) => ({ id, fields: certified }))
+              : [{ fields: { product: "pd-2", versions: [{ from_s: "1" }] } }],
+        }),
+      },
+      {},
+      "#/products",
+    );
+    await shows(page, "1–20 of 60");
+    expect(await page.getByRole("link", { name: "List the product" }).getAttribute("href")).toBe(
+      "#/sell/pd-2",
+    );
   });
 
   test.each([
-    ["en", /Its certificate ended on 30\sNovember\s2026/],
+    ["en", /Its certificate expired on 30\sNovember\s2026/],
     ["zh", /其登记凭证已于2026年11月30日到期/],
-  ] as const)("is told on a phone that a certificate has ended: %s", async (language, text) => {
+  ] as const)("reports an expired certificate on a phone: %s", async (language, text) => {
     const valid_to_s = String(Date.parse("2026-12-01T00:00:00+08:00") / 1000);
-    const page = await open(answers({ ware: { ...certified, valid_to_s } }), {
+    const page = await open(answers({ title: { ...certified, valid_to_s } }), {
       language,
       width: 390,
       dark: true,
     });
-    await says(page, text);
+    await shows(page, text);
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });

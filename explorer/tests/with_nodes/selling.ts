@@ -74,7 +74,7 @@ export async function listProduct(
 ): Promise<void> {
   await open(page, product);
   await page.getByLabel(/^(Description|简介)$/).fill(description);
-  await page.getByLabel(/^(Category|类别|分类)$/).selectOption("transport");
+  await page.getByLabel(/^(Category|类别)$/).selectOption("transport");
   await fillOffer(page, price);
   await reviewAndSign(page);
 }

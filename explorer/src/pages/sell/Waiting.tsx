@@ -4,12 +4,14 @@ import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { Late } from "../../components/Late.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Timeline, type TimelineEvent } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { NextStep } from "../../ledger/deal/NextStep.tsx";
+import { Actors } from "../../ledger/deal/NextStep.tsx";
+import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
-import { taskName } from "../../ledger/deal/words.ts";
+import { actionLabel, outcomeLabel, taskName } from "../../ledger/deal/words.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
@@ -36,9 +38,26 @@ export function NextParty({ progress: { title, turn, tasks, request, agreement }
   if (turn === "scheduled") return say.splitStarts(moment(nextStartMs(agreement, seller.nowMs) ?? 0));
   const task = tasks.find(({ id }) => id === title.id);
   if (task?.blocked) return say.certificateBlocked;
-  if (task) return <NextStep next={task} reader={seller.oid} isFirst />;
+  if (task) return <Duty task={task} reader={seller.oid} />;
   return (
     title.status === "notice" && say.noticeUntil(lastValid(notice_ends_s), <Organisation oid={registrar} />)
+  );
+}
+
+function Duty({ task, reader }: { task: Next; reader: string }) {
+  const say = words();
+  const { action, due_ms, overdue, otherwise } = task;
+  const deadline = due_ms && say.deadline(lastMoment(Number(due_ms)));
+  return (
+    <>
+      {say.waitingFor(<Actors of={task} reader={reader} />, actionLabel(action))}
+      {deadline &&
+        (overdue ? (
+          <Late until={deadline} />
+        ) : (
+          [deadline, otherwise && say.otherwise(outcomeLabel(otherwise))]
+        ))}
+    </>
   );
 }
 
@@ -81,7 +100,7 @@ export function Objections({ progress: { title, tasks }, seller }: Props) {
       <Banner key={id} tone="warning" title={words().objection} actions={actions}>
         {pending.map((task) => (
           <p>
-            <NextStep next={task} reader={seller.oid} isFirst />
+            <Duty task={task} reader={seller.oid} />
           </p>
         ))}
       </Banner>

@@ -29,6 +29,9 @@ export const words = inBothLanguages(
     },
     resume:
       "This page updates automatically. You can also close it and continue later from My data or Products.",
+    waitingFor: (actors: Part, action: string): Part => ["Waiting for ", actors, ` to ${action}.`],
+    deadline: (day: string) => ` Due by ${day}.`,
+    otherwise: (outcome: string) => ` After that, ${outcome}.`,
     noticeUntil: (end: string, registrar: Part): Part => [
       `Open for objections until ${end}. `,
       registrar,
@@ -118,6 +121,9 @@ export const words = inBothLanguages(
       certificate: "核发登记凭证",
     },
     resume: "本页自动更新。您也可以关闭页面，稍后从数据或产品列表继续办理。",
+    waitingFor: (actors, action) => ["待", actors, `${action}。`],
+    deadline: (day) => `期限为${day}。`,
+    otherwise: (outcome) => `逾期${outcome}。`,
     noticeUntil: (end, registrar) => [`公示至${end}，期满后由`, registrar, "核发登记凭证。"],
     certificateBlocked: "异议或冻结处理完毕后，方可核发登记凭证。",
     splitStarts: (start) => `收益分配协议于${start}生效。`,

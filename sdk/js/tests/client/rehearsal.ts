@@ -25,14 +25,15 @@ export interface Rehearsal {
   end(): void;
 }
 
-export function rehearse(): Rehearsal {
+/** `options` are passed to `circula up`. */
+export function rehearse(...options: string[]): Rehearsal {
   const directory = mkdtempSync(join(tmpdir(), "circula-sdk-"));
   const run = (...words: string[]) => {
     const { status, stdout, stderr } = spawnSync(program, words, { encoding: "utf8", cwd: directory });
     if (status !== 0) throw new Error(`circula ${words.join(" ")}: ${stderr}`);
     return stderr + stdout;
   };
-  run("up", "--dir", directory, "--voters", "1", "--learners", "0");
+  run("up", "--dir", directory, "--voters", "1", "--learners", "0", ...options);
   const home = (member: string) => join(directory, "homes", member);
   const settings = (member: string) => JSON.parse(readFileSync(join(home(member), "settings.json"), "utf8"));
   return {
