@@ -1,5 +1,6 @@
 import type { RecordBodyName, Shape } from "circula";
 import type { ComponentChildren } from "preact";
+import type { Demand } from "./signing_keys.ts";
 
 /** A record body in the API's JSON view: `{ body: "Order", fields: { accept: { order: "or-…" } } }`. */
 export type NewRecord = {
@@ -15,7 +16,7 @@ export interface DraftInput {
   /** The author's organisation code. It need not be the signed-in organisation. */
   readonly by: string;
   /** Signers that a dry run does not name, such as the majority holders of the right to operate. */
-  readonly signers?: readonly string[] | undefined;
+  readonly signers?: readonly (string | Demand)[] | undefined;
 }
 
 export interface ResultProps {

@@ -47,7 +47,9 @@ export async function prepare(
   const preferred = new Set(unlocked.map(({ key }) => key));
   for (const [from, to] of swaps) preferred.add(to).delete(from);
   const loadKeys = keyRing(context.times.createdAtMs, signal);
-  const named = [input.by, ...(input.signers ?? [])].map(anyKeyOf);
+  const named = [input.by, ...(input.signers ?? [])].map((one) =>
+    typeof one === "string" ? anyKeyOf(one) : one,
+  );
   let demands = input.records.map(() => named);
   let keys = await loadKeys(named);
   const choose = () =>

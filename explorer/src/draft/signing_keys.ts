@@ -61,7 +61,8 @@ export function keysFor(
   keys: readonly SigningKey[],
   preferred: ReadonlySet<string>,
 ): SigningKey[] {
-  const rank = ({ key, usage }: SigningKey) => (preferred.has(key) ? -1 : usages.indexOf(usage));
+  const rank = ({ key, usage }: SigningKey) =>
+    usages.indexOf(usage) - (preferred.has(key) ? usages.length : 0);
   const ordered = keys.toSorted((a, b) => rank(a) - rank(b));
   const chosen = new Set<SigningKey>();
   // A key that meets the narrowest demand may meet a wider one, too.

@@ -16,6 +16,8 @@ export const asTitle = ({ id, fields }: RelatedSubject<TitleFields>) => ({
   fields,
 });
 
+export const gradeOf = ({ fields }: Title) => fields.grade ?? fields.description?.grade ?? 1;
+
 export const shareOf = (right: Right | undefined, oid: string) =>
   right?.fields.holders.find((holder) => holder.oid === oid)?.ppm ?? 0;
 

@@ -52,6 +52,14 @@ describe.skipIf(!program || !chromiumPath)(
         `@${member}=1000000`,
       );
     };
+    /** Returns the id of the request. */
+    function agreed([author, ...others]: [string, ...string[]], record: string) {
+      const file = `${author}.json`;
+      run(author, `draft ${record} -o ${file}`);
+      const request = idIn(run(author, `approval ask ${file}`), "ap");
+      for (const member of others) run(member, `approval give ${request}`);
+      return request;
+    }
     async function pendingRequest(page: Page) {
       const link = page.locator(".stepper ~ .banner[data-tone=pending] a[href^='#/inbox/']");
       return idIn(await link.getAttribute("href"), "ap");
@@ -152,9 +160,9 @@ describe.skipIf(!program || !chromiumPath)(
     test("derives from licensed and purchased sources, and prefills their royalties", async () => {
       start();
       const weather = certifiedAsset("vendor-b", "Weather", 3);
-      run(
-        "vendor-b",
-        `submit licence grant ${weather} --licensee @provider --acts derive --purposes research --to 2028-01-01 --royalty-ppm 100000`,
+      agreed(
+        ["vendor-b", "provider"],
+        `licence grant ${weather} --licensee @provider --acts derive --purposes research --to 2028-01-01 --royalty-ppm 100000`,
       );
       const roads = certifiedAsset("provider", "Roads");
       const { page } = await signIn("provider");
@@ -191,12 +199,11 @@ describe.skipIf(!program || !chromiumPath)(
         "or",
       );
       run("provider", `submit order accept ${order}`);
-      run(
-        "provider",
-        `draft contract sign ${order} --acts derive --to 2028-01-01 --milestone 0@2026-12-01 --text file.txt -o contract.json`,
+      const request = agreed(
+        ["provider", "buyer", "exchange-a"],
+        `contract sign ${order} --acts derive --to 2028-01-01 --milestone 0@2026-12-01 --text file.txt --acceptance-days 5 --forum @arbitrator`,
       );
-      const request = idIn(run("provider", "approval ask contract.json"), "ap");
-      for (const member of ["buyer", "exchange-a"]) run(member, `approval give ${request}`);
+
       const contract = request.replace("ap-", "ct-");
       run("provider", `submit delivery start ${contract}`);
       run("provider", `submit delivery complete ${contract} --content file.txt`);
@@ -212,10 +219,10 @@ describe.skipIf(!program || !chromiumPath)(
       expect(await buyer.page.getByLabel("Royalty for Weather").inputValue()).toBe("10");
     });
 
-    test("works in Chinese under rules 1, where the listing travels as a file", async () => {
+    test("lists important data in Chinese under rules 1, where the listing travels as a file", async () => {
       start("--rules", "1");
       const { page } = await signIn("provider", { locale: "zh-CN" });
-      const asset = certify(await registerData(page, "道路数据"));
+      const asset = certify(await registerData(page, "道路数据", () => page.getByLabel(/级/).fill("5")));
       await resume(page, "data", "创建产品");
       const product = certify(await makeProduct(page, asset, "交通指数"));
       await resume(page, "products", "设置收益分配");

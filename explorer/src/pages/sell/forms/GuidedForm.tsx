@@ -5,6 +5,7 @@ import { Form } from "../../../components/Form.tsx";
 import { Columns, Section } from "../../../components/Layout.tsx";
 import { Loading } from "../../../components/Loading.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
+import type { DraftInput } from "../../../draft/new_record.ts";
 import { FormFields } from "../../../forms/FormFields.tsx";
 import { customInput } from "../../../forms/inputs.ts";
 import type { Input, InputSet, Values } from "../../../forms/model.ts";
@@ -34,7 +35,7 @@ interface Props {
   readonly spec: InputSet;
   readonly initial?: Values;
   readonly read: (values: Values) => Promise<Reading>;
-  readonly signers?: readonly string[];
+  readonly signers?: DraftInput["signers"];
   /** Receives the id of the object that the record creates, now or once all have signed. */
   readonly onSigned: (created: Uint8Array) => void;
   /** Follows the inputs, and updates with them. */

@@ -11,10 +11,12 @@ import { words as flowWords } from "../words.ts";
 import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
 import type { SaleProps } from "./props.ts";
 import { SplitPreview } from "./SplitPreview.tsx";
+import { majority } from "./sale.ts";
 import { words } from "./words.ts";
 
 export function ListingForm({ seller, progress: { title, agreement, request }, sale, onSigned }: SaleProps) {
-  const { currency, current, signers } = sale;
+  const { currency, current } = sale;
+  const signers = majority(sale.holders, seller.oid, title);
   const say = words();
   const hasDetails = seller.rules >= 3;
   const path = (name: string) => (hasDetails ? `list.offer.${name}` : `list.${name}`);

@@ -3,15 +3,16 @@ import type { Answer as Response } from "circula";
 import { to } from "../../../address.ts";
 import { money } from "../../../amount.ts";
 import { ask } from "../../../api.ts";
+import type { Subject } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Button } from "../../../components/Button.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
 import { Tabs } from "../../../components/Tabs.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { RecordForm } from "../../../forms/RecordForm.tsx";
+import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isLive, type Listing } from "../../../ledger/offers.ts";
-import { readTitle } from "../../../ledger/titles.ts";
 import { useLoaded } from "../../../loaded.ts";
 import type { MemberPageProps } from "../../../members_only.tsx";
 import { ListingStatus } from "../ListingTable.tsx";
@@ -22,8 +23,8 @@ import { words } from "./words.ts";
 async function load(id: string, signal: AbortSignal) {
   const listing = await ask<Listing>(`/v1/subjects/listing/${encodeURIComponent(id)}`, { signal });
   const { product, model, status } = listing.fields;
-  const [{ name }, holders, { rules }] = await Promise.all([
-    readTitle(product, signal),
+  const [subject, holders, { rules }] = await Promise.all([
+    ask<Subject<TitleFields>>(`/v1/subjects/product/${product}`, { signal }),
     operators(product),
     ask<Response<"getStatus">>("/v1/status", { signal }),
   ]);
@@ -35,7 +36,7 @@ async function load(id: string, signal: AbortSignal) {
   ] as const;
   return {
     listing,
-    name,
+    product: asTitle(subject),
     holders,
     operations: isLive(listing) ? possible.filter((one) => one !== false) : [],
   };
@@ -47,7 +48,7 @@ export function ManageListing({ path: [id = ""], query, who }: MemberPageProps) 
   const { title } = flowWords().listings;
   return (
     <Answer of={loaded}>
-      {({ listing, name, holders, operations }) => {
+      {({ listing, product, holders, operations }) => {
         const { exchange, price_minor, currency } = listing.fields;
         const operation = operations.find((one) => one === query.get("tab")) ?? operations[0];
         const signsAlone = who.oid === exchange && (operation === "suspend" || operation === "delist");
@@ -57,7 +58,7 @@ export function ManageListing({ path: [id = ""], query, who }: MemberPageProps) 
           <>
             <PageHeader
               context={<a href={to("listings")}>{title}</a>}
-              title={<UserText text={name} most={80} />}
+              title={<UserText text={product.name} most={80} />}
               status={<ListingStatus listing={listing} />}
               actions={<Button href={to("listing", id)}>{say.viewPage}</Button>}
             >
@@ -78,7 +79,7 @@ export function ManageListing({ path: [id = ""], query, who }: MemberPageProps) 
                   kind={`listing ${operation}`}
                   by={who.oid}
                   fixed={{ [`${operation}.listing`]: listing.id }}
-                  signers={signsAlone ? [] : majority(holders, who.oid)}
+                  signers={signsAlone ? [] : majority(holders, who.oid, product)}
                   onAccepted={showList}
                 />
               </>

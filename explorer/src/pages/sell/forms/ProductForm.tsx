@@ -13,7 +13,7 @@ import { readForm } from "../../../forms/read_form.ts";
 import { readValues } from "../../../forms/read_values.ts";
 import { formSpec } from "../../../forms/spec.ts";
 import { nameColumn } from "../../../ledger/columns.tsx";
-import type { Title } from "../../../ledger/holdings.ts";
+import { gradeOf, type Title } from "../../../ledger/holdings.ts";
 import { statusColumn } from "../../../ledger/Status.tsx";
 import { stateOf } from "../../../ledger/titles.ts";
 import { useLoaded } from "../../../loaded.ts";
@@ -100,7 +100,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     if (Object.keys(errors).length > 0) return { errors };
     const inputs = selected(values);
     if (inputs.length > sourcesMax) return { errors: { chosen: say.tooManySources(sourcesMax) } };
-    const least = Math.max(...inputs.map(({ fields }) => fields.grade ?? fields.description?.grade ?? 1));
+    const least = Math.max(...inputs.map(gradeOf));
     const grade = Number(parsed[path("grade")] ?? least);
     if (grade < least) return { errors: { [path("grade")]: say.gradeTooLow(least) } };
     return readForm(form, {

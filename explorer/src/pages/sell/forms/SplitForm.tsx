@@ -16,6 +16,7 @@ import { words as flowWords } from "../words.ts";
 import { GuidedForm, type Reading } from "./GuidedForm.tsx";
 import type { SaleProps } from "./props.ts";
 import { SplitPreview } from "./SplitPreview.tsx";
+import { majority } from "./sale.ts";
 import { readSplit, splitValues } from "./split.ts";
 import { words } from "./words.ts";
 
@@ -49,7 +50,7 @@ function splitInputs({ seller, progress, sale }: SaleProps): Input[] {
 export function SplitForm(props: SaleProps) {
   const { seller, progress, sale, onSigned } = props;
   const { title, agreement, request } = progress;
-  const { currency, signers } = sale;
+  const { currency } = sale;
   const [price, setPrice] = useState("10,000");
   const say = words();
   const spec = { by: seller.oid, currency, inputs: splitInputs(props) };
@@ -112,7 +113,8 @@ export function SplitForm(props: SaleProps) {
       )}
       <GuidedForm
         stage="split"
-        {...{ spec, read, signers, preview }}
+        {...{ spec, read, preview }}
+        signers={majority(sale.holders, seller.oid, title, ["cdo"])}
         initial={{
           ...splitValues(sale, earlier?.terms, isProduct(title.id)),
           confidential: earlier?.confidential,

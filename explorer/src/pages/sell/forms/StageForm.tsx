@@ -25,7 +25,7 @@ function SaleForm(props: Omit<SaleProps, "sale">) {
   return (
     <Answer of={loaded} isPart>
       {(sale) =>
-        sale.signers.includes(seller.oid) ? (
+        sale.holders.some(({ oid }) => oid === seller.oid) ? (
           <Form {...props} sale={sale} />
         ) : (
           <Banner tone="info">{words().holdersOnly}</Banner>

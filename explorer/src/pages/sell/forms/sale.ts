@@ -1,11 +1,14 @@
 // The ledger state on which a revenue split and a listing depend.
 import type { Shape } from "circula";
+import type { Demand } from "../../../draft/signing_keys.ts";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
-import { loadTitles } from "../../../ledger/holdings.ts";
+import { gradeOf, loadTitles, type Title } from "../../../ledger/holdings.ts";
 import { subjectsById, subjectsOfTitles } from "../../../ledger/lookup.ts";
 import { publicSubjects } from "../../../ledger/public_subjects.ts";
 import type { Agreement, Progress } from "../progress.ts";
+
+const importantGrade = 5;
 
 export type Sale = Awaited<ReturnType<typeof loadSale>>;
 
@@ -26,14 +29,19 @@ export async function loadSale(
   const exchanges = await exchangesFor(currency, signal);
   const preferred = [...(current?.terms?.steps ?? []).map(({ percent }) => percent?.payee), home];
   const exchange = preferred.find((code) => exchanges.some(([id]) => id === code)) ?? exchanges[0]?.[0];
-  return { holders, signers: majority(holders, oid), royalties, current, currency, exchanges, exchange };
+  return { holders, royalties, current, currency, exchanges, exchange };
 }
 
 export const operators = async (title: string) =>
   (await lookUp<Shape<"RightState">>(`right/${title}/O`))?.holders ?? [];
 
-/** The fewest holders with a majority of the right to operate, starting with `first` if it is a holder. */
-export function majority(holders: readonly Shape<"Holder">[], first: string): string[] {
+/** The keys of the fewest holders with a majority of the right to operate, starting with `first` if it is a holder. */
+export function majority(
+  holders: readonly Shape<"Holder">[],
+  first: string,
+  title: Title,
+  usages: Demand["usages"] = ["cdo", "officer"],
+): Demand[] {
   const rank = ({ oid, ppm = 0 }: Shape<"Holder">) => (oid === first ? Number.POSITIVE_INFINITY : ppm);
   const signers: string[] = [];
   let total = 0;
@@ -42,7 +50,8 @@ export function majority(holders: readonly Shape<"Holder">[], first: string): st
     signers.push(oid);
     total += ppm;
   }
-  return signers;
+  const keys: Demand["usages"][] = gradeOf(title) < importantGrade ? [usages] : [["cdo"], ["officer"]];
+  return signers.flatMap((oid) => keys.map((usages) => ({ oid, usages, count: 1 })));
 }
 
 async function loadTerms(version: string) {
