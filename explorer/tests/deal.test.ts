@@ -13,7 +13,7 @@ const { buyer, seller, exchange } = recorded[subject].fields;
 const answers = withTask(task("deliver", [seller], "2026-07-01T00:00", { otherwise: "buyer_may_terminate" }));
 
 /** Names come after the rest of a sentence. */
-const says = (page: Page, sentence: string) => page.locator("h1", { hasText: sentence }).waitFor();
+const says = (page: Page, sentence: string) => page.locator("main .banner", { hasText: sentence }).waitFor();
 
 /** The same deal with this task on its second milestone. */
 function withTask(next: object, milestone: object = {}) {
@@ -34,21 +34,30 @@ test("a deemed acceptance is dated by its deadline, not by its log entry", () =>
 });
 
 describePages("a deal", (pages) => {
-  test("says who acts next and until when, and proves its amounts and steps", async () => {
+  test("shows the next step and its deadline, and checks 6 proofs", async () => {
     const page = await pages.open(`#/deal/${id}`, answers);
-    await page.getByText("Matches its proof").nth(5).waitFor();
+    await page.getByText("Matches its proof").click();
+    await page.locator(".proof .disclosure").nth(5).waitFor();
+    await says(page, "Next step: Deliver (milestone 2)");
     await says(
       page,
-      "Part 2 of 2: The money of buyer is on hold; provider is to deliver by 30 June 2026, or the buyer may terminate the contract.",
+      "Waiting for provider. Due by 30 June 2026. After the deadline, the buyer may terminate the contract.",
     );
-    expect(await page.getByText("Does not match").count()).toBe(0);
-    const settled = page.getByRole("row", { name: /^Settled, part 1/ });
+    expect(await page.locator("[aria-current=step]").innerText()).toContain("Delivery");
+    const settled = page.locator(".timeline li", { hasText: "Settled (milestone 1)" });
     expect(await settled.innerText()).toContain("6,000.00");
     expect(await settled.getByRole("link").getAttribute("href")).toBe("#/sale/ev-t5vqvvj8jnfyp7srakccnjbyww");
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.locator(".side").getByRole("button", { name: "Download CSV" }).click(),
+    ]);
+    expect(readFileSync(await download.path(), "utf8")).toContain(
+      "Settled (milestone 1),2026-04-24,,6000.00",
+    );
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("says when silence accepts, and what follows when somebody is late", async () => {
+  test("shows the consequence of a missed deadline", async () => {
     const look = async (next: object, milestone: object, sentence: string) => {
       const page = await pages.open(`#/deal/${id}`, withTask(next, milestone));
       await says(page, sentence);
@@ -57,21 +66,25 @@ describePages("a deal", (pages) => {
     await look(
       task("accept", [buyer], "2026-05-06T12:00", { otherwise: "delivery_accepted" }),
       { status: "delivered" },
-      "provider has delivered; buyer is to accept or reject the delivery by 6 May 2026, 12:00, or the delivery is deemed accepted.",
+      "Waiting for buyer. Due by 6 May 2026, 12:00. After the deadline, the delivery is deemed accepted.",
     );
     const settle = task("settle", [exchange], "2026-05-12T00:00", { otherwise: "seller_may_settle" });
     const deemed = { status: "accepted", deemed: true };
-    await look(settle, deemed, "exchange-a is to settle the sale by 11 May 2026, or the seller may settle.");
+    await look(
+      settle,
+      deemed,
+      "Waiting for exchange-a. Due by 11 May 2026. After the deadline, the seller may settle.",
+    );
     await look(
       { ...settle, overdue: true },
       deemed,
-      "exchange-a was to settle the sale by 11 May 2026; now the seller may settle.",
+      "Waiting for exchange-a. Overdue: the deadline was 11 May 2026. Now the seller may settle.",
     );
   });
 
-  test("is read in Chinese and on a phone", async () => {
+  test("fits a phone in Chinese", async () => {
     const page = await pages.open(`#/deal/${id}`, answers, { language: "zh", width: 390, dark: true });
-    expect((await page.locator("h1").innerText()).replaceAll("\u00a0", "")).toContain("逾期买方可终止合同");
+    await says(page, "逾期买方可终止合同");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     expect(await barriers(page)).toEqual([]);
   });
@@ -79,16 +92,17 @@ describePages("a deal", (pages) => {
   test("has a trade certificate that names no buyer and no amount", async () => {
     const page = await pages.open("#/certificate/00000000-2026-000001-MQ5B4C-M", answers);
     await page.getByText("Matches its proof").waitFor();
-    await says(page, "provider has sold Traffic index; the sale was settled on 24 April 2026.");
+    for (const text of ["provider", "Traffic index", "24 April 2026"])
+      await page.getByRole("main").getByText(text).filter({ visible: true }).first().waitFor();
     expect(await page.getByRole("main").innerText()).not.toMatch(/buyer$|6,000/m);
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("tells who is no party what everybody may see", async () => {
+  test("directs a visitor to sign-in or to the trade certificate", async () => {
     const refused = { "/v1/status": status, "/v1/nodes": nodes, [subject]: problem(401, "E_SESSION") };
     const page = await pages.open(`#/deal/${id}`, refused);
-    expect(await page.locator("h1").innerText()).toContain("Sign in to see it");
-    expect(await page.getByRole("main").getByRole("searchbox").count()).toBe(1);
+    expect(await page.locator("h1").innerText()).toContain("Sign-in required");
+    expect(await page.getByRole("main").getByRole("link", { name: "Check a certificate" }).count()).toBe(1);
     expect(await barriers(page)).toEqual([]);
   });
 });

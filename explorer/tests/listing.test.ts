@@ -6,19 +6,27 @@ import { barriers, describePages } from "./browser.ts";
 const listing = "ls-b9d5mpjtb9d5mpjtb9d5mpjtb8";
 const product = "pd-b9d5mpjtb9d5mpjtb9d5mpjtb8";
 const sample = `https://example.com/${"a".repeat(480)}`;
+const offer = {
+  product,
+  product_version: 1,
+  exchange: "east",
+  price_minor: "5000",
+  currency: "CNY",
+  purposes: ["constructor", "research"],
+  from_s: "1700000000",
+  to_s: "0",
+  status: "listed",
+};
+const served = (key: string, fields: object) => ({ [`/v1/subjects/${key}`]: subject(key, fields) });
 const answers = {
   "/v1/status": status,
   "/v1/nodes": nodes,
   "/v1/clock": { ledger_time_ms: status.ledger_time_ms, clock: "wall" },
-  [`/v1/subjects/product/${product}`]: subject(`product/${product}`, { title: "Roads" }),
-  [`/v1/subjects/listing/${listing}`]: subject(`listing/${listing}`, {
-    product,
-    price_minor: "0",
-    purposes: ["constructor", "research"],
-    from_s: "1700000000",
-    to_s: "0",
-    status: "suspended",
-  }),
+  "/v1/related": { subjects: [] },
+  ...served(`product/${product}`, { title: "Roads", maker: "seller" }),
+  ...served(`product/${product}/1`, { description: { title: "Roads" } }),
+  ...served(`right/${product}/O`, { holders: [{ oid: "seller", ppm: 1_000_000 }] }),
+  ...served(`listing/${listing}`, { ...offer, price_minor: "0", status: "suspended" }),
   [`/v1/subjects/listing_details/${listing}`]: subject(`listing_details/${listing}`, {
     description: "<b>Speed</b> by road",
     category: "transport",
@@ -38,7 +46,7 @@ test.each(["purposes", "categories"] as const)("both languages label the same %s
 
 describePages("a listing", (pages) => {
   test.each([
-    ["en", ["Scientific research", "Transport", "hourly"]],
+    ["en", ["Scientific research", "Transport", "Hourly"]],
     ["zh", ["科学研究", "交通运输", "每小时"]],
   ] as const)("shows its details as text, and only safe links (%s)", async (language, labels) => {
     const page = await pages.open(`#/listing/${listing}`, answers, { language, width: 390 });
@@ -51,10 +59,51 @@ describePages("a listing", (pages) => {
       "javascript:void(0)",
     ])
       await page.getByText(text, { exact: true }).waitFor();
-    const links = page.locator("article a[target]");
+    const links = page.locator("main a[target]");
     expect(await links.allTextContents()).toEqual([sample]);
     expect(await links.getAttribute("rel")).toContain("noreferrer");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     expect(await barriers(page)).toEqual([]);
+  });
+
+  const openOrderForm = (oid: string, more: object = {}) =>
+    pages.open(`#/sign-in/abc?next=%23/listing/${listing}/order`, {
+      ...answers,
+      "/v1/whoami": { oid, name: oid, kinds: ["buyer"] },
+      ...served(`org/${oid}`, { admitted_by: "west" }),
+      ...served(`listing/${listing}`, offer),
+      ...more,
+    });
+
+  test.each([
+    ["seller", {}, "You sell this product"],
+    ["east", {}, "An exchange cannot buy"],
+    ["buyer", {}, "Ordering requires an account at east. Yours is at west."],
+    ["buyer", { to_s: "1700000001" }, "is not accepting orders"],
+    ["buyer", { from_s: "4000000000" }, "is not open for orders yet"],
+  ])("explains why %s cannot order %o", async (oid, change, reason) => {
+    const page = await openOrderForm(oid, served(`listing/${listing}`, { ...offer, ...change }));
+    await page.getByText(reason).waitFor();
+    expect(await page.locator("main .primary").count()).toBe(0);
+  });
+
+  test.each([
+    ["the listing is free", served(`listing/${listing}`, { ...offer, price_minor: "0" })],
+    [
+      "that exchange has a successor",
+      served("config/successors", { successors: [{ oid: "west", duty: "exchange", successor: "east" }] }),
+    ],
+  ])("opens the form for another exchange's member if %s", async (_, more) => {
+    const page = await openOrderForm("buyer", more);
+    await page.getByRole("button", { name: "Review order" }).waitFor();
+  });
+
+  test("links to the product's other listings", async () => {
+    const subjects = [
+      subject(`listing/${listing}`, offer),
+      subject("listing/ls-other", { ...offer, exchange: "west" }),
+    ];
+    const page = await pages.open(`#/listing/${listing}`, { ...answers, "/v1/related": { subjects } });
+    expect(await page.getByRole("link", { name: "50.00" }).getAttribute("href")).toBe("#/listing/ls-other");
   });
 });

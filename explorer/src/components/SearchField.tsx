@@ -1,4 +1,5 @@
 import { Search } from "lucide-preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { to } from "../address.ts";
 import { Button } from "./Button.tsx";
 import { words } from "./words.ts";
@@ -26,6 +27,8 @@ export function SearchField({
   initial,
   onSearch,
 }: Props) {
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => form.current?.reset(), [initial]);
   const search = (event: SubmitEvent) => {
     event.preventDefault();
     const typed = new FormData(event.currentTarget as HTMLFormElement).get("what");
@@ -37,7 +40,7 @@ export function SearchField({
   };
   return (
     <search aria-label={hint}>
-      <form class={isLarge ? "search search-large" : "search"} onSubmit={search}>
+      <form ref={form} class={isLarge ? "search search-large" : "search"} onSubmit={search}>
         <input
           name="what"
           defaultValue={initial}

@@ -25,6 +25,7 @@ export const words = inBothLanguages(
       exited: "exited",
       lapsed: "lapsed",
       listed: "listed",
+      upcoming: "not started",
     },
     organisations: {
       exchange: "data exchange",
@@ -61,6 +62,7 @@ export const words = inBothLanguages(
       exited: zh.terms.exited,
       lapsed: "已失效",
       listed: zh.terms.listed,
+      upcoming: "未开始",
     },
     organisations: {
       exchange: zh.terms.exchange,

@@ -21,7 +21,8 @@ export function App() {
   const main = useRef<HTMLElement>(null);
   const route = address.page === "" || address.page === "overview" ? homeOf(who) : address.page;
   const page = usePage(route);
-  const place = [address.page, ...address.path].join("/");
+  // For a visitor, "#/" and "#/catalogue" are one page, which must not reload when a filter is set.
+  const place = [isKnown && !who ? route : address.page, ...address.path].join("/");
 
   useEffect(() => {
     document.documentElement.lang = locale();

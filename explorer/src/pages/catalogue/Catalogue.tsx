@@ -26,27 +26,28 @@ export default function Catalogue({ query }: PageProps) {
   const say = words();
   return (
     <>
-      <PageHeader title={say.title}>{say.summary}</PageHeader>
-      <SearchField
-        key={text}
-        isLarge
-        hint={say.searchHint}
-        initial={text}
-        onSearch={(typed) => setParameter("q", typed ? [typed.slice(0, maxQueryLength)] : [])}
-      />
-      <div class="row">
-        {text ? (
-          <a href={to("find", text)}>{say.searchRegister}</a>
-        ) : (
-          examples.length > 0 && [
-            <span class="quiet">{say.examples}</span>,
-            examples.map((q) => (
-              <a key={q} href={to("catalogue", { q })}>
-                <UserText text={q} />
-              </a>
-            )),
-          ]
-        )}
+      <div class="card hero stack">
+        <PageHeader title={say.title}>{say.summary}</PageHeader>
+        <SearchField
+          isLarge
+          hint={say.searchHint}
+          initial={text}
+          onSearch={(typed) => setParameter("q", typed ? [typed.slice(0, maxQueryLength)] : [])}
+        />
+        <div class="row">
+          {text ? (
+            <a href={to("find", text)}>{say.searchRegister}</a>
+          ) : (
+            examples.length > 0 && [
+              <span class="quiet">{say.examples}</span>,
+              examples.map((q) => (
+                <a key={q} href={to("catalogue", { q })}>
+                  <UserText text={q} />
+                </a>
+              )),
+            ]
+          )}
+        </div>
       </div>
       <Answer of={{ ...loaded, value: entries }} isPart>
         {(all) =>

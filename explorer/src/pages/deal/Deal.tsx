@@ -26,7 +26,7 @@ import { words } from "./words.ts";
 
 /** A purchase order and its contract, under the id of either. */
 export default function Deal({ path: [id = ""], who }: PageProps) {
-  const loaded = useLoaded((signal) => loadDeal(id, signal), [id], { everyMs: 15_000 });
+  const loaded = useLoaded((signal) => loadDeal(id, who?.oid, signal), [id], { everyMs: 15_000 });
   const { problem } = loaded;
   if (problem?.code === "E_SESSION" || problem?.code === "E_NOT_PARTY") {
     return (

@@ -2,11 +2,10 @@ import { count } from "../../amount.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { regionName } from "../../ledger/places.ts";
-import { Status } from "../../ledger/Status.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
 import { Purposes } from "../listing/offer.tsx";
-import { type AnyLicence, licenceStatus } from "./status.tsx";
+import { type AnyLicence, DealStatus, licenceStatus } from "./status.tsx";
 import { words } from "./words.ts";
 
 export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }) {
@@ -28,7 +27,7 @@ export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }
           [
             say.status,
             [
-              <Status of={licenceStatus(fields, nowMs)} />,
+              <DealStatus of={licenceStatus(fields, nowMs)} />,
               " ",
               fields.status === "conditional" && say.conditional,
             ],

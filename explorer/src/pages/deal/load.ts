@@ -2,11 +2,11 @@ import type { Shape } from "circula";
 import { ApiProblem, ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import { byDeadline, loadTasks } from "../../ledger/deal/next.ts";
+import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
-import type { DealTask } from "./status.tsx";
 import type { StepFields } from "./steps.ts";
+import { type DealTask, dealTasks } from "./tasks.ts";
 
 type Order = Shape<"OrderState">;
 type Payout = Shape<"PayoutState">;
@@ -31,7 +31,7 @@ export interface Deal {
 }
 
 /** `id` is "ct-…" or "or-…". */
-export async function loadDeal(id: string, signal: AbortSignal): Promise<Deal> {
+export async function loadDeal(id: string, reader: string | undefined, signal: AbortSignal): Promise<Deal> {
   const read = <Fields>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
   const named = id.startsWith("or-") ? await read<Order>(`order/${encodeURIComponent(id)}`) : undefined;
   const contractId = named ? named.fields.contract : id;
@@ -63,7 +63,7 @@ export async function loadDeal(id: string, signal: AbortSignal): Promise<Deal> {
     licence,
     payout,
     histories: histories.filter((history) => history !== undefined),
-    tasks: pending.flatMap(({ id, tasks }) => tasks.map((task) => ({ ...task, id }))).sort(byDeadline),
+    tasks: await dealTasks(pending, reader, signal),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs: Number(clock.ledger_time_ms),
   };

@@ -5,11 +5,11 @@ import type { Tone } from "../../components/tone.ts";
 import { UserText } from "../../components/UserText.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { Actors } from "../../ledger/deal/NextStep.tsx";
-import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { titleSubject, useName } from "../../ledger/names.ts";
 import { wordFor } from "../../ledger/words.ts";
+import type { DealTask } from "./tasks.ts";
 import { words } from "./words.ts";
 
 const finalTones: Readonly<Record<string, Tone>> = {
@@ -30,8 +30,13 @@ export function dealStatus(deal: Shape<"OrderState"> | Contract): string {
   return deal.status === "accepted" ? "confirmed" : deal.status;
 }
 
+/** Also labels the status of a licence. */
 export function DealStatus({ of: status }: { of: string }) {
-  return <Badge tone={finalTones[status] ?? "pending"}>{wordFor(words().statuses, status)}</Badge>;
+  return (
+    <Badge tone={status === "active" ? "valid" : (finalTones[status] ?? "pending")}>
+      {wordFor(words().statuses, status)}
+    </Badge>
+  );
 }
 
 export type AnyLicence = Shape<"LicenceState"> & Shape<"GrantState">;
@@ -41,15 +46,12 @@ export function licenceStatus({ status = "active", terms, ended_at_s }: AnyLicen
   const hasPassed = (seconds = "0") => seconds !== "0" && Number(seconds) * 1000 <= nowMs;
   if (status === "terminated" || hasPassed(ended_at_s)) return "terminated";
   if (status === "ended" || hasPassed(terms?.to_s)) return "expired";
-  return status === "conditional" || Number(terms?.from_s) * 1000 > nowMs ? "pending" : status;
+  return status === "conditional" || Number(terms?.from_s) * 1000 > nowMs ? "upcoming" : status;
 }
 
 export function ProductName({ id }: { id: string }) {
   return <UserText text={useName(titleSubject(id)) ?? id} />;
 }
-
-/** A task with the id of its subject. */
-export type DealTask = Next & { readonly id: string };
 
 /** A table cell: a link to the reader's own task, or else the party that acts next. */
 export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reader: string }) {

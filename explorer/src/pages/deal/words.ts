@@ -25,6 +25,8 @@ export const words = inBothLanguages(
       settled: "Settled",
       closed: "Completed",
       terminated: "Terminated",
+      upcoming: "Not started",
+      active: "Active",
     },
     stages: {
       order: "Order",
@@ -137,6 +139,8 @@ export const words = inBothLanguages(
       settled: "已结算",
       closed: "已完成",
       terminated: "已终止",
+      upcoming: "待生效",
+      active: "有效",
     },
     stages: {
       order: "订单确认",

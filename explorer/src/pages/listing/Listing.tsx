@@ -76,7 +76,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
       {restriction && <RestrictionNotice of={restriction} />}
       {status !== "listed" && (
         <Banner tone="inactive" actions={alternatives}>
-          {status === "pending" ? say.notStarted : say.closed}
+          {status === "upcoming" ? say.notStarted : say.closed}
         </Banner>
       )}
       {status === "listed" && !restriction && obstacle && (

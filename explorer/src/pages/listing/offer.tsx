@@ -12,7 +12,7 @@ export type Offer = Shape<"ListingState">;
 export function statusAt({ status, from_s, to_s }: Offer, nowMs: number): string {
   if (status !== "listed") return status;
   if (to_s !== "0" && Number(to_s) * 1000 <= nowMs) return "expired";
-  return Number(from_s) * 1000 > nowMs ? "pending" : status;
+  return Number(from_s) * 1000 > nowMs ? "upcoming" : status;
 }
 
 export function Price({ of: offer, unit }: { of: Offer; unit?: Shape<"ProductUnit"> | undefined }) {

@@ -1,9 +1,10 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import { byDeadline, loadTasks } from "../../ledger/deal/next.ts";
+import { loadTasks } from "../../ledger/deal/next.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { type AnyLicence, dealStatus, licenceStatus } from "../deal/status.tsx";
+import { dealTasks } from "../deal/tasks.ts";
 
 type Terms = Shape<"OrderState"> | Contract;
 
@@ -16,6 +17,7 @@ export async function loadOrders(oid: string, signal: AbortSignal) {
     relatedTo<Terms>(`org/${oid}`, ["order", "contract"], signal),
     loadTasks<Terms>({ kind: "order,contract" }, signal),
   ]);
+  const tasks = await dealTasks(pending, oid, signal);
   const open = new Map(pending.map((subject) => [subject.id, subject]));
   const rows = subjects
     .filter(({ fields }) => fields.status !== "contracted")
@@ -23,11 +25,7 @@ export async function loadOrders(oid: string, signal: AbortSignal) {
       ...fields,
       id,
       status: dealStatus(open.get(id)?.fields ?? fields),
-      tasks:
-        open
-          .get(id)
-          ?.tasks.map((task) => ({ ...task, id }))
-          .sort(byDeadline) ?? [],
+      tasks: tasks.filter(({ deal }) => deal === id),
       updatedMs: last.time_ms,
     }));
   return {

@@ -10,7 +10,6 @@ import {
   organisationColumn,
   titleColumn,
 } from "../../ledger/columns.tsx";
-import { statusColumn } from "../../ledger/Status.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { DealStatus, NextTask, ProductName } from "../deal/status.tsx";
 import { words as dealWords } from "../deal/words.ts";
@@ -35,6 +34,15 @@ const productColumn = <Row extends { product: string }>(href: (row: Row) => stri
   ),
 });
 
+const statusColumn = (): Column<{ status: string }> => ({
+  title: dealWords().status,
+  show: ({ status }) => <DealStatus of={status} />,
+  csv: ({ status }) => wordFor(dealWords().statuses, status),
+});
+
+/** An order names its seller only after acceptance, but usually just one holder can accept it. */
+const soleActor = ({ tasks: [task] }: OrderRow) => (task?.actors.length === 1 ? task.actors[0] : undefined);
+
 function Empty({ title, isSeller }: { title: string; isSeller: boolean }) {
   const say = words();
   return (
@@ -50,12 +58,8 @@ export function OrderTable({ isSeller = false, reader, ...table }: Props<OrderRo
   const party = isSeller ? "buyer" : "seller";
   const columns: Column<OrderRow>[] = [
     productColumn(({ id }) => to("deal", id)),
-    { ...organisationColumn(say[party], (row) => row[party]), isMinor: !isSeller },
-    {
-      title: say.status,
-      show: ({ status }) => <DealStatus of={status} />,
-      csv: ({ status }) => wordFor(say.statuses, status),
-    },
+    { ...organisationColumn(say[party], (row) => row[party] || soleActor(row)), isMinor: !isSeller },
+    statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
     amountColumn(
@@ -81,7 +85,7 @@ export function LicenceTable({ isSeller = false, ...table }: Props<LicenceRow>) 
       csv: ({ terms }) => terms?.purposes?.join(" ") ?? "",
       isMinor: true,
     },
-    statusColumn((row) => row.status),
+    statusColumn(),
     dayColumn(dealWords().validUntil, ({ terms }) =>
       Number(terms?.to_s) ? Number(terms?.to_s) * 1000 - 1 : undefined,
     ),
