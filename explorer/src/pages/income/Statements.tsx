@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
-import { ask, hasCode } from "../../api.ts";
+import { ask } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
@@ -10,6 +10,7 @@ import { ledgerTime } from "../../ledger/clock.ts";
 import { amountColumn } from "../../ledger/columns.tsx";
 import type { History } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { membersOnly } from "../../members_only.tsx";
 import { Downloads } from "./Downloads.tsx";
@@ -96,11 +97,6 @@ async function loadMonths(payee: Payee, last: string | undefined, signal: AbortS
 /** At the end of the month; undefined before the first income. */
 async function runningTotal(payee: Payee, month: string, signal: AbortSignal): Promise<bigint | undefined> {
   const path = `/v1/history/${incomeSubject(payee)}?to=${boundsOf(month).to}&order=desc&limit=1`;
-  try {
-    const { rows } = await ask<History<Shape<"IncomeBooked">>>(path, { signal });
-    return rows[0] && BigInt(rows[0].fields.total_minor ?? 0);
-  } catch (fault) {
-    if (hasCode(fault, "E_NOT_FOUND")) return undefined;
-    throw fault;
-  }
+  const last = (await ifFound(ask<History<Shape<"IncomeBooked">>>(path, { signal })))?.rows[0];
+  return last && BigInt(last.fields.total_minor ?? 0);
 }

@@ -30,18 +30,22 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
       ({ movement }) =>
         movement && to("account", "bank", exchange, exchange, currency, isoDate(movement.posted).slice(0, 7)),
     ),
-    { title: say.nextStep, show: nextStep },
+    { title: say.nextStep, show: (row) => nextStep(row, `${exchange}/${currency}`) },
   ];
 }
 
-function nextStep({ kind, line, movement }: Difference) {
+function nextStep({ kind, line, movement }: Difference, account: string) {
   const { remedies, review, recordDeposit } = words();
   // A returned payout is a credit too.
   const isPayout = movement?.id.startsWith("po-") || ((movement ?? line)?.amountMinor ?? 0n) < 0n;
   const page = isPayout ? "payouts" : "deposits";
   const remedy = kind === "missing_in_ledger" ? page : kind;
   return [
-    <a href={to(page)}>{remedy === "deposits" ? recordDeposit : review[page]}</a>,
+    remedy === "deposits" ? (
+      <a href={to(page, "new", { account })}>{recordDeposit}</a>
+    ) : (
+      <a href={isPayout ? to(page) : to(page, { account })}>{review[page]}</a>
+    ),
     <div class="quiet">{remedies[remedy]}</div>,
   ];
 }

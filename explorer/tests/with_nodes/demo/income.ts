@@ -5,7 +5,7 @@ import { verify } from "circula";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
 import { chartTotal, downloaded, keyFigure } from "../../figures.ts";
-import { answer, demo, open, picture, pictures, signIn } from "./fixture.ts";
+import { demo, open, picture, pictures, signIn } from "./fixture.ts";
 
 const languages = [
   {
@@ -50,7 +50,7 @@ export default function tests(): void {
     demo.run("vendor-b", "verify", "--page", "-o", verifier);
     const elsewhere = await open(pathToFileURL(verifier).href, say.locale, true);
     await elsewhere.setInputFiles("input[type=file]", files);
-    await answer(elsewhere, say.proven);
+    await elsewhere.getByText(say.proven).waitFor();
     expect(await barriers(elsewhere)).toEqual([]);
     await picture(elsewhere, "verify");
   });
