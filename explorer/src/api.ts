@@ -88,9 +88,6 @@ async function sendOnce(path: string, { signal, ...question }: Options): Promise
   });
 }
 
-/** Reports a failed import() like a failed request. */
-export const importFailed = () => Promise.reject(new ApiProblem(noAnswer));
-
 /** Converts an error of the SDK's client. */
 export function problemOf(fault: Error): ProblemDetails {
   if (!(fault.cause instanceof Response)) return noAnswer;

@@ -1,9 +1,9 @@
-import { importFailed } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
+import { imported } from "../components/lazy.tsx";
 import { useLoaded } from "../loaded.ts";
 import type { RecordFormProps } from "./FormFlow.tsx";
 
-const load = () => import("./FormFlow.tsx").catch(importFailed);
+const load = () => imported(import("./FormFlow.tsx"));
 
 /** The form for any kind of record, followed by its review. Its code is loaded on demand. */
 export function RecordForm(props: RecordFormProps) {

@@ -111,16 +111,16 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(page, /1,000\.00\sCNY/);
       await follow(page, "Manage");
       const listing = idIn(page.url(), "ls");
-      async function agree() {
+      async function agree(page: Page, ...members: string[]) {
         await reviewAndSign(page);
         const request = idIn(await page.locator(".draft a[href^='#/inbox/']").getAttribute("href"), "ap");
-        for (const member of ["exchange-a", "vendor-b"]) run(member, `approval give ${request}`);
+        for (const member of members) run(member, `approval give ${request}`);
       }
       await page.getByLabel("Category").selectOption("energy");
-      await agree();
+      await agree(page, "exchange-a", "vendor-b");
       await follow(page, "Change price");
       await page.getByLabel("Price", { exact: true }).fill("1200");
-      await agree();
+      await agree(page, "exchange-a", "vendor-b");
       const shown = run("buyer", `show ${listing}`);
       expect(shown).toContain("Congestion by road");
       expect(shown).toMatch(/energy/i);
@@ -128,16 +128,20 @@ describe.skipIf(!program || !chromiumPath)(
       const exchange = await signIn("exchange-a");
       await exchange.go("#/listings");
       await shows(exchange.page, /1,200\.00\sCNY/);
-      for (const [tab, note, status] of [
-        ["Suspend", "No orders can be placed", /suspended/i],
-        ["Withdraw", "ends this listing", /delisted/i],
-      ] as const) {
+      async function openForm(tab: string, note: string) {
+        await exchange.go("#/listings");
         await follow(exchange.page, "Manage");
         await follow(exchange.page, tab);
         await shows(exchange.page, note);
-        await reviewAndSign(exchange.page);
-        await exchange.page.getByRole("row", { name: status }).waitFor();
       }
+      await openForm("Suspend", "No orders can be placed");
+      await reviewAndSign(exchange.page);
+      await exchange.page.getByRole("row", { name: /suspended/i }).waitFor();
+      await openForm("Resume", "Buyers can order again");
+      await agree(exchange.page, "vendor-b");
+      await openForm("Withdraw", "ends this listing");
+      await reviewAndSign(exchange.page);
+      await exchange.page.getByRole("row", { name: /delisted/i }).waitFor();
     });
 
     test("follows an application through a second signature, an objection and a refusal", async () => {
@@ -205,7 +209,7 @@ describe.skipIf(!program || !chromiumPath)(
       );
 
       const contract = request.replace("ap-", "ct-");
-      run("provider", `submit delivery start ${contract}`);
+      run("provider", `submit delivery start ${contract} --provider-process out --consumer-process in`);
       run("provider", `submit delivery complete ${contract} --content file.txt`);
       run("buyer", `submit acceptance accept ${contract}`);
 

@@ -1,4 +1,4 @@
-import type { Answer as Response, Shape } from "circula";
+import type { Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Subject, Who } from "../../api_types.ts";
@@ -6,10 +6,11 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Columns, Section } from "../../components/Layout.tsx";
+import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { loadRights } from "../../ledger/holdings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -32,16 +33,16 @@ async function loadProfile(oid: string, signal: AbortSignal) {
   const subject = await ask<Subject<Shape<"OrgState">>>(`/v1/subjects/org/${encodeURIComponent(oid)}`, {
     signal,
   });
-  const [history, clock, rights] = await Promise.all([
+  const [history, nowMs, rights] = await Promise.all([
     historyOf<{ reason?: string }>(`org/${oid}`, signal),
-    ask<Response<"getClock">>("/v1/clock", { signal }),
+    ledgerTime(signal),
     loadRights(oid, signal),
   ]);
   return {
     oid,
     subject,
     rights,
-    nowMs: Number(clock.ledger_time_ms),
+    nowMs,
     admittedMs: (history?.rows[0] ?? subject.last).time_ms,
     statusChange: history?.rows.findLast(({ type }) => type === statusChangedEffect),
   };
@@ -103,11 +104,7 @@ function Content({
           isCurrent: name === tab,
         }))}
       />
-      {tab === "products" && (
-        <Columns side={<About {...profile} />}>
-          <Products oid={oid} nowMs={nowMs} />
-        </Columns>
-      )}
+      {tab === "products" && <Products oid={oid} nowMs={nowMs} profile={<About {...profile} />} />}
       {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
       {tab === "contracts" && <Contracts oid={oid} isSignedIn={who !== undefined} />}
       {tab === "agreements" && <Agreements oid={oid} />}

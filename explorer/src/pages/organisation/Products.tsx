@@ -1,7 +1,9 @@
+import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
+import { Columns } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
@@ -38,7 +40,16 @@ function price({ listing }: Row): string {
   return model === "free" ? choiceWord(model) : money(price_minor, currency);
 }
 
-export function Products({ oid, nowMs }: { oid: string; nowMs: number }) {
+/** Without products, the profile takes the whole width. */
+export function Products({
+  oid,
+  nowMs,
+  profile,
+}: {
+  oid: string;
+  nowMs: number;
+  profile: ComponentChildren;
+}) {
   const products = useLoaded((signal) => loadRows(oid, signal), [oid]);
   const say = words();
   const name = ({ product, listing }: Row) => (
@@ -57,22 +68,27 @@ export function Products({ oid, nowMs }: { oid: string; nowMs: number }) {
   const exchange = ({ listing }: Row) => listing?.fields.exchange;
   return (
     <Answer of={products} isPart>
-      {(rows) => (
-        <Table<Row>
-          caption={say.products}
-          rows={rows}
-          file={`products-${oid}`}
-          empty={say.noProducts}
-          columns={[
-            { title: say.product, show: name, csv: ({ product }) => product.name },
-            ...(rows.every((row) => exchange(row) === oid)
-              ? []
-              : [organisationColumn(say.exchange, exchange)]),
-            { title: ledgerWords().status, show: status },
-            { ...textColumn(say.price, price), figures: true },
-          ]}
-        />
-      )}
+      {(rows) =>
+        rows.length === 0 ? (
+          profile
+        ) : (
+          <Columns side={profile}>
+            <Table<Row>
+              caption={say.products}
+              rows={rows}
+              file={`products-${oid}`}
+              columns={[
+                { title: say.product, show: name, csv: ({ product }) => product.name },
+                ...(rows.every((row) => exchange(row) === oid)
+                  ? []
+                  : [organisationColumn(say.exchange, exchange)]),
+                { title: ledgerWords().status, show: status },
+                { ...textColumn(say.price, price), figures: true },
+              ]}
+            />
+          </Columns>
+        )
+      }
     </Answer>
   );
 }

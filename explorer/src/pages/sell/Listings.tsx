@@ -1,9 +1,9 @@
 import { Plus } from "lucide-preact";
 import { to } from "../../address.ts";
-import { importFailed } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isProduct, loadRights, titleIds } from "../../ledger/holdings.ts";
@@ -13,12 +13,11 @@ import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { ListingTable } from "./ListingTable.tsx";
 import { words } from "./words.ts";
 
-export default membersOnly((props) => (props.path[0] ? <OneListing {...props} /> : <Listings {...props} />));
+const ManageListing = lazy(() => import("./forms/ManageListing.tsx"));
 
-function OneListing(props: MemberPageProps) {
-  const page = useLoaded(() => import("./forms/ManageListing.tsx").catch(importFailed), []);
-  return <Answer of={page}>{({ ManageListing }) => <ManageListing {...props} />}</Answer>;
-}
+export default membersOnly((props) =>
+  props.path[0] ? <ManageListing {...props} /> : <Listings {...props} />,
+);
 
 function Listings({ who: { oid, kinds }, query }: MemberPageProps) {
   const offers = useLoaded(

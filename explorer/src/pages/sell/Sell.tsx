@@ -2,10 +2,11 @@
 
 import { useState } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
-import { hasCode, importFailed } from "../../api.ts";
+import { hasCode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -16,7 +17,7 @@ import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { membersOnly } from "../../members_only.tsx";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import type { StageProps } from "./forms/props.ts";
 import { ListingTable } from "./ListingTable.tsx";
 import {
@@ -31,6 +32,7 @@ import {
 import { Ended, NextParty, Objections, Registration, RequestNotice } from "./Waiting.tsx";
 import { words } from "./words.ts";
 
+const StageForm = lazy(() => import("./forms/StageForm.tsx"));
 const refreshMs = 3000;
 
 async function loadFlow(oid: string, id: string | undefined, signal: AbortSignal) {
@@ -65,22 +67,25 @@ function locate({ progress, request }: Flow, query: PageProps["query"]): Pick<Pr
   return isPossible && progress.state === "certified" ? { stage: wanted, turn: "seller" } : progress;
 }
 
-export default membersOnly(function Sell({ who, path, query }) {
-  const id = path[0] ?? query.get("product") ?? undefined;
+export default membersOnly(function Sell(props) {
+  // Each signature discards the loaded state, so that a completed form cannot reappear.
   const [signatures, setSignatures] = useState(0);
-  const flow = useLoaded((signal) => loadFlow(who.oid, id, signal), [id, signatures], {
-    everyMs: id ? refreshMs : 0,
-  });
   const onSigned = (title: string) => {
     location.hash = to("sell", title);
     setSignatures((count) => count + 1);
   };
+  return <LiveFlow key={signatures} {...props} onSigned={onSigned} />;
+});
+
+function LiveFlow({ who, path, query, onSigned }: MemberPageProps & Pick<StageProps, "onSigned">) {
+  const id = path[0] ?? query.get("product") ?? undefined;
+  const flow = useLoaded((signal) => loadFlow(who.oid, id, signal), [id], { everyMs: id ? refreshMs : 0 });
   return (
     <Answer of={flow}>
       {(value) => <Steps flow={value} {...locate(value, query)} onSigned={onSigned} />}
     </Answer>
   );
-});
+}
 
 interface StepsProps extends Pick<Progress, "stage" | "turn">, Pick<StageProps, "onSigned"> {
   readonly flow: Flow;
@@ -91,6 +96,7 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
   const id = progress?.title.id;
   const list = (id ? isProduct(id) : stage === "product") ? "products" : "data";
   const restart = (stage: Stage) => (id ? to("sell", id, { stage }) : to("sell", { stage }));
+  const isRoyaltySplit = list === "data" && stage === "split";
   const note = turn !== "done" && say.waiting[turn];
   const shortcut = stage === "data" && <Button href={restart("product")}>{say.alreadyRegistered}</Button>;
   return (
@@ -101,10 +107,12 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
         status={!restriction && <Status of={progress?.state} />}
         actions={id ? <Button href={to("title", id)}>{say.viewTitle}</Button> : shortcut}
       />
-      <Stepper
-        current={turn === "done" ? stages.length : stages.indexOf(stage)}
-        steps={stages.map((name) => ({ title: say.stages[name], note: name === stage && note }))}
-      />
+      {!isRoyaltySplit && (
+        <Stepper
+          current={turn === "done" ? stages.length : stages.indexOf(stage)}
+          steps={stages.map((name) => ({ title: say.stages[name], note: name === stage && note }))}
+        />
+      )}
       {restriction && <RestrictionNotice of={restriction} />}
       {progress && <Objections progress={progress} seller={seller} />}
       {request && turn !== "ended" && (
@@ -113,7 +121,7 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
           restart={turn === "seller" && stage === request.stage ? undefined : restart(request.stage)}
         />
       )}
-      {turn === "seller" && <LazyForm key={stage} {...{ stage, seller, progress, onSigned }} />}
+      {turn === "seller" && <StageForm key={stage} {...{ stage, seller, progress, onSigned }} />}
       {progress && turn === "registrar" && <Registration progress={progress} seller={seller} />}
       {progress && turn === "scheduled" && (
         <Banner tone="pending">
@@ -123,15 +131,6 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
       {progress && turn === "ended" && <Ended {...progress} />}
       {progress && turn === "done" && <OnSale progress={progress} seller={seller} />}
     </>
-  );
-}
-
-function LazyForm(props: StageProps) {
-  const forms = useLoaded(() => import("./forms/StageForm.tsx").catch(importFailed), []);
-  return (
-    <Answer of={forms} isPart>
-      {({ StageForm }) => <StageForm {...props} />}
-    </Answer>
   );
 }
 

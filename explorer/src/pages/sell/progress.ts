@@ -1,7 +1,8 @@
 // Derives from the ledger how far an asset or product is from being on sale. The browser stores nothing.
 import type { Answer, Shape } from "circula";
-import { ask, importFailed } from "../../api.ts";
+import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
+import { imported } from "../../components/lazy.tsx";
 import { byDeadline, loadTasks, type Next, titleOf } from "../../ledger/deal/next.ts";
 import { isProduct, type Title } from "../../ledger/holdings.ts";
 import { subjectsOfTitles } from "../../ledger/lookup.ts";
@@ -36,7 +37,7 @@ export async function loadSeller(oid: string, signal: AbortSignal): Promise<Sell
   const status = await ask<Answer<"getStatus">>("/v1/status", { signal });
   const seller = { oid, nowMs: Number(status.ledger_time_ms), rules: status.rules.in_force };
   if (seller.rules < 3) return { ...seller, requests: [] };
-  const { loadRequests } = await import("./requests.ts").catch(importFailed);
+  const { loadRequests } = await imported(import("./requests.ts"));
   return { ...seller, requests: await loadRequests(oid, seller.nowMs, signal) };
 }
 

@@ -16,7 +16,7 @@ export function DataForm({ seller, onSigned }: StageProps) {
     "description.summary": { caption: say.description },
     "description.content": { caption: say.dataFile },
     ...(hasBasis && {
-      basis: { caption: say.origin, choices: ["own", "agreement", "derived", "published", "fused"] },
+      basis: { caption: say.origin, required: true, source: { list: () => Object.entries(say.origins) } },
       replaces_nothing: { when: ({ basis }) => basis === "published" },
       partners: { when: ({ basis }) => basis === "fused" },
     }),

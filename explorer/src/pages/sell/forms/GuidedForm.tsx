@@ -40,7 +40,7 @@ interface Props {
   readonly onSigned: (created: Uint8Array) => void;
   /** Follows the inputs, and updates with them. */
   readonly feedback?: (values: Values) => ComponentChildren;
-  readonly preview?: (values: Values) => ComponentChildren;
+  readonly aside?: (values: Values) => ComponentChildren;
   readonly actions?: ComponentChildren;
 }
 
@@ -53,7 +53,7 @@ export function GuidedForm({
   signers,
   onSigned,
   feedback,
-  preview,
+  aside,
   actions,
 }: Props) {
   const [values, setValues] = useState(initial);
@@ -81,10 +81,10 @@ export function GuidedForm({
   };
   const side = (
     <>
-      {preview?.(values)}
       <Section title={words().afterSigning}>
         <p>{words().next[stage]}</p>
       </Section>
+      {aside?.(values)}
     </>
   );
   return (

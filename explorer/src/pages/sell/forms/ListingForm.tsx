@@ -61,7 +61,8 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
   return (
     <GuidedForm
       stage="listing"
-      {...{ spec, initial, signers, preview }}
+      {...{ spec, initial, signers }}
+      aside={preview}
       read={(values) => readForm(spec, values)}
       onSigned={() => onSigned(title.id)}
     />

@@ -42,7 +42,7 @@ async function load(id: string, signal: AbortSignal) {
   };
 }
 
-export function ManageListing({ path: [id = ""], query, who }: MemberPageProps) {
+export default function ManageListing({ path: [id = ""], query, who }: MemberPageProps) {
   const loaded = useLoaded((signal) => load(id, signal), [id]);
   const say = words();
   const { title } = flowWords().listings;

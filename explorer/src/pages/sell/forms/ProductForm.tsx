@@ -114,6 +114,16 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     });
   }
   const first = sources.find(({ id }) => id === progress?.title.id);
+  const royalties = first?.through === "right" && (
+    <Section title={say.royalties}>
+      <p>{progress?.agreement ? say.royaltiesAgreed : say.royaltiesHint}</p>
+      <div class="actions">
+        <Button href={to("sell", first.id, { stage: "split" })}>
+          {progress?.agreement ? flowWords().changeSplit : say.splitRoyalties}
+        </Button>
+      </div>
+    </Section>
+  );
   const initial = {
     chosen: [first?.id],
     [path("kind")]: "dataset",
@@ -125,13 +135,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
       stage="product"
       {...{ spec, initial, read }}
       feedback={(values) => selected(values).map((source) => <LicenceNotice {...source} />)}
-      actions={
-        first?.through === "right" && (
-          <Button href={to("sell", first.id, { stage: "split" })}>
-            {progress?.agreement ? flowWords().changeSplit : say.splitRoyalties}
-          </Button>
-        )
-      }
+      aside={() => royalties}
       onSigned={(id) => onSigned(objectText("product", id))}
     />
   );

@@ -113,7 +113,8 @@ export function SplitForm(props: SaleProps) {
       )}
       <GuidedForm
         stage="split"
-        {...{ spec, read, preview }}
+        {...{ spec, read }}
+        aside={preview}
         signers={majority(sale.holders, seller.oid, title, ["cdo"])}
         initial={{
           ...splitValues(sale, earlier?.terms, isProduct(title.id)),

@@ -11,7 +11,7 @@ import { SplitForm } from "./SplitForm.tsx";
 import { loadSale } from "./sale.ts";
 import { words } from "./words.ts";
 
-export function StageForm(props: StageProps) {
+export default function StageForm(props: StageProps) {
   const { stage, progress } = props;
   if (stage === "product") return <ProductForm {...props} />;
   return progress ? <SaleForm {...props} progress={progress} /> : <DataForm {...props} />;

@@ -19,6 +19,13 @@ export const words = inBothLanguages(
     description: "Description",
     dataFile: "Data file",
     origin: "Origin of the data",
+    origins: {
+      own: "Produced or collected by us",
+      agreement: "Obtained under an agreement",
+      derived: "Derived from other data",
+      published: "Collected automatically from public sources",
+      fused: "Produced jointly, without an agreement",
+    },
     personalHint: "Personal information must be anonymised before registration.",
 
     derived: "Your products from this data",
@@ -36,6 +43,10 @@ export const words = inBothLanguages(
     revealsPurchase:
       "A product's sources are public, so this reveals that you bought a licence. The contract and its price stay private.",
     owesRoyalty: (rate: string) => `Your licence requires a royalty of ${rate} on the product's income.`,
+    royalties: "Licensing this data to others",
+    royaltiesHint:
+      "To receive royalties from other organisations' products, this data needs its own revenue split.",
+    royaltiesAgreed: "This data has a revenue split for its royalties.",
     splitRoyalties: "Set up royalty income",
 
     fee: "Exchange fee",
@@ -103,6 +114,13 @@ export const words = inBothLanguages(
     description: "简介",
     dataFile: "数据文件",
     origin: "数据取得方式",
+    origins: {
+      own: "自行生成或采集",
+      agreement: "协议取得",
+      derived: "加工衍生",
+      published: "自动化收集公开数据",
+      fused: "多方共同生成，未订立协议",
+    },
     personalHint: "个人信息须经匿名化处理后方可登记。",
 
     derived: "已使用该数据的产品",
@@ -119,6 +137,9 @@ export const words = inBothLanguages(
     gradeTooLow: (least) => `数据来源中最高为 ${least} 级，请勿低于该级别。`,
     revealsPurchase: "产品的数据来源是公开的，使用该来源将公开您购买过其许可。合同及价格仍不公开。",
     owesRoyalty: (rate) => `根据许可，须按产品收入的 ${rate} 支付许可使用费。`,
+    royalties: "许可他人使用",
+    royaltiesHint: "如需从其他机构的产品收取许可使用费，须为该数据单独设置收益分配。",
+    royaltiesAgreed: "该数据已设置许可使用费的收益分配。",
     splitRoyalties: "设置许可使用费的分配",
 
     fee: "交易手续费",
