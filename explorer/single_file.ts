@@ -37,6 +37,10 @@ function singleFile(allowed: readonly string[]): Plugin {
     generateBundle: {
       order: "post",
       handler(_, files) {
+        const separate = Object.values(files).find(
+          ({ type, fileName }) => type === "asset" && !/\.(css|html|md)$/.test(fileName),
+        );
+        if (separate) this.error(`${separate.fileName} cannot be inlined. Import workers with "?worker".`);
         let script = "";
         let style = "";
         for (const [name, file] of Object.entries(files)) {
@@ -53,6 +57,8 @@ function singleFile(allowed: readonly string[]): Plugin {
         const notices = String(licences.source).replaceAll("&", "&amp;").replaceAll("<", "&lt;");
         // Within a script, this would end it.
         script = script.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
+        // The HTML parser replaces NUL, after which the script would not match its hash.
+        script = script.replaceAll("\0", "\\x00");
         const policy = `default-src 'none'; script-src ${hash(script)}; style-src ${hash(style)}; base-uri 'none'; form-action 'none'`;
         page.source = String(page.source)
           .replace(/\s*<(script|link)\b[^>]*(src|href)="[^"]*"[^>]*>(<\/script>)?/g, "")

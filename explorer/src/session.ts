@@ -12,7 +12,7 @@ let reopen: (() => Promise<string>) | undefined;
 let renewal: Promise<void> | undefined;
 
 export function sessionToken(): string | undefined {
-  return (localStorage.getItem(item) ?? sessionStorage.getItem(item)) || undefined;
+  return localStorage.getItem(item) || undefined;
 }
 
 /** `signIns` distinguishes a new sign-in in this tab from a renewed token. */

@@ -79,7 +79,7 @@ describePages("a draft in a page", (pages) => {
 
   async function order(given: Answers, { language = "en", ...view }: View = {}): Promise<Page> {
     const page = await pages.open(`#/listing/${listing}`, given, { language, ...view });
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
+    await page.evaluate(() => localStorage.setItem("circula-session", "token"));
     await page.reload();
     await page.getByRole("button", { name: language === "zh" ? "订购" : "Order", exact: true }).click();
     await page.getByRole("heading", { name: language === "zh" ? "签署内容" : "What is signed" }).waitFor();
@@ -121,7 +121,7 @@ describePages("a draft in a page", (pages) => {
     const here = await order(answers);
     expect(await takesKeys(here)).toBe(1);
     await here.goto(`http://ledger.example:${new URL(here.url()).port}/#/listing/${listing}`);
-    await here.evaluate(() => sessionStorage.setItem("circula-session", "token"));
+    await here.evaluate(() => localStorage.setItem("circula-session", "token"));
     await here.reload();
     await here.getByRole("button", { name: "Order", exact: true }).click();
     await here.getByRole("button", { name: "Save the draft" }).waitFor();

@@ -145,7 +145,7 @@ describePages("the market", (pages) => {
         .getByRole("link")
         .count(),
     ).toBe(0);
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
+    await page.evaluate(() => localStorage.setItem("circula-session", "token"));
     await page.reload();
     await page
       .getByRole("row", { name: /^February to March 2026/ })
@@ -180,7 +180,7 @@ describePages("the market", (pages) => {
       "/v1/whoami": { oid: "A", name: "Harbour Exchange", kinds: ["exchange"] },
       "/v1/market/lines": linesOf,
     });
-    await page.evaluate(() => sessionStorage.setItem("circula-session", "token"));
+    await page.evaluate(() => localStorage.setItem("circula-session", "token"));
     await page.reload();
     expect(await openEachPart(page)).toEqual([
       "50,000,000.00",

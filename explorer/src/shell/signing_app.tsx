@@ -1,12 +1,16 @@
 // The entry point of circula.html.
 
 import { render } from "preact";
+import { to } from "../address.ts";
 import { connection } from "../identity/connection.ts";
 import { Setup } from "../pages/settings/Setup.tsx";
+import { sessionToken } from "../session.ts";
 import "../style.css";
 
 const isFromDisk = location.protocol === "file:";
 const place = document.getElementById("pages");
+
+if (!location.hash && !sessionToken()) history.replaceState(null, "", to("sign-in"));
 
 if (isFromDisk && connection()) void import("./main.tsx");
 else if (place) render(<Setup isFromDisk={isFromDisk} />, place);

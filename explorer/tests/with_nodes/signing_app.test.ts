@@ -1,5 +1,5 @@
 // circula.html, opened from disk, against a real node.
-import { createPrivateKey, generateKeyPairSync } from "node:crypto";
+import { createHash, createPrivateKey, generateKeyPairSync } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, t
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { connectApp, newPerson, submitKeys } from "./people.ts";
+import { confirm } from "./signing.ts";
 
 describe.skipIf(!chromiumPath || !program)(
   "the signing app (needs chromium and CIRCULA_BIN)",
@@ -181,6 +182,30 @@ describe.skipIf(!chromiumPath || !program)(
       expect((await fetch(`${market.url}/v1/session`, { method: "DELETE", headers })).status).toBe(204);
       await page.getByRole("link", { name: "Nodes", exact: true }).click();
       await expect.poll(async () => sessionStatus(await storedToken(page)), { timeout: waitMs }).toBe(200);
+    });
+
+    test("signs and submits a record, and hashes a file", async () => {
+      const content = write("tides.csv", "3,4\n");
+      const asset = ["asset", "--title", "Tide tables", "--content", content];
+      market.run(
+        "draft",
+        ...asset,
+        "--key",
+        "cdo",
+        "-o",
+        path("draft.json"),
+        "--home",
+        path("homes", "provider"),
+      );
+      const page = await openSignedIn();
+      await page.goto(`${inject("app")}#/draft`);
+      await page.locator("input[accept='.json']").setInputFiles(path("draft.json"));
+      await confirm(page);
+      await page.locator("[data-result=accepted]").waitFor();
+      await page.goto(`${inject("app")}#/certificate`);
+      await page.locator("main input[type=file]:not([accept])").setInputFiles(content);
+      const digest = createHash("sha256").update(readFileSync(content)).digest("hex");
+      await page.waitForURL(({ hash }) => hash === `#/find/${digest}`);
     });
 
     test("opens a pasted link, and checks proofs against the pinned policy only", async () => {

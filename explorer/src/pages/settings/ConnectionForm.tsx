@@ -36,9 +36,7 @@ export function ConnectionForm() {
     <Form submit={say.connect} isBusy={isBusy} onSubmit={() => attempt(connect)}>
       <Field label={say.address} hint={say.addressHint} error={errorAt("address")}>
         <input
-          type="text"
-          inputMode="url"
-          spellcheck={false}
+          type="url"
           maxLength={maxAddress}
           value={address}
           onInput={(event) => setAddress(event.currentTarget.value)}
