@@ -15,6 +15,8 @@ export interface DraftInput {
   readonly records: readonly NewRecord[];
   /** The author's organisation code. It need not be the signed-in organisation. */
   readonly by: string;
+  /** Set if the user may not dry-run these records. `signers` must then state every requirement. */
+  readonly skipsDryRun?: boolean;
   /** Signers that a dry run does not name, such as the majority holders of the right to operate. */
   readonly signers?: readonly (string | Demand)[] | undefined;
 }

@@ -63,7 +63,7 @@ export async function prepare(
   for (let round = 1; ; round += 1) {
     const chosen = choose();
     const draft = build(input, chosen, context);
-    const forecast = await forecastOf(draft, signal);
+    const forecast = input.skipsDryRun ? [] : await forecastOf(draft, signal);
     demands = demands.map((known, at) => [...known, ...(forecast[at]?.requirements ?? [])]);
     // Dependent records share their signers, so that the last signer can submit all of them in order.
     if (hasDependencies(draft) || forecast.length < demands.length)

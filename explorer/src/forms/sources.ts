@@ -95,12 +95,15 @@ const searchFor = (kinds: readonly string[]) => async (text: string, signal: Abo
   );
 };
 
-export const organisations = (role?: string): Source => ({
+/** `exchange` omits the members of other exchanges. */
+export const organisations = (role?: string, exchange?: string): Source => ({
   async list() {
     const all = await firstPage<Shape<"OrgState">>(
       `/v1/subjects?prefix=org/&view=1&limit=${maxOrganisations}`,
     );
-    const eligible = all.filter(({ fields }) => !role || fields.kinds?.some((kind) => kind === role));
+    const eligible = all
+      .filter(({ fields }) => !exchange || (fields.admitted_by || exchange) === exchange)
+      .filter(({ fields }) => !role || fields.kinds?.some((kind) => kind === role));
     return distinct(eligible.map(({ id, fields }) => [id, fields.profile?.name ?? id])).sort(byText);
   },
   other: "search",

@@ -26,6 +26,8 @@ export const words = inBothLanguages(
       lapsed: "lapsed",
       listed: "listed",
       upcoming: "not started",
+      ordered: "requested",
+      counted: "approved",
     },
     organisations: {
       exchange: "data exchange",
@@ -63,6 +65,8 @@ export const words = inBothLanguages(
       lapsed: "已失效",
       listed: zh.terms.listed,
       upcoming: "未开始",
+      ordered: "已申请",
+      counted: zh.terms.counted,
     },
     organisations: {
       exchange: zh.terms.exchange,

@@ -3,7 +3,7 @@ import { Late } from "../../components/Late.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
-import { Actors } from "../../ledger/deal/NextStep.tsx";
+import { Actors } from "../../ledger/deal/Actors.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { actionLabel, taskName } from "../../ledger/deal/words.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";

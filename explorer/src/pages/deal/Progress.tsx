@@ -1,6 +1,6 @@
 import { Banner } from "../../components/Banner.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
-import { Actors } from "../../ledger/deal/NextStep.tsx";
+import { Actors } from "../../ledger/deal/Actors.tsx";
 import type { Next } from "../../ledger/deal/next.ts";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
 import { lastMoment } from "../../time.ts";

@@ -1,11 +1,17 @@
+import type { Shape } from "circula";
 import { Plus } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Form } from "../../components/Form.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import type { DraftProps } from "../../draft/new_record.ts";
 import type { Input } from "../../forms/model.ts";
+import { organisations } from "../../forms/sources.ts";
 import { formSpec } from "../../forms/spec.ts";
 import { useBatch } from "../../forms/use_batch.tsx";
+import { subjectFields } from "../../ledger/subject_fields.ts";
+import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 import { maxBatch } from "../tasks/task.ts";
 import type { BankAccount } from "./load.ts";
@@ -13,13 +19,14 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly account: BankAccount;
+  readonly isBank: boolean;
   readonly nowMs: number;
   /** The address of the account's recent deposits. */
   readonly list: string;
 }
 
 /** The bank is always the author. Deposits that the exchange enters go to the bank for its signature. */
-export default function DepositForm({ account: { exchange, currency, bank }, nowMs, list }: Props) {
+export default function DepositForm({ account: { exchange, currency, bank }, isBank, nowMs, list }: Props) {
   const say = words();
   const [length, setLength] = useState(1);
   const labels = {
@@ -37,10 +44,11 @@ export default function DepositForm({ account: { exchange, currency, bank }, now
     labels,
     hints,
   });
-  const inputs = spec.inputs.map(
-    (input): Input =>
-      input.path === "guarantee_fund" ? { ...input, when: ({ oid }) => oid === exchange } : input,
-  );
+  const changes: Readonly<Record<string, Partial<Input>>> = {
+    oid: { source: organisations(undefined, exchange) },
+    guarantee_fund: { when: ({ oid }) => oid === exchange },
+  };
+  const inputs = spec.inputs.map((input) => ({ ...input, ...changes[input.path] }) as Input);
   const blank = { spec: { ...spec, inputs }, initial: { value_date_s: isoDay(nowMs) } };
   const batch = useBatch(Array.from({ length }, (_, index) => ({ ...blank, key: String(index) })));
   const { entries } = batch;
@@ -50,10 +58,15 @@ export default function DepositForm({ account: { exchange, currency, bank }, now
         {say.viewDeposits}
       </Button>
     );
-    return <DraftToSign key={entries.length} {...batch.draft} by={bank} onward={onward} />;
+    const Review = isBank ? DraftToSign : SendToBank;
+    return <Review key={entries.length} {...batch.draft} by={bank} onward={onward} />;
   }
   const add = (
-    <Button icon={Plus} disabled={entries.length >= maxBatch} onClick={() => setLength(length + 1)}>
+    <Button
+      icon={Plus}
+      disabled={batch.isBusy || entries.length >= maxBatch}
+      onClick={() => setLength(length + 1)}
+    >
       {say.add}
     </Button>
   );
@@ -74,5 +87,25 @@ export default function DepositForm({ account: { exchange, currency, bank }, now
       ))}
       <p class="quiet">{say.limit(maxBatch)}</p>
     </Form>
+  );
+}
+
+/** The node refuses the exchange a dry run of a deposit, so the bank's finance keys are named explicitly. */
+function SendToBank(props: DraftProps) {
+  const threshold = useLoaded(async (signal) => {
+    const parameters = await subjectFields<Shape<"Parameters">>("config/parameters", signal);
+    return BigInt(parameters?.two_finance_above_minor ?? 0);
+  }, []);
+  const review = (above: bigint) => {
+    const isLarge =
+      above > 0n &&
+      props.records?.some(({ fields }) => BigInt((fields as Shape<"FundsIn">).amount_minor ?? 0) > above);
+    const signers = [{ oid: props.by, usages: ["finance"], count: isLarge ? 2 : 1 }];
+    return <DraftToSign {...props} signers={signers} skipsDryRun />;
+  };
+  return (
+    <Answer of={threshold} isPart>
+      {review}
+    </Answer>
   );
 }

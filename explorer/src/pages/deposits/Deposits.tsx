@@ -28,6 +28,7 @@ function Deposits({ who, path, query }: MemberPageProps) {
   );
   const [accounts = []] = loaded.value ?? [];
   const account = accounts.find((one) => keyOf(one) === query.get("account")) ?? accounts[0];
+  const isBank = account?.bank === who.oid;
   const current = { account: account ? keyOf(account) : "" };
   const list = to("deposits", current);
   return (
@@ -44,7 +45,7 @@ function Deposits({ who, path, query }: MemberPageProps) {
           )
         }
       >
-        {isNew && account && account.bank !== who.oid ? say.bankSigns : say.summary}
+        {isNew && account && !isBank ? say.bankSigns : say.summary}
       </PageHeader>
       <Answer of={loaded} isPart>
         {([, nowMs]) =>
@@ -54,9 +55,15 @@ function Deposits({ who, path, query }: MemberPageProps) {
                 <AccountFilter accounts={accounts} value={current.account} path={path} />
               )}
               {isNew ? (
-                <DepositForm key={current.account} account={account} nowMs={nowMs} list={list} />
+                <DepositForm
+                  key={current.account}
+                  account={account}
+                  isBank={isBank}
+                  nowMs={nowMs}
+                  list={list}
+                />
               ) : (
-                <RecentDeposits account={account} canCorrect={account.bank === who.oid} />
+                <RecentDeposits account={account} canCorrect={isBank} />
               )}
             </>
           ) : (

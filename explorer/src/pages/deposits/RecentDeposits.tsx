@@ -14,7 +14,11 @@ export function RecentDeposits({ account, canCorrect }: { account: BankAccount; 
   const correct: Column<Deposit> = {
     title: say.action,
     show: ({ id, state }) =>
-      state && <Button href={to("new", "deposit correct", { "correct.deposit": id })}>{say.correct}</Button>,
+      state && (
+        <Button kind="link" href={to("new", "deposit correct", { "correct.deposit": id })}>
+          {say.correct}
+        </Button>
+      ),
   };
   const columns: Column<Deposit>[] = [
     dateColumn(say.valueDate, ({ value_date }) => Date.parse(`${value_date}T00:00:00+08:00`)),

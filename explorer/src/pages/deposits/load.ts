@@ -1,5 +1,6 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
+import { ifReadable } from "../../ledger/access.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { ifFound, subjectFields } from "../../ledger/subject_fields.ts";
 
@@ -32,7 +33,7 @@ export async function loadRecentDeposits({ exchange, currency }: BankAccount, si
     rows.slice(0, maxDeposits).map(
       async (row): Promise<Deposit> => ({
         ...row,
-        state: await subjectFields(`deposit/${row.id}`, signal),
+        state: await ifReadable(subjectFields(`deposit/${row.id}`, signal)),
       }),
     ),
   );

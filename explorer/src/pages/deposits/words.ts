@@ -16,7 +16,7 @@ export const words = inBothLanguages(
     status: "Status",
     statuses: { credited: "Credited", fund: "Guarantee fund", reversed: "Reversed" },
     action: "Action",
-    correct: "Correct",
+    correct: "Make correction",
 
     record: "Record deposits",
     bankSigns: "The deposit is credited once the settlement bank has signed it.",

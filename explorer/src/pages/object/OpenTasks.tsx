@@ -2,7 +2,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { Actors } from "../../ledger/deal/NextStep.tsx";
+import { Actors } from "../../ledger/deal/Actors.tsx";
 import { byDeadline, loadTasks, type Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";

@@ -35,7 +35,11 @@ export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) 
         <Button href={taskAddress(id, action)}>{action === "pay" ? say.confirm : taskName(action)}</Button>
       );
     if (fields.status !== "paid" || !allowsLateReturn) return undefined;
-    return <Button href={to("new", "payout returned", { "returned.payout": id })}>{say.lateReturn}</Button>;
+    return (
+      <Button kind="link" href={to("new", "payout returned", { "returned.payout": id })}>
+        {say.lateReturn}
+      </Button>
+    );
   };
   const columns: Column<Payout>[] = [
     {

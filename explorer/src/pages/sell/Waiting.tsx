@@ -8,7 +8,7 @@ import { Late } from "../../components/Late.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Timeline, type TimelineEvent } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { Actors } from "../../ledger/deal/NextStep.tsx";
+import { Actors } from "../../ledger/deal/Actors.tsx";
 import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { actionLabel, outcomeLabel, taskName } from "../../ledger/deal/words.ts";

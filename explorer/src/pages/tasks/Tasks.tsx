@@ -10,7 +10,8 @@ const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
 /** "#/tasks" is the queue. Longer paths open one task or a batch, and only they load the forms. */
 function Tasks(props: MemberPageProps) {
   const { who, path, query } = props;
-  const queue = useLoaded((signal) => loadQueue(who.oid, signal), [who.oid]);
+  const refresh = path.length === 0 ? { everyMs: 60_000 } : {};
+  const queue = useLoaded((signal) => loadQueue(who.oid, signal), [who.oid], refresh);
   return (
     <Answer of={queue}>
       {(value) =>

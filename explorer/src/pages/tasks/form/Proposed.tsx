@@ -1,4 +1,4 @@
-import { readRecord } from "circula";
+import { fromBase64Url, readRecord } from "circula";
 import { ask } from "../../../api.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Contents } from "../../../draft/Contents.tsx";
@@ -16,6 +16,5 @@ export function Proposed({ hex }: { hex: string }) {
 
 async function recordOf(id: string, signal: AbortSignal) {
   const { bytes } = await ask<{ bytes: string }>(`/v1/records/${id}`, { signal });
-  const base64 = bytes.replaceAll("-", "+").replaceAll("_", "/");
-  return readRecord(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+  return readRecord(fromBase64Url(bytes) ?? new Uint8Array());
 }

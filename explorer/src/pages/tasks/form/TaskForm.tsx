@@ -1,3 +1,4 @@
+import { TitleRequestState } from "circula";
 import { useState } from "preact/hooks";
 import { to } from "../../../address.ts";
 import { Button } from "../../../components/Button.tsx";
@@ -6,11 +7,11 @@ import { Form, Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
+import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
 import { Proposed } from "./Proposed.tsx";
-import { Requested } from "./Requested.tsx";
 import { Shortfall } from "./Shortfall.tsx";
 import { TaskFacts } from "./TaskFacts.tsx";
 import { words } from "./words.ts";
@@ -103,12 +104,15 @@ export function TaskForm({ items, entries: all, by }: Props) {
 }
 
 function Background({ item }: { item: Item }) {
-  const request = stateOf(item, "title_request");
+  const { change, renew, deregister, transfer, surrender } = stateOf(item, "title_request") ?? {};
+  const request = Object.entries({ change, renew, deregister, transfer, surrender }).find(
+    ([, value]) => value,
+  );
   const [kind, hex = ""] = item.subject.split("/");
   return (
     <Section title={words().summary}>
       <TaskFacts item={item} />
-      {request && <Requested request={request} />}
+      {request && <LinkedFields type={TitleRequestState} view={Object.fromEntries([request])} />}
       {(kind === "decision" || kind === "resolution") && <Proposed hex={hex} />}
     </Section>
   );
