@@ -101,7 +101,7 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByRole("row", { name: /Congestion.*Awaiting seller.*300\.00/ }).waitFor();
       run("provider", `submit order accept ${order}`);
       propose(
-        `contract sign ${order} --acts process --to ${nextYear}-12-31 --milestone 300.00@${nextYear}-06-30 --acceptance-days 5 --forum @arbitrator --text terms.txt`,
+        `contract sign ${order} --acts process --to ${nextYear}-12-31 --milestone 300.00@${nextYear}-06-30 --acceptance-days 5 --forum @arbitrator --text terms.txt --signer @buyer:cdo`,
         "exchange-a",
       );
       await go(`#/deal/${order}`);

@@ -6,7 +6,7 @@ export const words = inBothLanguages(
     title: "Data catalogue",
     summary:
       "Datasets, APIs, models and reports with registered ownership, from every exchange on this ledger.",
-    searchHint: "Search products and suppliers",
+    searchHint: "Search products",
     examples: "Try",
     searchRegister: "Search titles, certificates and organisations instead",
     filters: "Filters",
@@ -40,7 +40,7 @@ export const words = inBothLanguages(
   {
     title: "数据产品目录",
     summary: "汇集本账本各数据交易机构挂牌的数据集、接口、模型和报告，产权均经登记。",
-    searchHint: "搜索产品或供应商",
+    searchHint: "搜索产品",
     examples: "试试",
     searchRegister: "改为搜索产权登记、凭证和机构",
     filters: "筛选",

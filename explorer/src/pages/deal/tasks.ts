@@ -1,3 +1,4 @@
+import { imported } from "../../components/lazy.tsx";
 import { byDeadline, type Next, type TaskSubject } from "../../ledger/deal/next.ts";
 
 export interface DealTask extends Next {
@@ -17,7 +18,7 @@ export async function dealTasks(
     .flatMap(({ id, tasks }) => tasks.map((task) => ({ ...task, id, deal: id })))
     .sort(byDeadline);
   if (!reader || !all.some(({ action }) => action === "sign_contract")) return all;
-  const { pendingRequests, bodyOf } = await import("../../draft/requests.ts");
+  const { pendingRequests, bodyOf } = await imported(import("../../draft/requests.ts"));
   const requests = new Map(
     (await pendingRequests(reader, signal)).map((request) => [
       bodyOf(request, "Contract")?.sign?.order,

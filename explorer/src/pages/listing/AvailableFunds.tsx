@@ -4,8 +4,8 @@ import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
-import { readOptional } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -18,8 +18,7 @@ interface Props {
 export function AvailableFunds({ buyer, at: { exchange, currency }, required }: Props) {
   const key = `account/avail/${buyer}@${exchange}/${currency}`;
   const loaded = useLoaded(
-    async (signal) =>
-      BigInt((await readOptional<Shape<"AccountState">>(key, signal))?.fields.balance_minor ?? 0),
+    async (signal) => BigInt((await subjectFields<Shape<"AccountState">>(key, signal))?.balance_minor ?? 0),
     [key],
   );
   const say = words();

@@ -1,17 +1,12 @@
 import type { Shape } from "circula";
-import { ask, hasCode } from "../../api.ts";
+import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import { type Offer, statusAt } from "./offer.tsx";
 
 const read = <Fields>(key: string, signal: AbortSignal) =>
   ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
-
-export const readOptional = <Fields>(key: string, signal: AbortSignal) =>
-  read<Fields>(key, signal).catch((fault) => {
-    if (hasCode(fault, "E_NOT_FOUND")) return undefined;
-    throw fault;
-  });
 
 export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 
@@ -19,7 +14,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
   const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
   const [details, product, version, right, restriction, clock] = await Promise.all([
-    readOptional<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal),
+    ifFound(read<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
     read<Shape<"ProductState">>(`product/${offer.product}`, signal),
     read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
     read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
@@ -50,7 +45,7 @@ async function obstacleFor(buyer: string, offer: Offer, sellers: readonly string
   if (offer.exchange === buyer) return { reason: "ownExchange" } as const;
   const { admitted_by: exchange } = (await read<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
   if (!exchange || exchange === offer.exchange) return undefined;
-  const config = await readOptional<Shape<"Successors">>("config/successors", signal);
+  const config = await ifFound(read<Shape<"Successors">>("config/successors", signal));
   // An exchange that has exited passes its members on, so the dry run decides for them.
   const hasSuccessor = config?.fields.successors?.some(
     ({ oid, duty }) => oid === exchange && duty === "exchange",
