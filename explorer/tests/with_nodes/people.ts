@@ -13,16 +13,6 @@ export interface Person {
   /** Opens a page by its address, such as "#/sell". */
   go(address: string): Promise<void>;
   press(button: string | RegExp): Promise<void>;
-  /** Opens the task of this name, and makes its draft after `fill`. */
-  take(task: string, fill?: () => Promise<unknown>): Promise<void>;
-  /** Signs the draft on the page with a key of the home. */
-  sign(key?: string): Promise<void>;
-  /** Saves the draft with the signatures that it has, for the next who signs. */
-  save(): Promise<string>;
-  /** Takes a draft from somebody else. */
-  receive(draft: string): Promise<void>;
-  /** Sends it, and waits until the ledger has it. */
-  send(): Promise<void>;
 }
 
 export interface PersonOptions {
@@ -57,7 +47,7 @@ export async function newPerson(
 ): Promise<Person> {
   const home = join(market.directory, "homes", member);
   const run = (...words: string[]) => market.run(...words, "--home", home);
-  const context = await browser.newContext({ locale, viewport: { width: 1000, height: 750 } });
+  const context = await browser.newContext({ locale, viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   page.setDefaultTimeout(waitMs);
   page.on("pageerror", (fault) => complain(`${member}: ${fault.message}`));
@@ -91,32 +81,5 @@ export async function newPerson(
     run,
     go,
     press,
-    async take(task, fill) {
-      await go("#/tasks");
-      await page.getByRole("link", { name: task, exact: true }).click();
-      await page.getByRole("button", { name: /make the draft/ }).waitFor();
-      await fill?.();
-      await press(/make the draft/);
-    },
-    async sign(key = "cdo") {
-      const signed = page.getByText("✓ signed");
-      const before = await signed.count();
-      await page.locator("input[accept='.pem']").setInputFiles(join(home, "keys", `${key}.pem`));
-      await press("Sign");
-      await signed.nth(before).waitFor();
-    },
-    async save() {
-      const saving = page.waitForEvent("download");
-      await press("Save the draft");
-      return (await saving).path();
-    },
-    async receive(draft) {
-      await page.locator("input[accept='.json']").setInputFiles(draft);
-      await page.getByRole("heading", { name: "What is signed" }).waitFor();
-    },
-    async send() {
-      await press("Send it to the ledger");
-      await page.getByText("This is in the ledger now").waitFor();
-    },
   };
 }

@@ -1,0 +1,111 @@
+// One product from registration to payout. Each organisation has its own browser profile and signs in circula.html, so no
+// page from the node ever sees a key. The command line only founds the chain, skips the notice periods and checks the result.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { verify } from "circula";
+import { expect, onTestFinished, test } from "vitest";
+import { program, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
+import { downloaded } from "../figures.ts";
+import { picture } from "./demo/fixture.ts";
+import { newPerson } from "./people.ts";
+import { addPayee, listProduct, makeProduct, registerData, setSplit } from "./selling.ts";
+import { orderProduct } from "./shopping.ts";
+import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
+import { completeTask, openPage, recordDeposit, requestPayout } from "./tasks.ts";
+
+test.skipIf(!program || !chromiumPath).each([
+  { locale: "en-GB", data: "Road sensor readings", name: "Traffic index", settled: "Settled" },
+  { locale: "zh-CN", data: "道路传感器数据", name: "交通指数", settled: "已结算" },
+] as const)(
+  "a product goes from registration to payout: $locale (needs chromium and CIRCULA_BIN)",
+  { timeout: 3 * slowMachineMs },
+  async ({ locale, data, name, settled }) => {
+    const market = rehearse(
+      "--profile",
+      "production",
+      "--clock",
+      "scripted",
+      "--time",
+      "2026-06-01T09:00:00+08:00",
+    );
+    onTestFinished(market.end);
+    const browser = await startBrowser();
+    onTestFinished(() => browser.close());
+    const complaints: string[] = [];
+    const run = (member: string, command: string) =>
+      market.run(...command.split(" "), "--home", join(market.directory, "homes", member));
+    const signIn = async (member: string) => {
+      const { page } = await newPerson(browser, market, member, (text) => complaints.push(text), {
+        locale,
+        app: true,
+      });
+      page.on("framenavigated", (frame) => frame.url().startsWith("file:") || complaints.push(frame.url()));
+      return page;
+    };
+    const provider = await signIn("provider");
+    const partner = await signIn("vendor-b");
+    const registrar = await signIn("registrar");
+    const exchange = await signIn("exchange-a");
+    const buyer = await signIn("buyer");
+    const bank = await signIn("bank");
+
+    const certify = async () => {
+      await completeTask(registrar, "accept_application");
+      await completeTask(registrar, "examine");
+      run("exchange-a", "clock advance --by 14d");
+      await completeTask(registrar, "issue");
+    };
+    const asset = await registerData(provider, data);
+    await certify();
+    const product = await makeProduct(provider, asset, name);
+    await certify();
+
+    await setSplit(provider, product, async () => {
+      await addPayee(provider, market.oid("vendor-b"), 30);
+      await picture(provider, "sell");
+    });
+    await openFromInbox(partner);
+    await partner.locator(".draft").getByText(name).first().waitFor();
+    await picture(partner, "review");
+    await confirm(partner);
+    await signFromInbox(exchange);
+    await listProduct(provider, product, "10000", data);
+    await signFromInbox(exchange);
+
+    const deal = await orderProduct(buyer, name);
+    await completeTask(provider, "answer_order");
+    await completeTask(provider, "sign_contract");
+    await signFromInbox(buyer);
+    await signFromInbox(exchange);
+    await recordDeposit(bank, { oid: market.oid("buyer"), amount: "10000", reference: "T-1" });
+    await completeTask(buyer, "hold");
+    await completeTask(provider, "deliver");
+    await completeTask(provider, "finish");
+    await completeTask(buyer, "accept");
+    await completeTask(exchange, "settle");
+    await openPage(buyer, deal);
+    await buyer.locator(".page-header .badge", { hasText: settled }).waitFor();
+
+    await requestPayout(provider);
+    await completeTask(bank, "pay");
+
+    // After the exchange's fee of 2%, 9,800 is split 70:30.
+    const policy = readFileSync(join(market.directory, "policy.txt"), "utf8");
+    for (const [page, income] of [
+      [provider, "6,860.00"],
+      [partner, "2,940.00"],
+    ] as const) {
+      await openPage(page, "#/income/2026-06");
+      const statement = await downloaded(page.locator(".page-header .primary"));
+      expect(statement).toContain(income);
+      expect(verify(statement, policy).verified).toBe(true);
+    }
+    const atBank = run(
+      "exchange-a",
+      "statement --account --kind bank --exchange @exchange-a --month 2026-06 --json -q",
+    );
+    expect(String(JSON.parse(atBank).closing_minor)).toBe("314000");
+    expect(complaints).toEqual([]);
+  },
+);
