@@ -191,7 +191,7 @@ describePages("month's end", (pages) => {
     await drop(page, "april.csv", `${april}2026-04-30,T-3,50.00\n`);
     await follow(page, "Record deposit");
     await page.getByRole("heading", { name: "Month end" }).waitFor({ state: "detached" });
-    expect(page.url()).toContain("#/deposits/new");
+    expect(page.url()).toContain("#/deposits/new?account=919900000000000018-CNY");
     node[history.replace("history", "movements")].rows.push(movement("deposit", "2026-04-30", "5000", "T-3"));
     await page.goBack();
     await page.getByText("3 lines match, 0 differ.").waitFor();

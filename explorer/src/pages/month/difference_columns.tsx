@@ -30,7 +30,7 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
       ({ movement }) =>
         movement && to("account", "bank", exchange, exchange, currency, isoDate(movement.posted).slice(0, 7)),
     ),
-    { title: say.nextStep, show: (row) => nextStep(row, `${exchange}/${currency}`) },
+    { title: say.nextStep, show: (row) => nextStep(row, `${exchange}-${currency}`) },
   ];
 }
 
