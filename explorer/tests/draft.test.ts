@@ -1,17 +1,40 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { parseObjectId, publicKey, readDraft, signDraft, toHex, writeDraft } from "circula";
+import {
+  buildRecord,
+  Listing,
+  newDraft,
+  objectId,
+  publicKey,
+  readDraft,
+  readRecord,
+  signDraft,
+  signersOf,
+  toHex,
+  writeDraft,
+} from "circula";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
+import { translate } from "../src/draft/chinese_errors.ts";
+import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
 import { nodes, status, subject } from "./answers.ts";
-import { type Answers, barriers, describePages, problem, type View } from "./browser.ts";
+import { type Answers, barriers, describePages } from "./browser.ts";
 
 const buyer = "919900000000000106";
-const exchange = "919900000000000018";
 const listing = "ls-j05srzwaq43mqd67qgtf2fdhz0";
-const product = "pd-68scepcq9cetz4mkyp4rnw8w6w";
+const chainId = new Uint8Array(32).fill(7);
+const seed = new Uint8Array(randomBytes(32));
+const otherSeed = new Uint8Array(randomBytes(32));
+
+function suspension(signers: Uint8Array[], reason = "") {
+  const head = { author: publicKey(seed), signers: signers.map(publicKey) };
+  const record = readRecord(
+    buildRecord(Listing, { suspend: { listing: objectId("listing", listing), reason } }, head),
+  );
+  return { record, draft: newDraft(chainId, [record.bytes]) };
+}
 
 describe("the keys that a draft asks for", () => {
   const key = (oid: string, usage: string) => ({ key: `${oid} ${usage}`, oid, usage });
@@ -25,159 +48,148 @@ describe("the keys that a draft asks for", () => {
     expect(keysFor([{ oid: "b", usages: ["cdo"], count: 1 }], keys, new Set())).toEqual([]);
   });
   test("are others when somebody prefers them", () => {
+    expect(keysFor([daily], keys, new Set(["a cdo"]), new Set(["a officer"]))).toEqual([key("a", "officer")]);
     expect(keysFor([daily], keys, new Set(["a officer"]))).toEqual([key("a", "officer")]);
     expect(othersFor(key("a", "cdo"), [key("a", "cdo")], [daily], keys)).toHaveLength(2);
     expect(othersFor(key("a", "cdo"), [key("a", "cdo")], [data], keys)).toEqual([]);
   });
 });
 
-describePages("a draft in a page", (pages) => {
-  const seed = new Uint8Array(randomBytes(32));
-  const otherSeed = new Uint8Array(randomBytes(32));
-  const organisation = (oid: string, name: string) => ({
-    [`/v1/subjects/org/${oid}`]: subject(`org/${oid}`, { profile: { name } }),
+describe("the inbox", () => {
+  const keys = [{ key: toHex(publicKey(seed)), seedFor: () => seed }];
+
+  test("accepts a record of limited size that the user signs", () => {
+    expect(fitsInbox(suspension([otherSeed]).draft, keys)).toBe(true);
+    expect(fitsInbox(suspension([otherSeed]).draft, [])).toBe(false);
+    expect(fitsInbox(suspension([otherSeed], "x".repeat(12_000)).draft, keys)).toBe(false);
   });
+
+  test("is not used if a record would be submitted before its dependency", () => {
+    const { record } = suspension([otherSeed]);
+    const fitsWith = (id: Uint8Array) => {
+      const second = buildRecord(Listing, { resume: { listing: id } }, { author: publicKey(seed) });
+      return fitsInbox(newDraft(chainId, [record.bytes, second]), keys);
+    };
+    expect(fitsWith(objectId("listing", listing))).toBe(true);
+    expect(fitsWith(record.id.slice(0, 16))).toBe(false);
+  });
+
+  test("holds back a fully signed record until the one before it is complete", () => {
+    const context = {
+      chainId,
+      oid: buyer,
+      canSign: true,
+      hasInbox: true,
+      times: { createdAtMs: 1n, expiresAtMs: 2n },
+    };
+    const sent = (...group: ReturnType<typeof suspension>[]) =>
+      submitOrGive(group, keys, context).map(({ records }) => records.map(({ name }) => name));
+    expect(sent(suspension([otherSeed]), suspension([]))).toEqual([["APPROVAL", "APPROVAL"]]);
+    expect(sent(suspension([]), suspension([otherSeed]))).toEqual([["LISTING"], ["APPROVAL"]]);
+  });
+});
+
+test("a refusal is translated with its values, and an unknown one is kept", () => {
+  expect(translate("the record must come from A, the settlement bank of B")).toBe(
+    "该记录必须由 B 的结算银行 A 发起",
+  );
+  expect(translate("unheard-of")).toBe("unheard-of");
+});
+
+describePages("a draft on a chain without an inbox", (pages) => {
   const keyOf = (owner: Uint8Array, usage: string) =>
     subject(`key/${toHex(publicKey(owner))}`, {
-      ...{ oid: buyer, usage, not_before_s: "0", not_after_s: "0", revoked_at_s: "0" },
+      oid: buyer,
+      usage,
+      not_before_s: "0",
+      not_after_s: "0",
+      revoked_at_s: "0",
     });
-  const forecast = (outcome: object) => ({
-    records: [
-      {
-        record: "ab".repeat(32),
-        requirements: [{ oid: buyer, usages: ["officer", "cdo"], met: true, count: 1 }],
-        ...outcome,
-      },
-    ],
-  });
-
-  /** A ledger on which somebody may order traffic figures for 10,000 yuan. */
+  const chain = { ...status, chain_id: toHex(chainId), rules: { in_force: 2 } };
+  const requirements = [{ oid: buyer, usages: ["officer", "cdo"], met: true, count: 1 }];
   const answers: Answers = {
-    "/v1/status": { ...status, rehearsal: true, clock: "wall", chain_id: "07".repeat(32) },
+    "/v1/status": chain,
     "/v1/nodes": nodes,
+    "/v1/subjects/config/chain": subject("config/chain", { active: [{ type: 15, version: 1 }] }),
     "/v1/clock": { ledger_time_ms: status.ledger_time_ms, clock: "wall" },
     "/v1/whoami": { oid: buyer, name: "Harbour Data", kinds: ["buyer"], reads: "own" },
-    ...organisation(buyer, "Harbour Data"),
-    ...organisation(exchange, "Harbour Exchange"),
-    [`/v1/subjects/product/${product}`]: subject(`product/${product}`, { title: "Traffic index" }),
-    [`/v1/subjects/listing_details/${listing}`]: problem(404, "E_NOT_FOUND"),
-    [`/v1/subjects/listing/${listing}`]: subject(`listing/${listing}`, {
-      ...{ exchange, product, product_version: 1, price_minor: "1000000", price_version: 1, currency: "CNY" },
-      ...{ purposes: [], from_s: "1782000000", to_s: "0", status: "listed" },
+    "/v1/subjects": { subjects: [] },
+    "/v1/related": (query: URLSearchParams) => ({
+      subjects: query.get("kind") === "key" ? [keyOf(seed, "cdo"), keyOf(otherSeed, "officer")] : [],
     }),
-    [`/v1/subjects/listing/${toHex(parseObjectId(listing).id)}`]: subject(`listing/${listing}`, {
-      exchange,
-      product,
-      currency: "CNY",
-    }),
-    "/v1/related": { subjects: [keyOf(seed, "cdo"), keyOf(otherSeed, "officer")] },
-    [`/v1/subjects?prefix=key/${toHex(publicKey(seed))}&view=1&limit=1000`]: {
-      subjects: [keyOf(seed, "cdo")],
-    },
-    "/v1/dryrun": forecast({ code: "E_OK" }),
+    "/v1/dryrun": { records: [{ code: "E_OK", requirements }] },
   };
+  const form = `#/sign-in/token?${new URLSearchParams({ next: `#/new/listing%20resume?resume.listing=${listing}` })}`;
+  const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+  const keyInput = (page: Page) => page.locator("input[accept='.pem']");
+  const add = (page: Page, name: string, text: string) =>
+    page.getByLabel("Add signed copies").setInputFiles({ name, mimeType: "", buffer: Buffer.from(text) });
 
-  async function order(given: Answers, { language = "en", ...view }: View = {}): Promise<Page> {
-    const page = await pages.open(`#/listing/${listing}`, given, { language, ...view });
-    await page.evaluate(() => localStorage.setItem("circula-session", "token"));
-    await page.reload();
-    await page.getByRole("button", { name: language === "zh" ? "订购" : "Order", exact: true }).click();
-    await page.getByRole("heading", { name: language === "zh" ? "签署内容" : "What is signed" }).waitFor();
+  async function review(given: Answers): Promise<Page> {
+    const page = await pages.open(form, given);
+    await press(page, "Review");
     return page;
   }
-  const fileOf = (owner: Uint8Array) => ({
-    name: "key.pem",
-    mimeType: "",
-    buffer: Buffer.from(pemOf(owner)),
-  });
-  const keyFile = fileOf(seed);
-  const takesKeys = (page: Page) => page.getByText("Choose key files").count();
+  async function download(page: Page, button: string): Promise<string> {
+    const [saved] = await Promise.all([page.waitForEvent("download"), press(page, button)]);
+    return readFileSync(await saved.path(), "utf8");
+  }
 
-  test.each([
-    ["the key that was chosen", seed],
-    ["another key that would do", otherSeed],
-  ])("is signed in the page in a rehearsal on this computer, with %s", async (_, owner) => {
-    const page = await order(answers);
-    await page.setInputFiles("input[accept='.pem']", fileOf(owner));
-    await page.getByText("for a total of 10,000.00 CNY.").waitFor();
+  test("accepts no key on a production chain, and only copies of itself", async () => {
+    const page = await review(answers);
+    await page.getByText("Use the signing app to sign").waitFor();
+    expect(await keyInput(page).count()).toBe(0);
+    await add(page, "key.pem", pemOf(seed));
+    await page.getByText("key.pem is a key file and was not read").waitFor();
+    await add(page, "other.json", writeDraft(signDraft(suspension([]).draft, seed)));
+    await page.getByText("other.json is a different draft").waitFor();
+    await add(page, "cut.json", "{");
+    await page.getByText("cut.json is damaged").waitFor();
+    await page.getByText("Not signed").waitFor();
     expect(await barriers(page)).toEqual([]);
-    await page.getByRole("button", { name: "Sign", exact: true }).click();
-    await page.getByText("All have signed").waitFor();
   });
 
-  test("is signed elsewhere on a ledger that counts: the page takes no key", async () => {
-    const page = await order({
-      ...answers,
-      "/v1/status": { ...(answers["/v1/status"] as object), rehearsal: false },
-    });
-    await page.getByRole("button", { name: "Save the draft" }).waitFor();
-    expect(await takesKeys(page)).toBe(0);
-    await page.locator("input[type=file]").setInputFiles(keyFile);
-    await page.getByText("this page takes none").waitFor();
-    await page.getByText("missing").waitFor();
+  test("accepts a key in a rehearsal only on this computer", async () => {
+    const page = await review({ ...answers, "/v1/status": { ...chain, rehearsal: true } });
+    await keyInput(page).waitFor();
+    await page.goto(`http://ledger.example:${new URL(page.url()).port}/${form}`);
+    await press(page, "Review");
+    await page.getByText("Use the signing app to sign").waitFor();
+    expect(await keyInput(page).count()).toBe(0);
   });
 
-  test("is signed elsewhere in a rehearsal on another computer: the page takes no key", async () => {
-    const here = await order(answers);
-    expect(await takesKeys(here)).toBe(1);
-    await here.goto(`http://ledger.example:${new URL(here.url()).port}/#/listing/${listing}`);
-    await here.evaluate(() => localStorage.setItem("circula-session", "token"));
-    await here.reload();
-    await here.getByRole("button", { name: "Order", exact: true }).click();
-    await here.getByRole("button", { name: "Save the draft" }).waitFor();
-    expect(await takesKeys(here)).toBe(0);
+  test("can name another eligible key", async () => {
+    const page = await review(answers);
+    const officer = toHex(publicKey(otherSeed));
+    await page.locator(".draft summary", { hasText: "Keys" }).click();
+    await page.getByLabel("Signing key of").selectOption(officer);
+    await page.getByTitle(officer).waitFor({ state: "attached" });
+    expect(signersOf(readDraft(await download(page, "Download draft")))).toEqual([officer]);
   });
 
-  test.each(["en", "zh"] as const)(
-    "that the ledger would refuse is signed by nobody: %s",
-    async (language) => {
-      const refused = forecast({ code: "E_CROSS_EXCHANGE", detail: "the buyer has no account there" });
-      const page = await order({ ...answers, "/v1/dryrun": refused }, { language, width: 390 });
-      await page.getByText(/the buyer has no account there/i).waitFor();
-      expect(await page.locator(".draft input[type=file]").count()).toBe(0);
-      expect(await barriers(page)).toEqual([]);
-    },
-  );
-
-  test("is sent again as the same bytes until there is an answer, also by a page that was loaded anew", async () => {
-    let answer: unknown = "<html>no node</html>";
-    const receipt = "/v1/records/ab/receipt";
-    const page = await order({
-      ...answers,
-      get "/v1/records"() {
-        return answer;
-      },
-      [receipt]: "the receipt, to the byte",
-    });
-    const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save the draft" }).click();
-    const draft = readDraft(readFileSync(await (await saving).path(), "utf8"));
-    const signed = {
-      name: "signed.json",
-      mimeType: "",
-      buffer: Buffer.from(writeDraft(signDraft(draft, seed))),
-    };
-    await page.locator("input[accept='.json']").setInputFiles(signed);
+  test("is resubmitted as the same bytes until the node responds, even after a reload", async () => {
+    const node: Record<string, unknown> = { ...answers, "/v1/records": "<html>no node</html>" };
+    const page = await review(node);
+    const draft = readDraft(await download(page, "Download draft"));
+    await add(page, "signed.json", writeDraft(signDraft(draft, seed)));
 
     const sent: (string | undefined)[] = [];
     page.on("request", (request) => {
       if (new URL(request.url()).pathname === "/v1/records")
         sent.push(request.postDataBuffer()?.toString("hex"));
     });
-    await page.getByRole("button", { name: "Send it to the ledger" }).click();
-    await page.getByText("The same signed bytes are sent again").waitFor();
+    await press(page, "Submit");
+    await page.getByText("No confirmation yet").waitFor();
     await page.reload();
-    await page.getByRole("button", { name: "Order", exact: true }).click();
-    await page.getByText("You sent this earlier").waitFor();
-    const outcome = { record: "ab".repeat(32), position: 0, code: "E_OK", receipt };
-    answer = { envelope: "cd".repeat(32), status: "final", records: [outcome] };
-    await page.getByText("This is in the ledger now").waitFor();
+    await press(page, "Review");
+    await page.getByText("Your previous submission was interrupted").waitFor();
+    const receipt = `/v1/records/${draft.records.map(({ id }) => toHex(id))}/receipt`;
+    node[receipt] = "the exact receipt";
+    node["/v1/records"] = { status: "final", records: [{ code: "E_OK", receipt }] };
+    await page.getByText("Recorded on the ledger").waitFor();
     expect(sent.length).toBeGreaterThan(1);
     expect(new Set(sent).size).toBe(1);
     expect(await barriers(page)).toEqual([]);
-
-    const keeping = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save the receipt" }).click();
-    expect(readFileSync(await (await keeping).path(), "utf8")).toContain("the receipt, to the byte");
+    expect(await download(page, "Download receipt")).toBe("the exact receipt");
   });
 });

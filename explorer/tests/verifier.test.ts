@@ -63,7 +63,7 @@ describe.skipIf(!chromiumPath)(
     });
 
     test.each([
-      ["a period", "period.bundle.json", /earned .* in May 2023/],
+      ["a period", "period.bundle.json", /earned .* in May\s2023/],
       ["an absence", "absence.bundle.json", /contained no such item/],
       ["a value", "value.bundle.json", /contained the following for/],
       ["a receipt", "settled.receipt.json", /The ledger accepted a settlement/],
@@ -187,7 +187,7 @@ describe.skipIf(!chromiumPath)(
     test("takes a trust policy that was saved on Windows", async () => {
       const path = join(folder, "windows.txt");
       await writeFile(path, (await readFile(policy, "utf8")).replaceAll("\n", "\r\n"));
-      await finding(await open([proof("period.bundle.json"), path]), /earned .* in May 2023/);
+      await finding(await open([proof("period.bundle.json"), path]), /earned .* in May\s2023/);
     });
 
     test("signs nothing that it cannot read", async () => {

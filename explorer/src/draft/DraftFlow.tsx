@@ -12,7 +12,7 @@ import { useDrop } from "../drop.ts";
 import type { UnlockedKey } from "../identity/keys.ts";
 import { useLoaded } from "../loaded.ts";
 import { signingContext } from "./context.ts";
-import { fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
+import { completedBy, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
 import { downloadDraft, mergeFiles } from "./files.ts";
 import type { DraftInput, DraftProps } from "./new_record.ts";
 import { check, type KeyPreference, prepare } from "./prepare.ts";
@@ -44,9 +44,10 @@ function DraftReview({ input, submit, onBack, onDrop }: Props) {
   const [file, setFile] = useState<Draft>();
   const [errors, setErrors] = useState<readonly string[]>([]);
   const source = file ?? input;
+  const version = [!source, swaps.length, unlocked.length].join();
   const loaded = useLoaded(
-    async (signal) => source && asAnswer(load(source, { unlocked, swaps }, signal)),
-    [!source, swaps, unlocked.length],
+    async (signal) => source && { ...(await asAnswer(load(source, { unlocked, swaps }, signal))), version },
+    [version],
   );
   const open = async (files: Iterable<File> = []) => {
     const current = file ?? loaded.value?.draft;
@@ -109,7 +110,7 @@ function DraftReview({ input, submit, onBack, onDrop }: Props) {
       ))}
       {source ? (
         <Answer of={loaded} isPart>
-          {(of) => of && review({ ...of, draft: file ?? of.draft })}
+          {(of) => of?.version === version && review({ ...of, draft: file ?? of.draft })}
         </Answer>
       ) : (
         <Section>
@@ -139,7 +140,8 @@ async function load(
 function actionFor({ draft, context }: Reviewed, keys: readonly UnlockedKey[], awaited: readonly string[]) {
   const signs = missingSigners(draft).length > awaited.length;
   if (awaited.length === 0) return signs ? "signAndSubmit" : "submit";
-  if (context.hasInbox && fitsInbox(draft, keys)) return "request";
+  if (context.hasInbox && fitsInbox(draft, keys))
+    return completedBy(draft, keys).length > 0 ? "mixed" : "request";
   return signs ? "download" : undefined;
 }
 

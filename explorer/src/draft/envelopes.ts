@@ -14,7 +14,7 @@ import {
 } from "circula";
 import type { UnlockedKey } from "../identity/keys.ts";
 import { bytesOf, type SigningContext } from "./context.ts";
-import { createdBy } from "./created.ts";
+import { createdBy, dependsOn } from "./created.ts";
 
 type Keys = readonly Pick<UnlockedKey, "key" | "seedFor">[];
 
@@ -41,9 +41,17 @@ export const signWith = (draft: Draft, keys: Keys) =>
 const split = (draft: Draft): SingleDraft[] =>
   draft.records.map((record) => ({ record, draft: { ...draft, records: [record] } }));
 
-/** Signatures over several records cannot be divided among requests. */
+/** The records that need no other keys. */
+export const completedBy = (whole: Draft, keys: Keys) =>
+  split(whole).flatMap(({ record, draft }) => (completes(draft, keys) ? record : []));
+
 export function fitsInbox(whole: Draft, keys: Keys): boolean {
+  // Signatures over several records cannot be divided among requests.
   if (whole.records.length > 1 && whole.signatures.size > 0) return false;
+  // A record that is submitted before its dependency fails permanently.
+  const now = completedBy(whole, keys);
+  if (whole.records.some((later) => !now.includes(later) && now.some((one) => dependsOn(one, later))))
+    return false;
   return split(whole).every(({ record, draft }) => {
     const signers = signersOf(draft);
     return (

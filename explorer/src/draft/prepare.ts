@@ -45,7 +45,8 @@ export async function prepare(
   signal: AbortSignal,
 ): Promise<Prepared> {
   const preferred = new Set(unlocked.map(({ key }) => key));
-  for (const [from, to] of swaps) preferred.add(to).delete(from);
+  const picked = new Set<string>();
+  for (const [from, to] of swaps) picked.add(to).delete(from);
   const loadKeys = keyRing(context.times.createdAtMs, signal);
   const named = [input.by, ...(input.signers ?? [])].map((one) =>
     typeof one === "string" ? anyKeyOf(one) : one,
@@ -54,7 +55,7 @@ export async function prepare(
   let keys = await loadKeys(named);
   const choose = () =>
     demands.map((ofRecord) => {
-      const chosen = keysFor(ofRecord, keys, preferred);
+      const chosen = keysFor(ofRecord, keys, preferred, picked);
       // Only a signer can send a request, so a user who has none of the required keys signs in addition.
       const canAsk = chosen.some(({ key }) => unlocked.some((own) => own.key === key));
       return canAsk || !context.hasInbox ? chosen : [...chosen, ...unlocked.slice(0, 1)];
@@ -66,8 +67,7 @@ export async function prepare(
     const forecast = input.skipsDryRun ? [] : await forecastOf(draft, signal);
     demands = demands.map((known, at) => [...known, ...(forecast[at]?.requirements ?? [])]);
     // Dependent records share their signers, so that the last signer can submit all of them in order.
-    if (hasDependencies(draft) || forecast.length < demands.length)
-      demands.fill([...new Set(demands.flat())]);
+    if (hasDependencies(draft)) demands.fill([...new Set(demands.flat())]);
     keys = await loadKeys(demands.flat());
     if (round === maxRounds || keyList(chosen) === keyList(choose()))
       return { draft, forecast, choices: choicesOf(chosen.flat(), demands.flat(), keys) };
@@ -75,7 +75,7 @@ export async function prepare(
 }
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
-export async function check(draft: Draft, signal: AbortSignal): Promise<Prepared> {
+export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepared> {
   const forecast = await forecastOf(draft, signal).catch((fault) => {
     if (fault.code === "E_NOT_PARTY" || fault.code === "E_LIMIT") return [];
     throw fault;
@@ -83,13 +83,23 @@ export async function check(draft: Draft, signal: AbortSignal): Promise<Prepared
   return { draft, forecast, choices: [] };
 }
 
-/** Later records can access private subjects that the first one creates. Then only the first is predicted. */
-async function forecastOf(draft: Draft, signal: AbortSignal): Promise<DryRun["records"]> {
-  const { records } = await dryRun(thisNode(signal), draft).catch((fault) => {
-    if (draft.records.length === 1 || fault.code !== "E_NOT_PARTY") throw fault;
-    return dryRun(thisNode(signal), { ...draft, records: draft.records.slice(0, 1) });
+/**
+ * The node refuses the whole dry run if one record accesses a subject that the caller cannot read. The records are then
+ * predicted separately, up to the first that depends on another.
+ */
+async function forecastOf(draft: Draft, signal?: AbortSignal): Promise<DryRun["records"]> {
+  const { records } = draft;
+  const run = (some: Draft["records"]) =>
+    dryRun(thisNode(signal), { ...draft, records: some }).then((answer) => answer.records);
+  return run(records).catch(async (fault) => {
+    if (records.length === 1 || fault.code !== "E_NOT_PARTY") throw fault;
+    const forecast: DryRun["records"] = [];
+    for (const record of records) {
+      if (records.some((other) => dependsOn(record, other))) break;
+      forecast.push(...(await run([record])));
+    }
+    return forecast;
   });
-  return records;
 }
 
 const hasDependencies = ({ records }: Draft) =>

@@ -55,14 +55,15 @@ const usages = ["cdo", "finance", "officer", "system"];
 
 export const anyKeyOf = (oid: string): Demand => ({ oid, usages, count: 1 });
 
-/** As few keys as meet all demands, and those in `preferred` before others. */
+/** The fewest keys that meet all demands. Keys that the user `picked` come first, then the `preferred` ones. */
 export function keysFor(
   demands: readonly Demand[],
   keys: readonly SigningKey[],
   preferred: ReadonlySet<string>,
+  picked: ReadonlySet<string> = new Set(),
 ): SigningKey[] {
   const rank = ({ key, usage }: SigningKey) =>
-    usages.indexOf(usage) - (preferred.has(key) ? usages.length : 0);
+    usages.indexOf(usage) - usages.length * (picked.has(key) ? 2 : Number(preferred.has(key)));
   const ordered = keys.toSorted((a, b) => rank(a) - rank(b));
   const chosen = new Set<SigningKey>();
   // A key that meets the narrowest demand may meet a wider one, too.

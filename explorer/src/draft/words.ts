@@ -18,6 +18,11 @@ export const words = inBothLanguages(
         label: "Sign and send",
         effect: "The other signers receive a request in their inbox. You cannot withdraw your signature.",
       },
+      mixed: {
+        label: "Sign and send",
+        effect:
+          "Records that need only your signature take effect now. The rest go to the other signers' inboxes.",
+      },
       sign: {
         label: "Sign",
         effect: "Further signatures are needed after yours. You cannot withdraw your signature.",
@@ -78,7 +83,7 @@ export const words = inBothLanguages(
       },
       refused: { title: "Refused by the ledger", text: "Nothing has changed." },
     },
-    signer: (owner: Part, key: string): Part => [owner, ` · ${key}`],
+    signer: (owner: Part, key: string): Part => [owner, ` (${key})`],
     next: (signers: Part): Part => ["Next to sign: ", signers],
     receipt: "Download receipt",
     viewRequest: "View request",
@@ -106,6 +111,7 @@ export const words = inBothLanguages(
       signAndSubmit: { label: "签署并提交", effect: "无需其他签名。记录提交后不可删除。" },
       submit: { label: "提交", effect: "各方均已签署。记录提交后不可删除。" },
       request: { label: "签署并发起会签", effect: "其他签署方将在会签箱中收到请求。签名不可撤回。" },
+      mixed: { label: "签署并发起会签", effect: "仅需您签署的记录立即生效，其余记录送交其他签署方会签。" },
       sign: { label: "签署", effect: "您签署后仍需其他签名。签名不可撤回。" },
       download: { label: "签署并下载", effect: "此草稿无法使用会签箱。请将下载的文件发给其他签署方。" },
     },

@@ -16,11 +16,9 @@ import { Facts } from "../components/Facts.tsx";
 import { Id } from "../components/Id.tsx";
 import { Disclosure, Section } from "../components/Layout.tsx";
 import { type Column, Table } from "../components/Table.tsx";
-import { UserText } from "../components/UserText.tsx";
 import { Named } from "../ledger/Named.tsx";
-import { words as ledgerWords, wordFor } from "../ledger/words.ts";
+import { words as ledgerWords } from "../ledger/words.ts";
 import { ProofSteps } from "../proof/ProofSteps.tsx";
-import { words as proofWords } from "../proof/words.ts";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { Changes, DocumentContent } from "./DocumentContent.tsx";
@@ -97,20 +95,11 @@ function Content({ found, beside }: { found: Verification; beside: Beside }) {
 
 function Failure({ found }: { found: Verification }) {
   const say = words();
-  const last = found.steps.at(-1);
   const reason = say.reasons[found.reason ?? "other"];
   return (
     <Banner tone="down" title={say.notVerified}>
       <p class="finding">{reason.what}</p>
       <p>{reason.help}</p>
-      {last && (
-        <p class="quiet">
-          {wordFor(proofWords().steps, last.name)}:{" "}
-          <span lang="en">
-            <UserText text={last.text} most={400} />
-          </span>
-        </p>
-      )}
       {(found.reason === "other" || found.reason === "too_large") && (
         <p class="quiet" lang="en">
           {found.advice}

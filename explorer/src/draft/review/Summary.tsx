@@ -53,8 +53,8 @@ export function Headline(props: Props) {
 }
 
 /** A label with only a digest or an agreement's id. Such a line is left to the details. */
-function isReference([, part, ...rest]: SummaryLine): boolean {
-  if (typeof part !== "object" || rest.length > 0) return false;
+function isReference([label, part, ...rest]: SummaryLine): boolean {
+  if (!/[:：]/.test(String(label)) || typeof part !== "object" || rest.length > 0) return false;
   return part.kind === "digest" || (part.kind === "object" && part.value.startsWith("ag-"));
 }
 

@@ -22,7 +22,7 @@ export const words = inBothLanguages(
     key: "Key",
     ledger: "Ledger fingerprint",
     usages: {
-      cdo: "Data officer (CDO) key",
+      cdo: "CDO key",
       finance: "Finance key",
       officer: "Officer key",
       system: "System key",

@@ -1,8 +1,7 @@
+import { newDraft } from "circula";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { ApiProblem } from "../../api.ts";
-import type { ProblemDetails } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
@@ -10,12 +9,15 @@ import { Section } from "../../components/Layout.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { decline, submitOrGive } from "../../draft/envelopes.ts";
 import { downloadDraft } from "../../draft/files.ts";
+import { check, isAccepted, type Prepared } from "../../draft/prepare.ts";
 import { asAnswer } from "../../draft/problems.ts";
+import { Refusal } from "../../draft/Refusal.tsx";
 import { Review, useSigningKeys } from "../../draft/Review.tsx";
 import { Records } from "../../draft/review/Records.tsx";
 import type { Job } from "../../draft/Submitter.tsx";
 import { words as draftWords } from "../../draft/words.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
+import { useAttempt } from "../../identity/use_attempt.ts";
 import { fetchRequest, type LoadedRequest, missingIn } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -34,8 +36,7 @@ export function Respond({ of, submit, reload }: Props & { reload: () => void }) 
   const { group, missing, context, draft, proofs } = of;
   const keys = useSigningKeys();
   const [isDeclining, setDeclining] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<ProblemDetails>();
+  const { attempt, isBusy, problem } = useAttempt();
   if (isDeclining) return <Decline of={of} submit={submit} cancel={() => setDeclining(false)} />;
 
   const isLocked = (key: string) => !keys.some((own) => own.key === key);
@@ -48,13 +49,6 @@ export function Respond({ of, submit, reload }: Props & { reload: () => void }) 
     if (envelopes.length === 0) reload();
     else submit({ envelopes, reviewed: draft.records, awaited: missingIn(latest).filter(isLocked) });
   };
-  const confirm = () => {
-    setBusy(true);
-    setProblem(undefined);
-    asAnswer(sign())
-      .catch((fault) => (fault instanceof ApiProblem ? setProblem(fault.problem) : reportError(fault)))
-      .finally(() => setBusy(false));
-  };
   const say = draftWords();
   const canDecline = context.canSign && awaitingUs(of).length > 0;
   return (
@@ -64,7 +58,7 @@ export function Respond({ of, submit, reload }: Props & { reload: () => void }) 
         of={of}
         missing={missing}
         action={actionFor(missing.length, missing.filter(isLocked).length)}
-        onConfirm={confirm}
+        onConfirm={() => attempt(() => asAnswer(sign()))}
         isBusy={isBusy}
         recheck={reload}
         buttons={
@@ -101,14 +95,26 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
   const { draft, state, missing, context } = of;
   const [reason, setReason] = useState("");
   const [error, setError] = useState<string>();
+  const [refusal, setRefusal] = useState<Prepared["forecast"][number]>();
+  const { attempt, isBusy, problem } = useAttempt();
   const keys = useSigningKeys().filter(
     ({ key, usage }) => missing.includes(key) || usage === "officer" || usage === "cdo",
   );
-  const send = () => {
+  const send = async () => {
+    setError(undefined);
     const text = reason.trim().normalize();
     if (!text) return setError(say.noReason);
     if (new TextEncoder().encode(text).length > maxReasonBytes) return setError(say.longReason);
-    submit({ envelopes: [decline(awaitingUs(of), text, keys, context)], reviewed: draft.records });
+    const envelope = decline(awaitingUs(of), text, keys, context);
+    // Even a refused record stays in the log, with any personal information in its reason.
+    const { forecast } = await check(
+      newDraft(
+        context.chainId,
+        envelope.records.map(({ bytes }) => bytes),
+      ),
+    );
+    setRefusal(forecast.find((outcome) => !isAccepted(outcome)));
+    if (forecast.every(isAccepted)) submit({ envelopes: [envelope], reviewed: draft.records });
   };
   const back = <Button onClick={cancel}>{draftWords().back}</Button>;
   return (
@@ -120,7 +126,12 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
           <UnlockKeys actions={back} />
         </>
       ) : (
-        <Form submit={say.declineRequest} onSubmit={send} actions={back}>
+        <Form
+          submit={say.declineRequest}
+          isBusy={isBusy}
+          onSubmit={() => attempt(() => asAnswer(send()))}
+          actions={back}
+        >
           <Field label={say.reason} hint={say.reasonHint} error={error}>
             <input
               type="text"
@@ -129,6 +140,8 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
               onInput={(event) => setReason(event.currentTarget.value)}
             />
           </Field>
+          {refusal && <Refusal {...refusal} state={state} />}
+          {problem && <Problem problem={problem} />}
         </Form>
       )}
     </Section>

@@ -40,7 +40,7 @@ export const words = inBothLanguages(
     startOver: "This request is closed. To try again, the requester must create a new one.",
     decline: "Decline",
     declineRequest: "Decline request",
-    declineKey: "To decline, unlock the requested key, an officer key or a data officer key.",
+    declineKey: "To decline, unlock the requested key, an officer key or a CDO key.",
     reason: "Reason",
     reasonHint:
       "Visible to all signers. Up to 200 letters or 66 Chinese characters. Omit personal information.",

@@ -7,7 +7,7 @@ import { mergeDrafts, newDraft } from "../../src/records/draft.ts";
 import { readDraft, writeDraft } from "../../src/records/draft_file.ts";
 import { buildRecord, readRecord } from "../../src/records/record.ts";
 import type { Language } from "../../src/records/words/renderer.ts";
-import { recordSentence } from "../../src/records/words/sentence.ts";
+import { recordSentence, recordSummary } from "../../src/records/words/sentence.ts";
 import { objectId } from "../../src/values/object_id.ts";
 import { referenceDigest } from "../../src/values/reference.ts";
 import { verifyDraftProofs } from "../../src/verify/draft_proofs.ts";
@@ -31,6 +31,15 @@ function sentenceOf<T extends object>(type: MessageType<T>, body: Init<T>, langu
 }
 
 describe("the sentence of a record", () => {
+  it("returns user text as one value, even if it imitates a sentence or a placeholder", () => {
+    const reason = "Late. Refund: \ufffc0\ufffc。";
+    const bytes = buildRecord(Order, { reject: { order: subject, reason } }, { author: new Uint8Array(32) });
+    expect(recordSummary(readRecord(bytes))).toEqual([
+      ["Reject purchase order ", { kind: "object", value: "or-7k2m4q40m30e209185gr38e1w0" }],
+      ["Reason: ", { kind: "text", value: reason }],
+    ]);
+  });
+
   it("uses the caller's names", () => {
     const transfer = {
       subject,
@@ -134,6 +143,18 @@ describe("the shared vectors", () => {
       (["en", "zh"] as const).map((language) => `${recordSentence(record, { state, language })}\n`),
     );
     await expect(lines.join("")).toMatchFileSnapshot("../../../../tests/vectors/summaries/expected.txt");
+  });
+
+  it("keep quoted text and ids out of the wording when split into parts", () => {
+    for (const { record, state } of cases) {
+      for (const language of ["en", "zh"] as const) {
+        const parts = recordSummary(record, { state, language })?.flat() ?? [];
+        const wording = parts.filter((part) => typeof part === "string");
+        expect(wording.length).toBeGreaterThan(0);
+        expect(wording.join("")).not.toMatch(/["\ufffc]|9199000|\b(as|pd|ls|or|ct)-/);
+        for (const text of wording) expect(recordSentence(record, { state, language })).toContain(text);
+      }
+    }
   });
 
   it("cover every operation of every record type, as does the catalogue", () => {

@@ -133,7 +133,7 @@ export class Renderer {
       raw: () => text,
       code: () => this.#code(text),
       number: () => codeText(text || "0"),
-      hex: () => `${codeText(text.slice(0, 16))}…`,
+      hex: () => this.#marked("digest", `${codeText(text.slice(0, 16))}…`),
       purposes: () => wordOr(this.#language, "purposes", text, this.#code(text)),
       categories: () => wordOr(this.#language, "categories", text, this.#code(text)),
       term: () => this.#term(text),
@@ -147,7 +147,7 @@ export class Renderer {
       time: () => time(number, (seconds) => timeText(seconds).replace(/T00:00:00.*/, "")),
       time_ms: () => time(number / 1000n, timeText),
       end: () => time(number, lastValidText),
-      digest: () => this.#marked("digest", this.phrase("hashed", value)),
+      digest: () => this.phrase("hashed", value),
       record_type: () => {
         const known = recordTypes.find(({ type }) => BigInt(type) === number);
         return known ? `${known.name} (${number})` : `${number}`;
