@@ -1,6 +1,5 @@
 // Computes the SHA-256 of a file piece by piece, so that its size does not matter.
 
-import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
@@ -8,21 +7,18 @@ export type DigestNews = { readonly read: number } | { readonly digest: string }
 
 const tell = (news: DigestNews) => postMessage(news);
 
-addEventListener(
-  "message",
-  async ({ data: { file, salt } }: MessageEvent<{ file: File; salt?: Uint8Array }>) => {
-    const hash = salt ? hmac.create(sha256, salt) : sha256.create();
-    let read = 0;
-    try {
-      const pieces = file.stream().getReader();
-      for (let next = await pieces.read(); !next.done; next = await pieces.read()) {
-        hash.update(next.value);
-        read += next.value.length;
-        tell({ read });
-      }
-      tell({ digest: bytesToHex(hash.digest()) });
-    } catch {
-      tell({ failed: true });
+addEventListener("message", async ({ data: file }: MessageEvent<File>) => {
+  const hash = sha256.create();
+  let read = 0;
+  try {
+    const pieces = file.stream().getReader();
+    for (let next = await pieces.read(); !next.done; next = await pieces.read()) {
+      hash.update(next.value);
+      read += next.value.length;
+      tell({ read });
     }
-  },
-);
+    tell({ digest: bytesToHex(hash.digest()) });
+  } catch {
+    tell({ failed: true });
+  }
+});

@@ -3,13 +3,11 @@ import DigestWorker from "./digest_worker.ts?worker";
 
 interface Options {
   readonly signal?: AbortSignal;
-  /** Computes the salted digest, an HMAC, instead. */
-  readonly salt?: Uint8Array;
   readonly onProgress?: (bytesRead: number) => void;
 }
 
 /** The SHA-256 of a file of any size, in hex. Rejects if the file is unreadable or the signal aborts. */
-export function fileDigest(file: File, { signal, salt, onProgress }: Options = {}): Promise<string> {
+export function fileDigest(file: File, { signal, onProgress }: Options = {}): Promise<string> {
   const worker = new DigestWorker();
   return new Promise<string>((resolve, reject) => {
     const fail = () => reject(new Error(`cannot read ${file.name}`));
@@ -21,6 +19,6 @@ export function fileDigest(file: File, { signal, salt, onProgress }: Options = {
       else fail();
     };
     worker.onerror = fail;
-    worker.postMessage({ file, salt });
+    worker.postMessage(file);
   }).finally(() => worker.terminate());
 }

@@ -9,17 +9,21 @@ import type { DraftInput, NewRecord, ResultProps } from "../draft/new_record.ts"
 import { useLoaded } from "../loaded.ts";
 import type { FormKind } from "./catalogue.ts";
 import { FormFields } from "./FormFields.tsx";
+import { customInput } from "./inputs.ts";
 import { selectedObject } from "./lookup.ts";
 import type { Errors, Values } from "./model.ts";
+import { halfWidth } from "./numbers.ts";
 import { prefill } from "./prefill.ts";
 import { readForm } from "./read_form.ts";
 import { type FormOptions, formSpec } from "./spec.ts";
-import { remainingErrors } from "./values.ts";
+import { remainingErrors, textOf } from "./values.ts";
 import { words } from "./words.ts";
 
 export interface RecordFormProps extends FormOptions, ResultProps, Pick<DraftInput, "signers"> {
   readonly kind: FormKind;
   readonly initial?: Values | undefined;
+  /** Lets the user add signers that a dry run does not name. */
+  readonly asksSigners?: boolean;
   readonly title?: ComponentChildren;
   /** Buttons beside Review. */
   readonly actions?: ComponentChildren;
@@ -27,19 +31,40 @@ export interface RecordFormProps extends FormOptions, ResultProps, Pick<DraftInp
   readonly transform?: (record: NewRecord, values: Values) => readonly NewRecord[];
 }
 
+const signersPath = "?signers";
+const signersInput = () =>
+  customInput(signersPath, words().signers, {
+    kind: "organisation",
+    repeated: true,
+    hint: words().signersHint,
+  });
+
 export function FormFlow(props: RecordFormProps) {
   const { kind, initial, fixed, title, actions, transform } = props;
   const [edits, setEdits] = useState<Values>({});
   const [errors, setErrors] = useState<Errors>({});
   const [isBusy, setBusy] = useState(false);
   const [records, setRecords] = useState<readonly NewRecord[]>();
-  const spec = formSpec(kind, props);
+  const own = formSpec(kind, props);
+  const spec = props.asksSigners ? { ...own, inputs: [...own.inputs, signersInput()] } : own;
   const given = { ...initial, ...edits, ...fixed };
   const id = selectedObject(spec, given);
   const stored = useLoaded(async () => ({ id, values: await prefill(spec, given) }), [id]);
   const isPrefilled = !spec.adapter.prefill || stored.value?.id === id;
   const values = { ...stored.value?.values, ...given };
-  if (records) return <DraftToSign {...props} records={records} onBack={() => setRecords(undefined)} />;
+  const added = [values[signersPath]]
+    .flat()
+    .map((oid) => halfWidth(textOf(oid)).toUpperCase())
+    .filter(Boolean);
+  if (records)
+    return (
+      <DraftToSign
+        {...props}
+        signers={[...(props.signers ?? []), ...added]}
+        records={records}
+        onBack={() => setRecords(undefined)}
+      />
+    );
 
   const change = (next: Values) => {
     const changed = Object.entries(next).filter(([path, value]) => value !== values[path]);

@@ -17,7 +17,14 @@ export async function lookUp<Fields>(keyOrId: string): Promise<Fields | undefine
   }
 }
 
-export const homeExchange = async (oid: string) => (await lookUp<Shape<"OrgState">>(oid))?.admitted_by || oid;
+/** A founding member was admitted by no exchange, so it has a default only if just one exchange keeps accounts. */
+export async function homeExchange(oid: string): Promise<string | undefined> {
+  const { admitted_by, kinds } = (await lookUp<Shape<"OrgState">>(oid)) ?? {};
+  if (admitted_by || kinds?.includes("exchange")) return admitted_by || oid;
+  const { subjects } = await ask<{ subjects: { id: string }[] }>("/v1/subjects?prefix=bank/&limit=1000");
+  const [only, ...others] = new Set(subjects.map(({ id }) => id.split("/")[0]));
+  return others.length === 0 ? only : undefined;
+}
 
 /** The id in the form's first object input, or "" until it is complete. */
 export function selectedObject({ inputs }: InputSet, values: Values): string {

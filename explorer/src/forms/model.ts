@@ -39,6 +39,8 @@ export interface Traits {
   readonly range?: readonly [number, number];
   readonly limit?: { readonly most: number; readonly unit: "bytes" | "characters" };
   readonly format?: { readonly pattern: RegExp; readonly example: string };
+  /** Returns the error for a choice that the ledger never accepts. */
+  readonly check?: (choice: string) => string | undefined;
   readonly hexLength?: number;
   readonly withTime?: boolean;
   /** The member of a repeated group that must total 100%. */

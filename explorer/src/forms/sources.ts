@@ -53,11 +53,14 @@ export const codes = (list: "purposes" | "categories"): Source => ({
   other: "enterCode",
 });
 
+/** The other parameters are fixed at genesis. */
+const adjustable = /^(notice|key_recovery|veto|activation|stop|two_finance)_/;
+
 export const parameters: Source = {
   list: () =>
-    [...fieldsOf(Parameters), ...fieldsOf(TitleTerms)]
-      .filter(({ repeated }) => !repeated)
-      .map((field) => [field.path, fieldLabel("", field)]),
+    [...fieldsOf(Parameters).filter(({ path }) => adjustable.test(path)), ...fieldsOf(TitleTerms)].map(
+      (field) => [field.path, fieldLabel("parameter", field)],
+    ),
 };
 
 export const stoppableTypes: Source = {
@@ -174,7 +177,9 @@ export const payoutAccounts = (operation: string): Source => ({
   async list(by, [payee, exchange, currency]) {
     const owner = payee || by;
     if (!isOrganisationCode(owner)) return [];
-    const key = `payout_accounts/${owner}@${exchange || (await homeExchange(owner))}/${currency || "CNY"}`;
+    const venue = exchange || (await homeExchange(owner));
+    if (!venue) return [];
+    const key = `payout_accounts/${owner}@${venue}/${currency || "CNY"}`;
     const { accounts = [] } = (await lookUp<Shape<"PayoutAccountsState">>(key)) ?? {};
     return accounts.map(({ account, bank_name, last_four }) => [
       account?.digest ?? "",

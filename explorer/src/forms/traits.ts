@@ -14,6 +14,7 @@ import {
   sizeClasses,
   stoppableTypes,
 } from "./sources.ts";
+import { words } from "./words.ts";
 
 const format = (pattern: RegExp, example: string): Traits => ({ format: { pattern, example } });
 const bytes = (most: number): Traits => ({ limit: { most, unit: "bytes" } });
@@ -56,7 +57,7 @@ export const traits: Readonly<Record<string, Traits>> = {
 
   ...each("title name coverage beside_because waived_because", bytes(200)),
   ...each("reason note", { ...bytes(200), prominent: true }),
-  ...each("summary details.description", { ...bytes(2000), kind: "name", required: true }),
+  ...each("summary details.description", { ...bytes(2000), kind: "name", prominent: true }),
   bank_name: bytes(60),
   last_four: format(/^[0-9A-Z]{4}$/, "4711"),
   id: format(/^[\w.-]{1,32}$/, "advance-1"),
@@ -67,6 +68,10 @@ export const traits: Readonly<Record<string, Traits>> = {
   standards: { ...bytes(40), sorted: true },
 
   grade: { range: [1, 5], prominent: true },
+  personal_information: {
+    prominent: true,
+    check: (choice) => (choice === "none" || choice === "anonymised" ? undefined : words().personalData),
+  },
   acceptance_days: { range: [1, 90] },
   onward_depth: { range: [0, 4] },
   data_subjects_bucket: { source: sizeClasses },
@@ -80,9 +85,9 @@ export const traits: Readonly<Record<string, Traits>> = {
   rounding: { default: "largest_remainder", required: false },
   "reject.findings": { required: true },
   "milestones.trigger": { default: "delivery", hidden: true },
-  ...each("milestones.n size_bytes model", { hidden: true, required: false }),
+  ...each("milestones.n report.milestones.due_s size_bytes model", { hidden: true, required: false }),
   "sources.asset": { when: ({ how }) => how === "derived" },
-  ...each("milestone quantity personal_information weight_ppm upto_minor upheld refused confidential", {
+  ...each("milestone quantity weight_ppm upto_minor upheld refused confidential", {
     prominent: true,
   }),
   ...each("with_products complete.content endpoint document list.price_minor offer.price_minor", {
@@ -96,7 +101,7 @@ export const optionalFields: ReadonlySet<string> = new Set(
   data_items data_subjects_bucket details.modes effective_from_s effective_to_s evidence exclusivity from_s guarantee_period
   guaranteed_at guarantees holding holidays industry inputs.basis inputs.version level max_minor min_minor national_no operation
   parent price_minor product_version profile.licence purposes region registrar_code remarks rows royalty_steps sample_url schema sources
-  span_from_s span_to_s standards successor terms_url to_s until_ms update_frequency upto_minor use weight_ppm withhold workdays beside_because`.split(
+  span_from_s span_to_s standards successor summary terms_url to_s until_ms update_frequency upto_minor use weight_ppm withhold workdays beside_because`.split(
     /\s+/,
   ),
 );

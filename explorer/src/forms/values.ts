@@ -44,6 +44,7 @@ export function activeInputs(inputs: readonly Input[], values: Values): Input[] 
     const selected =
       members.find(({ path }) => path === values[selectorOf(input)]) ??
       members.find(({ path }) => values[path] !== undefined) ??
+      members.find(({ path }) => path === "split") ?? // the only step that every agreement has
       members[0];
     return input === selected && (input.when?.(values) ?? true);
   });

@@ -5,7 +5,12 @@ import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, prominent } from "./completion.ts";
 
 const fillExchange = (body: Completion) =>
-  body.fill("exchange", () => homeExchange(body.text("oid") || body.text("payee") || body.by));
+  body.fill(
+    "exchange",
+    async () =>
+      (await homeExchange(body.text("oid") || body.text("payee") || body.by)) ??
+      body.refuse("exchange", words().requiredChoice),
+  );
 
 /** The account is the digest of a registered one or, for a payout, any text. */
 const withListedAccount = (operation: "order" | "withdraw"): Adapter => ({

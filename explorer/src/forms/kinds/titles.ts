@@ -1,10 +1,8 @@
-import { type Answer, fromHex, type JsonObject, type Shape } from "circula";
+import type { Answer, JsonObject, Shape } from "circula";
 import { ask } from "../../api.ts";
-import { fileDigest } from "../../file_digest.ts";
 import { lookUp } from "../lookup.ts";
 import { wholePpm } from "../numbers.ts";
 import { objects } from "../sources.ts";
-import { textOf } from "../values.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, computed, prominent, sum } from "./completion.ts";
 
@@ -15,24 +13,13 @@ const equalShare = (at: number, count: number) =>
   wholePpm / BigInt(count) + (at === 0 ? wholePpm % BigInt(count) : 0n);
 
 const application: Adapter = {
-  inputs: () => ({
-    salt: {
-      caption: words().salt,
-      hint: words().hints.salt,
-      file: "new salt",
-      required: true,
-      when: (values) =>
-        !["", "none", "anonymised"].includes(textOf(values["description.personal_information"])),
-    },
-  }),
-  async complete(body) {
-    const file = body.file("content");
-    await body.fill("size_bytes", () => file?.size);
-    const salt = body.text("salt") && fromHex(body.text("salt"));
-    if (!salt) return;
-    const unreadable = () => body.refuse("content", words().badFile);
-    const digest = await fileDigest(file ?? unreadable(), { salt }).catch(unreadable);
-    body.set("content", { suite: 1, salted: true, digest });
+  complete: (body) => body.fill("size_bytes", () => body.file("content")?.size),
+};
+
+const objection: Adapter = {
+  inputs: () => ({ evidence: prominent }),
+  complete(body) {
+    if (!body.text("note") && !body.text("evidence")) body.refuse("note", words().noteOrEvidence);
   },
 };
 
@@ -113,6 +100,8 @@ export const titleAdapters: Adapters = {
         async () => BigInt((await ask<Answer<"getClock">>("/v1/clock")).ledger_time_ms) / 1000n,
       ),
   },
+  "objection open": objection,
+  "objection reply": objection,
   product: { complete: completeSources },
   "product version": {
     inputs: () => ({ product: { source: objects("product") }, version: computed }),

@@ -31,6 +31,6 @@ export const subjectKindLabel = (kind: string) =>
 export function subjectLabel(kind: string, id: string): string {
   const right = kind === "right" && { H: "holding", U: "use", O: "operation" }[id.slice(-1)];
   if (right) return optionLabel("right", right);
-  const part = kind === "config" ? id : /\/(\d{1,4})$/.exec(id)?.[1];
+  const part = kind === "config" ? id : /\/([1-9]\d{0,3})$/.exec(id)?.[1];
   return part ? `${subjectKindLabel(kind)} (${part})` : subjectKindLabel(kind);
 }

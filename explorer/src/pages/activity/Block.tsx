@@ -10,11 +10,12 @@ import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
 import { Inclusion } from "./Inclusion.tsx";
-import { closingEntry, finalSize, ifFound, loadEvents, numberIn, useRefreshWhile } from "./load.ts";
+import { closingEntry, finalSize, loadEvents, numberIn, useRefreshWhile } from "./load.ts";
 import { ActivityLink, entryColumns, NotFound } from "./parts.tsx";
 import { words } from "./words.ts";
 

@@ -8,7 +8,7 @@ import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { currencyInId, isObjectId, objectAddress, ownersIn } from "../../ledger/subject_address.ts";
 import { words } from "./words.ts";
 
-const bookkeeping = /^(replay|unique|serial|open_items|approval_quota)\//;
+const bookkeeping = /^(replay|unique|serial|counter|period|open_items|approval_quota)\//;
 
 export function Effects({ title, effects }: { title: string; effects: readonly Shape<"Effect">[] }) {
   const shown = effects

@@ -3,7 +3,7 @@ import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { type PageProps, signInLink, to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ApiProblem, askForText, problemOf } from "../../api.ts";
+import { ApiProblem, askForText, importFailed, problemOf } from "../../api.ts";
 import type { ProblemDetails } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
@@ -121,8 +121,7 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
   );
 }
 
-const loadSummaries = () =>
-  import("../../draft/Contents.tsx").catch((fault) => Promise.reject(new ApiProblem(problemOf(fault))));
+const loadSummaries = () => import("../../draft/Contents.tsx").catch(importFailed);
 
 function Content({ full }: { full: NonNullable<FinalRecord["full"]> }) {
   return (

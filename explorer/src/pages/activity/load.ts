@@ -1,7 +1,8 @@
 import { type Answer, fromBase64Url, type LedgerRecord, readRecord, type Shape } from "circula";
 import { useEffect } from "preact/hooks";
-import { ask, hasCode } from "../../api.ts";
+import { ask } from "../../api.ts";
 import { ifReadable } from "../../ledger/access.ts";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import type { Loaded } from "../../loaded.ts";
 
 export type RecordEntry = Extract<Shape<"Entry">, { kind: "record" }>;
@@ -10,9 +11,6 @@ export type BlockEntry = Extract<Shape<"Entry">, { kind: "block" }>;
 /** A log index or a block height from an address. */
 export const numberIn = (text: string | null | undefined) =>
   /^\d{1,15}$/.test(text ?? "") ? Number(text) : undefined;
-
-export const ifFound = <Value>(response: Promise<Value>) =>
-  response.catch((fault) => (hasCode(fault, "E_NOT_FOUND") ? undefined : Promise.reject(fault)));
 
 export async function loadEvents(
   first: number,

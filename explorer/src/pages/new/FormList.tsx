@@ -21,9 +21,9 @@ export function FormList({ chain }: { chain: Chain }) {
     const links = found
       .filter((kind) => groupOf(kind) === group)
       .map((kind) => (
-        <p key={kind}>
+        <div key={kind}>
           <a href={to("new", kind)}>{formTitle(kind)}</a>
-        </p>
+        </div>
       ));
     if (links.length === 0) return null;
     if (!isPhone() || filter)

@@ -58,7 +58,7 @@ function OneForm({ kind, query, by }: { kind: FormKind; query: URLSearchParams; 
           <UserText text={ignored.join(", ")} />
         </Banner>
       )}
-      <RecordForm kind={kind} by={by} initial={initial} />
+      <RecordForm kind={kind} by={by} initial={initial} asksSigners />
     </>
   );
 }

@@ -34,7 +34,7 @@ import { words } from "./words.ts";
 async function load(key: string, signal: AbortSignal) {
   const read = (one: string) => ask<Subject<SubjectFields>>(`/v1/subjects/${one}`, { signal });
   const isKey =
-    /^\w+(\/\w[\w@.:-]*|\/@[\w.-]+)+$/.test(key) &&
+    /^\w+(\/(?!\.\.?(\/|$))[^/?#%\\\s]+)+$/.test(key) &&
     subjectKinds.some(({ name }) => key.startsWith(`${name}/`));
   if (!isKey) return null;
   const subject = await read(key);
