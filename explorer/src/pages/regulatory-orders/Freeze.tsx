@@ -4,7 +4,6 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
-import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
@@ -70,7 +69,7 @@ function LiftForm({ id, by }: Props) {
       {(order) => (
         <>
           <PageHeader title={say.lift} />
-          <Section>
+          <div class="card narrow">
             <Facts
               rows={[
                 [say.target, <Target of={order} />],
@@ -78,7 +77,7 @@ function LiftForm({ id, by }: Props) {
                 [say.reason, <UserText text={order.fields.freeze.reason ?? ""} />],
               ]}
             />
-          </Section>
+          </div>
           <RecordForm
             kind="unfreeze"
             by={by}

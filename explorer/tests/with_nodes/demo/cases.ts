@@ -9,11 +9,11 @@ import { demo, open } from "./fixture.ts";
 /** This dataset has reported deals, a derived asset that pays royalties, a refund and a guarantee. */
 const dataset = "Container dwell times";
 
-async function openMoney(member: string): Promise<Page> {
+async function openMoney(member: string, name = dataset): Promise<Page> {
   const page = await open(demo.run(member, "page").trim(), "en-GB");
   await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
-  await page.goto(new URL(`#/case/${dataset}?tab=money`, page.url()).href);
-  await page.getByRole("heading", { level: 1, name: dataset }).waitFor();
+  await page.goto(new URL(`#/case/${name}?tab=money`, page.url()).href);
+  await page.getByRole("heading", { level: 1, name }).waitFor();
   return page;
 }
 
@@ -52,6 +52,19 @@ export default function tests(): void {
       /^income\//m,
     ])
       expect(subjects).toMatch(key);
+  });
+
+  test("a case includes indirectly derived assets, and their agreements", async () => {
+    const page = await openMoney("regulator", "Mall visitor counts");
+    const [atExchanges = 0n, reported = 0n] = await amounts(page, ".key-value");
+    expect(atExchanges).toBeGreaterThan(0n);
+    expect((await amounts(page, "tfoot .figures"))[0]).toBe(atExchanges + reported);
+    await page.getByRole("link", { name: "Contracts" }).click();
+    await page
+      .getByRole("row", { name: /^Consumer demand index/ })
+      .getByRole("link", { name: "Version 1" })
+      .click();
+    await page.getByRole("heading", { level: 1, name: /agreement/i }).waitFor();
   });
 
   test("an altered guarantee payment does not match its proof", async () => {
