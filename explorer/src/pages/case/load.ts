@@ -22,7 +22,7 @@ export interface CaseTitle {
   readonly standing: Standing;
 }
 
-/** A product, or another title, that has some of the data in it. */
+/** A product or asset derived from the data. */
 export interface Made extends KnownTitle {
   readonly state: string;
   readonly maker: string;

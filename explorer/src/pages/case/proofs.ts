@@ -47,19 +47,19 @@ function historiesIn({ titles, made, objections, money }: CaseRecord): History[]
   ]);
 }
 
-/** Beyond that, events in the file stand without their time and organisations with their codes alone. */
-const mostBeside = 500;
+/** Beyond this many supporting proofs, events have no time and organisations no name. */
+const detailsMax = 500;
 
-/** The proofs that hold or accuse, and beside them names, and when the events were posted. */
+/** Every proof that was fetched, even one that does not match, followed by proofs of names and posting times. */
 export async function fileOf(record: CaseRecord, found: readonly ProofState[]): Promise<string> {
   const files = found.flatMap((one) => ("file" in one ? [one] : []));
   const shown = files.flatMap(({ checked: { proven } }) =>
     proven ? [proven.fields ?? {}, proven.events.map(({ fields }) => fields ?? {})] : [],
   );
   const names = namedIn(shown.flat()).filter((subject) => subject.startsWith("org/"));
-  const beside = [...names.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(historiesIn(record))];
+  const details = [...names.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(historiesIn(record))];
   const texts: string[] = files.map(({ file }) => file);
-  // One after the other, since nodes refuse those who ask for much at once.
-  for (const path of beside.slice(0, mostBeside)) texts.push(await askForText(path).catch(() => ""));
+  // Sequential, because nodes limit concurrent requests.
+  for (const path of details.slice(0, detailsMax)) texts.push(await askForText(path).catch(() => ""));
   return [...new Set(texts)].join("");
 }

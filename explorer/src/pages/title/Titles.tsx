@@ -11,6 +11,7 @@ import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { locale } from "../../language.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
+import { capitalised } from "../../ledger/labels/labels.ts";
 import { titleSubject } from "../../ledger/names.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -20,7 +21,7 @@ import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { certificateColumn } from "./CertificateLink.tsx";
 import { TitleStatus } from "./TitleBadges.tsx";
-import { capitalised, typeName, words } from "./words.ts";
+import { typeName, words } from "./words.ts";
 
 type Row = KnownTitle & { readonly applicant: string | undefined };
 

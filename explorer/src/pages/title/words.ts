@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { inBothLanguages } from "../../language.ts";
+import { capitalised } from "../../ledger/labels/labels.ts";
 import { words as ledgerWords } from "../../ledger/words.ts";
 
 type Part = ComponentChildren;
@@ -294,8 +295,6 @@ export const words = inBothLanguages(
 );
 
 export const typeName = (id: string) => words().types[id.startsWith("pd-") ? "product" : "asset"];
-
-export const capitalised = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
 
 export const rightName = (kind: keyof ReturnType<typeof ledgerWords>["rights"]) =>
   capitalised(ledgerWords().rights[kind]);

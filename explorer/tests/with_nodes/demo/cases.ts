@@ -64,7 +64,7 @@ export default function tests(): void {
       .getByRole("row", { name: /^Consumer demand index/ })
       .getByRole("link", { name: "Version 1" })
       .click();
-    await page.getByRole("heading", { level: 1, name: /agreement/i }).waitFor();
+    await page.getByRole("heading", { level: 1, name: "Consumer demand index" }).waitFor();
   });
 
   test("an altered guarantee payment does not match its proof", async () => {

@@ -64,6 +64,10 @@ export default function tests(): void {
     const row = page.getByRole("row").filter({ hasText: "Frozen" }).first();
     await row.locator("a[href^='#/listing/']").click();
     await page.getByText("has frozen the source").waitFor();
+    expect(await page.getByRole("link", { name: "Sign in to order" }).count()).toBe(0);
+    await page.goto(`${origin}/#/catalogue?q=Retail+monthly`);
+    await page.getByText("has frozen the source").waitFor({ state: "detached" });
+    await page.locator("main .badge", { hasText: "Frozen" }).first().waitFor();
     await page.goto(`${origin}/#/titles?type=product&status=certified`);
     await page.getByRole("table", { name: "Titles" }).waitFor();
     await page.getByLabel("Filter rows").fill("retail monthly");
