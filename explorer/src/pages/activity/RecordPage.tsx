@@ -3,7 +3,7 @@ import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { type PageProps, signInLink, to } from "../../address.ts";
 import { count } from "../../amount.ts";
-import { ApiProblem, askForText, importFailed, problemOf } from "../../api.ts";
+import { ApiProblem, askForText, problemOf } from "../../api.ts";
 import type { ProblemDetails } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
@@ -12,6 +12,7 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { imported } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
@@ -121,7 +122,7 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
   );
 }
 
-const loadSummaries = () => import("../../draft/Contents.tsx").catch(importFailed);
+const loadSummaries = () => imported(import("../../draft/Contents.tsx"));
 
 function Content({ full }: { full: NonNullable<FinalRecord["full"]> }) {
   return (
