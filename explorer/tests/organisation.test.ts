@@ -79,6 +79,7 @@ describePages("an organisation", (pages) => {
         member("A", "Road Office", "provider", "350100", "active", "X"),
         member("B", "Port Insurance", "buyer", "350200", "suspended", "X"),
         member("C", "River Data", "provider", "310000", "active", "Y"),
+        member("D", "First Broker", "broker", "", "active", ""),
       ],
     },
   };
@@ -96,6 +97,6 @@ describePages("an organisation", (pages) => {
     const target = (name: string) => page.getByRole("link", { name }).getAttribute("href");
     expect(await target("Suspend")).toBe("#/new/org%20suspend?suspend.oid=A");
     expect(await target("Reinstate")).toBe("#/new/org%20reinstate?reinstate.oid=B");
-    expect(await page.locator("tbody tr").count()).toBe(2);
+    expect(await page.locator("tbody tr").count()).toBe(3);
   });
 });

@@ -180,7 +180,9 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(page, "Weather has no revenue agreement");
 
       const licensor = await signIn("vendor-b");
-      await licensor.go(`#/sell/${weather}`);
+      await licensor.go(`#/sell/${roads}`);
+      await shows(licensor.page, "you need a share of its right to use");
+      await resume(licensor.page, "data", "Weather");
       await follow(licensor.page, "Set up royalty income");
       await shows(licensor.page, "Sample price");
       await reviewAndSign(licensor.page);

@@ -6,11 +6,18 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { membersOnly } from "../../members_only.tsx";
 import { DirectoryTable, loadOrganisations } from "./Directory.tsx";
-import { MembershipButton } from "./MembershipButton.tsx";
+import { type Member, MembershipButton } from "./MembershipButton.tsx";
 import { words } from "./words.ts";
+
+const traders = ["provider", "merchant", "buyer", "broker"];
+
+/** An organisation that no exchange admitted can have an account at any of them. */
+const tradesEverywhere = ({ fields }: Member) =>
+  !fields.admitted_by && fields.kinds.some((kind) => traders.includes(kind));
 
 export default membersOnly(function Members({ who, page, query }) {
   const organisations = useLoaded(loadOrganisations, []);
+  const isOwn = ({ fields }: Member) => fields.admitted_by === who.oid;
   const say = words();
   const actions = [
     <Button href={to("organisations")}>{say.allOrganisations}</Button>,
@@ -28,10 +35,13 @@ export default membersOnly(function Members({ who, page, query }) {
       <Answer of={organisations} isPart>
         {(rows) => (
           <DirectoryTable
-            rows={rows.filter(({ fields }) => fields.admitted_by === who.oid)}
+            rows={rows.filter((member) => isOwn(member) || tradesEverywhere(member))}
             page={page}
             query={query}
-            action={{ title: say.action, show: (member) => <MembershipButton member={member} /> }}
+            action={{
+              title: say.action,
+              show: (member) => isOwn(member) && <MembershipButton member={member} />,
+            }}
           />
         )}
       </Answer>

@@ -13,7 +13,8 @@ export const words = inBothLanguages(
     directory: "Directory",
     noOrganisations: "No matching organisations",
     members: "Members",
-    membersSummary: "Organisations admitted by your exchange.",
+    membersSummary:
+      "Organisations admitted by your exchange, and founding members, who can trade at any exchange.",
     admit: "Admit a member",
     suspend: "Suspend",
     reinstate: "Reinstate",
@@ -83,7 +84,7 @@ export const words = inBothLanguages(
     directory: "机构名录",
     noOrganisations: "没有符合条件的机构",
     members: "成员",
-    membersSummary: "由本机构准入的成员。",
+    membersSummary: "由本机构准入的成员，以及可在各交易机构交易的创始成员。",
     admit: "准入成员",
     suspend: "暂停资格",
     reinstate: "恢复资格",

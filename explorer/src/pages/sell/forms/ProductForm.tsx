@@ -17,6 +17,7 @@ import { gradeOf, type Title } from "../../../ledger/holdings.ts";
 import { statusColumn } from "../../../ledger/Status.tsx";
 import { stateOf } from "../../../ledger/titles.ts";
 import { useLoaded } from "../../../loaded.ts";
+import type { Progress } from "../progress.ts";
 import { words as flowWords } from "../words.ts";
 import { personalInformation } from "./DataForm.tsx";
 import { GuidedForm, type Reading, withQuestions } from "./GuidedForm.tsx";
@@ -55,7 +56,12 @@ export function ProductForm(props: StageProps) {
               ]}
             />
           )}
-          {sources.length > 0 ? (
+          {progress && !sources.some((source) => source.id === id) ? (
+            <>
+              <Banner tone="info">{say.notUsable}</Banner>
+              <RoyaltyIncome {...progress} />
+            </>
+          ) : sources.length > 0 ? (
             <Questions {...props} sources={sources} />
           ) : (
             <Section>
@@ -114,16 +120,6 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     });
   }
   const first = sources.find(({ id }) => id === progress?.title.id);
-  const royalties = first?.through === "right" && (
-    <Section title={say.royalties}>
-      <p>{progress?.agreement ? say.royaltiesAgreed : say.royaltiesHint}</p>
-      <div class="actions">
-        <Button href={to("sell", first.id, { stage: "split" })}>
-          {progress?.agreement ? flowWords().changeSplit : say.splitRoyalties}
-        </Button>
-      </div>
-    </Section>
-  );
   const initial = {
     chosen: [first?.id],
     [path("kind")]: "dataset",
@@ -135,7 +131,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
       stage="product"
       {...{ spec, initial, read }}
       feedback={(values) => selected(values).map((source) => <LicenceNotice {...source} />)}
-      aside={() => royalties}
+      aside={() => progress && <RoyaltyIncome {...progress} />}
       onSigned={(id) => onSigned(objectText("product", id))}
     />
   );
@@ -155,4 +151,18 @@ function LicenceNotice({ name, through, royaltyPpm }: Source) {
       {say.owesRoyalty(share(royaltyPpm))}
     </Banner>
   ) : null;
+}
+
+function RoyaltyIncome({ title, agreement }: Progress) {
+  const say = words();
+  return (
+    <Section title={say.royalties}>
+      <p>{agreement ? say.royaltiesAgreed : say.royaltiesHint}</p>
+      <div class="actions">
+        <Button href={to("sell", title.id, { stage: "split" })}>
+          {agreement ? flowWords().changeSplit : say.splitRoyalties}
+        </Button>
+      </div>
+    </Section>
+  );
 }

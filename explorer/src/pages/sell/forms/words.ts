@@ -29,6 +29,7 @@ export const words = inBothLanguages(
     personalHint: "Personal information must be anonymised before registration.",
 
     derived: "Your products from this data",
+    notUsable: "To make a product from this data, you need a share of its right to use, or a licence.",
     noSources: "No data available for a product",
     noSourcesHint: "You need certified data, or a licence that allows derived products.",
     productName: "Product name",
@@ -124,6 +125,7 @@ export const words = inBothLanguages(
     personalHint: "个人信息须经匿名化处理后方可登记。",
 
     derived: "已使用该数据的产品",
+    notUsable: "使用该数据创建产品，须享有其数据使用权份额或取得许可。",
     noSources: "暂无可用于创建产品的数据",
     noSourcesHint: "须有已取得登记凭证的数据，或允许开发衍生产品的许可。",
     productName: "产品名称",
