@@ -7,7 +7,7 @@ describePages("the regulator's home page", (pages) => {
   const open = (subjects: readonly { kind: string }[], role = "regulator") =>
     pages.open("#/sign-in/abc", {
       "/v1/whoami": { oid: "3", name: "Data Bureau", kinds: [role], reads: "supervised" },
-      "/v1/status": { ...status, chain_id: "c1" },
+      "/v1/status": { ...status, chain_id: "c1", rules: { in_force: 3 } },
       "/v1/clock": status,
       "/v1/nodes": nodes,
       "/v1/subjects": { subjects: [] },
