@@ -19,7 +19,7 @@ import { check, type KeyPreference, prepare } from "./prepare.ts";
 import { asAnswer } from "./problems.ts";
 import { proveNames } from "./prove_names.ts";
 import { Review, type Reviewed, useSigningKeys } from "./Review.tsx";
-import { usageLabel } from "./review/Signers.tsx";
+import { keyLabel } from "./review/Signers.tsx";
 import { Party } from "./review/Summary.tsx";
 import { type Job, Submitter } from "./Submitter.tsx";
 import { words } from "./words.ts";
@@ -155,11 +155,15 @@ function KeyChoices({
   return (
     <>
       {choices.map((chosen) => (
-        <Field key={chosen.key} label={words().keyOf(<Party oid={chosen.oid} state={state} />)}>
+        <Field
+          key={chosen.key}
+          hint={words().onlyThisKey}
+          label={words().keyOf(<Party oid={chosen.oid} state={state} />)}
+        >
           <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>
             {[chosen, ...chosen.others].map(({ key, usage }) => (
               <option key={key} value={key}>
-                {usageLabel(usage)} {key.slice(0, 10)}
+                {keyLabel(usage, key)}
               </option>
             ))}
           </select>

@@ -12,7 +12,7 @@ import type { ProvenNames } from "./prove_names.ts";
 import { Refusal } from "./Refusal.tsx";
 import { keyIn } from "./review/proven.ts";
 import { isReadable, Records } from "./review/Records.tsx";
-import { ownerOf, Signers, usageLabel } from "./review/Signers.tsx";
+import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
 import { words } from "./words.ts";
 
@@ -44,6 +44,10 @@ export function Review(props: Props) {
   const { records } = draft;
   const say = words();
   const unlocked = useSigningKeys().map(({ key }) => key);
+  // Only the named key can sign, so the requester should choose among people who have the same role.
+  const hasChoice = of.choices.some(
+    ({ key, usage, others }) => !unlocked.includes(key) && others.some((other) => other.usage === usage),
+  );
   const noteAt = (index: number) => {
     const outcome = forecast[index];
     const remove = onDrop && records.length > 1 && (
@@ -54,7 +58,7 @@ export function Review(props: Props) {
   return (
     <Columns
       side={
-        <Signers draft={draft} state={state} missing={missing} unlocked={unlocked}>
+        <Signers draft={draft} state={state} missing={missing} unlocked={unlocked} showsKeys={hasChoice}>
           {props.keyChoices}
         </Signers>
       }
@@ -102,7 +106,7 @@ function Confirmation(props: Props & { unlocked: readonly string[] }) {
       {context.canSign && locked.length > 0 && (
         <Banner
           tone="info"
-          title={say.keyNeeded(listed(locked.map((key) => usageLabel(keyIn(state, key).usage))))}
+          title={say.keyNeeded(listed(locked.map((key) => keyLabel(keyIn(state, key).usage, key))))}
           actions={
             !isUnlocking && <Button onClick={() => setUnlockingAt(unlocked.length)}>{say.unlock}</Button>
           }

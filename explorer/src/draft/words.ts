@@ -44,6 +44,7 @@ export const words = inBothLanguages(
     unlockOrSend:
       "Unlock the key if you have it. Otherwise sign now, and a colleague can add that signature.",
     unlockToSign: "Unlock the key to sign, or ask the colleague who has it.",
+    onlyThisKey: "Only the selected key can sign.",
     keyOf: (owner: Part): Part => ["Signing key of ", owner],
     noKey: (oid: string) => `${oid} has no valid signing key. Ask its officer to register one`,
     cannotSign: "Use the signing app to sign",
@@ -126,6 +127,7 @@ export const words = inBothLanguages(
     unlock: "解锁密钥",
     unlockOrSend: "如您持有该密钥，请解锁；也可先行签署，再由同事会签。",
     unlockToSign: "请解锁该密钥后签署，或交由持有密钥的同事办理。",
+    onlyThisKey: "只有所选密钥可以签署。",
     keyOf: (owner) => [owner, "的签署密钥"],
     noKey: (oid) => `${oid} 没有有效的签署密钥，请联系其管理员登记`,
     cannotSign: "请在签署应用中签署",

@@ -316,9 +316,17 @@ describe.skipIf(!program || !chromiumPath)(
     test("a missing finance key is requested from a colleague, or unlocked inline", async () => {
       const clerk = await person("buyer", { keys: ["officer"] });
       await reviewPayout(clerk, "10");
-      await clerk.page.getByText("Required from your organisation: Finance key").waitFor();
+      // The buyer has two finance keys, and either can be the default. Choose the other one.
+      const choice = clerk.page.getByLabel("Signing key of buyer");
+      const first = toHex((await market.signer("buyer", "finance")).key);
+      const name = (await choice.inputValue()) === first ? "finance-2" : "finance";
+      const key = toHex((await market.signer("buyer", name)).key);
+      await choice.selectOption(key);
+      await clerk.page
+        .getByText(`Required from your organisation: Finance key ${key.slice(0, 10)}`)
+        .waitFor();
       await confirm(clerk.page);
-      const colleague = await person("buyer", { keys: ["finance"] });
+      const colleague = await person("buyer", { keys: [name] });
       await signFromInbox(colleague.page);
       expect(verify(await download(colleague, "Download receipt"), policy())).toMatchObject({
         verified: true,

@@ -18,6 +18,7 @@ interface Props {
   readonly unlocked?: readonly string[];
   /** Controls for choosing other keys. */
   readonly children?: ComponentChildren;
+  readonly showsKeys?: boolean;
 }
 
 export const ownerOf = (draft: Draft, state: ProvenState, key: string) =>
@@ -26,7 +27,18 @@ export const ownerOf = (draft: Draft, state: ProvenState, key: string) =>
 export const usageLabel = (usage: string | undefined) =>
   usage ? wordFor(words().usages, usage) : words().key;
 
-export function Signers({ draft, state, missing = missingSigners(draft), unlocked = [], children }: Props) {
+/** Distinguishes keys of the same usage. */
+export const keyLabel = (usage: string | undefined, key: string) =>
+  `${usageLabel(usage)} ${key.slice(0, 10)}…`;
+
+export function Signers({
+  draft,
+  state,
+  missing = missingSigners(draft),
+  unlocked = [],
+  children,
+  showsKeys = false,
+}: Props) {
   const say = words();
   const signers = signersOf(draft)
     .map((key) => ({ key, owner: ownerOf(draft, state, key), proven: keyIn(state, key) }))
@@ -54,7 +66,7 @@ export function Signers({ draft, state, missing = missingSigners(draft), unlocke
         </div>
       ))}
       <p class="quiet">{say.expires(moment(expiresMs))}</p>
-      <Disclosure title={say.keys}>
+      <Disclosure title={say.keys} open={showsKeys}>
         {signers.map(({ key, owner, proven }) => (
           <p key={key}>
             <Party oid={owner} state={state} /> · {usageLabel(proven.usage)} <Id value={key} />

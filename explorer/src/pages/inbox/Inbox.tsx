@@ -4,6 +4,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Loading } from "../../components/Loading.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
@@ -17,8 +18,10 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { membersOnly } from "../../members_only.tsx";
-import { Request, RequestStatus } from "./Request.tsx";
+import { RequestStatus } from "./RequestStatus.tsx";
 import { words } from "./words.ts";
+
+const Request = lazy(() => import("./Request.tsx"));
 
 const views = ["sign", "waiting", "finished"] as const;
 type View = (typeof views)[number];

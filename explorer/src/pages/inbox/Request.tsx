@@ -3,12 +3,10 @@ import { useEffect } from "preact/hooks";
 import { to } from "../../address.ts";
 import { thisNode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
-import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import type { Tone } from "../../components/tone.ts";
 import { UserText } from "../../components/UserText.tsx";
 import { asAnswer } from "../../draft/problems.ts";
 import { Refusal } from "../../draft/Refusal.tsx";
@@ -18,24 +16,13 @@ import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
 import { Party } from "../../draft/review/Summary.tsx";
 import { Submitter } from "../../draft/Submitter.tsx";
-import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type LoadedRequest, loadRequest } from "./load.ts";
+import { RequestStatus } from "./RequestStatus.tsx";
 import { Respond } from "./Respond.tsx";
 import { words } from "./words.ts";
 
-const tones: Readonly<Record<string, Tone>> = {
-  open: "pending",
-  executed: "valid",
-  declined: "down",
-  failed: "down",
-};
-
-export function RequestStatus({ of }: { of: string }) {
-  return <Badge tone={tones[of] ?? "inactive"}>{wordFor(words().statuses, of)}</Badge>;
-}
-
-export function Request({ id }: { id: string }) {
+export default function Request({ id }: { id: string }) {
   const say = words();
   const loaded = useLoaded((signal) => asAnswer(loadRequest(id, signal)), [id]);
   const { value, again } = loaded;
