@@ -19,6 +19,8 @@ export interface DraftInput {
   readonly skipsDryRun?: boolean;
   /** Signers that a dry run does not name, such as the majority holders of the right to operate. */
   readonly signers?: readonly (string | Demand)[] | undefined;
+  /** Further signers of each record of a batch. */
+  readonly signersByRecord?: readonly (readonly Demand[])[];
 }
 
 export interface ResultProps {

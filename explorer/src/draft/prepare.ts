@@ -51,8 +51,8 @@ export async function prepare(
   const named = [input.by, ...(input.signers ?? [])].map((one) =>
     typeof one === "string" ? anyKeyOf(one) : one,
   );
-  let demands = input.records.map(() => named);
-  let keys = await loadKeys(named);
+  let demands = input.records.map((_, at) => [...named, ...(input.signersByRecord?.[at] ?? [])]);
+  let keys = await loadKeys(demands.flat());
   const choose = () =>
     demands.map((ofRecord) => {
       const chosen = keysFor(ofRecord, keys, preferred, picked);

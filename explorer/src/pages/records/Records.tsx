@@ -1,6 +1,5 @@
 // An institution's completed and ongoing work, with one tab for each kind of subject that refers to it.
 import { to } from "../../address.ts";
-import type { RelatedSubject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
@@ -14,36 +13,11 @@ import {
   textColumn,
   titleColumn,
 } from "../../ledger/columns.tsx";
-import { relatedTo } from "../../ledger/related.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { loadRows, type Row, type View } from "./load.ts";
 import { words } from "./words.ts";
-
-const subjectKinds = {
-  registrations: ["asset", "product"],
-  requests: ["title_request"],
-  objections: ["objection"],
-  payouts: ["payout"],
-  agreements: ["agreement"],
-  licences: ["grant"],
-} as const;
-
-type View = keyof typeof subjectKinds;
-type FieldName =
-  | "applicant"
-  | "maker"
-  | "by"
-  | "objector"
-  | "payee"
-  | "licensee"
-  | "subject"
-  | "status"
-  | "certificate"
-  | "valid_to_s"
-  | "amount_minor"
-  | "currency";
-type Row = RelatedSubject<Partial<Record<FieldName, string>> & { terms?: { product?: string } }>;
 
 const viewsByKind: Readonly<Record<string, readonly View[]>> = {
   registrar: ["registrations", "requests", "objections"],
@@ -73,10 +47,7 @@ function Records({ who, query }: MemberPageProps) {
 
 function RecordTable({ oid, view }: { oid: string; view: View }) {
   const say = words();
-  const loaded = useLoaded(
-    (signal) => relatedTo<Row["fields"]>(`org/${oid}`, subjectKinds[view], signal),
-    [oid],
-  );
+  const loaded = useLoaded((signal) => loadRows(oid, view, signal), [oid]);
   const empty = <EmptyState title={say.empty} action={<Button href={to("tasks")}>{say.toDo}</Button>} />;
   const columns: Column<Row>[] = [
     ...columnsOf(view),
@@ -99,11 +70,11 @@ function RecordTable({ oid, view }: { oid: string; view: View }) {
 
 function columnsOf(view: View): Column<Row>[] {
   const say = words();
-  const data = titleColumn<Row>(say.data, ({ fields }) => fields.subject ?? fields.terms?.product);
+  const data = titleColumn<Row>(say.data, ({ fields }) => fields.subject);
   switch (view) {
     case "registrations":
       return [
-        titleColumn(say.data, ({ id }) => id),
+        { ...titleColumn(say.data, ({ id }) => id), text: ({ fields }) => fields.name ?? "" },
         organisationColumn(say.applicant, ({ fields }) => fields.applicant ?? fields.maker),
         {
           ...textColumn(say.certificate, ({ fields }) => fields.certificate ?? ""),

@@ -4,6 +4,7 @@ import { to } from "../../../address.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
+import { Disclosure } from "../../../components/Layout.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { language } from "../../../language.ts";
@@ -32,7 +33,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
   const tasks = queue.tasks.filter(isWanted).slice(0, maxBatch);
   const form = useLoaded(
     async (signal) => {
-      const items = await loadItems(tasks, queue.nowMs, signal);
+      const items = await loadItems(tasks, who.oid, queue.nowMs, signal);
       return { items, entries: await loadEntries(items, who.oid) };
     },
     [keys.join()],
@@ -98,7 +99,9 @@ function Warnings({ task }: { task: Task }) {
           tone="warning"
           title={say.blocked(outcomes[blocked.code as Code]?.[language()] ?? blocked.code)}
         >
-          <UserText text={blocked.detail} />
+          <Disclosure title={say.details}>
+            <UserText text={blocked.detail} />
+          </Disclosure>
         </Banner>
       )}
       {approval && (

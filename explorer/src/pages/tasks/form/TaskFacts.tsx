@@ -4,9 +4,10 @@ import { count, money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
+import { capitalised, optionLabel } from "../../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../../ledger/places.ts";
-import { choiceWord, words as ledgerWords, wordFor } from "../../../ledger/words.ts";
+import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { moment } from "../../../time.ts";
 import { Deadline, milestoneOf } from "../columns.tsx";
@@ -17,7 +18,8 @@ import { words } from "./words.ts";
 type Row = readonly [string, ComponentChildren];
 
 const text = (value: string | undefined) => value && <UserText text={value} most={400} />;
-const choice = (value: string | undefined) => value && value !== "unspecified" && choiceWord(value);
+const choice = (field: string, value: string | undefined) =>
+  value && value !== "unspecified" && optionLabel(field, value);
 const organisation = (oid: string | undefined) => oid && <Organisation oid={oid} />;
 const time = (seconds: string | undefined) => Number(seconds) > 0 && moment(`${seconds}000`);
 
@@ -78,20 +80,24 @@ function applicationRows(item: Item): Row[] {
   if (!description) return [];
   const { basis, restrictions, rights = asset?.rights_claimed ?? [] } = item.registration ?? {};
   const sources = [
-    ...(asset?.sources ?? []).map(({ how, asset: id }) => (id ? <TitleName id={id} /> : choiceWord(how))),
+    ...(asset?.sources ?? []).map(({ how, asset: id }) => (id ? <TitleName id={id} /> : choice("how", how))),
     ...(product?.inputs ?? []).map(({ subject = "" }) => <TitleName id={subject} />),
   ];
   return [
     [say.description, text(asset?.summary)],
-    [say.type, choice(asset?.form ?? product?.kind)],
-    [say.dataClass, choice(asset?.asset_class)],
+    [say.type, choice("form", asset?.form ?? product?.kind)],
+    [say.dataClass, choice("asset_class", asset?.asset_class)],
     [say.grade, description.grade],
-    [say.personal, choice(description.personal_information)],
+    [say.personal, choice("personal_information", description.personal_information)],
     [say.industry, text(industryName(asset?.industry ?? ""))],
     [say.region, text(regionName(asset?.region ?? ""))],
     [say.sources, sources.length > 0 && listed(sources)],
-    [say.rights, rights.length > 0 && listed(rights.map((right) => wordFor(ledgerWords().rights, right)))],
-    [say.basis, choice(basis)],
+    [
+      say.rights,
+      rights.length > 0 &&
+        rights.map((right) => <div>{capitalised(wordFor(ledgerWords().rights, right))}</div>),
+    ],
+    [say.basis, choice("basis", basis)],
     [say.restrictions, text(restrictions)],
   ];
 }
@@ -107,7 +113,7 @@ function objectionRows(item: Item): Row[] {
     </p>
   ));
   return [
-    [say.ground, choice(ground)],
+    [say.ground, choice("ground", ground)],
     [say.description, text(note)],
     [say.replies, replies.length > 0 && replies],
   ];

@@ -36,7 +36,15 @@ export function TaskForm({ items, entries: all, by }: Props) {
         {say.backToList}
       </Button>
     );
-    return <DraftToSign key={entries.length} {...batch.draft} by={by} onward={onward} />;
+    return (
+      <DraftToSign
+        key={entries.length}
+        {...batch.draft}
+        by={by}
+        signersByRecord={entries.map(({ item }) => item.signers ?? [])}
+        onward={onward}
+      />
+    );
   }
 
   const [first] = entries;

@@ -2,7 +2,10 @@
 import type { Shape } from "circula";
 import { ask } from "../../../api.ts";
 import type { Status } from "../../../api_types.ts";
+import type { Demand } from "../../../draft/signing_keys.ts";
+import { loadTitles } from "../../../ledger/holdings.ts";
 import { subjectFields } from "../../../ledger/subject_fields.ts";
+import { majority, operators } from "../../sell/forms/sale.ts";
 import type { Task } from "../task.ts";
 
 interface States {
@@ -25,21 +28,34 @@ export interface Item extends Task {
   readonly registration?: Shape<"TitleState"> | undefined;
   readonly version?: Shape<"ProductVersionState"> | undefined;
   readonly licence?: Shape<"LicenceState"> | undefined;
+  /** The majority of the right to operate, which a dry run does not name. */
+  readonly signers?: readonly Demand[];
   /** The account that a hold debits. */
   readonly funds?: { readonly account: string; readonly availableMinor: bigint } | undefined;
 }
 
-export async function loadItems(tasks: readonly Task[], nowMs: number, signal: AbortSignal): Promise<Item[]> {
+export async function loadItems(
+  tasks: readonly Task[],
+  by: string,
+  nowMs: number,
+  signal: AbortSignal,
+): Promise<Item[]> {
   const { rules } = await ask<Status>("/v1/status", { signal });
   return Promise.all(
-    tasks.map(async (task) => ({ ...task, ...(await extrasOf(task, signal)), nowMs, rules: rules.in_force })),
+    tasks.map(async (task) => ({
+      ...task,
+      ...(await extrasOf(task, by, signal)),
+      nowMs,
+      rules: rules.in_force,
+    })),
   );
 }
 
 async function extrasOf(
   task: Task,
+  by: string,
   signal: AbortSignal,
-): Promise<Pick<Item, "registration" | "version" | "licence" | "funds">> {
+): Promise<Pick<Item, "registration" | "version" | "licence" | "funds" | "signers">> {
   const { id, kind, next, subject } = task;
   if (kind === "asset" || kind === "product") {
     const product = stateOf(task, "product");
@@ -47,6 +63,14 @@ async function extrasOf(
       registration: await subjectFields(`title/${id}`, signal),
       version: product && (await subjectFields(`${subject}/${product.versions}`, signal)),
     };
+  }
+  const order = stateOf(task, "order");
+  if (order) {
+    const [holders, titles] = await Promise.all([
+      operators(order.product),
+      loadTitles([order.product], signal),
+    ]);
+    return { signers: [...titles.values()].flatMap((title) => majority(holders, order.seller || by, title)) };
   }
   const contract = stateOf(task, "contract");
   if (contract && next.action === "hold") {

@@ -1,0 +1,49 @@
+import type { Shape } from "circula";
+import type { RelatedSubject } from "../../api_types.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
+import { subjectsById } from "../../ledger/lookup.ts";
+import { relatedTo } from "../../ledger/related.ts";
+import { knownTitle, stateOf } from "../../ledger/titles.ts";
+
+const subjectKinds = {
+  registrations: ["asset", "product"],
+  requests: ["title_request"],
+  objections: ["objection"],
+  payouts: ["payout"],
+  agreements: ["agreement"],
+  licences: ["grant"],
+} as const;
+
+export type View = keyof typeof subjectKinds;
+type FieldName =
+  | "applicant"
+  | "maker"
+  | "by"
+  | "objector"
+  | "payee"
+  | "licensee"
+  | "subject"
+  | "name"
+  | "status"
+  | "certificate"
+  | "valid_to_s"
+  | "amount_minor"
+  | "currency";
+export type Row = RelatedSubject<Partial<Record<FieldName, string>>>;
+
+export async function loadRows(oid: string, view: View, signal: AbortSignal): Promise<readonly Row[]> {
+  const rows = await relatedTo(`org/${oid}`, subjectKinds[view], signal);
+  if (view === "registrations") {
+    const nowMs = await ledgerTime(signal);
+    return rows.map((row) => {
+      const title = knownTitle(row.id, row.fields);
+      return { ...row, fields: { ...row.fields, name: title.name, status: stateOf(title, nowMs) } };
+    });
+  }
+  if (view !== "agreements") return rows;
+  // The rows are versions. Only the agreement itself names its product.
+  const agreementOf = ({ id }: Row) => id.split("/")[0] ?? id;
+  const agreements = await subjectsById<Shape<"AgreementState">>("agreement", rows.map(agreementOf), signal);
+  const products = new Map(agreements.map(({ id, fields }) => [id, fields.product]));
+  return rows.map((row) => ({ ...row, fields: { subject: products.get(agreementOf(row)) ?? "" } }));
+}

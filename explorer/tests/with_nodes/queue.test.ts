@@ -1,0 +1,396 @@
+// Completes tasks on a real node with production deadlines. Each test continues from the state that the previous one left.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { newPerson } from "./people.ts";
+import { confirm, signFromInbox } from "./signing.ts";
+import {
+  attach,
+  bankReference,
+  completeTask,
+  enterDeposits,
+  openPage,
+  openTask,
+  recordDeposit,
+  requestPayout,
+  review,
+} from "./tasks.ts";
+
+let market: Rehearsal;
+let browser: Browser;
+const complaints: string[] = [];
+
+const signIn = async (member: string) =>
+  (await newPerson(browser, market, member, (text) => complaints.push(text))).page;
+const run = (member: string, command: string) =>
+  market.run(...command.split(" "), "--home", join(market.directory, "homes", member));
+const idIn = (output: string, prefix: string) => new RegExp(`${prefix}-[0-9a-z]{26}`).exec(output)?.[0] ?? "";
+const submit = (member: string, command: string, prefix = "") =>
+  idIn(run(member, `submit ${command} -y`), prefix);
+const advance = (duration: string) => run("exchange-a", `clock advance --by ${duration}`);
+const seconds = (day: string) => String(Date.parse(`${day}T00:00:00+08:00`) / 1000);
+
+function file(content: string): string {
+  const name = crypto.randomUUID();
+  writeFileSync(join(market.directory, name), content);
+  return name;
+}
+
+function cosign(members: [string, ...string[]], command: string, prefix = ""): string {
+  const draft = `${crypto.randomUUID()}.json`;
+  run(members[0], `${command} -o ${draft}`);
+  return idIn(members.map((member) => run(member, `sign ${draft} --submit -y`)).join(), prefix);
+}
+
+const apply = (title: string) => submit("provider", `asset --title ${title} --content ${file(title)}`, "as");
+const stateOf = (id: string) => JSON.parse(run("regulator", `show ${id} --json`)).fields;
+const row = (page: Page, text: RegExp) => page.locator("tr", { hasText: text }).waitFor();
+
+/** Selects a response, and fills in text inputs by label and a file if it has one. */
+const respond =
+  (name: string, texts: Record<string, string> = {}, attachment?: string) =>
+  async (page: Page) => {
+    if (name) await page.getByRole("radio", { name }).check();
+    for (const [label, text] of Object.entries(texts))
+      await page.getByRole("textbox", { name: label }).fill(text);
+    if (attachment) await attach(page, attachment);
+  };
+
+async function openBatch(page: Page, action: string, count: number): Promise<void> {
+  await openPage(page, `#/tasks?action=${action}`);
+  await page.getByRole("button", { name: `Select all ${count}` }).click();
+  await page.getByRole("link", { name: `Process ${count} selected` }).click();
+}
+
+async function sign(page: Page): Promise<void> {
+  await review(page);
+  await confirm(page);
+}
+
+function describeChain(name: string, options: string, tests: () => void): void {
+  describe.skipIf(!program || !chromiumPath)(
+    `${name} (needs chromium and CIRCULA_BIN)`,
+    { timeout: slowMachineMs },
+    () => {
+      beforeAll(async () => {
+        market = rehearse(...options.split(" "));
+        browser = await startBrowser();
+      }, slowMachineMs);
+      afterAll(async () => {
+        if (browser) await closePages(browser);
+        await browser?.close();
+        market?.end();
+        expect(complaints).toEqual([]);
+      }, slowMachineMs);
+      tests();
+    },
+  );
+}
+
+describeChain(
+  "the to-do list",
+  "--profile production --clock scripted --time 2026-06-01T09:00:00+08:00",
+  () => {
+    let registrar: Page, seller: Page, buyer: Page, exchange: Page, bank: Page, regulator: Page;
+    let roads: string, rivers: string, product: string, agreement: string, listing: string, contract: string;
+    const placeOrder = () =>
+      submit("buyer", `order place ${listing} --purpose traffic-planning --open-until 2026-12-01`, "or");
+
+    beforeAll(async () => {
+      [registrar, seller, buyer, exchange, bank, regulator] = await Promise.all([
+        signIn("registrar"),
+        signIn("provider"),
+        signIn("buyer"),
+        signIn("exchange-a"),
+        signIn("bank"),
+        signIn("regulator"),
+      ]);
+    }, slowMachineMs);
+
+    test("a registrar certifies in batches, and drops an item that the ledger would refuse", async () => {
+      roads = apply("Roads");
+      rivers = cosign(
+        ["provider", "vendor-b"],
+        `draft title apply --title Rivers --content ${file("rivers")} --applicants @provider,@vendor-b`,
+        "as",
+      );
+      const rails = apply("Rails");
+      await openBatch(registrar, "accept_application", 3);
+      await registrar.getByRole("heading", { name: "For all 3 items" }).waitFor();
+      submit("registrar", `certify accept ${rails}`);
+      await review(registrar);
+      await registrar.locator(".refusal").getByRole("button", { name: "Remove" }).click();
+      await registrar.locator(".refusal").waitFor({ state: "detached" });
+      await confirm(registrar);
+
+      await completeTask(registrar, "examine", respond("Refuse", { Note: "Incomplete" }), "Rails");
+      await openBatch(registrar, "examine", 2);
+      await sign(registrar);
+      advance("14d");
+      await openBatch(registrar, "issue", 2);
+      await registrar.locator("input[type=date]").fill("2028-12-31");
+      await sign(registrar);
+      for (const id of [roads, rivers]) expect(stateOf(id).valid_to_s).toBe(seconds("2029-01-01"));
+      await openPage(registrar, "#/records");
+      await row(registrar, /Rivers.*31\sDec\s2028\s*certified/i);
+      await row(registrar, /Rails.*refused/i);
+    });
+
+    test("objections and requests are answered", async () => {
+      const object = (ground: string) =>
+        submit(
+          "buyer",
+          `objection open ${rivers} --ground ${ground} --note Ours --evidence ${file(ground)}`,
+          "ob",
+        );
+      const first = object("ownership");
+      await completeTask(seller, "reply_objection", respond("", { Note: "We collected it" }));
+      await completeTask(registrar, "decide_objection", async (page) => {
+        await page.getByText("We collected it").waitFor();
+        await respond("Uphold", { Reason: "No evidence" }, "discarded.txt")(page);
+        await respond("Reject")(page);
+      });
+      expect(stateOf(first).status).toBe("rejected");
+      expect(stateOf(first).document?.digest).toBeFalsy();
+      const second = object("source");
+      await completeTask(
+        registrar,
+        "decide_objection",
+        respond("Uphold", { Reason: "Court ruling" }, "ruling.txt"),
+      );
+      expect(stateOf(second).status).toBe("upheld");
+
+      submit("provider", `title deregister ${roads} --reason Obsolete`);
+      await completeTask(registrar, "answer_request", async (page) => {
+        await page.getByText("Obsolete").waitFor();
+        await respond("Refuse", { Reason: "Still in use" })(page);
+      });
+      submit("provider", `title change ${roads} --title Highways`);
+      await completeTask(registrar, "answer_request");
+      expect(stateOf(roads)).toMatchObject({ status: "certified", description: { title: "Highways" } });
+      await openPage(registrar, "#/records?tab=objections");
+      await row(registrar, /Rivers.*upheld/i);
+    });
+
+    test("a contract that is collecting signatures is marked, and cannot be drafted twice", async () => {
+      product = submit(
+        "provider",
+        `product --title Index --kind index --input ${roads} --process ${file("process")}`,
+        "pd",
+      );
+      submit("registrar", `certify notice ${product}`);
+      advance("14d");
+      submit(
+        "registrar",
+        `certify issue ${product} --valid-to 2028-12-31 --holders @provider=600000,@vendor-b=400000`,
+      );
+      const terms = {
+        rounding: "largest_remainder",
+        steps: [{ split: { payees: [{ party: "@provider", share_ppm: 1_000_000 }] } }],
+      };
+      agreement = submit(
+        "provider",
+        `agreement ${file(JSON.stringify({ register: { version: 1, product, currency: "CNY", terms } }))}`,
+        "ag",
+      );
+      listing = cosign(
+        ["provider", "exchange-a"],
+        `draft listing list ${product} --exchange @exchange-a --agreement ${agreement} --price 1000.00 --offer ${file("offer")}`,
+        "ls",
+      );
+      await openPage(seller, "#/records");
+      await row(seller, /^Index1/);
+      const rejected = placeOrder();
+      const minorityHolder = await signIn("vendor-b");
+      await completeTask(minorityHolder, "answer_order", respond("Reject", { Reason: "Sold out" }));
+      await signFromInbox(seller);
+      expect(stateOf(rejected).status).toBe("rejected");
+
+      const order = placeOrder();
+      await completeTask(seller, "answer_order");
+      await completeTask(seller, "sign_contract", async (page) => {
+        await attach(page, "contract.txt");
+        await page.getByRole("button", { name: /^Add.*Milestones/ }).click();
+        for (const [index, amount] of ["600", "400"].entries()) {
+          const milestone = page.locator("fieldset.field-group").nth(index);
+          await milestone.getByLabel("Amount").fill(amount);
+          await milestone.locator("input[type=date]").fill(`2026-07-2${index}`);
+        }
+      });
+      await openPage(seller, `#/tasks/${order}/sign_contract`);
+      await seller.getByText("Already sent for signature").waitFor();
+      await seller.getByRole("heading", { name: "Summary" }).waitFor();
+      expect(await seller.locator("main form").count()).toBe(0);
+      await openPage(buyer, "#/tasks");
+      await row(buyer, /Sign the contract\s*Ready to sign/);
+      await buyer.locator("td a[href^='#/inbox/']").click();
+      await confirm(buyer);
+      await signFromInbox(exchange);
+      contract = stateOf(order).contract;
+      expect(stateOf(contract).milestones).toMatchObject([
+        { amount_minor: "60000", due_s: seconds("2026-07-21") },
+        { amount_minor: "40000" },
+      ]);
+    });
+
+    test("the buyer sees its shortfall until the deposits are recorded", async () => {
+      const oid = market.oid("buyer");
+      await enterDeposits(bank, [
+        { oid, amount: "300", reference: "D-1" },
+        { oid, amount: "250.50", reference: "D-2" },
+      ]);
+      await confirm(bank);
+      await openTask(buyer, "hold");
+      await buyer.getByText(/Your balance is 49\.50\sCNY too low/).waitFor();
+      await recordDeposit(exchange, { oid, amount: "49.50", reference: "D-3" });
+      await signFromInbox(bank);
+      await openPage(exchange, "#/deposits");
+      await row(exchange, /buyer.*49\.50\s*Credited/i);
+      await completeTask(buyer, "hold");
+    });
+
+    test("a large deposit that the exchange enters goes to two of the bank's finance keys", async () => {
+      await recordDeposit(exchange, { oid: market.oid("buyer"), amount: "1,000,000.01", reference: "D-4" });
+      const id = idIn(run("bank", "tasks --json"), "ap");
+      run("bank", `approval give ${id} -y`);
+      expect(stateOf(id).status).toBe("executed");
+    });
+
+    test("a delivery is rejected, repeated and settled, and the unfunded milestone is terminated", async () => {
+      await completeTask(seller, "deliver");
+      await completeTask(seller, "finish");
+      await completeTask(buyer, "accept", respond("Reject", {}, "defects.txt"));
+      await completeTask(
+        seller,
+        "deliver_again",
+        respond("API", { "Access address": "https://example.com/index" }),
+      );
+      await completeTask(buyer, "accept");
+      await completeTask(exchange, "settle");
+      advance("28d");
+      await completeTask(seller, "end");
+      expect(stateOf(contract).milestones).toMatchObject([{ status: "settled" }, { status: "terminated" }]);
+    });
+
+    test("both parties report the payment of a deal outside the exchange", async () => {
+      const report = {
+        ...{
+          seller: "@provider",
+          buyer: "@buyer",
+          product,
+          agreement,
+          agreement_version: 1,
+          currency: "CNY",
+          total_minor: 5000,
+        },
+        signed_at_s: seconds("2026-07-20"),
+        milestones: [{ n: 1, amount_minor: 5000, trigger: "delivery" }],
+        text: { suite: 1, digest: "ab".repeat(32) },
+      };
+      const id = cosign(["provider", "buyer"], `draft contract ${file(JSON.stringify({ report }))}`, "ct");
+      await completeTask(seller, "report", respond("", {}, "paid.txt"));
+      await signFromInbox(buyer);
+      expect(stateOf(id).status).toBe("settled");
+    });
+
+    test("the bank confirms payouts in a batch, and records returns", async () => {
+      await requestPayout(seller, "100");
+      for (const amount of ["200.00", "50.00"])
+        submit("provider", `payout order --amount ${amount} --account main`);
+      await completeTask(bank, "pay", respond("returned", { "Bank reference": "R-1" }), "50.00");
+      await openBatch(bank, "pay", 2);
+      for (const index of [0, 1]) await bank.getByLabel(bankReference).nth(index).fill(`P-${index}`);
+      await sign(bank);
+      await openPage(bank, "#/payouts");
+      await bank.locator("tr", { hasText: "200.00" }).getByRole("link", { name: "Record return" }).click();
+      await bank.getByLabel(bankReference).fill("R-2");
+      await sign(bank);
+      await openPage(seller, "#/payouts");
+      await seller.locator(".key-figures", { hasText: /Paid to date100\.00.*Returned250\.00/ }).waitFor();
+    });
+
+    test("a proposal is vetoed, and another is approved and later enacted", async () => {
+      const currency = cosign(["exchange-a"], "decide currency XTS --decimals 2", "rs");
+      await completeTask(regulator, "object", async (page) => {
+        await page.getByText("XTS").first().waitFor();
+        await respond("Veto", { Reason: "Not a currency" })(page);
+      });
+      expect(stateOf(currency).status).toBe("vetoed");
+      // The shorter stop prevents the longer one from being enacted automatically.
+      const stop = cosign(["exchange-a"], "decide stop HOLD --for 12h --signer @exchange-a", "rs");
+      cosign(["exchange-a", "regulator"], "decide stop HOLD --for 1h");
+      await completeTask(regulator, "object", respond("Vote in favour"));
+      advance("2h");
+      await completeTask(exchange, "enact");
+      expect(stateOf(stop).status).toBe("enacted");
+    });
+
+    test("a new settlement bank takes over a payout", async () => {
+      const id = submit("provider", "payout order --amount 10.00 --account main", "po");
+      cosign(["exchange-a"], "decide standing @arbitrator --kind arbitrator,bank");
+      advance("3d");
+      cosign(["exchange-a", "arbitrator"], "decide bank @exchange-a CNY @arbitrator");
+      advance("3d");
+      advance("1h"); // the appointment takes effect after the block that enacts it
+      // The node reports this task only for a payout that predates rules 3, although the record is valid for any.
+      const subjects = [
+        {
+          subject: `payout/${id}`,
+          kind: "payout",
+          id,
+          fields: stateOf(id),
+          tasks: [{ action: "take_over", actors: [] }],
+        },
+      ];
+      const successor = await signIn("arbitrator");
+      await successor.route("**/v1/tasks?*", (route) => route.fulfill({ json: { subjects } }));
+      await completeTask(successor, "take_over", (page) =>
+        page.locator("main select").selectOption(market.oid("bank")),
+      );
+      await signFromInbox(bank);
+      expect(run("arbitrator", "tasks --json")).toContain(id);
+    });
+  },
+);
+
+describeChain(
+  "the to-do list under rules 1",
+  "--rules 1 --profile production --clock scripted --time 2026-06-01",
+  () => {
+    test("the bank records and lists a deposit", async () => {
+      const bank = await signIn("bank");
+      await recordDeposit(bank, { oid: market.oid("buyer"), amount: "75", reference: "D-1" });
+      await bank.getByRole("link", { name: "View deposits" }).click();
+      await row(bank, /75\.00\s*Credited/);
+    });
+
+    test("a registrar certifies an asset, and revokes a recovery key", async () => {
+      const id = apply("Roads");
+      const registrar = await signIn("registrar");
+      await completeTask(registrar, "examine");
+      advance("14d");
+      await completeTask(registrar, "issue");
+      expect(stateOf(id).status).toBe("certified");
+
+      run("exchange-a", "key new recovery");
+      const second = /\b[0-9a-f]{64}\b/.exec(run("exchange-a", "key new second"))?.[0];
+      submit("exchange-a", "key add second");
+      const shown = run("exchange-a", `key show recovery --possession ${market.oid("registrar")}`);
+      const [key, possession] = [64, 128].map(
+        (length) => new RegExp(`\\b[0-9a-f]{${length}}\\b`).exec(shown)?.[0],
+      );
+      submit(
+        "exchange-a",
+        `key recover @registrar --public-key ${key} --possession ${possession} --key officer --signer ${second}`,
+      );
+      await expect
+        .poll(() => run("registrar", "tasks --json"), { timeout: waitMs })
+        .toContain("review_recovery");
+      await completeTask(registrar, "review_recovery", respond("", { Reason: "Not requested" }));
+      expect(Number(stateOf(`key/${key}`).revoked_at_s)).toBeGreaterThan(0);
+    });
+  },
+);
