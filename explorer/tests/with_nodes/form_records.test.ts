@@ -277,7 +277,8 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
       milestones: [{ amount_minor: "50" }],
       text: file,
     };
-    await send("provider buyer", "contract", { ...deal, signed_at_s: inDays(0), agreement_version: "1" });
+    const { ledger_time } = await ask<Answer<"getClock">>("/v1/clock");
+    await send("provider buyer", "contract", { ...deal, signed_at_s: ledger_time.slice(0, 19) });
   });
 
   test("payout accounts and payouts", async () => {

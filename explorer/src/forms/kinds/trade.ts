@@ -73,10 +73,11 @@ export const tradeAdapters: Adapters = {
     prefill: saleTerms,
     async complete(body) {
       completeSchedule(body);
-      await body.fill(
-        "agreement_version",
-        async () => (await body.state<Shape<"AgreementState">>("agreement")).versions?.length,
-      );
+      await body.fill("agreement_version", async () => {
+        const { versions = [] } = await body.state<Shape<"AgreementState">>("agreement");
+        const signedS = Date.parse(body.text("signed_at_s")) / 1000;
+        return versions.filter(({ from_s }) => Number(from_s) <= signedS).length || 1;
+      });
     },
   },
   "contract sign": {
