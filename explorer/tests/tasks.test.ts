@@ -170,7 +170,7 @@ describePages("tasks", (pages) => {
     await page.getByRole("alert").getByText("Consult the regulator").waitFor();
     await page.evaluate(() => location.assign("#/tasks/batch/pay?of=po-1,po-2,po-3"));
     await page.getByText("1 of the selected tasks can no longer be included.").waitFor();
-    await page.getByRole("heading", { name: "For all 2 items" }).waitFor();
+    await page.getByRole("heading", { name: "For all items (2)" }).waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 

@@ -23,8 +23,10 @@ let market: Rehearsal;
 let browser: Browser;
 const complaints: string[] = [];
 
+/** A request from another organisation can name either finance key. */
+const keys = ["cdo", "finance", "finance-2", "officer"];
 const signIn = async (member: string) =>
-  (await newPerson(browser, market, member, (text) => complaints.push(text))).page;
+  (await newPerson(browser, market, member, (text) => complaints.push(text), { keys })).page;
 const run = (member: string, command: string) =>
   market.run(...command.split(" "), "--home", join(market.directory, "homes", member));
 const idIn = (output: string, prefix: string) => new RegExp(`${prefix}-[0-9a-z]{26}`).exec(output)?.[0] ?? "";
@@ -100,14 +102,12 @@ describeChain(
       submit("buyer", `order place ${listing} --purpose traffic-planning --open-until 2026-12-01`, "or");
 
     beforeAll(async () => {
-      [registrar, seller, buyer, exchange, bank, regulator] = await Promise.all([
-        signIn("registrar"),
-        signIn("provider"),
-        signIn("buyer"),
-        signIn("exchange-a"),
-        signIn("bank"),
-        signIn("regulator"),
-      ]);
+      registrar = await signIn("registrar");
+      seller = await signIn("provider");
+      buyer = await signIn("buyer");
+      exchange = await signIn("exchange-a");
+      bank = await signIn("bank");
+      regulator = await signIn("regulator");
     }, slowMachineMs);
 
     test("a registrar certifies in batches, and drops an item that the ledger would refuse", async () => {
@@ -119,7 +119,7 @@ describeChain(
       );
       const rails = apply("Rails");
       await openBatch(registrar, "accept_application", 3);
-      await registrar.getByRole("heading", { name: "For all 3 items" }).waitFor();
+      await registrar.getByRole("heading", { name: "For all items (3)" }).waitFor();
       submit("registrar", `certify accept ${rails}`);
       await review(registrar);
       await registrar.locator(".refusal").getByRole("button", { name: "Remove" }).click();
@@ -294,6 +294,20 @@ describeChain(
       await completeTask(seller, "report", respond("", {}, "paid.txt"));
       await signFromInbox(buyer);
       expect(stateOf(id).status).toBe("settled");
+    });
+
+    test("a free deal gets a contract", async () => {
+      submit("provider", `listing delist ${listing}`);
+      listing = cosign(
+        ["provider", "exchange-a"],
+        `draft listing list ${product} --exchange @exchange-a --agreement ${agreement} --offer ${file("free")}`,
+        "ls",
+      );
+      const order = placeOrder();
+      submit("provider", `order accept ${order}`);
+      await completeTask(buyer, "sign_contract");
+      for (const party of [seller, exchange]) await signFromInbox(party);
+      expect(stateOf(order)).toMatchObject({ status: "contracted", total_minor: "0" });
     });
 
     test("the bank confirms payouts in a batch, and records returns", async () => {

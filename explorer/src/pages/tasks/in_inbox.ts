@@ -12,6 +12,8 @@ export async function withApprovals(
 ): Promise<Queue> {
   const requests = (await pendingRequests(oid, signal)).map(viewOf);
   const approvalOf = (task: Task) => {
+    // Anyone can open a request, so one must never hide the means to stop a key or a proposal.
+    if (task.recovery || task.next.action === "object") return undefined;
     const responses = responsesTo({ ...task, nowMs, rules: 3 });
     const hexId = task.subject.split("/")[1];
     return requests.find(({ bodyType, view }) =>

@@ -1,3 +1,4 @@
+import type { Input } from "../../../forms/model.ts";
 import { prefill } from "../../../forms/prefill.ts";
 import { type FormSpec, formSpec } from "../../../forms/spec.ts";
 import type { BatchEntry } from "../../../forms/use_batch.tsx";
@@ -11,22 +12,28 @@ export interface Entry extends BatchEntry {
   readonly response: TaskResponse;
 }
 
-export function specOf(
+function specOf(
   { kind, fixed, shared = [], each = [], more = [] }: TaskResponse,
   by: string,
-  currency: string,
+  { currency, amountMinor }: Item,
 ): FormSpec {
   const required = [...shared, ...each];
   const spec = formSpec(kind, { by, currency, fixed, required, only: [...required, ...more] });
   const inputs = spec.inputs.map((input) =>
     more.includes(input.path) ? { ...input, required: false, prominent: false } : input,
   );
-  return { ...spec, inputs };
+  return { ...spec, inputs: amountMinor === "0" ? inputs.map(withoutAmounts) : inputs };
 }
+
+/** For the milestones of a free deal. */
+const withoutAmounts = (input: Input): Input => ({
+  ...input,
+  members: input.members.filter(({ kind }) => kind !== "amount"),
+});
 
 export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]> {
   const entry = async (item: Item, response: TaskResponse): Promise<Entry> => {
-    const spec = specOf(response, by, item.currency);
+    const spec = specOf(response, by, item);
     const stored = await prefill(spec, response.fixed);
     const initial = { ...stored, ...(await soleArbitrator(spec)), ...response.initial };
     return { key: itemKey(item), item, response, spec, initial };

@@ -70,7 +70,7 @@ async function extrasOf(
       operators(order.product),
       loadTitles([order.product], signal),
     ]);
-    return { signers: [...titles.values()].flatMap((title) => majority(holders, order.seller || by, title)) };
+    return { signers: titles.flatMap((title) => majority(holders, order.seller || by, title)) };
   }
   const contract = stateOf(task, "contract");
   if (contract && next.action === "hold") {

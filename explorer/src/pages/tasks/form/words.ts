@@ -29,7 +29,7 @@ export const words = inBothLanguages(
     summary: "Summary",
     details: "Details",
     decision: "Decision",
-    forAll: (count: number) => `For all ${count} items`,
+    forAll: (count: number) => `For all items (${count})`,
     item: (number: number) => `Item ${number}`,
     remove: "Remove",
     review: "Review",
