@@ -1,6 +1,6 @@
 // Amounts come as decimal strings of minor units and stay integers: 123450 fen are "1,234.50".
 
-import { amountText } from "circula";
+import { amountText, plainAmount } from "circula";
 import { locale } from "./language.ts";
 
 /** "1,234.50", for columns whose heading names the currency. */
@@ -11,6 +11,12 @@ export function figure(amountMinor: bigint | string, currency: string): string {
 /** "1,234.50 CNY", for sentences; never broken between the two. */
 export function money(amountMinor: bigint | string, currency: string): string {
   return amountText(BigInt(amountMinor), currency).replace("-", "−").replaceAll(" ", "\u00a0");
+}
+
+/** "84m" or "8400万" */
+export function roughFigure(amountMinor: number, currency: string): string {
+  const amount = Number(plainAmount(BigInt(Math.round(amountMinor)), currency));
+  return new Intl.NumberFormat(locale(), { notation: "compact", maximumSignificantDigits: 3 }).format(amount);
 }
 
 /** "70 %", "33.3333 %": parts per million, as rights and shares have them. */

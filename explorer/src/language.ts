@@ -54,3 +54,5 @@ function preferred(): Language {
 export function locale(): "en-GB" | "zh-CN" {
   return language() === "zh" ? "zh-CN" : "en-GB";
 }
+
+export const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -24,7 +24,7 @@ import { Party } from "./review/Summary.tsx";
 import { type Job, Submitter } from "./Submitter.tsx";
 import { words } from "./words.ts";
 
-export function DraftFlow(props: DraftProps) {
+export default function DraftFlow(props: DraftProps) {
   const [input] = useState(props.records && { ...props, records: props.records });
   return (
     <Submitter {...props}>{(submit) => <DraftReview {...props} input={input} submit={submit} />}</Submitter>

@@ -1,15 +1,4 @@
-import { Answer } from "../components/Answer.tsx";
-import { imported } from "../components/lazy.tsx";
-import { useLoaded } from "../loaded.ts";
-import type { DraftProps } from "./new_record.ts";
-
-const load = () => imported(import("./DraftFlow.tsx"));
+import { lazy } from "../components/lazy.tsx";
 
 /** The review, the signature and the result. It keeps its first `records`; change its `key` to replace them. */
-export function DraftToSign(props: DraftProps) {
-  return (
-    <Answer of={useLoaded(load, [])} isPart>
-      {({ DraftFlow }) => <DraftFlow {...props} />}
-    </Answer>
-  );
-}
+export const DraftToSign = lazy(() => import("./DraftFlow.tsx"));

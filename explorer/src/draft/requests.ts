@@ -1,6 +1,6 @@
 // Lists an organisation's signature requests, as reported by the node. This module loads the SDK's record tables.
+
 import {
-  type Answer,
   fromHex,
   LedgerError,
   type LedgerRecord,
@@ -12,6 +12,7 @@ import {
 } from "circula";
 import { ask } from "../api.ts";
 import type { RelatedSubject } from "../api_types.ts";
+import { ledgerTime } from "../ledger/clock.ts";
 import { relatedTo } from "../ledger/related.ts";
 import { createdBy } from "./created.ts";
 
@@ -40,8 +41,8 @@ export async function listRequests(
 ): Promise<SignatureRequest[]> {
   const subjects = await relatedTo<Shape<"ApprovalState">>(`org/${oid}`, ["approval"], signal, { open });
   if (subjects.length === 0) return [];
-  const clock = await ask<Answer<"getClock">>("/v1/clock", { signal });
-  return subjects.flatMap((subject) => decode(subject, BigInt(clock.ledger_time_ms)) ?? []);
+  const nowMs = await ledgerTime(signal);
+  return subjects.flatMap((subject) => decode(subject, BigInt(nowMs)) ?? []);
 }
 
 export async function pendingRequests(oid: string, signal: AbortSignal): Promise<SignatureRequest[]> {

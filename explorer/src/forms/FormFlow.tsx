@@ -39,7 +39,7 @@ const signersInput = () =>
     hint: words().signersHint,
   });
 
-export function FormFlow(props: RecordFormProps) {
+export default function FormFlow(props: RecordFormProps) {
   const { kind, initial, fixed, title, actions, transform } = props;
   const [edits, setEdits] = useState<Values>({});
   const [errors, setErrors] = useState<Errors>({});

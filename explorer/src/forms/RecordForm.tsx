@@ -1,15 +1,7 @@
-import { Answer } from "../components/Answer.tsx";
-import { imported } from "../components/lazy.tsx";
-import { useLoaded } from "../loaded.ts";
+import { lazy } from "../components/lazy.tsx";
 import type { RecordFormProps } from "./FormFlow.tsx";
 
-const load = () => imported(import("./FormFlow.tsx"));
+const FormFlow = lazy(() => import("./FormFlow.tsx"));
 
-/** The form for any kind of record, followed by its review. Its code is loaded on demand. */
-export function RecordForm(props: RecordFormProps) {
-  return (
-    <Answer of={useLoaded(load, [])} isPart>
-      {({ FormFlow }) => <FormFlow key={props.kind} {...props} />}
-    </Answer>
-  );
-}
+/** The form for any kind of record, followed by its review. */
+export const RecordForm = (props: RecordFormProps) => <FormFlow key={props.kind} {...props} />;

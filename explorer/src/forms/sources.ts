@@ -1,4 +1,5 @@
 // The lists from which values are picked.
+
 import {
   currencyDecimals,
   fieldsOf,
@@ -12,9 +13,9 @@ import {
 import { count } from "../amount.ts";
 import { ask } from "../api.ts";
 import type { RelatedSubject, SearchAnswer } from "../api_types.ts";
-import { language, locale } from "../language.ts";
+import { capitalised, language, locale } from "../language.ts";
 import { describeSubject, isPublicKind, type SubjectFields } from "../ledger/describe.ts";
-import { capitalised, fieldLabel, optionLabel, recordTypeLabel } from "../ledger/labels/labels.ts";
+import { fieldLabel, optionLabel, recordTypeLabel } from "../ledger/labels/labels.ts";
 import { nameOf } from "../ledger/names.ts";
 import { industryCodes, industryName, provinceCodes, regionName } from "../ledger/places.ts";
 import { isObjectId } from "../ledger/subject_address.ts";

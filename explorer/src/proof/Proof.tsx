@@ -1,16 +1,15 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { Subject } from "../api_types.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { downloadText } from "../download.ts";
 import { isSigningApp } from "../identity/connection.ts";
-import type { History } from "../ledger/history.ts";
 import { trustThisNode } from "./check.ts";
 import type { Proven } from "./checked.ts";
 import { OtherNode } from "./compare/OtherNode.tsx";
 import { detailsOf } from "./details.ts";
 import { ProofSteps } from "./ProofSteps.tsx";
-import { agreesWith, agreesWithHistory } from "./same.ts";
+import { agreesWith } from "./same.ts";
 import { type Agreement, type ProofState, useProof } from "./use_proof.ts";
 import { words } from "./words.ts";
 
@@ -24,20 +23,12 @@ interface Props extends Coverage {
   readonly href: string;
   /** Compares what is proven with what the page shows. */
   readonly agrees: (proven: Proven) => Agreement;
-  readonly report?: Report | undefined;
 }
 
-/** For a page that says in one line what all its proofs say. Undefined: the page shows it no more. */
-export type Report = (href: string, state: ProofState["state"] | undefined) => void;
-
 /** Whether what the page shows matches what the voters have signed; opens the steps. */
-export function Proof({ href, agrees, report, covers }: Props) {
+export function Proof({ href, agrees, covers }: Props) {
   const [round, setRound] = useState(0);
   const proof = useProof(href, agrees, round);
-  useEffect(() => {
-    report?.(href, proof.state);
-    return () => report?.(href, undefined);
-  }, [href, proof.state, report]);
   const trust = async () => {
     await trustThisNode();
     setRound(round + 1);
@@ -57,11 +48,6 @@ export function ProofNote(props: Coverage & { readonly proof: ProofState; readon
 /** For what `GET /v1/subjects/…` has answered, as it came. */
 export function SubjectProof({ of, covers }: Coverage & { of: Subject<object> }) {
   return <Proof href={of.proof} agrees={agreesWith(of)} covers={covers} />;
-}
-
-/** For a whole history: no event is missing, and each is as it was posted. */
-export function HistoryProof({ of, ...rest }: Coverage & { of: History; report?: Report }) {
-  return <Proof href={`/v1/proofs/${of.subject}?history=1`} agrees={agreesWithHistory(of)} {...rest} />;
 }
 
 function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: () => void }) {

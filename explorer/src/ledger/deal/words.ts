@@ -1,5 +1,5 @@
 import { ledgerTerms } from "circula";
-import { inBothLanguages, language } from "../../language.ts";
+import { capitalised, inBothLanguages, language } from "../../language.ts";
 import { wordFor } from "../words.ts";
 
 /** A code without a label is shown as it is. */
@@ -8,8 +8,6 @@ export const outcomeLabel = (outcome: string) => wordFor(ledgerTerms[language()]
 
 /** The action as a heading, link or button. */
 export const taskName = (action: string) => capitalised(actionLabel(action));
-
-const capitalised = (text: string) => text.slice(0, 1).toUpperCase() + text.slice(1);
 
 export const words = inBothLanguages(
   {

@@ -1,9 +1,7 @@
 import type { FieldDefinition } from "circula";
-import { language } from "../../language.ts";
+import { capitalised, language } from "../../language.ts";
 import { choiceWord, words as ledgerWords, wordFor } from "../words.ts";
 import { words } from "./words.ts";
-
-export const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** "a.b.c", "b.c" and "c". */
 export const suffixesOf = (path: string) => path.split(".").map((_, at, parts) => parts.slice(at).join("."));

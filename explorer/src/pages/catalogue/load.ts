@@ -1,5 +1,5 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { type Offer, statusAt } from "../listing/offer.tsx";
 
@@ -29,11 +29,11 @@ export async function loadEntries(signal: AbortSignal): Promise<Entry[]> {
     byId<Shape<"OrgState">>("org/"),
   ]);
   // Read last, so that a new listing does not appear to start in the future.
-  const clock = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal });
+  const nowMs = await ledgerTime(signal);
   const named = (oid = "") => ({ value: oid, label: organisations.get(oid)?.profile?.name ?? oid });
   return [...listings].flatMap(([id, offer]) => {
     const product = products.get(`${offer.product}/${offer.product_version}`)?.description;
-    if (!product || statusAt(offer, Number(clock.ledger_time_ms)) !== "listed") return [];
+    if (!product || statusAt(offer, nowMs) !== "listed") return [];
     return {
       id,
       title: product.title ?? id,

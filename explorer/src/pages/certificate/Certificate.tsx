@@ -1,16 +1,18 @@
 import type { Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
-import { ApiProblem, ask } from "../../api.ts";
+import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
+import { ifFound } from "../../ledger/subject_fields.ts";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -49,17 +51,13 @@ async function load(number: string, signal: AbortSignal): Promise<Shown> {
   const subject = <Fields,>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
   const certificate = await subject<CertificateFields>(`certificate/${encodeURIComponent(number)}`);
   const { asset } = certificate.fields;
-  const [named, title, restriction, clock] = await Promise.all([
+  const [named, title, restriction, nowMs] = await Promise.all([
     subject<object>(titleSubject(asset)),
-    subject<TitleFields>(`title/${asset}`).catch(undefinedIfNone),
+    ifFound(subject<TitleFields>(`title/${asset}`)),
     restrictionOf(titleSubject(asset)),
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    ledgerTime(signal),
   ]);
-  return { certificate, named, title, restriction, nowMs: clock.ledger_time_ms };
-}
-
-function undefinedIfNone(fault: unknown): undefined {
-  if (!(fault instanceof ApiProblem) || fault.problem.code !== "E_NOT_FOUND") throw fault;
+  return { certificate, named, title, restriction, nowMs: String(nowMs) };
 }
 
 function TitleCertificate(shown: Shown) {
@@ -110,7 +108,7 @@ function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verd
   if (fields.revoked) return ["down", say.invalid, say.revoked(dayOf(fields.revoked_at_s))];
   if (BigInt(nowMs) / 1000n >= BigInt(fields.valid_to_s)) return ["down", say.expired, say.wasValid(until)];
   if (restriction?.freeze)
-    return ["warning", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
+    return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
   if (restriction) return ["warning", say.blocked, say.cannotBeSold];
   return ["valid", say.valid, say.validUntil(until)];
 }

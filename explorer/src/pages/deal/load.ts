@@ -1,6 +1,7 @@
 import type { Shape } from "circula";
 import { ApiProblem, ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
@@ -42,11 +43,11 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   const latest = contract ?? named;
   if (!latest) throw new ApiProblem({ code: "E_NOT_FOUND", title: "", status: 404 });
   const { subject: key, fields: terms } = latest;
-  const [order, licence, payout, clock, pending] = await Promise.all([
+  const [order, licence, payout, nowMs, pending] = await Promise.all([
     named ?? (orderId ? read<Order>(`order/${orderId}`) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
     contract && payoutAfter(contract.fields, signal),
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    ledgerTime(signal),
     loadTasks<Partial<Contract>>({ of: key }, signal),
   ]);
   const subjects = [
@@ -65,7 +66,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     histories: histories.filter((history) => history !== undefined),
     tasks: await dealTasks(pending, reader, signal),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
-    nowMs: Number(clock.ledger_time_ms),
+    nowMs,
   };
 }
 

@@ -1,10 +1,12 @@
 // Shows every component with sample data. The page is for developers, so it is in English only.
+
 import { Download, Truck } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
+import { BarChart } from "../../components/BarChart.tsx";
 import { Button, FileButton } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Facet } from "../../components/Facet.tsx";
@@ -77,6 +79,19 @@ export default function Design({ query }: PageProps) {
       />
       <Columns side={<SampleDetails />}>
         <SampleTable />
+        <Section title="Bar chart">
+          <BarChart
+            summary="Sample sales"
+            currency="CNY"
+            labels={sales.map(({ name }) => name)}
+            labelEvery={3}
+            bars={sales.map(({ name, amount }, slot) => ({
+              title: name,
+              slot,
+              values: [["total", Number(amount)]],
+            }))}
+          />
+        </Section>
         <SampleForm />
       </Columns>
       <Grid>

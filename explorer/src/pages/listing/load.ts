@@ -1,6 +1,7 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { ifFound } from "../../ledger/subject_fields.ts";
 import { type Offer, statusAt } from "./offer.tsx";
@@ -13,15 +14,14 @@ export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
   const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
-  const [details, product, version, right, restriction, clock] = await Promise.all([
+  const [details, product, version, right, restriction, nowMs] = await Promise.all([
     ifFound(read<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
     read<Shape<"ProductState">>(`product/${offer.product}`, signal),
     read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
     read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
     offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    ledgerTime(signal),
   ]);
-  const nowMs = Number(clock.ledger_time_ms);
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
   return {
     id: listing.id,

@@ -1,5 +1,6 @@
 import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
+import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import type { Period, YearView } from "./figures.ts";
 import { salesOf } from "./lines/address.ts";
@@ -18,12 +19,10 @@ export function Months({ sales, year, currency, mayReadSales }: YearView) {
   return (
     <>
       {periods.length > 1 && (
-        <figure class="flows card stack">
-          <figcaption>
-            <h2>{say.byMonth}</h2>
-          </figcaption>
+        <Section title={say.byMonth}>
+          {" "}
           <MonthPicture periods={periods} currency={currency} />
-        </figure>
+        </Section>
       )}
       <Table
         caption={say.eachMonth}

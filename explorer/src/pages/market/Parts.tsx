@@ -2,6 +2,7 @@ import { plainAmount } from "circula";
 import type { ComponentChildren } from "preact";
 import { figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
+import { capitalised } from "../../language.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
@@ -48,11 +49,7 @@ export function ByRole(props: YearView) {
   );
 }
 
-/** As a line begins. */
-export function roleName(role: string): string {
-  const name = wordFor(ledgerWords().organisations, role);
-  return name.slice(0, 1).toUpperCase() + name.slice(1);
-}
+export const roleName = (role: string) => capitalised(wordFor(ledgerWords().organisations, role));
 
 interface PartsProps extends YearView {
   readonly parts: (sales: Sales | undefined, year: string) => Part[];

@@ -21,10 +21,10 @@ export function monthsBetween(from: string, to: string): string[] {
 }
 
 /** "June", of "06" */
-export function monthOnly(number: string, form: "long" | "short" = "long"): string {
+function monthOnly(number: string): string {
   const date = new Date(`2000-${number}-15T00:00:00Z`);
   return new Intl.DateTimeFormat(locale(), {
-    month: locale() === "zh-CN" ? "short" : form,
+    month: locale() === "zh-CN" ? "short" : "long",
     timeZone: "UTC",
   }).format(date);
 }

@@ -1,5 +1,5 @@
 import type { Shape } from "circula";
-import { ask } from "../../api.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { relatedTo } from "../../ledger/related.ts";
@@ -37,12 +37,12 @@ export async function loadOrders(oid: string, signal: AbortSignal) {
 /** Licences from contracts, and those that holders granted directly. */
 export async function loadLicences(oid: string, signal: AbortSignal) {
   const subjects = await relatedTo<AnyLicence>(`org/${oid}`, ["licence", "grant"], signal);
-  const clock = await ask<{ ledger_time_ms: string }>("/v1/clock", { signal });
+  const nowMs = await ledgerTime(signal);
   const rows = subjects.map(({ id, fields }) => ({
     ...fields,
     id,
     product: fields.product ?? fields.subject ?? "",
-    status: licenceStatus(fields, Number(clock.ledger_time_ms)),
+    status: licenceStatus(fields, nowMs),
   }));
   return {
     held: rows.filter(({ licensee }) => licensee === oid),

@@ -1,7 +1,6 @@
 import type { Shape } from "circula";
 import type { PageProps } from "../../address.ts";
 import { to } from "../../address.ts";
-import { ask } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
@@ -9,9 +8,9 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { locale } from "../../language.ts";
+import { capitalised, locale } from "../../language.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
-import { capitalised } from "../../ledger/labels/labels.ts";
 import { titleSubject } from "../../ledger/names.ts";
 import { publicSubjects } from "../../ledger/public_subjects.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -97,8 +96,8 @@ function columns(): Column<Row>[] {
 /** By name, with refused applications last. */
 async function loadTitles(signal: AbortSignal): Promise<Row[]> {
   type Fields = Partial<Shape<"AssetState"> & Shape<"ProductState">>;
-  const [clock, ...lists] = await Promise.all([
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+  const [nowMs, ...lists] = await Promise.all([
+    ledgerTime(signal),
     publicSubjects<Fields>("asset/", signal),
     publicSubjects<Fields>("product/", signal),
   ]);
@@ -110,7 +109,7 @@ async function loadTitles(signal: AbortSignal): Promise<Row[]> {
       const title = knownTitle(id, fields);
       return {
         ...title,
-        status: stateOf(title, Number(clock.ledger_time_ms)),
+        status: stateOf(title, nowMs),
         applicant: fields.applicant ?? fields.maker,
       };
     })

@@ -13,6 +13,7 @@ import {
 } from "circula";
 import { ApiProblem, ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
+import { ledgerTime } from "../../ledger/clock.ts";
 import { type History, type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
@@ -81,18 +82,17 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     signal,
   });
   const { id, fields } = registered;
-  const [registration, title, certificate, rights, clock, restriction] = await Promise.all([
+  const [registration, title, certificate, rights, nowMs, restriction] = await Promise.all([
     historyOf<RegistrationEvent>(titleSubject(id), signal),
     historyOf<TitleEvent>(`title/${id}`, signal),
     fields.certificate ? historyOf<CertificateEvent>(`certificate/${fields.certificate}`, signal) : undefined,
     Promise.all(
       Object.keys(rightKinds).map((letter) => readRight(id, letter as keyof typeof rightKinds, signal)),
     ),
-    ask<{ ledger_time_ms: string }>("/v1/clock", { signal }),
+    ledgerTime(signal),
     isDerived(registered) ? restrictionOf(titleSubject(id)) : undefined,
   ]);
   const opened = rights.filter((right) => right !== undefined);
-  const nowMs = Number(clock.ledger_time_ms);
   const [lists, names] = await Promise.all([
     listsOf(fields.description?.content?.digest, title?.rows.at(-1)?.fields, signal),
     namesOf(opened),

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { inBothLanguages } from "../../language.ts";
-import { capitalised } from "../../ledger/labels/labels.ts";
+import { capitalised, inBothLanguages } from "../../language.ts";
 import { words as ledgerWords } from "../../ledger/words.ts";
 
 type Part = ComponentChildren;

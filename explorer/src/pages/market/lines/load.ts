@@ -1,6 +1,6 @@
 import type { Answer } from "circula";
-import { ask } from "../../../api.ts";
 import { allPages } from "../../../ledger/all_pages.ts";
+import { ledgerTime } from "../../../ledger/clock.ts";
 import { wasCutShort } from "../../../loaded.ts";
 import type { Figure } from "./address.ts";
 
@@ -44,11 +44,11 @@ export async function readLines(asked: Asked, signal: AbortSignal): Promise<Line
       value === undefined ? [] : [[name, value]],
     ),
   );
-  const [clock, lines] = await Promise.all([
-    ask<Answer<"getClock">>("/v1/clock", { signal }),
+  const [nowMs, lines] = await Promise.all([
+    ledgerTime(signal),
     allPages<Line<never>>(`/v1/market/lines?${query}`, signal),
   ]);
-  const atMs = Math.min(Number(clock.ledger_time_ms), endOfMonth(to));
+  const atMs = Math.min(nowMs, endOfMonth(to));
   lines.sort((a, b) => b.since.localeCompare(a.since));
   return { ...asked, lines, atMs, isWhole: !wasCutShort(signal) };
 }

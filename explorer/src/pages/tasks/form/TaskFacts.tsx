@@ -1,10 +1,12 @@
 // The information on which a task is decided.
+
 import type { ComponentChildren } from "preact";
 import { count, money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
+import { capitalised } from "../../../language.ts";
 import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
-import { capitalised, optionLabel } from "../../../ledger/labels/labels.ts";
+import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
