@@ -19,17 +19,17 @@ export function roughFigure(amountMinor: number, currency: string): string {
   return new Intl.NumberFormat(locale(), { notation: "compact", maximumSignificantDigits: 3 }).format(amount);
 }
 
-/** "70 %", "33.3333 %": parts per million, as rights and shares have them. */
+/** "70%", "33.3333%": parts per million, as rights and shares have them. */
 export function share(ppm: number | string): string {
   const parts = BigInt(ppm);
   const fraction = (parts % 10_000n).toString().padStart(4, "0").replace(/0+$/, "");
-  return `${parts / 10_000n}${fraction && `.${fraction}`}\u00a0%`;
+  return `${parts / 10_000n}${fraction && `.${fraction}`}%`;
 }
 
 /** Shares of one column, each with as many digits as the others need, so that the points stand below each other. */
 export function alignedShares(column: readonly (number | undefined)[]): (ppm: number | undefined) => string {
   const digits = Math.max(0, ...column.map((ppm) => share(ppm ?? 0).match(/\.(\d+)/)?.[1]?.length ?? 0));
-  return (ppm) => (ppm ? `${(ppm / 10_000).toFixed(digits)}\u00a0%` : "—");
+  return (ppm) => (ppm ? `${(ppm / 10_000).toFixed(digits)}%` : "—");
 }
 
 export function count(number: bigint | number | string): string {

@@ -14,7 +14,7 @@ test("keeps every cent of amounts that no floating point number holds", () => {
 });
 
 test("shows shares exactly", () => {
-  expect(share(700_000)).toBe("70\u00a0%");
-  expect(share("333333")).toBe("33.3333\u00a0%");
-  expect(share(50)).toBe("0.005\u00a0%");
+  expect(share(700_000)).toBe("70%");
+  expect(share("333333")).toBe("33.3333%");
+  expect(share(50)).toBe("0.005%");
 });

@@ -78,7 +78,7 @@ describePages("the market", (pages) => {
   };
 
   test.each([
-    ["en", /56m CNY January to March 2026 \+12 % year on year Sales 19 17 at an exchange, 2 reported/i],
+    ["en", /56m CNY January to March 2026 \+12% year on year Sales 19 17 at an exchange, 2 reported/i],
     ["zh", /5600万元 2026年1至3月 同比 \+12/],
   ] as const)("summarises the year in key figures: %s", async (language, expected) => {
     const page = await pages.open("#/market", answers, { language });
@@ -92,7 +92,7 @@ describePages("the market", (pages) => {
       "Sales value (CNY)",
       "50,000,000.00",
       "56,000,000.00",
-      "+12\u00a0%",
+      "+12%",
     ]);
     expect(await barriers(page)).toEqual([]);
   });

@@ -39,7 +39,7 @@ interface Told {
   readonly others?: readonly string[];
 }
 
-/** A title of "Harbour Data", who has sold 30 % of each right on 1 May. */
+/** A title of "Harbour Data", who has sold 30% of each right on 1 May. */
 function answers({ certificate: events = [issued], title = {}, others = [] }: Told = {}) {
   const other = { applicant: river, certificate, valid_to_s: seconds("2028-01-01"), status: "certified" };
   const organisation = (oid: string, name: string) => ({
@@ -91,7 +91,7 @@ describePages("a title", (pages) => {
   const open = (told: Told, query = "", view: View = {}) =>
     pages.open(`#/title/${id}${query}`, answers(told), view);
   const badges = (page: Page) => page.locator(".page-heading .badge").allInnerTexts();
-  const holders = ["Harbour Data 70 % 70 % 70 %", "River Data 30 % 30 % 30 %"];
+  const holders = ["Harbour Data 70% 70% 70%", "River Data 30% 30% 30%"];
 
   test.each([
     ["en", "B. Holders", "Other current titles to the same data"],
@@ -111,7 +111,7 @@ describePages("a title", (pages) => {
 
   test("shows the holders on a chosen date, and refuses an extract for a future one", async () => {
     const page = await open({}, "?at=2026-04-30");
-    await expectRows(page, "B. Holders", ["Harbour Data 100 % 100 % 100 %"]);
+    await expectRows(page, "B. Holders", ["Harbour Data 100% 100% 100%"]);
     await page.getByLabel("As of date").fill("2026-05-01");
     await expectRows(page, "B. Holders", holders);
     await page.getByLabel("As of date").fill("2027-01-01");
@@ -123,8 +123,8 @@ describePages("a title", (pages) => {
     const page = await open({}, "?at=2026-04-30");
     await page.getByRole("link", { name: "History" }).click();
     await expectRows(page, "Chain of title", [
-      `5 Jan 2026 all — Harbour Data 100 % ${certificate}`,
-      "1 May 2026 all Harbour Data River Data 30 % Transfer",
+      `5 Jan 2026 all — Harbour Data 100% ${certificate}`,
+      "1 May 2026 all Harbour Data River Data 30% Transfer",
     ]);
     expect(await barriers(page)).toEqual([]);
     await page.getByRole("link", { name: "Lineage" }).click();

@@ -76,9 +76,9 @@ describe.skipIf(!chromiumPath)(
     test.each([
       [
         "june.en",
-        /^As of 10\sJune\s2023, 24:00, .*Clinics.* was held by .*provider.* 70\s% and .*vendor-b.* 30\s%\.$/,
+        /^As of 10\sJune\s2023, 24:00, .*Clinics.* was held by .*provider.* 70% and .*vendor-b.* 30%\.$/,
       ],
-      ["future.en", /^As of 31\sJuly\s2023, 12:00, .* 50\s%/],
+      ["future.en", /^As of 31\sJuly\s2023, 12:00, .* 50%/],
       ["partial.en", /does not prove who held .* as of 10\sJune\s2023, 24:00/s],
     ])("shows the proven date and its holders: %s", async (name, text) => {
       const files = [`${name}.v2.html`, "policy.txt"].map((file) => proof(`../documents/${file}`));
@@ -115,7 +115,7 @@ describe.skipIf(!chromiumPath)(
         .getByRole("button")
         .first()
         .click();
-      await finding(page, /the right to use .*Grid load no\. 6.* was held by .*vendor-b.*100\s%/);
+      await finding(page, /the right to use .*Grid load no\. 6.* was held by .*vendor-b.*100%/);
 
       await writeFile(file, texts.join("").replace('"value": "AQQ', '"value": "AQU'));
       await finding(

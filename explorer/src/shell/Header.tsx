@@ -7,7 +7,7 @@ import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
 import { Account } from "./Account.tsx";
 import { InboxCount } from "./InboxCount.tsx";
-import { homeOf, type Link, linkIcons, memberLinks, publicLinks } from "./links.ts";
+import { homeOf, type Link, linkIcons, memberLinks, publicLinks, sectionOf } from "./links.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -23,7 +23,7 @@ export function Header({ who, route, speak }: Props) {
   const other = language() === "en" ? "zh" : "en";
   const link = (name: Link) => {
     const Icon = linkIcons[name];
-    const isCurrent = route === (name === "overview" ? homeOf(who) : name);
+    const isCurrent = sectionOf(route) === (name === "overview" ? homeOf(who) : name);
     return (
       <a key={name} href={to(name)} aria-current={isCurrent ? "page" : undefined}>
         <Icon />
@@ -46,7 +46,7 @@ export function Header({ who, route, speak }: Props) {
       <button type="button" class="link" lang={other} onClick={() => speak(other)}>
         {other === "zh" ? "中文" : "English"}
       </button>
-      {who ? <Account who={who} /> : <Button href={signInLink()}>{say.signIn}</Button>}
+      {who ? <Account who={who} /> : route !== "sign-in" && <Button href={signInLink()}>{say.signIn}</Button>}
       <button
         type="button"
         class="menu-toggle"

@@ -102,3 +102,19 @@ export function homeOf(who: Who | undefined): string {
   if (!who) return "catalogue";
   return homes.find(([, ...kinds]) => who.kinds.some((kind) => kinds.includes(kind)))?.[0] ?? "tasks";
 }
+
+const sections: Readonly<Record<string, Link>> = {
+  account: "balance",
+  block: "activity",
+  deal: "orders",
+  draft: "inbox",
+  freeze: "regulatory-orders",
+  listing: "catalogue",
+  organisation: "organisations",
+  payout: "payouts",
+  record: "activity",
+  title: "titles",
+};
+
+/** The menu entry that is highlighted on a route. */
+export const sectionOf = (route: string) => sections[route] ?? route;

@@ -37,7 +37,7 @@ describe.skipIf(!program || !chromiumPath)(
       await page.locator(".proof-matches").waitFor();
       expect(await page.locator("main .banner").innerText()).toContain(result);
       // The rate comes from the confidential terms.
-      await page.getByRole("table", { name: "Revenue split" }).getByText("10 % of gross").first().waitFor();
+      await page.getByRole("table", { name: "Revenue split" }).getByText("10% of gross").first().waitFor();
       const agreement = page.getByRole("link", { name: "Agreement, version 1" }).first();
       expect(await agreement.getAttribute("href")).toMatch(/^#\/object\/agreement\/ag-\w+\/1$/);
       expect(errors).toEqual([]);

@@ -10,9 +10,9 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
+import { subjectKindLabel } from "../../ledger/labels/labels.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
-import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { addressOf, search } from "./search.ts";
 import { words } from "./words.ts";
@@ -77,7 +77,7 @@ function columns(): Column<Found>[] {
     },
     {
       title: say.kind,
-      show: ({ kind }) => wordFor({ ...ledgerWords().kinds, block: say.block }, kind),
+      show: ({ kind }) => (kind === "block" ? say.block : subjectKindLabel(kind)),
       csv: ({ kind }) => kind,
     },
     {

@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     nothingHelp: "Check the spelling, or try fewer words.",
     nothingFile: "No registered data or record matches",
     nothingFileHelp:
-      "A file must match byte for byte, so a re-saved copy may not be found. To check a terms file, open its product page.",
+      "Only certified data is searched, and the file must match byte for byte. To check a terms file, open its product page.",
     block: "Block",
     name: "Name",
     kind: "Type",
@@ -22,7 +22,7 @@ export const words = inBothLanguages(
     nothing: "未找到结果",
     nothingHelp: "请检查输入，或减少关键词。",
     nothingFile: "没有与之匹配的已登记数据或记录",
-    nothingFileHelp: "文件须逐字节一致，重新保存过的副本可能查不到。如需核对条款文件，请打开对应的产品页面。",
+    nothingFileHelp: "仅查询已发证的数据，且文件须逐字节一致。如需核对条款文件，请打开对应的产品页面。",
     block: "区块",
     name: "名称",
     kind: "类别",
