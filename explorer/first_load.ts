@@ -34,7 +34,7 @@ export function firstLoad({ mostBytes }: { mostBytes: number }): Plugin {
       const kB = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
       const report = `first load: ${kB(withImports(...shell))} for the shell, ${kB(largest.bytes)} with ${largest.page}`;
       if (largest.bytes > mostBytes)
-        this.warn(`${report}; the limit is ${kB(mostBytes)}. Defer code with import().`);
+        this.error(`${report}; the limit is ${kB(mostBytes)}. Defer code with import().`);
       this.info(report);
     },
   };

@@ -46,7 +46,9 @@ export async function open(address: string, locale: string, offline = false): Pr
 
 export async function picture(page: Page, name: string) {
   const isEnglish = (await page.locator("html").getAttribute("lang"))?.startsWith("en");
-  if (pictures && isEnglish) await page.screenshot({ path: join(pictures, `${name}.png`) });
+  if (!pictures || !isEnglish) return;
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.screenshot({ path: join(pictures, `${name}.png`) });
 }
 /** Signs in, and goes on to a page that the header names. */
 export async function signIn(member: string, locale: string, to: string) {

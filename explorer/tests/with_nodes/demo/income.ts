@@ -35,7 +35,6 @@ export default function tests(): void {
     await keyFigure(page, say.total, amount);
     expect(await chartTotal(page)).toBe(BigInt(amount.replace(/[,.]/g, "")));
     expect(await barriers(page)).toEqual([]);
-    await picture(page, "income");
     if (pictures) await page.screenshot({ path: join(pictures, say.overview) });
 
     await page.getByText(say.matches).first().click();

@@ -4,9 +4,10 @@ import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { readAddress } from "../../../src/address.ts";
 import { pages as routes } from "../../../src/shell/pages.ts";
-import { barriers } from "../../browser.ts";
+import { barriers, waitMs } from "../../browser.ts";
 import { openEachPart } from "../../opened_figures.ts";
-import { demo, open, signIn } from "./fixture.ts";
+import { openPage } from "../tasks.ts";
+import { demo, open, picture, signIn } from "./fixture.ts";
 
 /** A directory for a screenshot of every page. */
 const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
@@ -22,9 +23,33 @@ function pageType(member: string, address: string): string {
     /^[a-z]+$/.test(part) && !["new", "object", "account"].includes(page) ? part : "x",
   );
   const tab = query.get("tab") ?? query.get("view");
-  return [page || "overview", ...parts.slice(0, 2), tab, byRole.includes(page || "overview") && member]
+  return [
+    page || "overview",
+    ...parts.slice(0, 2),
+    tab,
+    !tab && path.length === 0 && byRole.includes(page || "overview") && member,
+  ]
     .filter(Boolean)
     .join("-");
+}
+
+/** Returns a function that waits until the page has finished its requests and rendered their results. */
+function watchLoading(page: Page): () => Promise<void> {
+  const pending = new Set<unknown>();
+  let events = 0;
+  const end = (request: unknown) => {
+    pending.delete(request);
+    events += 1;
+  };
+  page.on("request", (request) => request.resourceType() === "fetch" && pending.add(request));
+  page.on("response", (response) => end(response.request())).on("requestfailed", end);
+  return async () => {
+    for (let seen = -1; seen !== events || pending.size > 0; ) {
+      seen = events;
+      await page.locator(".loading").first().waitFor({ state: "detached" });
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 100))));
+    }
+  };
 }
 
 function layoutFaults(page: Page): Promise<unknown[]> {
@@ -60,29 +85,29 @@ export default function tests(): void {
         const page =
           member === "visitor" ? await open(origin, locale) : await signIn(member, locale, "nodes");
         await page.emulateMedia({ colorScheme });
+        const loaded = watchLoading(page);
         const queue = ["#/", "#/find/bus", "#/design"];
         for (const address of queue) {
           const type = pageType(member, address);
           if (visited.has(type)) continue;
-          await page.evaluate((hash) => history.replaceState(null, "", hash), address);
-          await page.reload({ waitUntil: "networkidle" });
-          await page.locator("main h1").first().waitFor();
-          await page.locator(".loading").first().waitFor({ state: "detached" });
+          await openPage(page, address);
+          await loaded();
           // A later role opens the pages that require a session.
-          if (/Sign-in required|请先登录/.test(await page.title())) continue;
+          if (/Sign-in required|请先登录/.test(await page.locator("main h1").first().innerText())) continue;
+          if (type === "overview-visitor") await picture(page, "catalogue");
           visited.set(type, readAddress(address).page);
           for (const size of sizes) {
             await page.setViewportSize(size);
-            expect.soft(await layoutFaults(page), address).toEqual([]);
+            await expect.poll(() => layoutFaults(page), { message: address, timeout: waitMs }).toEqual([]);
             if (screenshots)
               await page.screenshot({
                 path: join(screenshots, `${type}.${locale}.${size.width}.png`),
                 fullPage: true,
               });
           }
-          expect.soft(await barriers(page), address).toEqual([]);
+          await expect.poll(() => barriers(page), { message: address, timeout: waitMs }).toEqual([]);
           queue.push(
-            ...(await page.$$eval("a[href^='#/']", (links) =>
+            ...(await page.$$eval("a[href^='#/']:not([aria-current])", (links) =>
               links.map((link) => link.getAttribute("href") ?? ""),
             )),
           );
