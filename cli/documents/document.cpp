@@ -203,6 +203,7 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
   json::object values{{"title", first.at("title")},
                       {"date", first.at("date")},
                       {"version", std::to_string(version)},
+                      {"version_1", version == 1},
                       {"style", document_file("style.css")},
                       {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
   add_language(values, parts.language);

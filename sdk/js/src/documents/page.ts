@@ -42,6 +42,7 @@ export function documentPage(
     title: sheets[0]?.title,
     date: sheets[0]?.date,
     version: String(version),
+    version_1: version === 1,
     style,
     sheets,
     proofs: isAudit ? [] : proofs.map(base64),
