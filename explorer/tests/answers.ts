@@ -35,6 +35,7 @@ export const nodes: NodesAnswer = {
     node_id: at + 1,
     role: "voter",
     name,
+    oid: `node-${at + 1}`,
     up: true,
     counts: true,
   })),

@@ -199,7 +199,7 @@ describePages("month's end", (pages) => {
 
   test("the exchange's home page shows the month to close and the nodes that are up", async () => {
     const page = await pages.open("#/sign-in/abc", { ...answers, "/v1/nodes": nodesWithOneAway });
-    await keyFigure(page, "Nodes up", "3 / 4");
+    await keyFigure(page, "Voters available", "3 / 4");
     await page.getByText("Start it or correct its address").waitFor();
     await keyFigure(page, "Awaiting settlement", "1");
     await page.getByRole("heading", { name: "To do" }).waitFor();

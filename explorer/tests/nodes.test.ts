@@ -32,7 +32,7 @@ describePages("nodes", (pages) => {
 
   test.each([
     ["warning", /1 voting node is unavailable.*Node 3 is unreachable. Start it/s, nodesWithOneAway],
-    ["down", /The ledger has stopped.*Start it/s, inState("stopped")],
+    ["down", /The ledger has stopped.*Start it.*contact: 山城数据交易所/s, inState("stopped")],
     ["down", /cannot become final/, inState("not_final")],
     ["down", /Connection to the node lost/, problem(502, "E_UNAVAILABLE")],
   ])("shows a %s banner on other pages: %s", async (tone, text, answer) => {

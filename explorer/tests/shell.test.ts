@@ -38,6 +38,14 @@ describePages("the shell", (pages) => {
     }
   });
 
+  test("the current menu entry reopens its page", async () => {
+    const page = await pages.open("#/certificate", answers);
+    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.locator("[aria-invalid=true]").waitFor();
+    await page.locator(".menu [aria-current]").click();
+    await page.locator("[aria-invalid=false]").waitFor();
+  });
+
   test("changes the language, and keeps it", async () => {
     const page = await pages.open("#/nodes", { ...answers });
     await page.getByRole("button", { name: "中文" }).click();

@@ -46,12 +46,34 @@ export function Grid({ children }: Props) {
   return <div class="grid">{children}</div>;
 }
 
+interface DisclosureProps extends Props {
+  readonly title: ComponentChildren;
+  readonly open?: boolean;
+  /** For long content: the text of a closing button that stays in view. */
+  readonly done?: string;
+}
+
 /** Secondary content, such as identifiers or optional fields. */
-export function Disclosure({ title, open, children }: Props & { title: ComponentChildren; open?: boolean }) {
+export function Disclosure({ title, open, done, children }: DisclosureProps) {
+  const close = (details: HTMLElement | null) => {
+    details?.removeAttribute("open");
+    details?.querySelector("summary")?.focus();
+  };
   return (
     <details class="disclosure" open={open}>
       <summary>{title}</summary>
-      <div class="stack">{children}</div>
+      <div class="stack">
+        {children}
+        {done && (
+          <button
+            type="button"
+            class="disclosure-done"
+            onClick={(event) => close(event.currentTarget.closest("details"))}
+          >
+            {done}
+          </button>
+        )}
+      </div>
     </details>
   );
 }

@@ -5,8 +5,6 @@ import { count } from "../amount.ts";
 import { Button } from "./Button.tsx";
 import { words } from "./words.ts";
 
-export const isPhone = () => matchMedia("screen and (max-width: 40rem)").matches;
-
 /** One page of a list, and its controls. A change of `selection` returns to the first page. Printing shows all items. */
 export function usePaged<Item>(
   all: readonly Item[],

@@ -5,7 +5,8 @@ import { count } from "../amount.ts";
 import { csvText, downloadText, textCell } from "../download.ts";
 import { Button } from "./Button.tsx";
 import { EmptyState } from "./EmptyState.tsx";
-import { isPhone, usePaged } from "./Pager.tsx";
+import { usePaged } from "./Pager.tsx";
+import { useIsPhone } from "./screen.ts";
 import { type Column, type Sorting, textOf, useArranged } from "./table_rows.ts";
 import { words } from "./words.ts";
 
@@ -32,8 +33,9 @@ interface Props<Row> {
 
 /** Pages, sorts and filters its rows. On a phone, a row of more than two cells becomes a list. */
 export function Table<Row>(props: Props<Row>) {
+  const isPhone = useIsPhone();
   const { caption, columns, rows, total, file, csv, empty = words().noRows, actions, rowKey } = props;
-  const pageSize = props.pageSize ?? (isPhone() && columns.length > 2 ? 6 : 20);
+  const pageSize = props.pageSize ?? (isPhone && columns.length > 2 ? 6 : 20);
   const [filter, setFilter] = useState("");
   const [sorting, setSorting] = useState<Sorting>();
   const matching = useArranged(rows, columns, filter, sorting);

@@ -5,7 +5,7 @@ import { type Loaded, useLoaded } from "../loaded.ts";
 const everyMs = 5000;
 
 /** The health of all nodes, refreshed while the tab is visible. */
-export function useNodes(): Loaded<NodesAnswer & { readonly atMs?: string }> {
+export function useNodes(): Loaded<NodesAnswer> {
   return useLoaded((signal) => ask<NodesAnswer>("/v1/nodes", { signal }), [], { everyMs });
 }
 
@@ -16,4 +16,9 @@ export function findingsOf(nodes: readonly NodeMember[]): { node: NodeMember; fi
   return nodes
     .toSorted((a, b) => Number(isFailedVoter(b)) - Number(isFailedVoter(a)))
     .flatMap((node) => (node.findings ?? []).map((finding) => ({ node, finding })));
+}
+
+/** "3 / 4" */
+export function votersAvailable(nodes: readonly NodeMember[]): string {
+  return `${nodes.filter(({ counts }) => counts).length} / ${nodes.filter(({ role }) => role === "voter").length}`;
 }

@@ -44,7 +44,7 @@ export function ProofsNote({ found, wanted, covers }: Props) {
         <p class="loading">{say.checkingAll(count(done.length), all)}</p>
       ) : (
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-          <summary>
+          <summary title={state === "matches" ? say.meaning : undefined}>
             {state === "matches" && <Badge tone="valid">{say.matches}</Badge>}
             {state === "not-checked" && (
               <Badge tone="warning">{say.someNotChecked(count(unmatched), all)}</Badge>
@@ -65,6 +65,7 @@ function Results({ found, covers }: Omit<Props, "wanted">) {
   const { items, pager } = usePaged([...sorted.entries()], 10);
   return (
     <div class="card stack">
+      {sorted[0]?.state === "matches" && <p>{words().meaning}</p>}
       {covers && <p>{covers}</p>}
       {items.map(([index, proof]) => (
         <Result key={index} proof={proof} number={index + 1} />

@@ -62,10 +62,11 @@ function State({ proof, trust, covers }: Coverage & { proof: ProofState; trust: 
     case "matches":
       return (
         <details>
-          <summary>
+          <summary title={say.meaning}>
             <Badge tone="valid">{say.matches}</Badge>
           </summary>
           <div class="card stack">
+            <p>{say.meaning}</p>
             {covers && <p>{covers}</p>}
             <ProofDetails {...proof} />
             <Independent />

@@ -1,24 +1,34 @@
 import type { VerifyStep } from "circula";
+import { useState } from "preact/hooks";
 import { Facts } from "../components/Facts.tsx";
+import { Option } from "../components/Form.tsx";
 import { wordFor } from "../ledger/words.ts";
 import { words } from "./words.ts";
 
-/** How a proof was checked: each step in a sentence, and behind it what the verifier noted, for who compares. */
+/** The checks that were run on a proof. */
 export function ProofSteps({ steps }: { steps: readonly VerifyStep[] }) {
+  const [isTechnical, setTechnical] = useState(false);
   const say = words();
   return (
     <div class="proof-steps">
       <Facts
-        rows={steps.map(({ name, ok, text }) => [
-          `${ok ? "✓" : "✗"} ${wordFor(say.steps, name)}`,
-          <>
-            {ok && Object.hasOwn(say.done, name) && <>{say.done[name as keyof typeof say.done]} </>}
-            <small class="quiet" lang="en">
-              {text}
-            </small>
-          </>,
-        ])}
+        rows={steps
+          .filter(({ text }) => text !== "not asked for")
+          .map(({ name, ok, text }) => [
+            `${ok ? "✓" : "✗"} ${wordFor(say.steps, name)}`,
+            <>
+              {ok && Object.hasOwn(say.done, name) && <>{say.done[name as keyof typeof say.done]} </>}
+              {(isTechnical || !ok || !Object.hasOwn(say.done, name)) && (
+                <small class="quiet" lang="en">
+                  {text}
+                </small>
+              )}
+            </>,
+          ])}
       />
+      <Option checked={isTechnical} onChange={setTechnical}>
+        {say.technical}
+      </Option>
     </div>
   );
 }

@@ -4,6 +4,8 @@ export const words = inBothLanguages(
   {
     checking: "Checking the proof…",
     matches: "Matches its proof",
+    meaning: "Your browser has checked the data against the signatures of the nodes that run the ledger.",
+    technical: "Show technical details",
     waiting: "Proof pending: the voters have not signed yet",
     differs: "Does not match its proof",
     differsWhy:
@@ -76,6 +78,8 @@ export const words = inBothLanguages(
   {
     checking: "正在与证明核对……",
     matches: "与证明一致",
+    meaning: "您的浏览器已依据账本各节点的签名核对数据。",
+    technical: "显示技术细节",
     waiting: "等待证明：投票节点尚未签署",
     differs: "与证明不一致",
     differsWhy: "节点显示的内容与投票节点签署的内容不同。请保存证明，并告知节点的运维方。",

@@ -18,6 +18,7 @@ export function App() {
   const address = useAddress();
   const [spoken, setSpoken] = useState(language());
   const { who, isKnown } = useWho(address.page);
+  const [reloads, setReloads] = useState(0);
   const main = useRef<HTMLElement>(null);
   const route = address.page === "" || address.page === "overview" ? homeOf(who) : address.page;
   const page = usePage(route);
@@ -48,14 +49,14 @@ export function App() {
       <button type="button" class="skip" onClick={() => main.current?.focus()}>
         {words().toContent}
       </button>
-      <Header who={who} route={route} speak={speak} />
-      <Outage route={route} />
+      <Header who={who} route={route} speak={speak} reload={() => setReloads(reloads + 1)} />
+      <Outage who={who} route={route} />
       <main id="main" class="stack" tabIndex={-1} ref={main}>
         {page.state === "missing" && <NoPage />}
         {page.state === "failed" && <OutOfDate />}
         {(page.state === "loading" || !isKnown) && <Loading />}
         {page.state === "ready" && isKnown && (
-          <page.Page key={`${who?.oid} ${place}`} {...address} who={who} />
+          <page.Page key={`${who?.oid} ${place} ${reloads}`} {...address} who={who} />
         )}
       </main>
       <footer class="quiet">

@@ -13,19 +13,29 @@ import { words } from "./words.ts";
 interface Props {
   readonly who: Who | undefined;
   readonly route: string;
+  readonly reload: () => void;
   readonly speak: (language: Language) => void;
 }
 
-export function Header({ who, route, speak }: Props) {
+export function Header({ who, route, speak, reload }: Props) {
   const [isOpen, setOpen] = useState(false);
   useEffect(() => setOpen(false), [location.hash]);
   const say = words();
   const other = language() === "en" ? "zh" : "en";
+  const reopen = () => {
+    setOpen(false);
+    reload();
+  };
   const link = (name: Link) => {
     const Icon = linkIcons[name];
     const isCurrent = sectionOf(route) === (name === "overview" ? homeOf(who) : name);
     return (
-      <a key={name} href={to(name)} aria-current={isCurrent ? "page" : undefined}>
+      <a
+        key={name}
+        href={to(name)}
+        onClick={() => location.hash === to(name) && reopen()}
+        aria-current={isCurrent ? "page" : undefined}
+      >
         <Icon />
         {say.links[name]}
         {name === "inbox" && who && <InboxCount oid={who.oid} />}

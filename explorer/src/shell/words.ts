@@ -36,7 +36,8 @@ export const words = inBothLanguages(
       details: "View nodes",
       failed: (voters: number) =>
         voters === 1 ? "1 voting node is unavailable" : `${voters} voting nodes are unavailable`,
-      remedy: (symptom: string, action: string) => `${symptom}. ${action}.`,
+      remedy: (symptoms: string[], action: string) => `${symptoms.join(". ")}. ${action}.`,
+      contact: "Operators to contact:",
       titles: {
         stopped: "The ledger has stopped",
         not_final: "New records cannot become final",
@@ -101,7 +102,8 @@ export const words = inBothLanguages(
       label: "服务状态",
       details: "查看节点",
       failed: (voters) => `${voters} 个投票节点不可用`,
-      remedy: (symptom, action) => `${symptom}。${action}。`,
+      remedy: (symptoms, action) => `${symptoms.join("。")}。${action}。`,
+      contact: "请联系运维方：",
       titles: {
         stopped: "账本已停止运行",
         not_final: "新记录无法最终确认",

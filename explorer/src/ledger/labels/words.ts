@@ -187,7 +187,7 @@ export const words = inBothLanguages(
       first_key: "管理员公钥",
       follows_versions: "适用协议的后续版本",
       form: "数据形态",
-      forum: "争议处理机构",
+      forum: "仲裁机构",
       from: "现权利人",
       from_s: "开始日期",
       grade: "数据级别",

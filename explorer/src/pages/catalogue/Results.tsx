@@ -5,7 +5,8 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Facet } from "../../components/Facet.tsx";
 import { Columns, Disclosure, Grid } from "../../components/Layout.tsx";
-import { isPhone, usePaged } from "../../components/Pager.tsx";
+import { usePaged } from "../../components/Pager.tsx";
+import { useIsPhone, useMedia } from "../../components/screen.ts";
 import { UserText } from "../../components/UserText.tsx";
 import { ProductTile } from "./ProductTile.tsx";
 import { type Indexed, search } from "./search.ts";
@@ -25,8 +26,9 @@ function toggle(name: string, value: string): void {
 }
 
 export function Results({ entries, query }: { entries: readonly Indexed[]; query: URLSearchParams }) {
+  const isPhone = useIsPhone();
   const { results, facets, sort } = search(entries, query);
-  const { items, pager } = usePaged(results, isPhone() ? 8 : 12, String(query));
+  const { items, pager } = usePaged(results, isPhone ? 8 : 12, String(query));
   const say = words();
   const filters = facets.map(({ name, options }) => (
     <Facet key={name} title={say.facets[name]} options={options} onToggle={(value) => toggle(name, value)} />
@@ -40,9 +42,20 @@ export function Results({ entries, query }: { entries: readonly Indexed[]; query
         </Button>
       )),
   );
-  const isWide = matchMedia("(min-width: 64rem)").matches;
+  const isWide = useMedia("(min-width: 64rem)");
   return (
-    <Columns sideFirst side={isWide ? filters : <Disclosure title={say.filters}>{filters}</Disclosure>}>
+    <Columns
+      sideFirst
+      side={
+        isWide ? (
+          filters
+        ) : (
+          <Disclosure title={say.filters} done={say.show(say.results(count(results.length)))}>
+            {filters}
+          </Disclosure>
+        )
+      }
+    >
       <div class="spread">
         <div class="row">
           <strong role="status">{say.results(count(results.length))}</strong>

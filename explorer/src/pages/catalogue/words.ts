@@ -9,6 +9,7 @@ export const words = inBothLanguages(
     searchHint: "Search products",
     examples: "Try",
     searchRegister: "Search titles, certificates and organisations instead",
+    show: (listings: string) => `Show ${listings}`,
     filters: "Filters",
     facets: {
       category: "Category",
@@ -43,6 +44,7 @@ export const words = inBothLanguages(
     searchHint: "搜索产品",
     examples: "试试",
     searchRegister: "改为搜索产权登记、凭证和机构",
+    show: (listings) => `查看结果（${listings}）`,
     filters: "筛选",
     facets: {
       category: "类别",

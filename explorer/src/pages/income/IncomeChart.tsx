@@ -1,7 +1,7 @@
 import { money } from "../../amount.ts";
 import { BarChart } from "../../components/BarChart.tsx";
 import { Section } from "../../components/Layout.tsx";
-import { isPhone } from "../../components/Pager.tsx";
+import { useIsPhone } from "../../components/screen.ts";
 import { locale } from "../../language.ts";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { words as lineWords } from "../../ledger/income/words.ts";
@@ -14,6 +14,7 @@ import { words } from "./words.ts";
 
 /** Stacked bars that add up to the total income. */
 export function IncomeChart({ of }: { of: Statement }) {
+  const isPhone = useIsPhone();
   const say = words();
   const places = placesOf(of);
   const bars = intervalsOf(of).map((interval) => ({ ...interval, minor: sumOf(interval.lines) }));
@@ -21,7 +22,7 @@ export function IncomeChart({ of }: { of: Statement }) {
   if (!peak) return null;
 
   const isDaily = bars.length > 12;
-  const labelEvery = isDaily ? 7 : isPhone() ? Math.ceil(bars.length / 6) : 1;
+  const labelEvery = isDaily ? 7 : isPhone ? Math.ceil(bars.length / 6) : 1;
   const axis = new Intl.DateTimeFormat(locale(), {
     timeZone: "UTC",
     month: "short",

@@ -1,6 +1,6 @@
 import { money } from "../../amount.ts";
 import { type Bar, BarChart } from "../../components/BarChart.tsx";
-import { isPhone } from "../../components/Pager.tsx";
+import { useIsPhone } from "../../components/screen.ts";
 import { locale } from "../../language.ts";
 import type { Period } from "./figures.ts";
 import { monthsBetween, spanText } from "./periods.ts";
@@ -13,6 +13,7 @@ interface Props {
 
 /** Merged months share one wider bar at their average height. */
 export function MonthPicture({ periods, currency }: Props) {
+  const isPhone = useIsPhone();
   const months = monthsBetween(periods[0]?.from ?? "", periods.at(-1)?.to ?? "");
   const bars = periods.map(({ from, to, value_minor }): Bar => {
     const span = monthsBetween(from, to).length;
@@ -26,7 +27,7 @@ export function MonthPicture({ periods, currency }: Props) {
       currency={currency}
       bars={bars}
       labels={months.map((month) => axis.format(Date.parse(month)))}
-      labelEvery={Math.ceil(months.length / (isPhone() ? 3 : 8))}
+      labelEvery={Math.ceil(months.length / (isPhone ? 3 : 8))}
     />
   );
 }

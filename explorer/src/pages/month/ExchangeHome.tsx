@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { useNodes } from "../../ledger/all_nodes.ts";
+import { useNodes, votersAvailable } from "../../ledger/all_nodes.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, month } from "../../time.ts";
 import { Health } from "../nodes/Health.tsx";
@@ -47,7 +47,7 @@ export default exchangesOnly(({ who }) => {
 function NodeFigure() {
   const { value, problem } = useNodes();
   const health = problem ? undefined : value;
-  const up = health ? `${health.nodes.filter((node) => node.up).length} / ${health.nodes.length}` : "—";
+  const up = health ? votersAvailable(health.nodes) : "—";
   return (
     <Figure label={words().nodesUp} value={up} href={to("nodes")}>
       {health && <Health of={health} />}

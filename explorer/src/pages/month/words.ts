@@ -7,7 +7,7 @@ export const words = inBothLanguages(
     home: "Go to home page",
     reconcile: (month: string) => `Reconcile ${month}`,
     position: (day: string) => `Month-end position as of ${day}`,
-    nodesUp: "Nodes up",
+    nodesUp: "Voters available",
     inProgress: "Month in progress",
     covers:
       "The proof covers the expected bank balance. Its breakdown, the open items and the movements used for reconciliation are reported by the node.",
@@ -65,7 +65,7 @@ export const words = inBothLanguages(
     home: "返回首页",
     reconcile: (month) => `${month}对账`,
     position: (day) => `月末结账情况，截至${day}`,
-    nodesUp: "在线节点",
+    nodesUp: "可用投票节点",
     inProgress: "本月未结束",
     covers: "证明涵盖银行账户账面余额。余额构成、未结事项和用于对账的明细由节点报告，未经验证。",
     print: "打印",

@@ -5,12 +5,13 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { Field } from "../../components/Field.tsx";
 import { Disclosure, Grid, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { isPhone } from "../../components/Pager.tsx";
+import { useIsPhone } from "../../components/screen.ts";
 import { type FormKind, forms } from "../../forms/catalogue.ts";
 import { type Chain, formTitle, type Group, groupOf, groups, supports } from "./directory.ts";
 import { words } from "./words.ts";
 
 export function FormList({ chain }: { chain: Chain }) {
+  const isPhone = useIsPhone();
   const [filter, setFilter] = useState("");
   const say = words();
   const terms = filter.normalize("NFKC").toLowerCase().split(/\s+/);
@@ -26,7 +27,7 @@ export function FormList({ chain }: { chain: Chain }) {
         </div>
       ));
     if (links.length === 0) return null;
-    if (!isPhone() || filter)
+    if (!isPhone || filter)
       return (
         <Section key={group} title={say.groups[group]}>
           {links}

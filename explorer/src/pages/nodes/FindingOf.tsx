@@ -16,7 +16,10 @@ export function FindingOf({ node, finding }: { node: NodeMember; finding: NodeFi
         rows={[
           [say.impact, finding.impact[spoken]],
           [say.cause, finding.cause[spoken]],
-          [say.action, finding.action[spoken]],
+          [
+            say.action,
+            finding.action[spoken].split("`").map((part, index) => (index % 2 ? <code>{part}</code> : part)),
+          ],
           [
             finding.finding === "unreachable" ? say.onHost(node.node_id) : say.command,
             finding.command && <code>{finding.command}</code>,

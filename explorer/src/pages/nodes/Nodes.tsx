@@ -4,7 +4,7 @@ import type { NodesAnswer } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { findingsOf, useNodes } from "../../ledger/all_nodes.ts";
+import { findingsOf, useNodes, votersAvailable } from "../../ledger/all_nodes.ts";
 import { FindingOf } from "./FindingOf.tsx";
 import { Health } from "./Health.tsx";
 import { NodeTable } from "./NodeTable.tsx";
@@ -20,18 +20,14 @@ export default function Nodes() {
 
 function Cluster({ of }: { of: NodesAnswer }) {
   const { summary, nodes, leader, final_height } = of;
-  const voters = nodes.filter(({ role }) => role === "voter");
   const say = words();
   return (
     <>
       <PageHeader title={say.title} status={<Health of={of} />}>
-        {firstSentence(summary)}
+        {summary.state !== "stopped" && firstSentence(summary)}
       </PageHeader>
       <Figures>
-        <Figure
-          label={say.voters}
-          value={`${voters.filter(({ counts }) => counts).length} / ${voters.length}`}
-        />
+        <Figure label={say.voters} value={votersAvailable(nodes)} />
         <Figure label={say.leader} value={leader ? say.node(leader) : "—"} />
         <Figure label={say.finalBlock} value={count(final_height)} href={to("block", final_height)} />
       </Figures>
