@@ -39,6 +39,8 @@ describePages("a payout", (pages) => {
     const page = await open();
     await page.locator(".facts", { hasText: /Available balance9,800\.00\sCNY/ }).waitFor();
     const amount = page.getByLabel("Amount");
+    expect(await amount.inputValue()).toBe("");
+    await page.getByRole("button", { name: "Whole balance" }).click();
     expect(await amount.inputValue()).toBe("9800.00");
     await amount.fill("9800.01");
     await page.getByText(/no more than your available balance of 9,800\.00\sCNY/).waitFor();
@@ -46,6 +48,10 @@ describePages("a payout", (pages) => {
     await page.getByRole("button", { name: "Review" }).click();
     await page.getByText("such as 9800.00").waitFor();
     await page.getByText("Enter a bank account.").waitFor();
+    await amount.fill("0");
+    await page.getByText("greater than zero").waitFor();
+    await amount.fill("300万");
+    await page.getByText("Enter the amount in digits").waitFor();
     await amount.fill("100.00");
     await page.getByText("A second request is paid separately.").waitFor();
     expect(await barriers(page)).toEqual([]);
@@ -74,6 +80,7 @@ describePages("a payout", (pages) => {
     await choices.first().waitFor();
     expect(await choices.count()).toBe(2);
     await choices.first().click();
+    await page.getByRole("button", { name: "Whole balance" }).click();
     expect(await page.getByLabel("Amount").inputValue()).toBe("9800.00");
   });
 

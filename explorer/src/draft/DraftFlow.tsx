@@ -31,12 +31,12 @@ export default function DraftFlow(props: DraftProps) {
   );
 }
 
-interface Props extends Pick<DraftProps, "onBack" | "onDrop"> {
+interface Props extends Pick<DraftProps, "onBack" | "onDrop" | "entered" | "total"> {
   readonly input: DraftInput | undefined;
   readonly submit: (job: Job) => void;
 }
 
-function DraftReview({ input, submit, onBack, onDrop }: Props) {
+function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
   const say = words();
   const unlocked = useSigningKeys();
   const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
@@ -81,6 +81,8 @@ function DraftReview({ input, submit, onBack, onDrop }: Props) {
         onConfirm={confirm}
         recheck={loaded.again}
         onDrop={onDrop}
+        entered={entered}
+        total={total}
         buttons={back}
         keyChoices={!file && <KeyChoices of={of} swap={(from, to) => setSwaps([...swaps, [from, to]])} />}
         fileButtons={

@@ -2,11 +2,14 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
+import { Facts } from "../components/Facts.tsx";
 import { Columns, Disclosure, Section } from "../components/Layout.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { useUnlockedKeys } from "../identity/keys.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
 import { listed } from "../listed.ts";
 import type { SigningContext } from "./context.ts";
+import type { FormNotes } from "./new_record.ts";
 import { isAccepted, type Prepared } from "./prepare.ts";
 import type { ProvenNames } from "./prove_names.ts";
 import { Refusal } from "./Refusal.tsx";
@@ -18,7 +21,7 @@ import { words } from "./words.ts";
 
 export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
 
-interface Props {
+interface Props extends FormNotes {
   readonly of: Reviewed;
   /** The keys that have yet to sign. */
   readonly missing: readonly string[];
@@ -53,7 +56,17 @@ export function Review(props: Props) {
     const remove = onDrop && records.length > 1 && (
       <Button onClick={() => onDrop(index)}>{say.remove}</Button>
     );
-    return outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />;
+    return (
+      <>
+        {props.entered?.[index]?.map(([label, text]) => (
+          <p key={label}>
+            <span class="quiet">{reviewWords().entered(label)}</span>
+            <UserText text={text} most={400} />
+          </p>
+        ))}
+        {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
+      </>
+    );
   };
   return (
     <Columns
@@ -66,6 +79,9 @@ export function Review(props: Props) {
       <Section title={reviewWords().review(records.length)}>
         {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
         <Records records={records} state={state} noteAt={noteAt} />
+        {props.total && records.length > 1 && (
+          <Facts rows={[[reviewWords().total, <strong>{props.total}</strong>]]} />
+        )}
         {forecast.every(isAccepted) && isReadable(records) ? (
           <Confirmation {...props} unlocked={unlocked} />
         ) : (

@@ -32,7 +32,15 @@ export interface ResultProps {
   readonly onward?: ComponentChildren;
 }
 
-export interface DraftProps extends Omit<DraftInput, "records">, ResultProps {
+/** Information from the form that the records do not contain. Other signers do not see it. */
+export interface FormNotes {
+  /** For each record, the typed texts of which it stores only digests. */
+  readonly entered?: readonly (readonly (readonly [label: string, text: string])[])[] | undefined;
+  /** The formatted sum of a batch. */
+  readonly total?: string | undefined;
+}
+
+export interface DraftProps extends Omit<DraftInput, "records">, ResultProps, FormNotes {
   /** Without records, the user opens a draft file. */
   readonly records?: readonly NewRecord[];
   readonly onBack?: (() => void) | undefined;

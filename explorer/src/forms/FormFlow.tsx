@@ -16,7 +16,7 @@ import { halfWidth } from "./numbers.ts";
 import { prefill } from "./prefill.ts";
 import { readForm } from "./read_form.ts";
 import { type FormOptions, formSpec } from "./spec.ts";
-import { remainingErrors, textOf } from "./values.ts";
+import { remainingErrors, textOf, typedReferences } from "./values.ts";
 import { words } from "./words.ts";
 
 export interface RecordFormProps extends FormOptions, ResultProps, Pick<DraftInput, "signers"> {
@@ -62,6 +62,7 @@ export default function FormFlow(props: RecordFormProps) {
         {...props}
         signers={[...(props.signers ?? []), ...added]}
         records={records}
+        entered={transform ? undefined : [typedReferences(spec.inputs, values)]}
         onBack={() => setRecords(undefined)}
       />
     );

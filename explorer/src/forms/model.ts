@@ -9,7 +9,7 @@ export interface Values {
 /** Messages by position, such as "transfer.to.0.ppm". The key "" concerns the whole form. */
 export type Errors = Readonly<Record<string, string>>;
 
-export type Choice = readonly [value: string, text: string];
+export type Choice = readonly [value: string, text: string, group?: string];
 
 export interface Source {
   /** The most likely values. `dependencies` contains the values of the paths in `dependsOn`. */
@@ -17,6 +17,8 @@ export interface Source {
   readonly dependsOn?: readonly string[];
   /** The prompt for a value that is not listed. Without it, the list is complete. */
   readonly other?: "enterCode" | "enterId" | "enterOther" | "search";
+  /** The prompt of a box that filters a long list by text or value. */
+  readonly filter?: "filterOrganisations";
   search?(text: string, signal: AbortSignal): Promise<Choice[]>;
   /** The text for a value that is not listed. */
   describe?(value: string): Promise<string | undefined>;

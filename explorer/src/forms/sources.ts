@@ -22,6 +22,7 @@ import { isObjectId } from "../ledger/subject_address.ts";
 import { homeExchange, lookUp } from "./lookup.ts";
 import type { Choice, Source, Values } from "./model.ts";
 import { textOf } from "./values.ts";
+import { words } from "./words.ts";
 
 export const dependenciesOf = ({ dependsOn = [] }: Source, values: Values) =>
   dependsOn.map((path) => textOf(values[path]));
@@ -99,7 +100,13 @@ const searchFor = (kinds: readonly string[]) => async (text: string, signal: Abo
   );
 };
 
-/** `exchange` omits the members of other exchanges. */
+const tradingKinds = ["provider", "buyer", "merchant", "broker"];
+const isTrader = ({ kinds = [] }: Shape<"OrgState">) =>
+  kinds.some((kind) => tradingKinds.includes(kind)) &&
+  !kinds.includes("department") &&
+  !kinds.includes("exchange");
+
+/** Buyers and sellers come first. `exchange` omits the members of other exchanges. */
 export const organisations = (role?: string, exchange?: string): Source => ({
   async list() {
     const all = await firstPage<Shape<"OrgState">>(
@@ -108,9 +115,15 @@ export const organisations = (role?: string, exchange?: string): Source => ({
     const eligible = all
       .filter(({ fields }) => !exchange || (fields.admitted_by || exchange) === exchange)
       .filter(({ fields }) => !role || fields.kinds?.some((kind) => kind === role));
-    return distinct(eligible.map(({ id, fields }) => [id, fields.profile?.name ?? id])).sort(byText);
+    const choices = distinct(eligible.map(({ id, fields }) => [id, fields.profile?.name ?? id])).sort(byText);
+    if (role) return choices;
+    const traders = new Set(eligible.filter(({ fields }) => isTrader(fields)).map(({ id }) => id));
+    return choices
+      .sort(([a], [b]) => Number(traders.has(b)) - Number(traders.has(a)))
+      .map(([id, name]) => [id, name, traders.has(id) ? words().traders : words().otherOrganisations]);
   },
   other: "search",
+  filter: "filterOrganisations",
   search: searchFor(["org"]),
   describe: async (oid) => (isOrganisationCode(oid) ? nameOf(`org/${oid}`) : undefined),
 });

@@ -4,17 +4,25 @@ import type { NewRecord } from "../draft/new_record.ts";
 import { FormFields } from "./FormFields.tsx";
 import type { Errors, Values } from "./model.ts";
 import { readForm } from "./read_form.ts";
+import { digestOf } from "./reference.ts";
 import type { FormSpec } from "./spec.ts";
+import { textOf, typedReferences } from "./values.ts";
 
 export interface BatchEntry {
   readonly key: string;
   readonly spec: FormSpec;
   readonly initial: Values;
+  /** The exchange's bank account, if the entries have different ones. Bank references are unique within it. */
+  readonly account?: string | undefined;
 }
 
 const sharedKey = "";
 
-export function useBatch<Entry extends BatchEntry>(all: readonly Entry[]) {
+/** `sameReference` is the error for a bank reference that the entry with this number already has. */
+export function useBatch<Entry extends BatchEntry>(
+  all: readonly Entry[],
+  sameReference: (number: number) => string,
+) {
   const [removed, setRemoved] = useState<readonly string[]>([]);
   const [edits, setEdits] = useState<Readonly<Record<string, Values>>>({});
   const [errors, setErrors] = useState<Readonly<Record<string, Errors>>>({});
@@ -30,6 +38,16 @@ export function useBatch<Entry extends BatchEntry>(all: readonly Entry[]) {
     );
     return { ...initial, ...Object.fromEntries(visible), ...spec.fixed };
   };
+
+  const references = entries.map((entry) => {
+    const path = entry.spec.inputs.find((input) => input.path.endsWith("bank_reference"))?.path ?? "";
+    return { path, account: entry.account, digest: digestOf(textOf(valuesOf(entry)[path]))?.digest };
+  });
+  // Not stored with the other errors, because editing or removing either entry resolves it.
+  const duplicates = references.map(({ path, account, digest }, index) => {
+    const first = references.findIndex((other) => other.digest === digest && other.account === account);
+    return digest && first < index ? { [path]: sameReference(first + 1) } : undefined;
+  });
 
   const fieldsFor = (key: string, entry: Entry, paths?: readonly string[]) => {
     const values = valuesOf(entry);
@@ -49,7 +67,7 @@ export function useBatch<Entry extends BatchEntry>(all: readonly Entry[]) {
       <FormFields
         spec={{ ...entry.spec, inputs }}
         values={values}
-        errors={own}
+        errors={{ ...own, ...duplicates[entries.indexOf(entry)] }}
         onChange={change}
         startsCollapsed
       />
@@ -65,7 +83,7 @@ export function useBatch<Entry extends BatchEntry>(all: readonly Entry[]) {
     setBusy(false);
     setErrors(Object.fromEntries(results.map((result) => [result.key, result.errors])));
     const valid = results.flatMap(({ record }) => record ?? []);
-    if (valid.length === entries.length) setRecords(valid);
+    if (valid.length === entries.length && !duplicates.some(Boolean)) setRecords(valid);
   };
 
   const remove = (index: number) => {
@@ -86,6 +104,7 @@ export function useBatch<Entry extends BatchEntry>(all: readonly Entry[]) {
     /** The props of <DraftToSign>, once all entries are valid. Its key must change when an entry is removed. */
     draft: records && {
       records,
+      entered: entries.map((entry) => typedReferences(entry.spec.inputs, valuesOf(entry))),
       onBack: () => setRecords(undefined),
       onDrop: records.length > 1 ? remove : undefined,
     },

@@ -67,6 +67,16 @@ async function openBatch(page: Page, action: string, count: number): Promise<voi
   await page.getByRole("link", { name: `Process ${count} selected` }).click();
 }
 
+/** Appends subjects to the node's list for a prefix. */
+const addSubjects = (page: Page, prefix: string, added: object[]) =>
+  page.route(
+    (url) => url.searchParams.get("prefix") === prefix,
+    async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { subjects: [...(await response.json()).subjects, ...added] } });
+    },
+  );
+
 async function sign(page: Page): Promise<void> {
   await review(page);
   await confirm(page);
@@ -238,10 +248,45 @@ describeChain(
 
     test("the buyer sees its shortfall until the deposits are recorded", async () => {
       const oid = market.oid("buyer");
+      // A second exchange, with enough members to need a filter.
+      const other = market.oid("regulator");
+      await addSubjects(bank, "bank/", [{ id: `${other}/CNY`, fields: { bank: market.oid("bank") } }]);
+      await addSubjects(
+        bank,
+        "org/",
+        Array.from({ length: 20 }, (_, index) => ({
+          id: `B${index}`,
+          fields: { admitted_by: other, kinds: ["department"], profile: { name: `Bureau ${index}` } },
+        })),
+      );
       await enterDeposits(bank, [
         { oid, amount: "300", reference: "D-1" },
-        { oid, amount: "250.50", reference: "D-2" },
+        { oid, amount: "250.50", reference: "d-1 " },
       ]);
+      await bank.getByText("Same as deposit 1.").waitFor();
+      await bank.getByLabel(bankReference).first().fill("D-2");
+      await bank.getByText("Same as deposit 1.").waitFor({ state: "detached" });
+
+      const selector = bank.getByLabel("Exchange", { exact: true });
+      const member = bank.getByLabel("Member", { exact: true }).first();
+      const bureau = member.locator("option[value=B7]");
+      await selector.selectOption(`${other}-CNY`);
+      await bureau.waitFor({ state: "attached" });
+      expect(await member.locator("optgroup").first().getAttribute("label")).toBe("Buyers and sellers");
+      const filter = bank.getByLabel("Filter by name or credit code").first();
+      await filter.fill("bureau 7");
+      await bank.getByRole("button", { name: "Bureau 7" }).click();
+      expect(await member.inputValue()).toBe("B7");
+      await filter.fill(oid.toLowerCase());
+      await filter.press("Enter");
+      await selector.selectOption(`${market.oid("exchange-a")}-CNY`);
+      await bureau.waitFor({ state: "detached" });
+
+      await review(bank);
+      await bank.getByText("Bank reference, as you entered it: D-2").waitFor();
+      await bank.locator(".facts", { hasText: /Total550\.50\sCNY/ }).waitFor();
+      expect(await selector.count()).toBe(0);
+      await bank.unrouteAll({ behavior: "wait" });
       await confirm(bank);
       await openTask(buyer, "hold");
       await buyer.getByText(/Your balance is 49\.50\sCNY too low/).waitFor();
@@ -316,8 +361,23 @@ describeChain(
         submit("provider", `payout order --amount ${amount} --account main`);
       await completeTask(bank, "pay", respond("returned", { "Bank reference": "R-1" }), "50.00");
       await openBatch(bank, "pay", 2);
-      for (const index of [0, 1]) await bank.getByLabel(bankReference).nth(index).fill(`P-${index}`);
-      await sign(bank);
+      for (const [amount, account] of [
+        ["100.00", "OPERATING ACCOUNT"],
+        ["200.00", "main"],
+      ] as const) {
+        const item = bank.locator("fieldset.card", { hasText: amount });
+        await item.getByLabel("Account on file").fill("6222 0000");
+        await item.getByText("Does not match the request.").waitFor();
+        await item.getByLabel("Account on file").fill(account);
+        await item.getByText("Matches", { exact: true }).waitFor();
+        await item.getByLabel(bankReference).fill("P-1");
+      }
+      await review(bank);
+      await bank.getByText("Same as item 1.").waitFor();
+      await bank.getByLabel(bankReference).last().fill("P-2");
+      await review(bank);
+      await bank.getByText("Bank reference, as you entered it: P-2").waitFor();
+      await confirm(bank);
       await openPage(bank, "#/payouts");
       await bank.locator("tr", { hasText: "200.00" }).getByRole("link", { name: "Record return" }).click();
       await bank.getByLabel(bankReference).fill("R-2");

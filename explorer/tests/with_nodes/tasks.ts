@@ -80,6 +80,8 @@ export async function requestPayout(page: Page, amount?: string): Promise<void> 
   await page.locator("main .primary").click();
   await page.getByLabel(/^(Bank account|收款银行账户)$/).fill("Operating account");
   if (amount) await page.getByLabel(/^(Amount|金额)$/).fill(amount);
+  else await page.getByRole("button", { name: /^(Whole balance|全部余额)$/ }).click();
   await review(page);
+  await page.locator(".draft").getByText("Operating account").waitFor();
   await confirm(page);
 }

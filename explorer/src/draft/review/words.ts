@@ -3,6 +3,8 @@ import { inBothLanguages } from "../../language.ts";
 export const words = inBothLanguages(
   {
     review: (records: number) => (records === 1 ? "Review" : `Review ${records} records`),
+    entered: (label: string) => `${label}, as you entered it: `,
+    total: "Total",
     details: "Details",
     recordType: "Record type",
     recordId: "Record ID",
@@ -30,6 +32,8 @@ export const words = inBothLanguages(
   },
   {
     review: (records) => (records === 1 ? "核对内容" : `核对 ${records} 条记录`),
+    entered: (label) => `您填写的${label}：`,
+    total: "合计",
     details: "详情",
     recordType: "记录类型",
     recordId: "记录编号",

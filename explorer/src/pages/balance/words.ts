@@ -53,7 +53,7 @@ export const words = inBothLanguages(
     hints: {
       avail: "可用于采购和出金",
       held: "已为采购合同预留",
-      transit: "等待银行付款的出金",
+      transit: "待银行处理的出金",
       susp: "这些资金在冻结期间或本机构退出市场后到账。",
       claw: "本机构在交易机构有欠款，还清前无法在该机构出金。",
       due: "其他成员因退款或保底尚欠本机构款项。",

@@ -1,11 +1,13 @@
 import type { Shape } from "circula";
 import { Plus } from "lucide-preact";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Form } from "../../components/Form.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import type { DraftProps } from "../../draft/new_record.ts";
+import type { DraftProps, NewRecord } from "../../draft/new_record.ts";
 import type { Input } from "../../forms/model.ts";
 import { organisations } from "../../forms/sources.ts";
 import { formSpec } from "../../forms/spec.ts";
@@ -23,10 +25,20 @@ interface Props {
   readonly nowMs: number;
   /** The address of the account's recent deposits. */
   readonly list: string;
+  /** Selects the account. It is hidden from the review onwards. */
+  readonly selector: ComponentChildren;
 }
 
+const amountOf = ({ fields }: NewRecord) => BigInt((fields as Shape<"FundsIn">).amount_minor ?? 0);
+
 /** The bank is always the author. Deposits that the exchange enters go to the bank for its signature. */
-export default function DepositForm({ account: { exchange, currency, bank }, isBank, nowMs, list }: Props) {
+export default function DepositForm({
+  account: { exchange, currency, bank },
+  isBank,
+  nowMs,
+  list,
+  selector,
+}: Props) {
   const say = words();
   const [length, setLength] = useState(1);
   const labels = {
@@ -36,7 +48,7 @@ export default function DepositForm({ account: { exchange, currency, bank }, isB
     value_date_s: say.valueDate,
     guarantee_fund: say.guaranteeFund,
   };
-  const hints = { bank_reference: say.referenceHint };
+  const hints = { oid: say.memberHint, bank_reference: say.referenceHint };
   const spec = formSpec("funds-in", {
     by: bank,
     fixed: { exchange, currency },
@@ -45,12 +57,15 @@ export default function DepositForm({ account: { exchange, currency, bank }, isB
     hints,
   });
   const changes: Readonly<Record<string, Partial<Input>>> = {
-    oid: { source: organisations(undefined, exchange) },
+    oid: { source: { ...organisations(undefined, exchange), dependsOn: ["exchange"] } },
     guarantee_fund: { when: ({ oid }) => oid === exchange },
   };
   const inputs = spec.inputs.map((input) => ({ ...input, ...changes[input.path] }) as Input);
   const blank = { spec: { ...spec, inputs }, initial: { value_date_s: isoDay(nowMs) } };
-  const batch = useBatch(Array.from({ length }, (_, index) => ({ ...blank, key: String(index) })));
+  const batch = useBatch(
+    Array.from({ length }, (_, index) => ({ ...blank, key: String(index) })),
+    say.sameReference,
+  );
   const { entries } = batch;
   if (batch.draft) {
     const onward = (
@@ -58,8 +73,17 @@ export default function DepositForm({ account: { exchange, currency, bank }, isB
         {say.viewDeposits}
       </Button>
     );
+    const total = batch.draft.records.reduce((sum, record) => sum + amountOf(record), 0n);
     const Review = isBank ? DraftToSign : SendToBank;
-    return <Review key={entries.length} {...batch.draft} by={bank} onward={onward} />;
+    return (
+      <Review
+        key={entries.length}
+        {...batch.draft}
+        by={bank}
+        total={money(total, currency)}
+        onward={onward}
+      />
+    );
   }
   const add = (
     <Button
@@ -72,6 +96,7 @@ export default function DepositForm({ account: { exchange, currency, bank }, isB
   );
   return (
     <Form submit={say.review} onSubmit={batch.review} isBusy={batch.isBusy} actions={add}>
+      {selector}
       {entries.map((entry, index) => (
         <fieldset key={entry.key} class="card stack" aria-label={say.deposit(index + 1)}>
           <div class="spread">
@@ -97,9 +122,7 @@ function SendToBank(props: DraftProps) {
     return BigInt(parameters?.two_finance_above_minor ?? 0);
   }, []);
   const review = (above: bigint) => {
-    const isLarge =
-      above > 0n &&
-      props.records?.some(({ fields }) => BigInt((fields as Shape<"FundsIn">).amount_minor ?? 0) > above);
+    const isLarge = above > 0n && props.records?.some((record) => amountOf(record) > above);
     const signers = [{ oid: props.by, usages: ["finance"], count: isLarge ? 2 : 1 }];
     return <DraftToSign {...props} signers={signers} skipsDryRun />;
   };

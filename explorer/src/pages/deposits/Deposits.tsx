@@ -31,6 +31,9 @@ function Deposits({ who, path, query }: MemberPageProps) {
   const isBank = account?.bank === who.oid;
   const current = { account: account ? keyOf(account) : "" };
   const list = to("deposits", current);
+  const selector = accounts.length > 1 && (
+    <AccountFilter accounts={accounts} value={current.account} path={path} />
+  );
   return (
     <>
       <PageHeader
@@ -51,12 +54,10 @@ function Deposits({ who, path, query }: MemberPageProps) {
         {([, nowMs]) =>
           account ? (
             <>
-              {accounts.length > 1 && (
-                <AccountFilter accounts={accounts} value={current.account} path={path} />
-              )}
+              {!isNew && selector}
               {isNew ? (
                 <DepositForm
-                  key={current.account}
+                  selector={selector}
                   account={account}
                   isBank={isBank}
                   nowMs={nowMs}
@@ -100,7 +101,7 @@ function AccountFilter({
           keyOf(one),
           `${shownText(names?.[index] ?? one.exchange)} · ${one.currency}`,
         ])}
-        onChange={(account) => location.assign(to("deposits", ...path, { account }))}
+        onChange={(account) => location.replace(to("deposits", ...path, { account }))}
       />
     </FilterBar>
   );

@@ -21,6 +21,9 @@ export const words = inBothLanguages(
     record: "Record deposits",
     bankSigns: "The deposit is credited once the settlement bank has signed it.",
     deposit: (number: number) => `Deposit ${number}`,
+    memberHint: "Members of other exchanges are not listed, because they deposit at their own exchange.",
+    sameReference: (number: number) =>
+      `Same as deposit ${number}. Each deposit needs its own bank reference.`,
     reference: "Bank reference",
     referenceHint: "The transaction number on the bank statement. Each can be used once.",
     guaranteeFund: "Credit the guarantee fund",
@@ -50,6 +53,8 @@ export const words = inBothLanguages(
     record: "登记入金",
     bankSigns: "入金经结算银行签署后入账。",
     deposit: (number) => `第 ${number} 笔入金`,
+    memberHint: "其他数据交易机构的成员须在其所属机构入金，因此不在列表中。",
+    sameReference: (number) => `与第 ${number} 笔入金相同。请填写本笔入金的银行流水号。`,
     reference: "银行流水号",
     referenceHint: "银行对账单上的交易流水号，不可重复使用。",
     guaranteeFund: "计入保障基金",

@@ -112,8 +112,8 @@ export const words = inBothLanguages(
     view: "详情",
     requested: "申请日期",
     status: "状态",
-    awaitingBank: "待银行付款",
-    paidOn: (day) => `已于${day}付款`,
+    awaitingBank: "待银行处理",
+    paidOn: (day) => `已于${day}出金`,
     returned: "已退回",
   },
 );

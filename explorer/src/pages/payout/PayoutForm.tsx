@@ -1,4 +1,4 @@
-import { LedgerError, plainAmount, referenceDigest, type Shape, shownText, toHex } from "circula";
+import { plainAmount, type Shape, shownText } from "circula";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
@@ -10,25 +10,30 @@ import { Form } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { readAmount } from "../../forms/numbers.ts";
+import { digestOf } from "../../forms/reference.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { moment } from "../../time.ts";
 import type { PayeeAccount, PayoutContext } from "./load.ts";
 import { words } from "./words.ts";
+
+const nameOf = ({ bank_name, last_four }: Shape<"PayoutAccount">) => `${bank_name} ${last_four}`;
 
 export function PayoutForm({ from, context }: { from: PayeeAccount; context: PayoutContext }) {
   const say = words();
   const { payee, exchange, currency } = from;
   const { availableMinor, bankAccounts, recent } = context;
   const everything = plainAmount(availableMinor, currency);
-  const [amount, setAmount] = useState(everything);
+  const [amount, setAmount] = useState("");
   const [account, setAccount] = useState("");
   const [isSubmitted, setSubmitted] = useState(false);
   const [order, setOrder] = useState<Shape<"PayoutOrder">>();
+  const chosen = bankAccounts.find((listed) => listed.account?.digest === account);
   if (order) {
     return (
       <DraftToSign
         by={payee}
         records={[{ body: "Payout", fields: { order } }]}
+        entered={[[[say.account, chosen ? nameOf(chosen) : account.trim()]]]}
         onBack={() => setOrder(undefined)}
         onward={
           <Button kind="primary" href={to("payouts")}>
@@ -40,13 +45,13 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
   }
 
   const available = money(availableMinor, currency);
-  const minor = readAmount(amount, currency) ?? 0n;
+  const typed = readAmount(amount, currency);
+  const minor = typed ?? 0n;
   const tooMuch = minor > availableMinor ? say.tooMuch(available) : undefined;
-  const amountError = minor > 0n ? tooMuch : say.invalidAmount(everything);
+  const invalid = typed === 0n ? say.zero : say.invalidAmount(everything);
+  const amountError = minor > 0n ? tooMuch : invalid;
   const isListed = bankAccounts.length > 0;
-  const digest = isListed
-    ? bankAccounts.find((listed) => listed.account?.digest === account)?.account
-    : digestOf(account);
+  const digest = isListed ? chosen?.account : digestOf(account);
   const accountError = isListed ? say.chooseAccount : say.enterAccount;
   const duplicate = recent.find(({ amount_minor }) => amount_minor === String(minor));
   const review = () => {
@@ -72,6 +77,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
               onInput={(event) => setAmount(event.currentTarget.value)}
             />
             <span class="quiet">{currency}</span>
+            <Button onClick={() => setAmount(everything)}>{say.wholeBalance}</Button>
           </Field>
           <Field
             label={say.account}
@@ -82,9 +88,7 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
               <select value={account} onChange={(event) => setAccount(event.currentTarget.value)}>
                 <option value="">{say.choose}</option>
                 {bankAccounts.map((listed) => (
-                  <option value={listed.account?.digest}>
-                    {shownText(`${listed.bank_name} ${listed.last_four}`)}
-                  </option>
+                  <option value={listed.account?.digest}>{shownText(nameOf(listed))}</option>
                 ))}
               </select>
             ) : (
@@ -104,15 +108,4 @@ export function PayoutForm({ from, context }: { from: PayeeAccount; context: Pay
       </Section>
     </div>
   );
-}
-
-function digestOf(account: string): Shape<"DataDigest"> | undefined {
-  if (!account.trim()) return undefined;
-  try {
-    const { digest, ...rest } = referenceDigest(account);
-    return { ...rest, digest: toHex(digest) };
-  } catch (fault) {
-    if (fault instanceof LedgerError) return undefined;
-    throw fault;
-  }
 }

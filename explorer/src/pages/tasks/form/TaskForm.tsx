@@ -9,6 +9,7 @@ import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
+import { AccountCheck } from "./AccountCheck.tsx";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
 import { Proposed } from "./Proposed.tsx";
@@ -28,7 +29,10 @@ export function TaskForm({ items, entries: all, by }: Props) {
   const say = words();
   const names = [...new Set(all.map(({ response }) => response.name))];
   const [name, setName] = useState(names[0]);
-  const batch = useBatch(all.filter(({ response }) => response.name === name));
+  const batch = useBatch(
+    all.filter(({ response }) => response.name === name),
+    say.sameReference,
+  );
   const { entries } = batch;
   if (batch.draft) {
     const onward = (
@@ -76,6 +80,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
         )}
       </div>
       <TaskFacts item={entry.item} isBrief />
+      <AccountCheck item={entry.item} />
       {batch.fields(entry, entry.response.each ?? [])}
     </fieldset>
   );
@@ -120,6 +125,7 @@ function Background({ item }: { item: Item }) {
   return (
     <Section title={words().summary}>
       <TaskFacts item={item} />
+      <AccountCheck item={item} />
       {request && <LinkedFields type={TitleRequestState} view={Object.fromEntries([request])} />}
       {(kind === "decision" || kind === "resolution") && <Proposed hex={hex} />}
     </Section>

@@ -3,7 +3,7 @@ import { prefill } from "../../../forms/prefill.ts";
 import { type FormSpec, formSpec } from "../../../forms/spec.ts";
 import type { BatchEntry } from "../../../forms/use_batch.tsx";
 import { itemKey } from "../task.ts";
-import type { Item } from "./items.ts";
+import { type Item, stateOf } from "./items.ts";
 import { responsesTo, type TaskResponse } from "./responses.ts";
 
 /** One response to one task, ready to be filled in. */
@@ -36,7 +36,9 @@ export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]
     const spec = specOf(response, by, item);
     const stored = await prefill(spec, response.fixed);
     const initial = { ...stored, ...(await soleArbitrator(spec)), ...response.initial };
-    return { key: itemKey(item), item, response, spec, initial };
+    const payout = stateOf(item, "payout");
+    const account = payout && `${payout.exchange}/${payout.currency}`;
+    return { key: itemKey(item), item, response, spec, initial, account };
   };
   return Promise.all(items.flatMap((item) => responsesTo(item).map((response) => entry(item, response))));
 }

@@ -1,0 +1,31 @@
+import { useState } from "preact/hooks";
+import { Badge } from "../../../components/Badge.tsx";
+import { Field } from "../../../components/Field.tsx";
+import { digestOf } from "../../../forms/reference.ts";
+import { type Item, stateOf } from "./items.ts";
+import { words } from "./words.ts";
+
+/** Compares the bank's own details with the account typed in a payout request. Registered accounts are salted. */
+export function AccountCheck({ item }: { item: Item }) {
+  const say = words().accountCheck;
+  const [text, setText] = useState("");
+  const account = stateOf(item, "payout")?.account;
+  if (!account?.digest || account.salted) return null;
+  const matches = digestOf(text)?.digest === account.digest;
+  return (
+    <Field
+      label={say.label}
+      optional
+      hint={say.hint}
+      error={text.trim() && !matches ? say.differs : undefined}
+    >
+      <input
+        autocomplete="off"
+        maxLength={200}
+        value={text}
+        onInput={(event) => setText(event.currentTarget.value)}
+      />
+      <span role="status">{matches && <Badge tone="valid">{say.matches}</Badge>}</span>
+    </Field>
+  );
+}
