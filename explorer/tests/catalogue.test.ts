@@ -90,6 +90,8 @@ describePages("the catalogue", (pages) => {
     await expectProducts(page, 1, 2, 3, 4, 5);
     await page.getByText("Filters", { exact: true }).click();
     await toggle(page, "0–1,000 CNY 1");
+    await page.getByRole("button", { name: "Show 1 listing" }).click();
+    expect(await page.getByRole("checkbox").count()).toBe(0);
     await expectProducts(page, 1);
   });
 
