@@ -100,7 +100,7 @@ const searchFor = (kinds: readonly string[]) => async (text: string, signal: Abo
   );
 };
 
-const tradingKinds = ["provider", "buyer", "merchant", "broker"];
+const tradingKinds = ["provider", "buyer", "merchant"];
 const isTrader = ({ kinds = [] }: Shape<"OrgState">) =>
   kinds.some((kind) => tradingKinds.includes(kind)) &&
   !kinds.includes("department") &&
