@@ -1,4 +1,4 @@
-// The served pages and the signing app, built once for all tests.
+// The served pages, the signing app and the verifier, built once for all tests.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,6 +13,8 @@ declare module "vitest" {
     readonly pages: string;
     /** The file: URL of circula.html. */
     readonly app: string;
+    /** The file: URL of verify.html. */
+    readonly verifier: string;
   }
 }
 
@@ -21,8 +23,10 @@ export default async function buildPages({ provide }: TestProject): Promise<() =
   const root = join(import.meta.dirname, "..");
   const pages = join(folder, "pages");
   await build({ root, logLevel: "error", build: { outDir: pages } });
-  await build({ configFile: join(root, "app.config.ts"), logLevel: "error", build: { outDir: folder } });
+  for (const config of ["app.config.ts", "verifier.config.ts"])
+    await build({ configFile: join(root, config), logLevel: "error", build: { outDir: folder } });
   provide("pages", pages);
   provide("app", pathToFileURL(join(folder, "circula.html")).href);
+  provide("verifier", pathToFileURL(join(folder, "verify.html")).href);
   return () => rm(folder, { recursive: true });
 }

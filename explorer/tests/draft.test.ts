@@ -20,7 +20,7 @@ import { translate } from "../src/draft/chinese_errors.ts";
 import { fitsInbox, submitOrGive } from "../src/draft/envelopes.ts";
 import { keysFor, othersFor } from "../src/draft/signing_keys.ts";
 import { nodes, status, subject } from "./answers.ts";
-import { type Answers, barriers, describePages } from "./browser.ts";
+import { type Answers, barriers, describePages, problem } from "./browser.ts";
 
 const buyer = "919900000000000106";
 const listing = "ls-j05srzwaq43mqd67qgtf2fdhz0";
@@ -152,10 +152,24 @@ describePages("a draft on a chain without an inbox", (pages) => {
   test("accepts a key in a rehearsal only on this computer", async () => {
     const page = await review({ ...answers, "/v1/status": { ...chain, rehearsal: true } });
     await keyInput(page).waitFor();
+    await page.getByText("Choose your key again in this tab").waitFor();
+    expect(await page.getByText("Signing deadline").count()).toBe(0);
     await page.goto(`http://ledger.example:${new URL(page.url()).port}/${form}`);
     await press(page, "Review");
     await page.getByText("Use the signing app to sign").waitFor();
     expect(await keyInput(page).count()).toBe(0);
+  });
+
+  test.each([
+    ["the ledger has stopped", "/v1/nodes", { ...nodes, summary: { ...nodes.summary, state: "stopped" } }],
+    ["a proof times out", `/v1/proofs/key/${toHex(publicKey(seed))}`, problem(503, "E_FINALITY_STALLED")],
+  ])("offers only a retry if %s", async (_, path, answer) => {
+    const node = { ...answers, [path]: answer };
+    const page = await review(node);
+    await page.getByText("Signing is paused").waitFor();
+    expect(await page.locator(".draft .button").allInnerTexts()).toEqual(["Check again", "Back"]);
+    node[path] = answers[path];
+    await page.getByRole("button", { name: "Download draft" }).waitFor();
   });
 
   test("can name another eligible key", async () => {

@@ -2,11 +2,9 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { newDraft, publicKey, readDraft, writeDraft } from "circula";
 import type { Browser, Page } from "playwright-core";
-import { build } from "vite";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { pemOf } from "../../sdk/js/tests/key_pem.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "./browser.ts";
 
@@ -24,13 +22,6 @@ describe.skipIf(!chromiumPath)(
 
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), "circula-verifier-"));
-      const root = join(import.meta.dirname, "..");
-      await build({
-        root,
-        configFile: join(root, "verifier.config.ts"),
-        logLevel: "error",
-        build: { outDir: folder },
-      });
       browser = await startBrowser();
     }, slowMachineMs);
     afterAll(async () => {
@@ -48,7 +39,7 @@ describe.skipIf(!chromiumPath)(
       page.on("request", (request) => {
         if (!request.url().startsWith("file:")) complaints.push(`asked for ${request.url()}`);
       });
-      await page.goto(pathToFileURL(join(folder, "verify.html")).href);
+      await page.goto(inject("verifier"));
       if (files.length > 0) await page.setInputFiles("input[type=file]", [...files]);
       return page;
     }
@@ -125,7 +116,7 @@ describe.skipIf(!chromiumPath)(
     });
 
     test("contains the licence notices of its packages", async () => {
-      const html = await readFile(join(folder, "verify.html"), "utf8");
+      const html = await readFile(new URL(inject("verifier")), "utf8");
       for (const name of ["preact", "mustache", "@noble/hashes"])
         expect(html).toMatch(new RegExp(`## ${name} - [^#]*Copyright[^#]*Permission is hereby granted`));
     });

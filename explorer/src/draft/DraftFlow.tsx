@@ -1,7 +1,6 @@
 import { type Draft, LedgerError, missingSigners, toHex } from "circula";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
-import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { Button, FileButton } from "../components/Button.tsx";
 import { EmptyState } from "../components/EmptyState.tsx";
@@ -22,6 +21,7 @@ import { Review, type Reviewed, useSigningKeys } from "./Review.tsx";
 import { keyLabel } from "./review/Signers.tsx";
 import { Party } from "./review/Summary.tsx";
 import { type Job, Submitter } from "./Submitter.tsx";
+import { requireRunning, WhenRunning } from "./WhenRunning.tsx";
 import { words } from "./words.ts";
 
 export default function DraftFlow(props: DraftProps) {
@@ -78,6 +78,7 @@ function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
         of={of}
         missing={missing}
         action={action}
+        isReceived={!input}
         onConfirm={confirm}
         recheck={loaded.again}
         onDrop={onDrop}
@@ -111,9 +112,9 @@ function DraftReview({ input, submit, onBack, onDrop, entered, total }: Props) {
         </Banner>
       ))}
       {source ? (
-        <Answer of={loaded} isPart>
+        <WhenRunning of={loaded}>
           {(of) => of?.version === version && review({ ...of, draft: file ?? of.draft })}
-        </Answer>
+        </WhenRunning>
       ) : (
         <Section>
           <EmptyState title={say.dropFile} action={chooser}>
@@ -131,12 +132,12 @@ async function load(
   preference: KeyPreference,
   signal: AbortSignal,
 ): Promise<Reviewed> {
-  const context = await signingContext(signal);
+  const [context] = await Promise.all([signingContext(signal), requireRunning(signal)]);
   const isFile = "chainId" in source;
   if (isFile && toHex(source.chainId) !== toHex(context.chainId))
     throw new LedgerError("E_CHAIN", words().otherChain);
   const prepared = await (isFile ? check(source, signal) : prepare(source, preference, context, signal));
-  return { ...prepared, ...(await proveNames(prepared.draft.records)), context };
+  return { ...prepared, ...(await proveNames(prepared.draft.records, { forSigning: true })), context };
 }
 
 function actionFor({ draft, context }: Reviewed, keys: readonly UnlockedKey[], awaited: readonly string[]) {
@@ -159,7 +160,7 @@ function KeyChoices({
       {choices.map((chosen) => (
         <Field
           key={chosen.key}
-          hint={words().onlyThisKey}
+          hint={words().keyChoiceHint}
           label={words().keyOf(<Party oid={chosen.oid} state={state} />)}
         >
           <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>

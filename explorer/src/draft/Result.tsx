@@ -76,6 +76,8 @@ export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Pr
   if (!state) return <Loading />;
 
   const result = resultOf(outcomes);
+  const isCosigned = result === "requested" && outcomes.some(({ record }) => approvalIn(record).give);
+  const { title, text } = say.results[isCosigned ? "cosigned" : result];
   const next = awaited.flatMap((key) => {
     const { oid, usage } = keyIn(state, key);
     return oid ? [say.signer(<Party oid={oid} state={state} />, usageLabel(usage))] : [];
@@ -108,9 +110,9 @@ export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Pr
     );
   return (
     <div class="stack" data-result={result}>
-      <Banner tone={tones[result]} title={say.results[result].title} actions={action}>
+      <Banner tone={tones[result]} title={title} actions={action}>
         {result === "requested" && next.length > 0 && <p>{say.next(listed(next))}</p>}
-        <p>{say.results[result].text}</p>
+        <p>{text}</p>
       </Banner>
       <Section>
         <Records records={records} state={state} noteAt={noteAt} />

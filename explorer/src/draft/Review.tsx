@@ -1,3 +1,4 @@
+import { signersOf } from "circula";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Banner } from "../components/Banner.tsx";
@@ -12,11 +13,13 @@ import type { SigningContext } from "./context.ts";
 import type { FormNotes } from "./new_record.ts";
 import { isAccepted, type Prepared } from "./prepare.ts";
 import type { ProvenNames } from "./prove_names.ts";
+import { ReferencedFiles } from "./ReferencedFiles.tsx";
 import { Refusal } from "./Refusal.tsx";
 import { keyIn } from "./review/proven.ts";
 import { isReadable, Records } from "./review/Records.tsx";
 import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
+import { SampleSplit } from "./SampleSplit.tsx";
 import { words } from "./words.ts";
 
 export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
@@ -27,6 +30,8 @@ interface Props extends FormNotes {
   readonly missing: readonly string[];
   /** The effect of the primary button. Absent if the user's keys cannot advance the draft. */
   readonly action: keyof ReturnType<typeof words>["actions"] | undefined;
+  /** Set for a draft from the inbox or a file, whose form the user has not seen. */
+  readonly isReceived: boolean;
   readonly onConfirm: () => void;
   readonly isBusy?: boolean;
   readonly recheck: () => void;
@@ -42,7 +47,7 @@ export const useSigningKeys = () => useUnlockedKeys().filter(({ usage }) => usag
 
 /** The records, their signers, and the confirmation. A draft that the ledger would refuse cannot be signed. */
 export function Review(props: Props) {
-  const { of, missing, onDrop, buttons, recheck } = props;
+  const { of, missing, onDrop, buttons, recheck, isReceived } = props;
   const { draft, forecast, state } = of;
   const { records } = draft;
   const say = words();
@@ -51,11 +56,13 @@ export function Review(props: Props) {
   const hasChoice = of.choices.some(
     ({ key, usage, others }) => !unlocked.includes(key) && others.some((other) => other.usage === usage),
   );
+  const needsOthers = signersOf(draft).length > 1 && missing.some((key) => !unlocked.includes(key));
   const noteAt = (index: number) => {
     const outcome = forecast[index];
     const remove = onDrop && records.length > 1 && (
       <Button onClick={() => onDrop(index)}>{say.remove}</Button>
     );
+    const record = records[index];
     return (
       <>
         {props.entered?.[index]?.map(([label, text]) => (
@@ -65,13 +72,23 @@ export function Review(props: Props) {
           </p>
         ))}
         {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
+        {isReceived && record && outcome && isAccepted(outcome) && (
+          <SampleSplit record={record} records={records} state={state} />
+        )}
       </>
     );
   };
   return (
     <Columns
       side={
-        <Signers draft={draft} state={state} missing={missing} unlocked={unlocked} showsKeys={hasChoice}>
+        <Signers
+          draft={draft}
+          state={state}
+          missing={missing}
+          unlocked={unlocked}
+          showsKeys={hasChoice}
+          showsDeadline={isReceived || needsOthers}
+        >
           {props.keyChoices}
         </Signers>
       }
@@ -82,6 +99,7 @@ export function Review(props: Props) {
         {props.total && records.length > 1 && (
           <Facts rows={[[reviewWords().total, <strong>{props.total}</strong>]]} />
         )}
+        {isReceived && <ReferencedFiles records={records} />}
         {forecast.every(isAccepted) && isReadable(records) ? (
           <Confirmation {...props} unlocked={unlocked} />
         ) : (
@@ -106,6 +124,8 @@ function Confirmation(props: Props & { unlocked: readonly string[] }) {
   const locked = missing.filter(
     (key) => !unlocked.includes(key) && ownerOf(draft, state, key) === context.oid,
   );
+  const usages = [...new Set<string>(locked.flatMap((key) => keyIn(state, key).usage ?? []))];
+  const sameUsage = useSigningKeys().find(({ usage }) => usages.includes(usage));
   const needsKey = locked.length > 0 || (draft.signatures.size === 0 && unlocked.length === 0);
   // The form closes as soon as the number of keys changes.
   const isUnlocking = context.canSign && needsKey && (!action || unlockingAt === unlocked.length);
@@ -127,7 +147,15 @@ function Confirmation(props: Props & { unlocked: readonly string[] }) {
             !isUnlocking && <Button onClick={() => setUnlockingAt(unlocked.length)}>{say.unlock}</Button>
           }
         >
-          {action ? say.unlockOrSend : say.unlockToSign}
+          {unlocked.length === 0 && <p>{say.noKeysHere}</p>}
+          <p>{action ? say.unlockOrSend : say.unlockToSign}</p>
+          {usages.length > 0 && (
+            <p>
+              {sameUsage
+                ? say.otherKeyFile(sameUsage.fileName)
+                : say.usualKeyFile(listed(usages.map((usage) => `${usage}.pem`)))}
+            </p>
+          )}
         </Banner>
       )}
       {isUnlocking ? (

@@ -1,6 +1,6 @@
 // Proves the subjects that a review refers to against the pinned trust policy.
 import { collectSummarySubjects, type JsonObject, type LedgerRecord, toHex } from "circula";
-import { askForText } from "../api.ts";
+import { ApiProblem, askForText } from "../api.ts";
 import { useLoaded } from "../loaded.ts";
 import { checkProof } from "../proof/check.ts";
 import type { ProvenState } from "./review/proven.ts";
@@ -17,10 +17,24 @@ type Proof = { fields: JsonObject; bundle: string } | undefined;
 const cache = new Map<string, Promise<Proof>>();
 const cacheMs = 30_000;
 
-export async function proveNames(records: readonly LedgerRecord[]): Promise<ProvenNames> {
-  const found = await collectSummarySubjects(records, cachedProof);
+/** A subject without a valid proof is omitted. With `forSigning`, a temporary failure to fetch one is an error. */
+export async function proveNames(
+  records: readonly LedgerRecord[],
+  { forSigning = false } = {},
+): Promise<ProvenNames> {
+  let failure: ApiProblem | undefined;
+  const found = await collectSummarySubjects(records, async (subject) => {
+    if (failure) return undefined;
+    return cachedProof(subject).catch((fault) => {
+      if (forSigning && fault instanceof ApiProblem && isTemporary(fault)) failure = fault;
+      return undefined;
+    });
+  });
+  if (failure) throw failure;
   return { state: (subject) => found.get(subject), proofs: [...found.values()].map(({ bundle }) => bundle) };
 }
+
+const isTemporary = ({ problem }: ApiProblem) => problem.retryable || problem.status >= 500;
 
 export function useProvenState(records: readonly LedgerRecord[]): ProvenState | undefined {
   return useLoaded(() => proveNames(records), [records.map(({ id }) => toHex(id)).join()]).value?.state;
@@ -28,9 +42,9 @@ export function useProvenState(records: readonly LedgerRecord[]): ProvenState | 
 
 async function cachedProof(subject: string): Promise<Proof> {
   if (cache.has(subject)) return cache.get(subject);
-  const proof = prove(subject).catch(() => undefined);
+  const proof = prove(subject);
   cache.set(subject, proof);
-  if (await proof) setTimeout(() => cache.delete(subject), cacheMs);
+  if (await proof.catch(() => undefined)) setTimeout(() => cache.delete(subject), cacheMs);
   else cache.delete(subject);
   return proof;
 }

@@ -67,7 +67,7 @@ export async function recentRequests(
 
 /** The JSON view of the requested record, if it has this body: `bodyOf(request, "Contract")?.sign?.order`. */
 export function bodyOf<Name extends RecordBodyName>(
-  { record }: SignatureRequest,
+  { record }: Pick<SignatureRequest, "record">,
   name: Name,
 ): Shape<Name> | undefined {
   const { bodyType, body } = record;

@@ -44,12 +44,49 @@ export const words = inBothLanguages(
     unlockOrSend:
       "Unlock the key if you have it. Otherwise sign now, and a colleague can add that signature.",
     unlockToSign: "Unlock the key to sign, or ask the colleague who has it.",
-    onlyThisKey: "Only the selected key can sign.",
+    noKeysHere: "Choose your key again in this tab. Keys are not shared between tabs or kept after a reload.",
+    usualKeyFile: (files: Part): Part => ["Usual file name: ", files],
+    otherKeyFile: (file: string) => `${file} is already unlocked. Choose another key file of the same type.`,
+    keyChoiceHint:
+      "A request or draft file requires the selected key. By default, any eligible key that you unlock is selected.",
     keyOf: (owner: Part): Part => ["Signing key of ", owner],
     noKey: (oid: string) => `${oid} has no valid signing key. Ask its officer to register one`,
     cannotSign: "Use the signing app to sign",
     cannotSignWhy:
       "To protect your keys, pages served by a node never accept them. Continue in circula.html from your Circula package, or download the draft below.",
+
+    paused: "Signing is paused until the ledger is running again",
+    pausedWhy:
+      "Keep this page open: the review appears automatically. If the outage continues, contact your exchange.",
+    sampleSplit: (price: string) => `Example: the split of a first sale of ${price}`,
+    files: {
+      check: "Check a file",
+      hint: (names: Part): Part => [
+        "Compare your copy of the ",
+        names,
+        " with this draft. Nothing is uploaded.",
+      ],
+      matches: (name: string) => `This file matches the ${name} in this draft.`,
+      differs: "This file does not match the draft. Ask the sender for the original before you sign.",
+      salted: (names: Part): Part => [
+        "This page cannot check a copy of the ",
+        names,
+        ", because the digest is salted.",
+      ],
+      names: {
+        content: "data",
+        document: "document",
+        evidence: "evidence",
+        extract: "register extract",
+        findings: "findings",
+        invoice: "invoice",
+        licence: "licence",
+        offer: "listing terms",
+        process: "process description",
+        schema: "schema",
+        text: "contract text",
+      },
+    },
 
     byFile: "Sign with a draft file",
     byFileHow:
@@ -77,6 +114,7 @@ export const words = inBothLanguages(
         title: "Sent for signature",
         text: "The request is in the signers' inboxes, and takes effect after the last signature.",
       },
+      cosigned: { title: "You have signed", text: "The request takes effect after the last signature." },
       declined: { title: "Request declined", text: "The requester can see your reason." },
       partial: {
         title: "Some records were refused",
@@ -127,12 +165,39 @@ export const words = inBothLanguages(
     unlock: "解锁密钥",
     unlockOrSend: "如您持有该密钥，请解锁；也可先行签署，再由同事会签。",
     unlockToSign: "请解锁该密钥后签署，或交由持有密钥的同事办理。",
-    onlyThisKey: "只有所选密钥可以签署。",
+    noKeysHere: "请在本标签页重新选择密钥。密钥不在标签页之间共享，刷新后也不保留。",
+    usualKeyFile: (files) => ["文件名通常为 ", files],
+    otherKeyFile: (file) => `${file} 已解锁，请选择同类的另一个密钥文件。`,
+    keyChoiceHint: "会签请求和草稿文件须由所选密钥签署。默认自动选用您已解锁且符合要求的密钥。",
     keyOf: (owner) => [owner, "的签署密钥"],
     noKey: (oid) => `${oid} 没有有效的签署密钥，请联系其管理员登记`,
     cannotSign: "请在签署应用中签署",
     cannotSignWhy:
       "为保护密钥，节点提供的页面不接收密钥。请打开 Circula 安装包中的 circula.html 继续办理，或在下方下载草稿。",
+
+    paused: "账本恢复运行前，暂时无法签署",
+    pausedWhy: "请保持本页打开，恢复后将自动显示核对内容。如长时间未恢复，请联系数据交易机构。",
+    sampleSplit: (price) => `试算：首笔销售 ${price} 的分配结果`,
+    files: {
+      check: "比对文件",
+      hint: (names) => ["将您持有的", names, "与待签内容比对，文件不会上传。"],
+      matches: (name) => `此文件与待签内容中的${name}一致。`,
+      differs: "此文件与待签内容不一致。请先向发起方索取原始文件，再签署。",
+      salted: (names) => [names, "的摘要已加盐，无法在本页比对。"],
+      names: {
+        content: "数据文件",
+        document: "文书",
+        evidence: "证明材料",
+        extract: "凭证摘录",
+        findings: "问题说明",
+        invoice: "发票",
+        licence: "证照",
+        offer: "挂牌条款",
+        process: "加工说明",
+        schema: "数据结构",
+        text: "合同文本",
+      },
+    },
 
     byFile: "通过草稿文件签署",
     byFileHow:
@@ -156,6 +221,7 @@ export const words = inBothLanguages(
     results: {
       accepted: { title: "已记入账本", text: "可下载回执留作凭证。" },
       requested: { title: "已送交会签", text: "请求已送达各签署方的会签箱，全部签署后生效。" },
+      cosigned: { title: "您已签署", text: "各方全部签署后生效。" },
       declined: { title: "已拒签", text: "发起方可以看到拒签理由。" },
       partial: { title: "部分记录被拒绝", text: "其余记录已被接受，只需重新办理被拒绝的记录。" },
       refused: { title: "账本已拒绝", text: "未产生任何变更。" },

@@ -6,6 +6,7 @@ import { Form } from "../components/Form.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { isSigningApp, nodeUrl } from "./connection.ts";
+import { InputError } from "./input.ts";
 import { type KeyFile, readKeyFiles } from "./key_files.ts";
 import { idleMinutes } from "./keys.ts";
 import { signIn, unlock } from "./unlock.ts";
@@ -37,6 +38,7 @@ export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlock
     setFiles(await readKeyFiles(chosen));
   };
   const open = async () => {
+    if (files.length === 0) throw new InputError("keys", errorAt("keys") ?? say.noFile);
     await (signsIn ? signIn : unlock)(files, passphrase.current?.value ?? "");
     setFiles([]);
     onUnlocked?.();

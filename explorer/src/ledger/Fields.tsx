@@ -59,7 +59,9 @@ export function FieldTree({ type, view, format, currency: outer }: TreeProps) {
     const show = (item: Json) => format.value?.(field, item) ?? display(field, item, context);
     return (
       <div key={field.path}>
-        <dt>{format.label(field)}</dt>
+        <dt>
+          {type.name === "Payout" && field.path === "order" ? words().payoutOrder : format.label(field)}
+        </dt>
         <dd>
           {Array.isArray(value) ? (
             <ol>
@@ -80,7 +82,7 @@ export function FieldTree({ type, view, format, currency: outer }: TreeProps) {
 function display(
   field: FieldDefinition,
   value: Json,
-  { view, format, currency }: TreeProps,
+  { type, view, format, currency }: TreeProps,
 ): ComponentChildren {
   const text = String(value);
   switch (field.kind) {
@@ -95,7 +97,7 @@ function display(
     case "hex":
       return isObjectId(text) ? format.name(text) : <Id value={text} />;
     case "number":
-      return text;
+      return type.name === "DataDigest" && text === "1" ? "SHA-256" : text;
     case "ppm":
       return share(text);
     case "amount":

@@ -9,6 +9,7 @@ export const words = inBothLanguages(
   {
     kinds: { ...en.subjects, record: "record" },
     status: "Status",
+    payoutOrder: "Payout request",
     minorUnits: (amount: string) => `${amount} minor units`,
     yes: "yes",
     no: "no",
@@ -48,6 +49,7 @@ export const words = inBothLanguages(
   {
     kinds: { ...zh.subjects, record: "记录" },
     status: "状态",
+    payoutOrder: "出金申请",
     minorUnits: (amount) => `${amount}（最小货币单位）`,
     yes: "是",
     no: "否",

@@ -105,7 +105,7 @@ function KeyForm({ draft, onSigned }: { draft: Draft; onSigned: (draft: Draft) =
     setFile((await readKeyFiles(files))[0]);
   };
   const sign = async () => {
-    if (!file) throw new InputError("keys", keyWords().noFile);
+    if (!file) throw new InputError("keys", errorAt("keys") ?? keyWords().noFile);
     const seed = await decryptKey(file, passphrase);
     try {
       if (!signersOf(draft).includes(toHex(publicKey(seed))))

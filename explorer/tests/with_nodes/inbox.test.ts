@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -22,9 +23,9 @@ import {
   writeDraft,
 } from "circula";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, inject, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
-import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
+import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { newPerson, type Person, type PersonOptions, submitKeys } from "./people.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
 
@@ -87,8 +88,11 @@ async function reviewPayout({ go, press }: Person, amount: string) {
   await press(/^(Review|核对)$/);
 }
 
-async function download({ page, press }: Person, button: string): Promise<string> {
-  const [saved] = await Promise.all([page.waitForEvent("download"), press(button)]);
+async function download({ page }: Pick<Person, "page">, button: string): Promise<string> {
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: button, exact: true }).click(),
+  ]);
   return readFileSync(await saved.path(), "utf8");
 }
 
@@ -97,6 +101,10 @@ const override = (page: Page, path: string, fields: object) =>
     const response = await route.fetch();
     await route.fulfill({ response, json: { ...(await response.json()), ...fields } });
   });
+
+/** A hidden tab does not refresh. */
+const hide = (page: Page) =>
+  page.evaluate(() => void Object.defineProperty(document, "hidden", { value: true }));
 
 async function expectUsableOnPhone(page: Page) {
   await page.setViewportSize({ width: 390, height: 800 });
@@ -187,7 +195,7 @@ describe.skipIf(!program || !chromiumPath)(
         currency: "CNY",
         purposes: ["research"],
         agreement: readRecord(agreement).id.slice(0, 16),
-        offer: referenceDigest("terms"),
+        offer: { suite: 1, digest: createHash("sha256").update("terms").digest() },
         to_s: BigInt(Date.parse("2030-01-01T00:00+08:00") / 1000),
       };
       const listing = buildRecord(Listing, { list }, head);
@@ -203,14 +211,27 @@ describe.skipIf(!program || !chromiumPath)(
       await provider.go("#/inbox?view=waiting");
       await provider.page.getByRole("row", { name: /List version 1.*vendor-b/ }).waitFor();
 
-      const exchange = await person("exchange-a", { locale: "zh-CN" });
-      await signFromInbox(exchange.page, "10,000.00");
-      expect(await outcomeOf(listing)).toBeUndefined();
-
       const vendor = await person("vendor-b");
       const count = vendor.page.locator(".menu .badge");
       expect(await count.textContent()).toBe("2");
-      await signFromInbox(vendor.page, "List version 1");
+      await openFromInbox(vendor.page, "List version 1");
+      await vendor.page.getByText("Further signatures are needed").waitFor();
+      await vendor.page.getByText("Signing deadline").waitFor();
+      expect(await vendor.page.locator("dl > .spread", { hasText: "vendor-b" }).innerText()).toMatch(
+        /Revenue share\s+5,000\.00/,
+      );
+      await vendor.page.getByLabel("Check a file").setInputFiles(file("other terms"));
+      await vendor.page.getByText("This file does not match").waitFor();
+      await vendor.page.getByLabel("Check a file").setInputFiles(file("terms"));
+      await vendor.page.getByText("This file matches the listing terms").waitFor();
+
+      const exchange = await person("exchange-a", { locale: "zh-CN" });
+      await signFromInbox(exchange.page, "10,000.00");
+      await exchange.page.getByText("您已签署").waitFor();
+      expect(await outcomeOf(listing)).toBeUndefined();
+
+      await vendor.page.getByText("No further signature is needed").waitFor();
+      await confirm(vendor.page);
       expect([await outcomeOf(agreement), await outcomeOf(listing)]).toEqual(["E_OK", "E_OK"]);
       await count.waitFor({ state: "detached" });
     });
@@ -251,12 +272,75 @@ describe.skipIf(!program || !chromiumPath)(
     test("a request that is declined during the review is not signed", async () => {
       const draft = await requestFromBank("D-1");
       const { page, go, press } = await person("exchange-a");
+      await hide(page);
       await go(`#/inbox/${approvalId(draft)}`);
       await page.getByRole("button", { name: "Sign and submit" }).waitFor();
       await declineApproval(market, draft, (await market.signer("exchange-a")).seed, "Duplicate entry");
       await press("Sign and submit");
       await page.getByText("Duplicate entry").waitFor();
       for (const { bytes } of draft.records) expect(await outcomeOf(bytes)).toBeUndefined();
+    });
+
+    test("a signature that has become the last one needs a new confirmation", async () => {
+      const record = await deposit("L-1", "exchange-a/cdo", "vendor-b/cdo");
+      const draft = newDraft(market.chainId, [record]);
+      await askApproval(market, draft, (await market.signer("bank", "finance")).seed);
+      const [exchange, vendor] = [await person("exchange-a"), await person("vendor-b")];
+      await hide(exchange.page);
+      for (const { page, go } of [exchange, vendor]) {
+        await go(`#/inbox/${approvalId(draft)}`);
+        await page.getByText("Further signatures are needed").waitFor();
+      }
+      await confirm(vendor.page);
+      await exchange.press("Sign");
+      await exchange.page.getByText("Another signer has just signed").waitFor();
+      expect(await outcomeOf(record)).toBeUndefined();
+      await confirm(exchange.page);
+      expect(await outcomeOf(record)).toBe("E_OK");
+    });
+
+    test("an offline key signs a downloaded draft in verify.html", async () => {
+      const clerk = await person("buyer", {
+        link: market.run("page", "--home", home("buyer")).match(/^http.*/m)?.[0],
+      });
+      await reviewPayout(clerk, "7");
+      const selected = await clerk.page.getByLabel("Signing key of buyer").inputValue();
+      const name =
+        selected === toHex((await market.signer("buyer", "finance")).key) ? "finance" : "finance-2";
+      await clerk.page.getByText("Usual file name: finance.pem").waitFor();
+      expect(await clerk.page.locator(".field-tree").first().textContent()).toMatch(
+        /^Payout request.*SHA-256/,
+      );
+      await clerk.page.getByText("Sign with a draft file").click();
+      const unsigned = await download(clerk, "Download draft");
+      expect(readDraft(unsigned).signatures.size).toBe(0);
+
+      const offline = await browser.newContext({ locale: "en-GB", offline: true });
+      offline.setDefaultTimeout(waitMs);
+      const page = await offline.newPage();
+      await page.goto(inject("verifier"));
+      await page.setInputFiles("input[type=file]", [
+        file("payout.draft.json", unsigned),
+        join(market.directory, "policy.txt"),
+      ]);
+      await page.locator(".record-summary", { hasText: "7.00 CNY" }).getByText("exchange-a").waitFor();
+      const signWith = async (keyFile: string) => {
+        await page.getByLabel("Key file").setInputFiles(join(home("buyer"), "keys", keyFile));
+        await page.getByText(keyFile).waitFor();
+        await page.getByRole("button", { name: "Sign", exact: true }).click();
+      };
+      await signWith(`${name}.pub`);
+      await page.locator("[aria-invalid=true]:focus").waitFor();
+      await page.getByText("is a public key").waitFor();
+      await signWith(`${name}.pem`);
+      const signed = file("signed.draft.json", await download({ page }, "Download signed draft"));
+
+      await clerk.page.getByLabel("Add signed copies").setInputFiles(signed);
+      await clerk.press("Submit");
+      await clerk.page.getByText("Recorded on the ledger").waitFor();
+      expect(await Promise.all(readDraft(unsigned).records.map(({ bytes }) => outcomeOf(bytes)))).toEqual([
+        "E_OK",
+      ]);
     });
 
     test("a request expires although its stored status is open", async () => {

@@ -93,6 +93,9 @@ describe.skipIf(!chromiumPath || !program)(
 
     test("connects only to a reachable node of the policy's chain", async () => {
       const page = await openTab();
+      await connectApp(page, market.url, write("notes.txt", "notes"));
+      await page.locator("[aria-invalid=true]:focus").waitFor();
+      await page.getByText("notes.txt").waitFor();
       await connectApp(page, market.url, join(import.meta.dirname, "../recorded/policy.txt"));
       await page.getByText("serves a different ledger").waitFor();
       expect(await barriers(page)).toEqual([]);
@@ -113,7 +116,9 @@ describe.skipIf(!chromiumPath || !program)(
       market.run("submit", "key", "revoke", revoked, "--home", path("homes", "provider"));
 
       const page = await openSignIn();
-      await page.getByLabel("Key files").setInputFiles(key("cdo.pub"));
+      await page.getByText("Finance: payments").waitFor();
+      await submitKeys(page, [key("cdo.pub")]);
+      await page.locator("[aria-invalid=true]:focus").waitFor();
       await page.getByText("cdo.pub is a public key").waitFor();
       for (const [message, ...files] of [
         ["new.pem is not registered", unknown],

@@ -19,6 +19,7 @@ interface Props {
   /** Controls for choosing other keys. */
   readonly children?: ComponentChildren;
   readonly showsKeys?: boolean;
+  readonly showsDeadline?: boolean;
 }
 
 export const ownerOf = (draft: Draft, state: ProvenState, key: string) =>
@@ -38,6 +39,7 @@ export function Signers({
   unlocked = [],
   children,
   showsKeys = false,
+  showsDeadline = true,
 }: Props) {
   const say = words();
   const signers = signersOf(draft)
@@ -65,7 +67,7 @@ export function Signers({
           </div>
         </div>
       ))}
-      <p class="quiet">{say.expires(moment(expiresMs))}</p>
+      {showsDeadline && <p class="quiet">{say.expires(moment(expiresMs))}</p>}
       <Disclosure title={say.keys} open={showsKeys}>
         {signers.map(({ key, owner, proven }) => (
           <p key={key}>

@@ -16,6 +16,7 @@ import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
 import { Party } from "../../draft/review/Summary.tsx";
 import { Submitter } from "../../draft/Submitter.tsx";
+import { WhenRunning } from "../../draft/WhenRunning.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { type LoadedRequest, loadRequest } from "./load.ts";
 import { RequestStatus } from "./RequestStatus.tsx";
@@ -41,7 +42,7 @@ export default function Request({ id }: { id: string }) {
       </PageHeader>
       <Submitter onward={<Button href={to("inbox")}>{say.backToInbox}</Button>}>
         {(submit) => (
-          <Answer of={loaded} isPart>
+          <WhenRunning of={loaded}>
             {(of) =>
               of.request.status === "open" ? (
                 <Respond of={of} submit={submit} reload={again} />
@@ -49,7 +50,7 @@ export default function Request({ id }: { id: string }) {
                 <Closed of={of} />
               )
             }
-          </Answer>
+          </WhenRunning>
         )}
       </Submitter>
     </>
@@ -63,7 +64,16 @@ function Closed({ of: { request, draft, state, missing } }: { of: LoadedRequest 
   // The last signature is part of the submission, and is not stored in the request.
   const wasSubmitted = status === "executed" || status === "failed";
   return (
-    <Columns side={<Signers draft={draft} state={state} missing={wasSubmitted ? [] : missing} />}>
+    <Columns
+      side={
+        <Signers
+          draft={draft}
+          state={state}
+          missing={wasSubmitted ? [] : missing}
+          showsDeadline={status === "expired"}
+        />
+      }
+    >
       {status === "declined" && (
         <Banner tone="down" title={say.declinedBy(<Party oid={stored.declined_by} state={state} />)}>
           <UserText text={stored.reason} />

@@ -1,7 +1,8 @@
 import { newDraft } from "circula";
 import { Download } from "lucide-preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { to } from "../../address.ts";
+import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
@@ -18,7 +19,7 @@ import type { Job } from "../../draft/Submitter.tsx";
 import { words as draftWords } from "../../draft/words.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { useAttempt } from "../../identity/use_attempt.ts";
-import { fetchRequest, type LoadedRequest, missingIn } from "./load.ts";
+import { type Fetched, fetchRequest, type LoadedRequest, missingIn } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -31,33 +32,67 @@ const awaitingUs = ({ group, context }: LoadedRequest) =>
     stored.signers.some(({ oid, signature }) => oid === context.oid && signature.length === 0),
   );
 
+const refreshMs = 5000;
+
+/** Keeps the signatures current, and reloads once a request closes. It never adds a record to the review. */
+function useCurrentGroup(of: LoadedRequest, reload: () => void) {
+  const [latest, setLatest] = useState({ of, group: of.group });
+  const refresh = async (signal?: AbortSignal) => {
+    const group = await Promise.all(of.group.map(({ id }) => fetchRequest(id, of.context, signal)));
+    const isOpen = group.every(({ status }) => status === "open");
+    if (isOpen) setLatest({ of, group });
+    else reload();
+    return isOpen ? group : undefined;
+  };
+  useEffect(() => {
+    const stop = new AbortController();
+    // Signing refreshes again, and reports any error.
+    const timer = setInterval(
+      () => document.hidden || refresh(stop.signal).catch(() => undefined),
+      refreshMs,
+    );
+    return () => {
+      stop.abort();
+      clearInterval(timer);
+    };
+  }, [of]);
+  return { group: latest.of === of ? latest.group : of.group, refresh };
+}
+
 /** Signs, submits or declines an open request. */
-export function Respond({ of, submit, reload }: Props & { reload: () => void }) {
-  const { group, missing, context, draft, proofs } = of;
+export function Respond({ of: loaded, submit, reload }: Props & { reload: () => void }) {
+  const { group, refresh } = useCurrentGroup(loaded, reload);
+  const of = { ...loaded, group, missing: missingIn(group) };
+  const { missing, context, draft, proofs } = of;
   const keys = useSigningKeys();
   const [isDeclining, setDeclining] = useState(false);
   const { attempt, isBusy, problem } = useAttempt();
   if (isDeclining) return <Decline of={of} submit={submit} cancel={() => setDeclining(false)} />;
 
   const isLocked = (key: string) => !keys.some((own) => own.key === key);
+  const action = actionFor(group, isLocked);
   const sign = async () => {
     // Others may have responded during the review, and the ledger would execute even a declined draft.
-    const latest = await Promise.all(group.map(({ id }) => fetchRequest(id, context)));
-    const envelopes = latest.every(({ status }) => status === "open")
-      ? submitOrGive(latest, keys, context)
-      : [];
-    if (envelopes.length === 0) reload();
-    else submit({ envelopes, reviewed: draft.records, awaited: missingIn(latest).filter(isLocked) });
+    const latest = await refresh();
+    if (!latest || actionFor(latest, isLocked) !== action) return;
+    const envelopes = submitOrGive(latest, keys, context);
+    submit({ envelopes, reviewed: draft.records, awaited: missingIn(latest).filter(isLocked) });
   };
   const say = draftWords();
   const canDecline = context.canSign && awaitingUs(of).length > 0;
   return (
     <>
       {problem && <Problem problem={problem} />}
+      {action !== actionFor(loaded.group, isLocked) && (
+        <Banner tone="info" title={words().changed}>
+          {words().changedWhy}
+        </Banner>
+      )}
       <Review
         of={of}
         missing={missing}
-        action={actionFor(missing.length, missing.filter(isLocked).length)}
+        action={action}
+        isReceived
         onConfirm={() => attempt(() => asAnswer(sign()))}
         isBusy={isBusy}
         recheck={reload}
@@ -83,9 +118,11 @@ export function Respond({ of, submit, reload }: Props & { reload: () => void }) 
   );
 }
 
-function actionFor(missing: number, locked: number) {
-  if (locked === 0) return missing > 0 ? "signAndSubmit" : "submit";
-  return locked < missing ? "sign" : undefined;
+function actionFor(group: readonly Fetched[], isLocked: (key: string) => boolean) {
+  const missing = missingIn(group);
+  if (!missing.some(isLocked)) return missing.length > 0 ? "signAndSubmit" : "submit";
+  if (missing.every(isLocked)) return undefined;
+  return missingIn(group.slice(0, 1)).some(isLocked) ? "sign" : "mixed";
 }
 
 const maxReasonBytes = 200;

@@ -7,6 +7,7 @@ import { check } from "../../draft/prepare.ts";
 import { proveNames } from "../../draft/prove_names.ts";
 import type { Reviewed } from "../../draft/Review.tsx";
 import { pendingRequests, statusAt } from "../../draft/requests.ts";
+import { requireRunning } from "../../draft/WhenRunning.tsx";
 
 export interface Fetched extends SingleDraft {
   readonly id: string;
@@ -25,6 +26,7 @@ export async function loadRequest(id: string, signal: AbortSignal): Promise<Load
   const context = await signingContext(signal);
   const request = await fetchRequest(id, context, signal);
   const isOpen = request.status === "open";
+  if (isOpen) await requireRunning(signal);
   const pending = isOpen ? await pendingRequests(context.oid, signal) : [];
   // Otherwise any member could attach a record to somebody else's request.
   const siblings = pending.filter((other) => other.id !== id && other.requester === request.stored.requester);
@@ -38,7 +40,7 @@ export async function loadRequest(id: string, signal: AbortSignal): Promise<Load
   };
   const [prepared, names] = await Promise.all([
     isOpen ? check(draft, signal) : { draft, forecast: [], choices: [] },
-    proveNames(draft.records),
+    proveNames(draft.records, { forSigning: isOpen }),
   ]);
   return { ...prepared, ...names, context, request, group, missing: missingIn(group) };
 }

@@ -1,15 +1,8 @@
-import { useState } from "preact/hooks";
-import { Banner } from "../../components/Banner.tsx";
-import { FileButton } from "../../components/Button.tsx";
 import { ExternalLink } from "../../components/ExternalLink.tsx";
 import { Facts } from "../../components/Facts.tsx";
+import { FileCheck } from "../../components/FileCheck.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
-import { Loading } from "../../components/Loading.tsx";
-import { UserText } from "../../components/UserText.tsx";
-import { words as common } from "../../components/words.ts";
-import { fileDigest } from "../../file_digest.ts";
-import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
 import type { ProductPage } from "./load.ts";
 import { Purposes } from "./offer.tsx";
@@ -29,7 +22,18 @@ export function Terms({ page: { id, offer, details } }: { page: ProductPage }) {
           [say.fullTerms, details.terms_url ? <ExternalLink url={details.terms_url} /> : say.askSeller],
         ]}
       />
-      {salted ? <p class="quiet">{say.salted}</p> : digest && <FileCheck digest={digest} />}
+      {salted ? (
+        <p class="quiet">{say.salted}</p>
+      ) : (
+        digest && (
+          <FileCheck
+            label={say.checkFile}
+            hint={say.checkFileHint}
+            matches={new Map([[digest, say.fileMatches]])}
+            mismatch={say.fileDiffers}
+          />
+        )
+      )}
       <Disclosure title={say.details}>
         <Facts
           rows={[
@@ -40,33 +44,5 @@ export function Terms({ page: { id, offer, details } }: { page: ProductPage }) {
         />
       </Disclosure>
     </Section>
-  );
-}
-
-function FileCheck({ digest }: { digest: string }) {
-  const [file, setFile] = useState<File>();
-  const { value: result } = useLoaded(
-    async (signal) => file && { file, digest: await fileDigest(file, { signal }).catch(() => undefined) },
-    [file],
-  );
-  const say = words();
-  const matches = result?.digest === digest;
-  return (
-    <>
-      <div class="row">
-        <FileButton onFiles={([first]) => setFile(first)}>{say.checkFile}</FileButton>
-        <span class="quiet">{say.checkFileHint}</span>
-      </div>
-      {file && !result && <Loading />}
-      {result && (
-        <Banner tone={matches ? "valid" : "down"} title={<UserText text={result.file.name} />}>
-          {matches
-            ? say.fileMatches
-            : result.digest
-              ? say.fileDiffers
-              : common().unreadable(result.file.name)}
-        </Banner>
-      )}
-    </>
   );
 }

@@ -27,7 +27,7 @@ export function ConnectionForm() {
   };
   const connect = async () => {
     const url = readNodeAddress(address);
-    if (!policy) throw new InputError("policy", say.noPolicy);
+    if (!policy) throw new InputError("policy", errorAt("policy") ?? say.noPolicy);
     await checkConnection({ url, policy });
     saveConnection({ url, policy });
     await signOut(to("sign-in"));

@@ -4,6 +4,7 @@ import { ask, hasCode } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { isSigningApp, nodeUrl, publicLink } from "../../identity/connection.ts";
@@ -76,6 +77,10 @@ function WithKey() {
     <Columns side={side}>
       <Section>
         <UnlockKeys signsIn submit={say.title} />
+      </Section>
+      <Section title={say.whichKeys}>
+        <p>{say.chooseAll}</p>
+        <Facts rows={Object.entries(say.keyUses).map(([usage, use]) => [`${usage}.pem`, use])} />
       </Section>
     </Columns>
   );

@@ -7,6 +7,14 @@ export const words = inBothLanguages(
     expiredWhy: "Links are valid for 1 hour. Sign in below, or request a new link.",
     unchecked: "The node could not confirm your session",
     retry: "Try again",
+    whichKeys: "Key types",
+    chooseAll:
+      "Any key signs you in. Choose all of yours at once, so that you are not asked again when you sign.",
+    keyUses: {
+      cdo: "Chief Data Officer (CDO): data, products, listings, orders and contracts",
+      finance: "Finance: payments, deposits and payouts",
+      officer: "Officer: keys, membership and governance",
+    },
     checkNode: "Check the node address",
     checkNodeWhy: "Sign in only if the address shown is the one that your exchange gave you.",
     settings: "Settings",
@@ -29,6 +37,13 @@ export const words = inBothLanguages(
     expiredWhy: "链接有效期为 1 小时。请按下方提示登录，或重新获取链接。",
     unchecked: "节点未能确认您的登录状态",
     retry: "重试",
+    whichKeys: "密钥用途",
+    chooseAll: "任一密钥均可登录。建议一次选中您持有的全部密钥，签署时无需再选。",
+    keyUses: {
+      cdo: "首席数据官：数据、产品、挂牌、订单和合同",
+      finance: "财务：付款、入金和出金",
+      officer: "管理员：密钥、成员和治理事项",
+    },
     checkNode: "核对节点地址",
     checkNodeWhy: "请确认所示地址与数据交易机构提供的一致，再登录。",
     settings: "设置",

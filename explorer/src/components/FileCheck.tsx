@@ -1,0 +1,41 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { fileDigest } from "../file_digest.ts";
+import { useLoaded } from "../loaded.ts";
+import { Banner } from "./Banner.tsx";
+import { FileButton } from "./Button.tsx";
+import { Loading } from "./Loading.tsx";
+import { UserText } from "./UserText.tsx";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly label: string;
+  readonly hint: ComponentChildren;
+  /** The message for each expected SHA-256 digest, in hex. */
+  readonly matches: ReadonlyMap<string, string>;
+  readonly mismatch: string;
+}
+
+/** Compares a local file with digests from the ledger. */
+export function FileCheck({ label, hint, matches, mismatch }: Props) {
+  const [file, setFile] = useState<File>();
+  const { value: result } = useLoaded(
+    async (signal) => file && { file, digest: await fileDigest(file, { signal }).catch(() => undefined) },
+    [file],
+  );
+  const match = result?.digest && matches.get(result.digest);
+  return (
+    <>
+      <div class="row">
+        <FileButton onFiles={([first]) => setFile(first)}>{label}</FileButton>
+        <span class="quiet">{hint}</span>
+      </div>
+      {file && !result && <Loading />}
+      {result && (
+        <Banner tone={match ? "valid" : "down"} title={<UserText text={result.file.name} />}>
+          {match || (result.digest ? mismatch : words().unreadable(result.file.name))}
+        </Banner>
+      )}
+    </>
+  );
+}
