@@ -294,6 +294,13 @@ describeChain(
       await signFromInbox(bank);
       await openPage(exchange, "#/deposits");
       await row(exchange, /buyer.*49\.50\s*Credited/i);
+      await openPage(bank, "#/deposits");
+      const correction = await bank.locator("a[href*='correct.deposit=']").first().getAttribute("href");
+      const [tasks] = await Promise.all([
+        exchange.waitForResponse(/\/v1\/tasks\?of=deposit/),
+        openPage(exchange, `#/object/deposit/${correction?.split("=")[1]}`),
+      ]);
+      expect(tasks.status()).toBe(200);
       await completeTask(buyer, "hold");
     });
 

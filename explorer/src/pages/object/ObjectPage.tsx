@@ -60,6 +60,7 @@ export default function ObjectPage({ path, who }: PageProps) {
         const type = stateTypeOf(subject.subject);
         const mainPage = subjectAddress(subject.subject);
         const label = subjectLabel(kind, id);
+        const hasHistory = kind !== "replay";
         return (
           <>
             <PageHeader
@@ -71,7 +72,7 @@ export default function ObjectPage({ path, who }: PageProps) {
               }
               proof={<SubjectProof of={subject} covers={say.covers} />}
             />
-            <Columns side={kind !== "replay" && <History subject={subject.subject} currency={currency} />}>
+            <Columns side={hasHistory && <History subject={subject.subject} currency={currency} />}>
               <OpenTasks subject={subject.subject} reader={who?.oid} />
               <Section title={say.overview}>
                 <div>
@@ -90,7 +91,10 @@ export default function ObjectPage({ path, who }: PageProps) {
                     rows={[
                       [say.id, <Id value={id} />],
                       [say.version, count(subject.version)],
-                      [say.lastBlock, <a href={to("block", last.height)}>{count(last.height)}</a>],
+                      [
+                        say.lastBlock,
+                        hasHistory && <a href={to("block", last.height)}>{count(last.height)}</a>,
+                      ],
                     ]}
                   />
                   <LinkedFields type={type} view={fields} currency={currency} withHashes />

@@ -1,9 +1,10 @@
+import { ask } from "../../api.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
-import { byDeadline, loadTasks, type Next } from "../../ledger/deal/next.ts";
+import { byDeadline, type Next, type TaskSubject } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -13,9 +14,12 @@ import { words } from "./words.ts";
 type Row = Next & { readonly id: string };
 
 async function load(subject: string, signal: AbortSignal): Promise<Row[]> {
-  const [, kind] = /^(\w+)\/[0-9a-f]{32}$/.exec(subject) ?? [];
-  const found = kind ? await loadTasks({ of: subject, kind }, signal) : [];
-  return found
+  if (!/^\w+\/[0-9a-f]{32}$/.test(subject)) return [];
+  // The node refuses a `kind` that cannot have tasks. The subject itself is always on the first page.
+  const { subjects } = await ask<{ subjects: TaskSubject<object>[] }>(`/v1/tasks?of=${subject}&limit=1`, {
+    signal,
+  });
+  return subjects
     .filter((one) => one.subject === subject)
     .flatMap(({ id, tasks }) => tasks.map((task) => ({ ...task, id })))
     .sort(byDeadline);
