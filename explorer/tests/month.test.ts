@@ -2,16 +2,17 @@ import { readFileSync } from "node:fs";
 import { referenceDigest, toHex } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { nodes, nodesWithOneAway, status } from "./answers.ts";
+import { nodes, nodesWithOneAway, status, subject } from "./answers.ts";
 import { barriers, describePages, type View } from "./browser.ts";
 import { downloaded, keyFigure } from "./figures.ts";
 
 /** What a node has answered an exchange that closes April on 4 May 2026, when what was open has been settled and paid. */
 const recorded = JSON.parse(readFileSync(new URL("recorded/month.json", import.meta.url), "utf8"));
 const history = "/v1/history/account/bank/919900000000000018@919900000000000018/CNY";
-const movement = (kind: string, day: string, amount_minor: string, reference: string) => ({
+const ids = { deposit: `de-${"0".repeat(26)}`, payout: `po-${"0".repeat(26)}` };
+const movement = (kind: keyof typeof ids, day: string, amount_minor: string, reference: string) => ({
   kind,
-  id: `${kind}-1`,
+  id: ids[kind],
   amount_minor,
   value_date: day,
   posting_date: "2026-05-03",
@@ -28,6 +29,10 @@ const answers = {
       movement("payout", "2026-04-24", "-100000", "T-2"),
     ],
   },
+  [`/v1/subjects/deposit/${ids.deposit}`]: subject("deposit/0", { oid: "91990000000000008X" }),
+  "/v1/subjects/org/919900000000000018": subject("org/919900000000000018", {
+    profile: { name: "Coast Exchange" },
+  }),
   "/v1/status": status,
   "/v1/nodes": nodes,
 };
@@ -110,12 +115,34 @@ describePages("month's end", (pages) => {
         "2026-04-24,T-2,-1000.00,299000.00\n2026-04-28,FEE-9,-12.50,298987.50\n",
     );
     await page.getByText("The bank balance is 12.50 CNY lower").waitFor();
-    await page.getByText("2 lines match, 1 differs.").waitFor();
+    await page.getByText("2 lines match, 1 missing.").waitFor();
     await page.getByRole("row", { name: /^missing in the ledger .*FEE-9.*−12.50/ }).waitFor();
     const report = await downloaded(page.getByRole("button", { name: "Download result" }));
     expect(report).toContain("Result,Differences found");
     expect(report).toContain("Closing balance,298987.50,299000.00,-12.50");
     expect(report).toContain("missing in the ledger,2026-04-28,FEE-9,-12.50,");
+    expect(report).toContain("Exchange name,Coast Exchange");
+    await page.getByText("is not stored and does not lock the month").waitFor();
+    expect(await page.locator(".stepper .done").allInnerTexts()).toEqual(["Add the bank statement"]);
+
+    await drop(
+      page,
+      "april.csv",
+      "Date,Amount,Balance\n2026-04-22,300000.00,300000.00\n2026-04-24,-1000.00,299000.00\n",
+    );
+    await verdict(page, "Reconciled");
+    await page.getByText("2 lines match.").waitFor();
+    await page.getByText("matched by amount and date: 2.").waitFor();
+    expect(await downloaded(page.getByRole("button", { name: "Download result" }))).not.toContain(
+      "reference differs",
+    );
+    await drop(page, "april.csv", "Date,Amount\n2026-04-24,-1000.00\n");
+    await page.getByText("1 line matches, 1 missing.").waitFor();
+    const deposit = page
+      .getByRole("row", { name: /^missing at the bank .*buyer/ })
+      .getByRole("link", { name: "View deposit" });
+    expect(await deposit.getAttribute("href")).toBe(`#/object/deposit/${ids.deposit}`);
+
     await drop(page, "april.pdf", "%PDF-1.7");
     await page.getByText("“april.pdf” cannot be read: this is a file in PDF format").waitFor();
     expect(await page.getByText(/lines match|The bank balance is|Differences found/).count()).toBe(0);
@@ -140,7 +167,7 @@ describePages("month's end", (pages) => {
     await page.reload();
     await drop(page, "april.csv", file);
     await page.getByLabel("Load a profile").setInputFiles(profile);
-    await page.getByText("1 line matches, 1 differs.").waitFor();
+    await page.getByText("1 line matches, 1 missing.").waitFor();
   });
 
   const april = "Date,Reference,Amount\n2026-04-22,T-1,300000.00\n2026-04-24,T-2,-1000.00\n";
@@ -194,7 +221,7 @@ describePages("month's end", (pages) => {
     expect(page.url()).toContain("#/deposits/new?account=919900000000000018-CNY");
     node[history.replace("history", "movements")].rows.push(movement("deposit", "2026-04-30", "5000", "T-3"));
     await page.goBack();
-    await page.getByText("3 lines match, 0 differ.").waitFor();
+    await page.getByText("3 lines match.").waitFor();
   });
 
   test("the exchange's home page shows the month to close and the nodes that are up", async () => {
@@ -219,7 +246,7 @@ describePages("month's end", (pages) => {
     const file = `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><Stmt>${statement}</Stmt></Document>`;
     await drop(page, "april.xml", file);
     await page.getByText("与账本一致。").waitFor();
-    await page.getByText("1 笔一致，0 笔有差异。").waitFor();
+    await page.getByText("1 笔一致。").waitFor();
     await verdict(page, "未发现差异，但尚未核对全月");
     const amount = page.locator("tbody td:nth-child(2):last-child").first();
     expect(await amount.evaluate((cell) => getComputedStyle(cell).display)).toBe("table-cell");

@@ -59,7 +59,7 @@ export function Reconciliation({ books }: { books: Books }) {
   const [refusal, statement] = read instanceof Refusal ? [read, undefined] : [undefined, read];
   const loaded = useLoaded(async (signal) => statement && compare(statement, books, signal), [statement]);
   const compared = loaded.value?.statement === statement ? loaded.value : undefined;
-  const { bank, period } = compared?.comparison ?? {};
+  const { bank, ledger, period } = compared?.comparison ?? {};
 
   const take = async ([chosen]: Iterable<File> = []) => {
     if (chosen)
@@ -72,10 +72,16 @@ export function Reconciliation({ books }: { books: Books }) {
   const closingMinor = typeof closing === "bigint" ? closing : undefined;
   const outcome = file && compared && { ...compared, books, fileName: file.name, closingMinor };
   const step = outcome ? stepOf(outcome) : 0;
+  const hasFailed = step > 1 && closingMinor !== ledger?.closingMinor;
+  const steps = [
+    { title: say.steps.file },
+    { title: say.steps.balance, hasFailed, note: hasFailed && say.balanceDiffers },
+    { title: say.steps.resolve },
+  ];
   return (
     <>
       <Section>
-        <Stepper steps={Object.values(say.steps).map((title) => ({ title }))} current={step} />
+        <Stepper steps={steps} current={step} />
         <Grid>
           <Field
             label={say.statement}

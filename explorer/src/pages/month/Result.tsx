@@ -6,11 +6,12 @@ import { Section } from "../../components/Layout.tsx";
 import { csvRows, Table } from "../../components/Table.tsx";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
+import { nameOf } from "../../ledger/names.ts";
 import { isoMoment } from "../../time.ts";
 import { isoDate } from "./bank/days.ts";
 import { words } from "./bank/words.ts";
 import { differenceColumns } from "./difference_columns.tsx";
-import { notesOf, type Outcome, summaryOf, verdictOf } from "./outcome.ts";
+import { matchesOf, notesOf, type Outcome, summaryOf, verdictOf } from "./outcome.ts";
 
 const tones = { reconciled: "valid", differs: "down", partial: "warning", needsBalance: "pending" } as const;
 
@@ -23,7 +24,8 @@ interface BalanceRow {
 export function Result({ of }: { of: Outcome }) {
   const say = words();
   const { books, comparison, closingMinor } = of;
-  const { period, differences, bank, ledger } = comparison;
+  const { period, bank, ledger } = comparison;
+  const { differences } = matchesOf(comparison);
   const [verdict, summary, notes] = [verdictOf(of), summaryOf(of), notesOf(of)] as const;
   const columns = differenceColumns(books);
   const balances: BalanceRow[] = [
@@ -39,10 +41,11 @@ export function Result({ of }: { of: Outcome }) {
     amount(say.balanceDifference, (row) => (row.bank === undefined ? undefined : row.bank - row.ledger)),
   ];
   const month = isoDate(period.last).slice(0, 7);
-  const download = () => {
+  const download = async () => {
     const rows = [
       [say.result, say.verdicts[verdict]],
       [say.exchange, textCell(books.exchange)],
+      [say.exchangeName, (await nameOf(`org/${books.exchange}`)) ?? ""],
       [say.statement, of.fileName],
       [say.ledgerTime, isoMoment(books.nowMs)],
       ...[...summary, ...notes].map((text) => [say.notes, text]),
@@ -67,6 +70,7 @@ export function Result({ of }: { of: Outcome }) {
         {summary.map((text) => (
           <p>{text}</p>
         ))}
+        <p class="quiet">{say.notStored}</p>
       </Banner>
       {differences.length > 0 && (
         <Table caption={say.toResolve} columns={columns} rows={differences} file={`differences-${month}`} />

@@ -3,6 +3,10 @@ import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { amountColumn, dayColumn, linkedColumn } from "../../ledger/columns.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
+import { subjectFields } from "../../ledger/subject_fields.ts";
+import { useLoaded } from "../../loaded.ts";
 import { type Difference, dayOfDifference } from "./bank/comparison.ts";
 import { isoDate, msPerDay } from "./bank/days.ts";
 import { words } from "./bank/words.ts";
@@ -24,6 +28,11 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
       show: ({ line }) => line?.references[0] && <UserText text={line.references[0]} most={60} />,
       csv: ({ line, movement }) => line?.references[0] ?? movement?.id ?? "",
     },
+    {
+      title: say.party,
+      show: ({ movement }) =>
+        movement && isObjectId(movement.id) && <Party key={movement.id} id={movement.id} />,
+    },
     amountColumn(say.bank, ({ line }) => line?.amountMinor, currency),
     linkedColumn(
       amountColumn(say.ledger, ({ movement }) => movement?.amountMinor, currency),
@@ -34,18 +43,31 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
   ];
 }
 
+function Party({ id }: { id: string }) {
+  const { value } = useLoaded(
+    (signal) => subjectFields<{ oid?: string; payee?: string }>(subjectKey(id), signal),
+    [id],
+  );
+  const oid = value?.oid ?? value?.payee;
+  return oid ? <Organisation oid={oid} /> : null;
+}
+
+/** Under rules 1, a deposit has only the id of its record. */
+const movementAddress = (id: string) => (isObjectId(id) ? subjectAddress(id) : to("record", id));
+
 function nextStep({ kind, line, movement }: Difference, account: string) {
-  const { remedies, review, recordDeposit } = words();
+  const { remedies, view, reviewPayouts, recordDeposit } = words();
   // A returned payout is a credit too.
   const isPayout = movement?.id.startsWith("po-") || ((movement ?? line)?.amountMinor ?? 0n) < 0n;
   const page = isPayout ? "payouts" : "deposits";
   const remedy = kind === "missing_in_ledger" ? page : kind;
+  const unrecorded = isPayout ? (
+    <a href={to(page)}>{reviewPayouts}</a>
+  ) : (
+    <a href={to(page, "new", { account })}>{recordDeposit}</a>
+  );
   return [
-    remedy === "deposits" ? (
-      <a href={to(page, "new", { account })}>{recordDeposit}</a>
-    ) : (
-      <a href={isPayout ? to(page) : to(page, { account })}>{review[page]}</a>
-    ),
+    movement ? <a href={movementAddress(movement.id)}>{view[page]}</a> : unrecorded,
     <div class="quiet">{remedies[remedy]}</div>,
   ];
 }

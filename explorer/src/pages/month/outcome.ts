@@ -25,6 +25,20 @@ function coversMonth({ books, comparison: { period } }: Outcome): boolean {
   return contains(period, first) && contains(period, last);
 }
 
+/** A line without a reference has none that could differ, so its amount and date suffice for a match. */
+export function matchesOf({ agree, differences: all }: Comparison) {
+  const differences = all.filter(({ kind, line }) => kind !== "other_reference" || line?.references.length);
+  const byAmount = all.length - differences.length;
+  return { matched: agree + byAmount, byAmount, differences };
+}
+
+function linesText(comparison: Comparison): string {
+  const { matched, differences } = matchesOf(comparison);
+  const missing = differences.filter(({ line, movement }) => !line || !movement).length;
+  const differing = differences.length - missing;
+  return words().lines(count(matched), missing ? count(missing) : "", differing ? count(differing) : "");
+}
+
 /** As in `circula reconcile`, a different reference alone is not a failure. */
 export function verdictOf(outcome: Outcome) {
   const { books, statement, comparison, closingMinor } = outcome;
@@ -46,10 +60,9 @@ export function balanceText(differenceMinor: bigint, currency: string): string {
 export function summaryOf(outcome: Outcome): string[] {
   const say = words();
   const { books, statement, comparison, closingMinor } = outcome;
-  const { period, agree, differences, ledger } = comparison;
+  const { period, ledger } = comparison;
   return [
-    say.period(shortDay(period.first * msPerDay), shortDay(period.last * msPerDay)) +
-      say.lines(count(agree), count(differences.length)),
+    say.period(shortDay(period.first * msPerDay), shortDay(period.last * msPerDay)) + linesText(comparison),
     closingMinor === undefined
       ? say.noBalance
       : balanceText(closingMinor - ledger.closingMinor, books.currency),
@@ -60,7 +73,7 @@ export function summaryOf(outcome: Outcome): string[] {
   ].filter((text) => text !== false);
 }
 
-export function notesOf({ statement: { gaps, skipped, lines }, comparison, books }: Outcome): string[] {
+export function notesOf({ statement: { gaps, skipped }, comparison, books }: Outcome): string[] {
   const say = words();
   const { timing, linesOutside } = comparison;
   const amount = (minor: bigint): string => money(minor, books.currency);
@@ -70,8 +83,8 @@ export function notesOf({ statement: { gaps, skipped, lines }, comparison, books
   if (gaps.length > examplesMax) texts.push(say.moreGaps(count(gaps.length - examplesMax)));
   if (timing.length > 0) texts.push(say.timing(count(timing.length), amount(sumOf(timing))));
   if (linesOutside > 0) texts.push(say.linesOutside(count(linesOutside)));
-  if (lines.length > 0 && lines.every(({ references }) => references.length === 0))
-    texts.push(say.noReferences);
+  const { byAmount } = matchesOf(comparison);
+  if (byAmount > 0) texts.push(say.noReferences(count(byAmount)));
   for (const [reason, rows] of skipped)
     texts.push(
       say.skipped(

@@ -25,9 +25,10 @@ export const words = inBothLanguages(
       needsBalance: "Closing balance required",
     },
     period: (from: string, to: string) => `Period compared: ${from} to ${to}.`,
-    lines: (match: string, differ: string) =>
-      ` ${match} ${match === "1" ? "line matches" : "lines match"}, ${differ} ${differ === "1" ? "differs" : "differ"}.`,
+    lines: (match: string, missing: string, differ: string) =>
+      ` ${match} ${match === "1" ? "line matches" : "lines match"}${missing && `, ${missing} missing`}${differ && `, ${differ} different`}.`,
     balanceMatches: "The closing balance matches the ledger.",
+    balanceDiffers: "Differs from the ledger",
     bankHigher: (amount: string) => `The bank balance is ${amount} higher than the ledger's.`,
     bankLower: (amount: string) => `The bank balance is ${amount} lower than the ledger's.`,
     noBalance: "Enter the bank's closing balance to complete the check.",
@@ -37,8 +38,11 @@ export const words = inBothLanguages(
       `The file does not cover all of ${month}. Add a statement for the whole month.`,
     notOver: "Reconcile again after the month has ended.",
     openPrevious: "Open previous period",
+    notStored:
+      "There is no closing step: this result is not stored and does not lock the month. Download or print it for your records.",
     download: "Download result",
     exchange: "Exchange",
+    exchangeName: "Exchange name",
     ledgerTime: "Ledger time",
     balances: "Balances",
     opening: "Opening balance",
@@ -57,7 +61,9 @@ export const words = inBothLanguages(
     },
     nextStep: "Next step",
     recordDeposit: "Record deposit",
-    review: { deposits: "Review deposits", payouts: "Review payouts" },
+    view: { deposits: "View deposit", payouts: "View payout" },
+    reviewPayouts: "Review payouts",
+    party: "Payer or payee",
     remedies: {
       deposits: "Identify the member that paid. Interest has no ledger entry.",
       payouts: "Ask the bank to record the payout. Fees have no ledger entry.",
@@ -73,7 +79,7 @@ export const words = inBothLanguages(
     timing: (movements: string, amount: string) =>
       `Ledger movements that the bank booked in another period: ${movements}, totalling ${amount}.`,
     linesOutside: (lines: string) => `Lines of the file outside the period: ${lines}.`,
-    noReferences: "No references were found, so lines were matched by amount and date.",
+    noReferences: (lines: string) => `Lines without a reference, matched by amount and date: ${lines}.`,
     skipped: (reason: string, rows: string) => `Skipped rows (${reason}): ${rows}`,
     reasons: {
       account: "another account",
@@ -147,8 +153,10 @@ export const words = inBothLanguages(
       needsBalance: "待确认期末余额",
     },
     period: (from, to) => `对账期间：${from}至${to}。`,
-    lines: (match, differ) => `${match} 笔一致，${differ} 笔有差异。`,
+    lines: (match, missing, differ) =>
+      `${match} 笔一致${missing && `，${missing} 笔缺失`}${differ && `，${differ} 笔有差异`}。`,
     balanceMatches: "期末余额与账本一致。",
+    balanceDiffers: "与账本不一致",
     bankHigher: (amount) => `银行余额比账本多 ${amount}。`,
     bankLower: (amount) => `银行余额比账本少 ${amount}。`,
     noBalance: "请输入银行期末余额以完成核对。",
@@ -157,8 +165,10 @@ export const words = inBothLanguages(
     notCovered: (month) => `文件未覆盖${month}全月，请导入整月对账单。`,
     notOver: "请在本月结束后再次对账。",
     openPrevious: "查看上一期间",
+    notStored: "无需另行结账：对账结果不会保存，也不会锁定当月账目。请下载或打印留档。",
     download: "下载对账结果",
     exchange: "交易机构",
+    exchangeName: "交易机构名称",
     ledgerTime: "账本时间",
     balances: "余额核对",
     opening: "期初余额",
@@ -177,7 +187,9 @@ export const words = inBothLanguages(
     },
     nextStep: "处理建议",
     recordDeposit: "记录入金",
-    review: { deposits: "查看入金", payouts: "查看出金" },
+    view: { deposits: "查看该笔入金", payouts: "查看该笔出金" },
+    reviewPayouts: "查看出金",
+    party: "付款方或收款方",
     remedies: {
       deposits: "请先确认付款成员。利息不计入账本。",
       payouts: "请银行确认该笔出金。手续费不计入账本。",
@@ -191,7 +203,7 @@ export const words = inBothLanguages(
     moreGaps: (rows) => `另有 ${rows} 处余额不连续。`,
     timing: (movements, amount) => `银行跨期入账 ${movements} 笔，合计 ${amount}。`,
     linesOutside: (lines) => `文件中有 ${lines} 笔不在对账期间内。`,
-    noReferences: "未找到流水号，已按金额和日期匹配。",
+    noReferences: (lines) => `${lines} 笔明细没有流水号，已按金额和日期匹配。`,
     skipped: (reason, rows) => `已跳过的行（${reason}）：${rows}`,
     reasons: {
       account: "其他账户",
