@@ -14,6 +14,7 @@ import { UserText } from "../components/UserText.tsx";
 import { capitalised, language } from "../language.ts";
 import { day, lastValid } from "../time.ts";
 import { type FieldFormat, FieldTree } from "./Fields.tsx";
+import { effectLabels } from "./labels/effects.ts";
 import { fieldLabel, optionLabel } from "./labels/labels.ts";
 import { industryName, regionName } from "./places.ts";
 import { Status } from "./Status.tsx";
@@ -70,6 +71,8 @@ function readable(field: FieldDefinition, value: Json) {
 /** The node names effects more precisely than the SDK, but only in English. */
 export function effectName({ type = 0, name }: { type?: number; name?: string }): string {
   return capitalised(
-    (language() === "en" && name) || effectLabel(language(), effectTypes[type]?.name ?? String(type)),
+    effectLabels()[type] ||
+      (language() === "en" && name) ||
+      effectLabel(language(), effectTypes[type]?.name ?? String(type)),
   );
 }

@@ -210,10 +210,16 @@ describe.skipIf(!chromiumPath || !program)(
         .first()
         .waitFor();
       expect(await page.locator("main").innerText()).not.toMatch(/Signed by|Download receipt/);
+      await page.getByText("Record executed").waitFor();
+      await page.getByText("Application filed").waitFor();
       await follow(page, entry.height);
       await follow(page, "Previous block");
       await heading(page, `Block ${Number(entry.height) - 1}`);
       await page.locator(".proof-matches").waitFor();
+      await follow(page, "Activity");
+      await page.getByRole("searchbox", { name: "Go to block" }).fill("１");
+      await page.keyboard.press("Enter");
+      await heading(page, "Block 1");
       await follow(page, "Activity");
       await follow(page, "Older");
       await follow(page, "0");

@@ -5,6 +5,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Columns } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { SearchField } from "../../components/SearchField.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { clock, shortDay } from "../../time.ts";
@@ -21,6 +22,11 @@ async function load(before: number | undefined, signal: AbortSignal) {
   const end = Math.min(before || size, size);
   const first = Math.max(0, end - pageSize);
   return { size, first, end, events: (await loadEvents(first, end, signal)).toReversed() };
+}
+
+/** Accepts full-width digits, and the thousands separators with which block numbers are displayed. */
+function goToBlock(typed: string) {
+  if (typed) location.hash = to("block", typed.normalize("NFKC").replaceAll(/[,\s]/g, ""));
 }
 
 export default function Activity({ query }: PageProps) {
@@ -48,6 +54,7 @@ export default function Activity({ query }: PageProps) {
         title={say.title}
         actions={
           <>
+            <SearchField hint={say.goToBlock} button={say.go} onSearch={goToBlock} />
             <Button href={endingAt(end + pageSize)} disabled={end === size}>
               {say.newer}
             </Button>

@@ -88,7 +88,13 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
       <PageHeader
         title={recordTypeLabel(entry.type_name ?? String(entry.type))}
         context={[<ActivityLink />, ` / ${say.record}`]}
-        status={<Outcome of={entry.outcome} />}
+        status={
+          entry.outcome === 0 ? (
+            <Badge tone="valid">{say.recordExecuted}</Badge>
+          ) : (
+            <Outcome of={entry.outcome} />
+          )
+        }
         actions={
           full?.receipt && (
             <Button icon={Download} onClick={saveReceipt}>

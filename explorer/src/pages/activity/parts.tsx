@@ -16,7 +16,7 @@ export const BlockLink = ({ height }: { height: string }) => (
 );
 export const ActivityLink = () => <a href={to("activity")}>{words().title}</a>;
 
-const outcomeText = (outcome: number) => (outcome === 0 ? words().accepted : words().refused);
+const outcomeText = (outcome: number) => (outcome === 0 ? words().executed : words().refused);
 
 export const Outcome = ({ of }: { of: number }) => (
   <Badge tone={of === 0 ? "valid" : "down"}>{outcomeText(of)}</Badge>
