@@ -51,6 +51,7 @@ describePages("a case", (pages) => {
   test("is saved as one file that is checked without a node", async () => {
     const page = await pages.open(refused, recorded);
     await page.getByRole("row", { name: /vendor-b.*ownership.*upheld/i }).waitFor();
+    await page.locator(".page-header").getByText("a proof file for verify.html").waitFor();
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download case file" }).click();
     const file = readFileSync(await (await saving).path(), "utf8");

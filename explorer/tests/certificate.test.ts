@@ -29,6 +29,12 @@ function answers(certificate: object, restriction?: object) {
     }),
     "/v1/subjects/asset/as-7k2m": subject("asset/7k2m", { description: { title: "Tide tables" } }),
     "/v1/subjects/title/as-7k2m": subject("title/7k2m", rights),
+    "/v1/subjects/right/as-7k2m/H": subject("right/7k2m/H", {
+      holders: [{ oid: "91990000000000007T", ppm: 1_000_000 }],
+    }),
+    "/v1/subjects/org/91990000000000007T": subject("org/91990000000000007T", {
+      profile: { name: "Harbour Data" },
+    }),
     "/v1/subjects/org/91990000000000008X": subject("org/91990000000000008X", {
       profile: { name: "Coast Registrar" },
     }),
@@ -41,6 +47,7 @@ describePages("a certificate", (pages) => {
       width: 390,
     });
     const said = await page.locator("main .banner").first().innerText();
+    expect(await page.getByText("Current holders").count()).toBe(/^(Valid|Frozen)/.test(said) ? 1 : 0);
     await page.context().close();
     return said.replaceAll(/\s+/g, " ");
   };
@@ -85,6 +92,7 @@ describePages("a certificate", (pages) => {
     await page.keyboard.press("Enter");
     await page.getByText("Tide tables").waitFor();
     await page.getByText("Coast Registrar").waitFor();
+    await page.getByText("Harbour Data 100%").waitFor();
     expect(await barriers(page)).toEqual([]);
     const none = await pages.open("#/certificate/R1-2026-000008-M", answers({}));
     await none.getByRole("alert").getByText("No certificate has this number").waitFor();

@@ -151,6 +151,7 @@ function Single({ input, value, siblings, position, context, onChange, remove }:
     return (
       <Option checked={value === true || value === "true"} onChange={onChange}>
         {caption}
+        {input.hint && <div class="quiet">{input.hint}</div>}
       </Option>
     );
   if (kind === "group") {

@@ -16,6 +16,7 @@ describe.skipIf(!program || !chromiumPath)(
     let market: Rehearsal;
     let browser: Browser;
     let asset: string;
+    let product: string;
     const complaints: string[] = [];
     const nextYear = new Date().getFullYear() + 1;
 
@@ -47,10 +48,7 @@ describe.skipIf(!program || !chromiumPath)(
       browser = await startBrowser();
       for (const name of ["data.txt", "terms.txt"]) writeFileSync(path(name), name);
       asset = register("asset --title Roads --content data.txt", "as");
-      const product = register(
-        `product --title Congestion --kind index --input ${asset} --process data.txt`,
-        "pd",
-      );
+      product = register(`product --title Congestion --kind index --input ${asset} --process data.txt`, "pd");
       const payees = [
         { party: "@exchange-a", share_ppm: 20_000 },
         { party: "@provider", share_ppm: 980_000 },
@@ -123,6 +121,9 @@ describe.skipIf(!program || !chromiumPath)(
 
     test("a buyer places and cancels an order in Chinese", async () => {
       const { page, press, go } = await open("buyer", { locale: "zh-CN" });
+      await go(`#/title/${product}`);
+      await page.locator(".page-header").getByRole("link", { name: "查看挂牌" }).click();
+      await page.waitForURL(/#\/listing\/ls-/);
       const order = await orderProduct(page, "Congestion");
       await page.getByRole("link", { name: "取消订单" }).click();
       await press("核对");

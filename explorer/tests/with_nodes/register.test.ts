@@ -82,11 +82,13 @@ describe.skipIf(!program || !chromiumPath)(
         ["title", false],
         ["case", true],
       ] as const) {
-        await go(`#/${from}/${asset}`);
+        await go(`#/${from}/${asset}?at=2020-01-01`);
         await page
           .getByRole("heading", { name: from === "title" ? "A. Property" : "Titles to this data" })
           .waitFor();
         await follow(page, "Freeze title");
+        await page.getByText(/derived from this title: 1\. .* stay on sale/).waitFor();
+        await page.getByText(/^Required\./).waitFor();
         await page.getByLabel("Also freeze derived products").setChecked(withProducts);
         await page.getByLabel("Reason").fill("Inquiry");
         await page.getByLabel("Written order").setInputFiles(file("order.pdf"));
@@ -102,6 +104,8 @@ describe.skipIf(!program || !chromiumPath)(
         expect(/frozen/i.test(run("title", product))).toBe(withProducts);
 
         await go(`#/${from}/${asset}`);
+        await follow(page, "Lift freeze");
+        await follow(page, "Cancel");
         await follow(page, "Lift freeze");
         await page.getByLabel("Reason for lifting").fill("Inquiry closed");
         await submitForm(page);

@@ -99,6 +99,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       </Button>
       <FreezeButton title={id} activeOrders={first?.standing.entries.reg_orders ?? []} who={who} />
       <DownloadCase of={record} found={found} wanted={proofs.length} />
+      <p class="actions-note quiet">{say.downloadHint}</p>
     </>
   );
   return (
@@ -112,6 +113,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
         at={String(record.nowMs)}
       />
       {inherited && <RestrictionNotice of={inherited} />}
+      <p class="quiet">{say.scope}</p>
       <Omissions of={record} who={who} />
       <Tabs
         label={say.sections}
@@ -141,7 +143,6 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       {tab === "money" && <Payments of={record} />}
       {tab === "contracts" && <Contracts of={record} />}
       {tab === "timeline" && <Events of={record} />}
-      <p class="quiet">{say.scope}</p>
     </>
   );
 }

@@ -110,6 +110,7 @@ function InCurrency({
         ]}
         file={`recipients-${record.id}-${currency}`}
       />
+      {payments.some(({ kind }) => kind === "guarantee") && <p class="quiet">{say.guaranteesCancel}</p>}
       <Table
         caption={say.payments}
         columns={paymentColumns}

@@ -30,6 +30,7 @@ export const words = inBothLanguages(
       timeline: "Timeline",
     },
     download: "Download case file",
+    downloadHint: "The case file is a proof file for verify.html. For a readable copy, print each tab.",
     preparing: "Preparing…",
     missing: (n: string) => `Proofs missing from the file: ${n}. Reload to try again.`,
     covers:
@@ -101,6 +102,8 @@ export const words = inBothLanguages(
       guarantee: "Guarantees",
       net: "Net",
     },
+    guaranteesCancel:
+      "The Guarantees column totals zero because each payment is deducted from its payer and added to its payee.",
     total: "Total",
     payments: "Payments",
     noPayments: "No sales, refunds or guarantee payments to show",
@@ -168,6 +171,7 @@ export const words = inBothLanguages(
       timeline: "时间线",
     },
     download: "下载案卷",
+    downloadHint: "案卷是供 verify.html 验证的证明文件。如需阅读用的副本，请打印各标签页。",
     preparing: "正在生成……",
     missing: (n) => `案卷缺少 ${n} 项证明，请刷新后重试。`,
     covers:
@@ -239,6 +243,7 @@ export const words = inBothLanguages(
       guarantee: "保底补足",
       net: "净额",
     },
+    guaranteesCancel: "每笔保底补足在付款方记为负数、在收款方记为正数，因此该列合计为零。",
     total: "合计",
     payments: "款项明细",
     noPayments: "暂无可显示的销售、退款或保底补足",

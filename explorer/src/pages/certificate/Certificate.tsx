@@ -1,4 +1,4 @@
-import type { Shape } from "circula";
+import type { Holder, Shape } from "circula";
 import { type PageProps, to } from "../../address.ts";
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
@@ -17,6 +17,9 @@ import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
+import { Shares } from "../title/Holders.tsx";
+import { type RightKind, rightKinds } from "../title/register.ts";
+import { rightName } from "../title/words.ts";
 import { Check } from "./Check.tsx";
 import type { Verdict } from "./Result.tsx";
 import { Result } from "./Result.tsx";
@@ -26,11 +29,17 @@ import { words } from "./words.ts";
 type CertificateFields = Required<Shape<"CertificateState">>;
 type TitleFields = Required<Shape<"TitleState">>;
 
+interface HeldRight {
+  readonly kind: RightKind;
+  readonly right: Subject<{ holders: Holder[] }>;
+}
+
 interface Shown {
   readonly certificate: Subject<CertificateFields>;
   readonly named: Subject<object>;
   /** Chains that still run by rules 1 have none. */
   readonly title: Subject<TitleFields> | undefined;
+  readonly held: readonly HeldRight[];
   readonly restriction: Restriction | undefined;
   readonly nowMs: string;
 }
@@ -51,13 +60,17 @@ async function load(number: string, signal: AbortSignal): Promise<Shown> {
   const subject = <Fields,>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
   const certificate = await subject<CertificateFields>(`certificate/${encodeURIComponent(number)}`);
   const { asset } = certificate.fields;
-  const [named, title, restriction, nowMs] = await Promise.all([
+  const [named, title, restriction, nowMs, ...held] = await Promise.all([
     subject<object>(titleSubject(asset)),
     ifFound(subject<TitleFields>(`title/${asset}`)),
     restrictionOf(titleSubject(asset)),
     ledgerTime(signal),
+    ...Object.entries(rightKinds).map(async ([letter, kind]) => {
+      const right = await ifFound(subject<{ holders: Holder[] }>(`right/${asset}/${letter}`));
+      return right ? [{ kind, right }] : [];
+    }),
   ]);
-  return { certificate, named, title, restriction, nowMs: String(nowMs) };
+  return { certificate, named, title, held: held.flat(), restriction, nowMs: String(nowMs) };
 }
 
 function TitleCertificate(shown: Shown) {
@@ -65,12 +78,15 @@ function TitleCertificate(shown: Shown) {
   const { certificate, named, title, restriction, nowMs } = shown;
   const { asset, registrar, issued_at_s, valid_to_s } = certificate.fields;
   const { rights = [], national_no, remarks = [] } = title?.fields ?? {};
+  const verdict = verdictOf(shown);
+  // An expired or revoked certificate has no current holders.
+  const held = verdict[0] === "down" ? [] : shown.held;
   return (
     <Result
       kind={say.title}
       number={certificate.id}
-      verdict={verdictOf(shown)}
-      subjects={[certificate, named, ...(title ? [title] : [])]}
+      verdict={verdict}
+      subjects={[certificate, named, ...(title ? [title] : []), ...held.map(({ right }) => right)]}
       at={nowMs}
     >
       <Section>
@@ -93,6 +109,14 @@ function TitleCertificate(shown: Shown) {
             ],
           ]}
         />
+        {held.length > 0 && (
+          <>
+            <h2>{say.holders}</h2>
+            <Facts
+              rows={held.map(({ kind, right }) => [rightName(kind), <Shares of={right.fields.holders} />])}
+            />
+          </>
+        )}
         <Button kind="primary" href={to("title", asset)}>
           {say.viewTitle}
         </Button>

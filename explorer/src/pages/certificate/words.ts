@@ -16,7 +16,7 @@ export const words = inBothLanguages(
     search: "Search for it",
     another: "Check another certificate",
     covers:
-      "The proofs cover the certificate and its particulars. Names and restrictions on sales are reported by the node.",
+      "The proofs cover the certificate, its particulars and any holders shown. Names and restrictions on sales are reported by the node.",
 
     title: "Title certificate",
     valid: "Valid",
@@ -33,12 +33,13 @@ export const words = inBothLanguages(
     cannotBeSold: "This product cannot be sold. Its certificate remains valid.",
     subject: "Issued for",
     rights: "Rights",
+    holders: "Current holders",
     registrar: "Registrar",
     issued: "Issued",
     until: "Valid until",
     nationalNumber: "National number",
     remarks: "Remarks",
-    viewTitle: "View holders and charges",
+    viewTitle: "View title and charges",
 
     trade: "Trade certificate",
     settled: "Settled",
@@ -62,7 +63,7 @@ export const words = inBothLanguages(
     unknownHow: "请核对编号是否有误。编号不完整或来自其他登记系统的，请使用搜索。",
     search: "搜索此编号",
     another: "查验其他凭证",
-    covers: "证明涵盖凭证及其记载事项。名称和交易限制由节点报告。",
+    covers: "证明涵盖凭证、其记载事项和所列权利人。名称和交易限制由节点报告。",
 
     title: "数据产权登记凭证",
     valid: "凭证有效",
@@ -78,12 +79,13 @@ export const words = inBothLanguages(
     cannotBeSold: "本产品不可交易。登记凭证仍然有效。",
     subject: "登记对象",
     rights: "权利",
+    holders: "现权利人",
     registrar: "登记机构",
     issued: "发证日期",
     until: "有效期至",
     nationalNumber: "国家统一编号",
     remarks: "备注",
-    viewTitle: "查看权利人与权利负担",
+    viewTitle: "查看产权登记与权利负担",
 
     trade: "交易凭证",
     settled: "已结算",

@@ -12,6 +12,7 @@ import { isoDay } from "../../time.ts";
 import { DateField } from "../title/DateField.tsx";
 import { endOfDay } from "../title/day.ts";
 import { ExtractButton } from "../title/ExtractButton.tsx";
+import { words as titleWords } from "../title/words.ts";
 import { words } from "./words.ts";
 
 const typingPauseMs = 250;
@@ -77,6 +78,7 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
               <ExtractButton id={id} {...extract} />
             </div>
           ))}
+          {found.length > 0 && <p class="quiet">{titleWords().extractHint}</p>}
           {found.length === 0 && <p role="status">{say.noMatch}</p>}
           {found.length > matchesMax && <p class="quiet">{say.moreMatches(matchesMax)}</p>}
         </>

@@ -4,6 +4,7 @@ import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
+import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
@@ -12,6 +13,8 @@ import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { useLoaded } from "../../loaded.ts";
 import { membersOnly } from "../../members_only.tsx";
+import { itemsMax } from "../case/load_each.ts";
+import { countDerived } from "../title/derived.ts";
 import { Target } from "./OrderTable.tsx";
 import type { Order } from "./orders.ts";
 import { words } from "./words.ts";
@@ -36,6 +39,12 @@ function FreezeForm({ id, by }: Props) {
     (signal) => ask<Subject<object>>(`/v1/subjects/${titleSubject(id)}`, { signal }),
     [id],
   );
+  const derived = useLoaded((signal) => countDerived(id, signal), [id]).value;
+  const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
+  const hints = {
+    "freeze.with_products": derived === 0 ? say.noDerived : counted + say.stayOnSale,
+    "freeze.document": say.required,
+  };
   const labels = {
     "freeze.with_products": say.includeProducts,
     "freeze.reason": say.reason,
@@ -53,6 +62,8 @@ function FreezeForm({ id, by }: Props) {
             fixed={{ "freeze.subject": id }}
             only={Object.keys(labels)}
             labels={labels}
+            hints={hints}
+            actions={<Button href={to("title", id)}>{say.cancel}</Button>}
             onward={<Onward title={id} />}
           />
         </>
@@ -68,21 +79,24 @@ function LiftForm({ id, by }: Props) {
     <Answer of={loaded}>
       {(order) => (
         <>
-          <PageHeader title={say.lift} />
-          <div class="card narrow">
-            <Facts
-              rows={[
-                [say.target, <Target of={order} />],
-                [say.regulator, <Organisation oid={order.fields.regulator} />],
-                [say.reason, <UserText text={order.fields.freeze.reason ?? ""} />],
-              ]}
-            />
+          <PageHeader title={say.lift} context={<a href={to("regulatory-orders")}>{say.title}</a>} />
+          <div class="narrow">
+            <Section>
+              <Facts
+                rows={[
+                  [say.target, <Target of={order} />],
+                  [say.regulator, <Organisation oid={order.fields.regulator} />],
+                  [say.reason, <UserText text={order.fields.freeze.reason ?? ""} />],
+                ]}
+              />
+            </Section>
           </div>
           <RecordForm
             kind="unfreeze"
             by={by}
             fixed={{ "unfreeze.reg_order": order.id }}
             labels={{ "unfreeze.reason": say.liftReason }}
+            actions={<Button href={returnAddress(order.fields.freeze.subject)}>{say.cancel}</Button>}
             onward={<Onward title={order.fields.freeze.subject} />}
           />
         </>
@@ -91,11 +105,8 @@ function LiftForm({ id, by }: Props) {
   );
 }
 
+const returnAddress = (title: string | undefined) => (title ? to("title", title) : to("regulatory-orders"));
+
 function Onward({ title }: { title?: string | undefined }) {
-  const say = words();
-  return title ? (
-    <Button href={to("title", title)}>{say.viewTitle}</Button>
-  ) : (
-    <Button href={to("regulatory-orders")}>{say.title}</Button>
-  );
+  return <Button href={returnAddress(title)}>{title ? words().viewTitle : words().title}</Button>;
 }

@@ -4,10 +4,9 @@ import { Answer } from "../../components/Answer.tsx";
 import { Table } from "../../components/Table.tsx";
 import { textColumn, titleColumn } from "../../ledger/columns.tsx";
 import { TitleName } from "../../ledger/NameLinks.tsx";
-import { titleSubject } from "../../ledger/names.ts";
-import { relatedTo } from "../../ledger/related.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
+import { derivedFrom } from "./derived.ts";
 import type { Register } from "./register.ts";
 import { typeName, words } from "./words.ts";
 
@@ -48,10 +47,4 @@ async function sourcesOf({ id, registered: { fields } }: Register, signal: Abort
   const path = `/v1/subjects/product/${id}/${fields.versions}`;
   const version = await ask<Subject<{ description: { inputs: { subject: string }[] } }>>(path, { signal });
   return version.fields.description.inputs.map(({ subject }) => ({ asset: subject, how: "input" }));
-}
-
-async function derivedFrom(id: string, signal: AbortSignal): Promise<string[]> {
-  const related = await relatedTo(titleSubject(id), ["product", "asset"], signal);
-  // Each version of a product is a separate subject.
-  return [...new Set(related.map((one) => one.id.split("/")[0] as string))].filter((other) => other !== id);
 }

@@ -20,7 +20,7 @@ import { endOfDay } from "./day.ts";
 import { ExtractButton } from "./ExtractButton.tsx";
 import { Holders } from "./Holders.tsx";
 import { Lineage } from "./Lineage.tsx";
-import { Listings } from "./Listings.tsx";
+import { ListingButton, Listings, useListings } from "./Listings.tsx";
 import { CertificateCard, Property } from "./Particulars.tsx";
 import { titleProofs } from "./proofs.ts";
 import type { Register } from "./register.ts";
@@ -57,20 +57,25 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
   const address = (change: Record<string, string>) =>
     to("title", id, { ...Object.fromEntries(query), ...change });
+  const listings = useListings(id);
   const actions = (
     <>
+      <ListingButton listings={listings} />
       <Button icon={Printer} onClick={() => print()}>
         {say.print}
       </Button>
       {register.rights.length > 0 && (
-        <ExtractButton kind="primary" id={id} date={date} disabled={dateMs === undefined} />
+        <>
+          <ExtractButton kind="primary" id={id} date={date} disabled={dateMs === undefined} />
+          <p class="actions-note quiet">{say.extractHint}</p>
+        </>
       )}
     </>
   );
   const side = (
     <>
       <CertificateCard register={register} standing={standing} />
-      {isToday && registered.kind === "product" && <Listings product={id} />}
+      {isToday && registered.kind === "product" && <Listings listings={listings} />}
     </>
   );
   return (
@@ -89,7 +94,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           <DateField value={date} nowMs={nowMs} onChange={(at) => at && location.replace(address({ at }))} />
           {dateMs !== nowMs && <Button href={to("title", id, { tab })}>{say.today}</Button>}
         </FilterBar>
-        {who && isToday && <Actions register={register} standing={standing} who={who} />}
+        {who && <Actions register={register} standing={standingAt(register, nowMs)} who={who} />}
       </div>
       <Tabs
         label={say.sections}

@@ -30,6 +30,7 @@ export default function tests(): void {
     // The figures come from the sales, and the table's totals from their splits.
     expect(await amounts(page, "tfoot .figures")).toEqual([sales, refunds, 0n, sales - refunds]);
     await page.getByRole("row", { name: /^Guarantee 1\sJul\s2023 .*Xingjia.*Linxiu.* 90,000.00$/ }).waitFor();
+    await page.getByText("The Guarantees column totals zero").waitFor();
     expect(await page.getByText("Omitted from this page").count()).toBe(0);
     await page.locator(".proof-matches").waitFor();
     expect(await barriers(page)).toEqual([]);
