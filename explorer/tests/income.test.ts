@@ -186,7 +186,7 @@ describePages("income", (pages) => {
       [`/v1/proofs/income/${department}/CNY`]: demo("never.bundle.json"),
     });
     await page.getByText("No income in CNY yet").waitFor();
-    expect(await page.getByRole("link", { name: "Sell data" }).getAttribute("href")).toBe("#/sell");
+    expect(await page.getByRole("link", { name: "Register data" }).getAttribute("href")).toBe("#/sell");
   });
 
   test("says so when an organisation never earned anything", async () => {

@@ -65,7 +65,7 @@ describePages("selling", (pages) => {
   const shows = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
   const review = (page: Page) => page.getByRole("button", { name: "Review" }).click();
   async function previewSixThousand(page: Page) {
-    await page.getByLabel(/^(Unit|Sample) price$/).fill("6,000.00");
+    await page.getByLabel(/^(Price per unit|Sample price)$/).fill("6,000.00");
     await expect
       .poll(() => page.locator(".side dd strong").allInnerTexts(), { timeout: waitMs })
       .toEqual(["120.00", "4,116.00", "1,764.00"].map((amount) => `${amount}\u00a0CNY`));
@@ -86,7 +86,7 @@ describePages("selling", (pages) => {
     await review(page);
     await shows(page, "Enter a value.");
     await shows(page, "Choose a file.");
-    await page.getByLabel("Unit price").fill("0");
+    await page.getByLabel("Price per unit").fill("0");
     await page.getByLabel("Permitted purposes 1", { exact: true }).selectOption("Not in this list…");
     await page.getByLabel("Enter a code").fill("Research");
     await review(page);

@@ -124,7 +124,10 @@ describePages("tasks", (pages) => {
       const more = { otherwise: "lender_may_enforce", blocked: { code: "E_FROZEN", detail: "" } };
       const tasks = [task("repay_loan", [reader], "2026-06-01T00:00", more)];
       const page = await open({}, withSubjects({ ...subject(key, {}), tasks }));
-      await page.locator("tr", { hasText: "Blocked" }).getByRole("link", { name: "Repay loan" }).click();
+      await page
+        .locator("tr", { hasText: /Blocked.*frozen/i })
+        .getByRole("link", { name: "Repay loan" })
+        .click();
       await page.getByText(/This task is blocked: .*frozen/i).waitFor();
       await page.locator(".facts", { hasText: /31\sMay\s2026.*lender may enforce/ }).waitFor();
       await page.locator(`main a[href='#/object/${key}']`).waitFor();
@@ -174,13 +177,16 @@ describePages("tasks", (pages) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test("limits a batch to 50 tasks with the same action", async () => {
-    const page = await open(
-      {},
-      withSubjects(...Array.from({ length: 51 }, (_, index) => payout(`payout/po-${index}`))),
-    );
+  test("limits a batch to 50 tasks with the same action, and keeps the selection when the list refreshes", async () => {
+    const given = withSubjects(...Array.from({ length: 50 }, (_, index) => payout(`payout/po-${index}`)));
+    const page = await open({}, given);
+    await page.clock.install();
+    await page.reload();
+    await page.getByText("To select all tasks of one type").waitFor();
     await page.getByRole("checkbox", { name: "Pay out the money" }).first().check();
     await page.getByRole("checkbox", { name: "Accept or reject the delivery", disabled: true }).waitFor();
+    given["/v1/tasks"].subjects.push(payout("payout/po-50"));
+    await page.clock.fastForward(10_000);
     await page.getByRole("button", { name: "Select first 50" }).click();
     await page.getByRole("link", { name: "Process 50 selected" }).click();
     await expect.poll(() => page.getByLabel("Bank reference").count(), { timeout: waitMs }).toBe(50);

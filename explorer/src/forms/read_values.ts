@@ -16,7 +16,15 @@ interface Context {
 }
 
 const maxTextFileBytes = 1 << 20;
-const digests = new WeakMap<File, string>();
+const digests = new WeakMap<File, Promise<string>>();
+
+/** Hashes each chosen file once. A failed attempt is not cached. */
+export function cachedDigest(file: File): Promise<string> {
+  const digest = digests.get(file) ?? fileDigest(file);
+  digests.set(file, digest);
+  digest.catch(() => digests.delete(file));
+  return digest;
+}
 
 /** `parsed` has amounts, shares and numbers as bigints, and omits empty inputs. It is complete if `errors` is empty. */
 export async function readValues(
@@ -109,7 +117,6 @@ async function readFile(input: Input, file: File): Promise<Json> {
     const text = (await file.slice(0, maxTextFileBytes).text().catch(unreadable)).trim();
     return input.file === "text" || /^[0-9a-f]{64}$/.test(text) ? text : refuse(words().badSalt);
   }
-  const digest = digests.get(file) ?? (await fileDigest(file).catch(unreadable));
-  digests.set(file, digest);
+  const digest = await cachedDigest(file).catch(unreadable);
   return { suite: 1, digest };
 }

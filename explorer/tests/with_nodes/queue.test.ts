@@ -138,7 +138,10 @@ describeChain(
 
       await completeTask(registrar, "examine", respond("Refuse", { Note: "Incomplete" }), "Rails");
       await openBatch(registrar, "examine", 2);
+      await registrar.getByRole("group", { name: "Item 2" }).getByText("Security grade").waitFor();
       await sign(registrar);
+      await openPage(registrar, "#/tasks");
+      await row(registrar, /Rivers.*Can be issued from \d+\sJune\s2026/);
       advance("14d");
       await openBatch(registrar, "issue", 2);
       await registrar.locator("input[type=date]").fill("2028-12-31");

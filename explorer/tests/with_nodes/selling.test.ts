@@ -6,7 +6,15 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
 import { newPerson, type PersonOptions } from "./people.ts";
-import { fillOffer, listProduct, makeProduct, registerData, reviewAndSign, setSplit } from "./selling.ts";
+import {
+  fillOffer,
+  listProduct,
+  makeProduct,
+  registerData,
+  reviewAndSign,
+  setSplit,
+  textFile,
+} from "./selling.ts";
 
 describe.skipIf(!program || !chromiumPath)(
   "selling (needs chromium and CIRCULA_BIN)",
@@ -81,13 +89,21 @@ describe.skipIf(!program || !chromiumPath)(
       start();
       const { page } = await signIn("provider");
       const asset = await registerData(page, "Roads");
+      await follow(page, "Register more data");
+      await page.getByRole("heading", { level: 1, name: "Register data" }).waitFor();
+      await shows(page, "Needs its own registration");
+      await page.getByLabel("Data file").setInputFiles(textFile("copy.csv", "Roads"));
+      await shows(page, "has already submitted this file");
+      await follow(page, "Roads");
       await shows(page, /a registrar to accept the application\. Due by \d+\sMarch\s2026/);
       run("registrar", `submit certify notice ${asset}`);
       await shows(page, /Open for objections until \d+\sMarch\s2026/);
       advance();
       issue(asset, "@provider=1000000");
       await resume(page, "data", "Make a product");
-      const product = await makeProduct(page, asset, "Traffic index");
+      const product = await makeProduct(page, asset, "Traffic index", () =>
+        page.getByLabel("Pricing unit").selectOption("month"),
+      );
       certify(product, "@provider=400000,@vendor-b=600000");
 
       await resume(page, "products", "Set the revenue split");
@@ -101,11 +117,14 @@ describe.skipIf(!program || !chromiumPath)(
       await cosign(page, "exchange-a", "vendor-b");
 
       await resume(page, "products", "List the product");
-      await page.getByLabel("Unit price").fill("1000");
+      await page.getByLabel("Price per month").fill("1000");
       await shows(page, /388\.00\sCNY/);
       await shows(page, "These terms are confidential");
       expect(await barriers(page)).toEqual([]);
       await listProduct(page, product, "1000", "Congestion by road");
+      const exchange = await signIn("exchange-a");
+      await exchange.go("#/tasks");
+      await exchange.page.getByRole("row", { name: /Answer the signature request.*Traffic index/ }).waitFor();
       await cosign(page, "exchange-a", "vendor-b");
       await resume(page, "products", "View listings");
       await shows(page, /1,000\.00\sCNY/);
@@ -125,7 +144,6 @@ describe.skipIf(!program || !chromiumPath)(
       expect(shown).toContain("Congestion by road");
       expect(shown).toMatch(/energy/i);
 
-      const exchange = await signIn("exchange-a");
       await exchange.go("#/listings");
       await shows(exchange.page, /1,200\.00\sCNY/);
       async function openForm(tab: string, note: string) {

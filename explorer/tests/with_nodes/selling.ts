@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { confirm } from "./signing.ts";
 
-const textFile = (name: string, text: string) => ({
+export const textFile = (name: string, text: string) => ({
   name,
   mimeType: "text/plain",
   buffer: Buffer.from(text),
@@ -81,7 +81,7 @@ export async function listProduct(
 
 /** The fields that a listing has under all rules versions. */
 export async function fillOffer(page: Page, price: string): Promise<void> {
-  await page.getByLabel(/^(Unit price|单价)$/).fill(price);
+  await page.getByLabel(/^(Price per .+|单价 .+)$/).fill(price);
   await page.getByLabel(/^(Permitted purposes|允许的用途) 1$/).selectOption("traffic-planning");
   await page.getByLabel(/^(Terms of sale|销售条款文件)$/).setInputFiles(textFile("terms.txt", "Terms"));
 }

@@ -1,17 +1,13 @@
-import type { LedgerRecord } from "circula";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
-import { Loading } from "../../components/Loading.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { useProvenState } from "../../draft/prove_names.ts";
 import { listRequests, type SignatureRequest } from "../../draft/requests.ts";
-import { Headline } from "../../draft/review/Summary.tsx";
 import { words as draftWords } from "../../draft/words.ts";
 import { dateColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -19,6 +15,7 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { membersOnly } from "../../members_only.tsx";
 import { RequestStatus } from "./RequestStatus.tsx";
+import RequestSummary from "./RequestSummary.tsx";
 import { words } from "./words.ts";
 
 const Request = lazy(() => import("./Request.tsx"));
@@ -95,7 +92,7 @@ function columnsOf(view: View): Column<SignatureRequest>[] {
   };
   const isFinished = view === "finished";
   return [
-    { title: say.request, show: ({ record }) => <Subject record={record} /> },
+    { title: say.request, show: ({ record }) => <RequestSummary record={record} /> },
     organisationColumn(say.requester, ({ requester }) => requester),
     { title: isFinished ? say.result : say.waitingFor, show: progress },
     isFinished
@@ -106,16 +103,4 @@ function columnsOf(view: View): Column<SignatureRequest>[] {
       show: ({ id }) => <Button href={to("inbox", id)}>{view === "sign" ? say.review : say.view}</Button>,
     },
   ];
-}
-
-/** Proofs load only for the rows on the current page. */
-function Subject({ record }: { record: LedgerRecord }) {
-  const state = useProvenState([record]);
-  return state ? (
-    <div class="record-summary">
-      <Headline record={record} state={state} />
-    </div>
-  ) : (
-    <Loading />
-  );
 }

@@ -4,6 +4,7 @@ import { Figure, Figures } from "../../components/Figure.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { words as lineWords } from "../../ledger/income/words.ts";
 import type { Statement } from "./load.ts";
+import { NegativeIncome } from "./NegativeIncome.tsx";
 import { periodText } from "./periods.ts";
 import { linesAddress, select } from "./selection.ts";
 import { words } from "./words.ts";
@@ -18,21 +19,24 @@ export function IncomeFigures({ of, children }: { of: Statement; children: Compo
   const say = words();
   const { lines, currency, period, isOpen } = of;
   return (
-    <Figures>
-      <Figure label={say.totalIncome} value={figure(sumOf(lines), currency)} unit={currency}>
-        {isOpen ? say.toDate(periodText(period)) : periodText(period)}
-      </Figure>
-      {placesOf(of).map((place) => (
-        <Figure
-          label={lineWords().places[place]}
-          value={figure(sumOf(select(lines, { place })), currency)}
-          unit={currency}
-          href={linesAddress(of, { place })}
-        >
-          {say.placeHints[place]}
+    <>
+      <Figures>
+        <Figure label={say.totalIncome} value={figure(sumOf(lines), currency)} unit={currency}>
+          {isOpen ? say.toDate(periodText(period)) : periodText(period)}
         </Figure>
-      ))}
-      {children}
-    </Figures>
+        {placesOf(of).map((place) => (
+          <Figure
+            label={lineWords().places[place]}
+            value={figure(sumOf(select(lines, { place })), currency)}
+            unit={currency}
+            href={linesAddress(of, { place })}
+          >
+            {say.placeHints[place]}
+          </Figure>
+        ))}
+        {children}
+      </Figures>
+      <NegativeIncome of={of} />
+    </>
   );
 }

@@ -12,7 +12,7 @@ export const words = inBothLanguages(
     never: (currency: string) => `No income in ${currency} yet`,
     neverHint: "Income appears here when a sale is settled.",
     sellHint: "Register your data, make a product and list it at an exchange.",
-    sell: "Sell data",
+    sell: "Register data",
     empty: (period: string) => `No income in ${period}`,
 
     period: "Period",
@@ -26,6 +26,9 @@ export const words = inBothLanguages(
     toDate: (period: string) => `${period} to date`,
 
     totalIncome: "Total income",
+    negative: "Deductions exceed sales in this period",
+    negativeHint:
+      "Total income is net of refunds to buyers, and of guarantee payments that raise another payee's income to an agreed minimum. Both can relate to earlier periods.",
     placeHints: {
       account: "Credited to the balance",
       reported: "Paid outside the exchanges",
@@ -78,7 +81,7 @@ export const words = inBothLanguages(
     never: (currency) => `暂无 ${currency} 收入`,
     neverHint: "交易结算后，收入将在此显示。",
     sellHint: "登记数据、创建产品并在交易机构挂牌，即可开始销售。",
-    sell: "销售数据",
+    sell: "登记数据",
     empty: (period) => `${period}无收入`,
 
     period: "期间",
@@ -92,6 +95,9 @@ export const words = inBothLanguages(
     toDate: (period) => `${period}至今`,
 
     totalIncome: "收入合计",
+    negative: "本期扣减金额超过销售收入",
+    negativeHint:
+      "收入合计已扣除向买方的退款，以及为其他收款方补足约定最低收入的保底支出，二者均可能源于以前期间。",
     placeHints: { account: "已计入账户余额", reported: "在场外付款", suspense: "暂存于交易机构" },
     available: "可用余额",
     allExchanges: "各交易机构合计",

@@ -97,20 +97,31 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
   const list = (id ? isProduct(id) : stage === "product") ? "products" : "data";
   const restart = (stage: Stage) => (id ? to("sell", id, { stage }) : to("sell", { stage }));
   const isRoyaltySplit = list === "data" && stage === "split";
-  const note = turn !== "done" && say.waiting[turn];
-  const shortcut = stage === "data" && <Button href={restart("product")}>{say.alreadyRegistered}</Button>;
+  const noteOf = (name: Stage) =>
+    name === stage
+      ? turn !== "done" && say.waiting[turn]
+      : stage === "data" && name === "product" && say.secondRegistration;
+  const shortcut =
+    turn === "seller" ? (
+      <Button href={restart("product")}>{say.alreadyRegistered}</Button>
+    ) : (
+      turn !== "ended" && <Button href={to("sell")}>{say.registerAnother}</Button>
+    );
   return (
     <>
       <PageHeader
         context={<a href={to(list)}>{say[list].title}</a>}
-        title={progress ? <UserText text={progress.title.name} most={80} /> : say.sell}
+        title={progress ? <UserText text={progress.title.name} most={80} /> : say.stages[stage]}
         status={!restriction && <Status of={progress?.state} />}
-        actions={id ? <Button href={to("title", id)}>{say.viewTitle}</Button> : shortcut}
+        actions={[
+          id && <Button href={to("title", id)}>{say.viewTitle}</Button>,
+          stage === "data" && shortcut,
+        ]}
       />
       {!isRoyaltySplit && (
         <Stepper
           current={turn === "done" ? stages.length : stages.indexOf(stage)}
-          steps={stages.map((name) => ({ title: say.stages[name], note: name === stage && note }))}
+          steps={stages.map((name) => ({ title: say.stages[name], note: noteOf(name) }))}
         />
       )}
       {restriction && <RestrictionNotice of={restriction} />}

@@ -5,7 +5,8 @@ type Part = ComponentChildren;
 
 export const words = inBothLanguages(
   {
-    sell: "Sell data",
+    registerAnother: "Register more data",
+    secondRegistration: "Needs its own registration",
     alreadyRegistered: "Use registered data",
     viewTitle: "View title",
     stages: {
@@ -98,7 +99,8 @@ export const words = inBothLanguages(
     listAgain: "List again",
   },
   {
-    sell: "销售数据",
+    registerAnother: "继续登记数据",
+    secondRegistration: "须另行登记",
     alreadyRegistered: "使用已登记的数据",
     viewTitle: "查看产权登记",
     stages: {

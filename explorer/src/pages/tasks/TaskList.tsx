@@ -100,7 +100,12 @@ function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
   );
   return (
     <>
-      {hasBatch && <p class="quiet">{say.batchHint(maxBatch)}</p>}
+      {hasBatch && (
+        <p class="quiet">
+          {say.batchHint(maxBatch)}
+          {!isUniform && say.selectTypeHint}
+        </p>
+      )}
       <Table
         caption={say.byDeadline}
         columns={[hasBatch ? { ...name, show: withCheckbox } : name, ...columns]}

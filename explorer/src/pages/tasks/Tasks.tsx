@@ -2,7 +2,8 @@ import { Answer } from "../../components/Answer.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
-import { loadQueue } from "./queue.ts";
+import { InNotice } from "./InNotice.tsx";
+import { loadQueue, refresh } from "./queue.ts";
 import { TaskList } from "./TaskList.tsx";
 
 const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
@@ -10,13 +11,20 @@ const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
 /** "#/tasks" is the queue. Longer paths open one task or a batch, and only they load the forms. */
 function Tasks(props: MemberPageProps) {
   const { who, path, query } = props;
-  const refresh = path.length === 0 ? { everyMs: 60_000 } : {};
-  const queue = useLoaded((signal) => loadQueue(who.oid, signal), [who.oid], refresh);
+  // A refresh would remove the result of a form as soon as its task is complete.
+  const queue = useLoaded(
+    (signal) => loadQueue(who.oid, signal),
+    [who.oid],
+    path.length === 0 ? refresh : {},
+  );
   return (
     <Answer of={queue}>
       {(value) =>
         path.length === 0 ? (
-          <TaskList queue={value} filter={query.get("action") ?? ""} />
+          <>
+            <TaskList queue={value} filter={query.get("action") ?? ""} />
+            {who.kinds.includes("registrar") && <InNotice registrar={who.oid} nowMs={value.nowMs} />}
+          </>
         ) : (
           <OpenTasks {...props} queue={value} />
         )

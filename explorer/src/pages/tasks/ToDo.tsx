@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { taskColumns } from "./columns.tsx";
-import { loadQueue } from "./queue.ts";
+import { loadQueue, refresh } from "./queue.ts";
 import { RecoveryWarnings } from "./RecoveryWarnings.tsx";
 import { words } from "./words.ts";
 
@@ -14,7 +14,7 @@ const maxRows = 5;
 /** The most urgent tasks, for a home page. */
 export function ToDo({ who }: { who: Who }) {
   const say = words();
-  const queue = useLoaded((signal) => loadQueue(who.oid, signal), [who.oid]);
+  const queue = useLoaded((signal) => loadQueue(who.oid, signal), [who.oid], refresh);
   return (
     <Answer of={queue} isPart>
       {({ tasks }) => {

@@ -1,13 +1,19 @@
-import { plainAmount } from "circula";
+import { type Code, outcomes, plainAmount } from "circula";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { csvText, textCell } from "../../download.ts";
+import { language } from "../../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
 import { isoMoment, lastMoment } from "../../time.ts";
 import { addressOf, type Task } from "./task.ts";
 import { words } from "./words.ts";
+
+const RequestSummary = lazy(() => import("../inbox/RequestSummary.tsx"));
+
+export const blockedReason = (code: string) => outcomes[code as Code]?.[language()] ?? code;
 
 export function TaskBadges({ task: { next, frozen_by, approval, needsSignature } }: { task: Task }) {
   const say = words();
@@ -41,6 +47,7 @@ export function Deadline({ task: { next } }: { task: Task }) {
 export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Task>[]] {
   const say = words();
   const ifUsed = (get: (task: Task) => unknown, column: Column<Task>) => (tasks.some(get) ? [column] : []);
+  const data = titleColumn(say.data, titleOf);
   return [
     {
       title: say.task,
@@ -52,10 +59,15 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
           </a>{" "}
           <TaskBadges task={task} />
           <div class="quiet">{milestoneOf(task)}</div>
+          {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
         </div>
       ),
     },
-    ...ifUsed(titleOf, titleColumn(say.data, titleOf)),
+    ...ifUsed((task) => task.title ?? task.requested, {
+      ...data,
+      show: (task) =>
+        task.requested ? <RequestSummary key={task.id} record={task.requested} /> : data.show(task),
+    }),
     ...ifUsed(partyOf, organisationColumn(say.party, partyOf)),
     ...ifUsed(
       amountOf,

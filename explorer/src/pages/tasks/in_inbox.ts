@@ -10,7 +10,9 @@ export async function withApprovals(
   oid: string,
   signal: AbortSignal,
 ): Promise<Queue> {
-  const requests = (await pendingRequests(oid, signal)).map(viewOf);
+  const pending = await pendingRequests(oid, signal);
+  const records = new Map(pending.map(({ id, record }) => [id, record]));
+  const requests = pending.map(viewOf);
   const approvalOf = (task: Task) => {
     // Anyone can open a request, so one must never hide the means to stop a key or a proposal.
     if (task.recovery || task.next.action === "object") return undefined;
@@ -28,7 +30,11 @@ export async function withApprovals(
       }),
     )?.id;
   };
-  const marked = tasks.map((task) => ({ ...task, approval: approvalOf(task) }));
+  const marked = tasks.map((task) => ({
+    ...task,
+    approval: approvalOf(task),
+    requested: records.get(task.id),
+  }));
   // A signer has both the task and the request to sign. Only the task is listed, as it names the deal.
   const linked = new Set(marked.flatMap(({ approval, next }) => (next.optional ? [] : approval)));
   const toSign = new Set(tasks.map(({ id }) => id));

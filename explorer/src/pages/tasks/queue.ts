@@ -4,6 +4,8 @@ import { byDeadline, loadTasks } from "../../ledger/deal/next.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { type Queue, toTask } from "./task.ts";
 
+export const refresh = { everyMs: 10_000 };
+
 /** The SDK's record tables are loaded only if the inbox has drafts to decode. */
 export async function loadQueue(oid: string, signal: AbortSignal): Promise<Queue> {
   const [nowMs, subjects] = await Promise.all([ledgerTime(signal), loadTasks({ for: oid }, signal)]);

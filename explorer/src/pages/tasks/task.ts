@@ -1,4 +1,5 @@
 // An organisation's tasks, as reported by the node.
+import type { LedgerRecord } from "circula";
 import { to } from "../../address.ts";
 import {
   type CommonFields,
@@ -22,6 +23,8 @@ export interface Task extends TaskSubject<TaskFields> {
   readonly approval?: string | undefined;
   /** That draft is waiting for the reader. */
   readonly needsSignature?: boolean;
+  /** The record to sign, if the task is itself a signature request. */
+  readonly requested?: LedgerRecord | undefined;
 }
 
 export interface Queue {

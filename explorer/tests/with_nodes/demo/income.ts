@@ -81,6 +81,13 @@ export default function tests(): void {
     expect(rows(year)).toEqual(rows(readFileSync(file, "utf8")));
   });
 
+  test("a negative total is explained by its parts", async () => {
+    const page = await signIn("provider", "en-GB", "income");
+    await page.goto(new URL("#/income/2023-07", page.url()).href);
+    const banner = page.locator(".banner", { hasText: "Deductions exceed sales" });
+    await banner.getByRole("link", { name: "Guarantees −90,000.00" }).waitFor();
+  });
+
   test("the balance matches its proofs, and opens the account", async () => {
     const page = await signIn("vendor-b", "en-GB", "balance");
     const available = page.locator("td[data-title=Available] a").first();

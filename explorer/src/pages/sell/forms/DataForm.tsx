@@ -1,6 +1,8 @@
 import { objectText } from "circula";
+import { Section } from "../../../components/Layout.tsx";
 import { readForm } from "../../../forms/read_form.ts";
 import { formSpec } from "../../../forms/spec.ts";
+import { DuplicateWarning } from "./DuplicateWarning.tsx";
 import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
 import type { StageProps } from "./props.ts";
 import { words } from "./words.ts";
@@ -21,11 +23,20 @@ export function DataForm({ seller, onSigned }: StageProps) {
       partners: { when: ({ basis }) => basis === "fused" },
     }),
     "description.personal_information": personalInformation(),
+    "description.grade": { hint: say.dataGradeHint },
   });
   return (
     <GuidedForm
       stage="data"
       spec={spec}
+      feedback={({ "description.content": file }) =>
+        file instanceof File && <DuplicateWarning file={file} seller={seller} />
+      }
+      aside={() => (
+        <Section title={say.rights}>
+          <p>{say.rightsHint}</p>
+        </Section>
+      )}
       read={(values) => readForm(spec, values)}
       onSigned={(id) => onSigned(objectText("asset", id))}
     />

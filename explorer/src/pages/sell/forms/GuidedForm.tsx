@@ -89,7 +89,7 @@ export function GuidedForm({
   );
   return (
     <Columns side={side}>
-      <Section title={flowWords().stages[stage]}>
+      <Section title={stage === "data" ? words().application : flowWords().stages[stage]}>
         <Form
           submit={formWords().review}
           onSubmit={review}

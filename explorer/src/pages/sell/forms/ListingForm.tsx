@@ -7,6 +7,8 @@ import type { Values } from "../../../forms/model.ts";
 import { readForm } from "../../../forms/read_form.ts";
 import { formSpec } from "../../../forms/spec.ts";
 import { textOf, valuesFromView } from "../../../forms/values.ts";
+import { wordFor } from "../../../ledger/words.ts";
+import { words as listingWords } from "../../listing/words.ts";
 import { words as flowWords } from "../words.ts";
 import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
 import type { SaleProps } from "./props.ts";
@@ -18,6 +20,7 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
   const { currency, current } = sale;
   const signers = majority(sale.holders, seller.oid, title);
   const say = words();
+  const perUnit = wordFor(listingWords().perUnit, sale.unit ?? "unspecified");
   const hasDetails = seller.rules >= 3;
   const path = (name: string) => (hasDetails ? `list.offer.${name}` : `list.${name}`);
   const fixed = {
@@ -30,13 +33,18 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
     {
       [path("exchange")]: { source: { list: () => sale.exchanges } },
       free: { kind: "flag", caption: say.free },
-      [path("price_minor")]: { caption: say.price, hint: "", required: true, when: ({ free }) => !free },
+      [path("price_minor")]: {
+        caption: say.price(perUnit),
+        hint: say.priceHint,
+        required: true,
+        when: ({ free }) => !free,
+      },
       ...(hasDetails && {
         "list.details.description": { caption: say.description },
         "list.details.category": {},
       }),
       [path("purposes")]: { caption: say.purposes, hint: say.purposesHint },
-      [path("offer")]: { caption: say.terms },
+      [path("offer")]: { caption: say.terms, hint: say.termsHint },
       ...(hasDetails && { "list.details.sample_url": {}, "list.details.contact_url": {} }),
     },
   );

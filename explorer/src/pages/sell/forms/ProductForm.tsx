@@ -93,7 +93,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
       source: { list: () => sources.map((source) => [source.id, label(source)]) },
     },
     [path("process")]: { caption: say.process, hint: say.processHint },
-    [path("unit")]: {},
+    [path("unit")]: { hint: say.unitHint },
     [path("personal_information")]: personalInformation(),
     [path("grade")]: { prominent: false, default: "", hint: say.gradeHint },
     [path("inputs")]: { when: () => false },

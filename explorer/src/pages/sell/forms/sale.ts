@@ -3,7 +3,7 @@ import type { Shape } from "circula";
 import type { Demand } from "../../../draft/signing_keys.ts";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
-import { gradeOf, loadTitles, type Title } from "../../../ledger/holdings.ts";
+import { gradeOf, isProduct, loadTitles, type Title } from "../../../ledger/holdings.ts";
 import { subjectsById, subjectsOfTitles } from "../../../ledger/lookup.ts";
 import { publicSubjects } from "../../../ledger/public_subjects.ts";
 import type { Agreement, Progress } from "../progress.ts";
@@ -19,17 +19,20 @@ export async function loadSale(
   version: number,
   signal: AbortSignal,
 ) {
-  const [holders, royalties, current, home] = await Promise.all([
+  const [holders, royalties, current, home, product] = await Promise.all([
     operators(title.id),
     requiredRoyalties(title.id, signal),
     agreement && loadTerms(`${agreement.id}/${version || agreement.fields.versions.length}`),
     homeExchange(oid),
+    isProduct(title.id)
+      ? lookUp<Shape<"ProductVersionState">>(`product/${title.id}/${title.fields.versions}`)
+      : undefined,
   ]);
   const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? "CNY";
   const exchanges = await exchangesFor(currency, signal);
   const preferred = [...(current?.terms?.steps ?? []).map(({ percent }) => percent?.payee), home];
   const exchange = preferred.find((code) => exchanges.some(([id]) => id === code)) ?? exchanges[0]?.[0];
-  return { holders, royalties, current, currency, exchanges, exchange };
+  return { holders, royalties, current, currency, exchanges, exchange, unit: product?.description?.unit };
 }
 
 export const operators = async (title: string) =>

@@ -7,14 +7,15 @@ export const words = inBothLanguages(
   {
     afterSigning: "After you sign",
     next: {
-      data: "The application becomes public; the data does not. A registrar examines it, publishes a notice and issues a certificate. This usually takes several working days.",
+      data: "The application becomes public; the data does not. A registrar examines it, publishes a notice and issues a certificate. This usually takes several working days. A product made from the data then needs its own registration and notice period.",
       product:
-        "A registrar examines the product and issues a separate certificate for it. You can then set the revenue split.",
+        "The product is registered separately from its data: a registrar examines it, publishes a notice and issues a certificate after the notice period. You can then set the revenue split.",
       split: "The split takes effect once every payee has signed, as well as the exchange if it takes a fee.",
       listing: "The exchange reviews and signs the listing. The product then appears in the catalogue.",
     },
     holdersOnly: "Only a holder of the right to operate can take this step.",
 
+    application: "Application",
     dataName: "Name of the data",
     description: "Description",
     dataFile: "Data file",
@@ -27,6 +28,13 @@ export const words = inBothLanguages(
       fused: "Produced jointly, without an agreement",
     },
     personalHint: "Personal information must be anonymised before registration.",
+    dataGradeHint:
+      "Use the grade from your organisation's data classification, or ask your chief data officer. General data ranges from 1 (least sensitive) to 4; the ledger requires the same signatures for all four. Important data is 5, and also needs an officer's signature.",
+    duplicate: "Your organisation has already submitted this file",
+    duplicateHint: (titles: Part): Part => ["Continue with ", titles, ", or choose another file."],
+    rights: "Rights that you claim",
+    rightsHint:
+      "By default, you claim the rights to hold, use and operate the data. The right to use lets you make products from it. The right to operate lets you sell or license it to others. Change the claim under More options.",
 
     derived: "Your products from this data",
     notUsable: "To make a product from this data, you need a share of its right to use, or a licence.",
@@ -38,7 +46,9 @@ export const words = inBothLanguages(
     tooManySources: (most: number) => `Select at most ${most} sources.`,
     licensed: "licensed",
     process: "Processing document",
-    processHint: "Describes how the product is made.",
+    processHint:
+      "Describe how the product is made, in a file of any format. For example: “Remove duplicate trips, then total them by road and hour.”",
+    unitHint: "Choose the unit in which buyers order. You set its price when you list the product.",
     gradeHint: "The default is the highest grade of the sources.",
     gradeTooLow: (least: number) => `A source has grade ${least}. Enter at least ${least}.`,
     revealsPurchase:
@@ -79,10 +89,13 @@ export const words = inBothLanguages(
     previewIncomplete: "The amounts appear once the split is complete and its shares total 100%.",
 
     free: "Offer free of charge",
-    price: "Unit price",
+    price: (perUnit: string) => `Price ${perUnit}`,
+    priceHint: "The pricing unit is part of the product's registration.",
     purposes: "Permitted purposes",
     purposesHint: "Up to 16. Leave empty to allow any purpose.",
     terms: "Terms of sale",
+    termsHint:
+      "State your conditions, in a file of any format. For example: “Delivery as CSV within 5 days. Internal use for 12 months. No resale.”",
 
     viewPage: "View product page",
     operations: {
@@ -104,13 +117,14 @@ export const words = inBothLanguages(
   {
     afterSigning: "签署之后",
     next: {
-      data: "申请信息将公开，数据本身不公开。登记机构审查、公示后核发登记凭证，通常需要数个工作日。",
-      product: "登记机构审查产品并单独核发登记凭证，之后即可设置收益分配。",
+      data: "申请信息将公开，数据本身不公开。登记机构审查、公示后核发登记凭证，通常需要数个工作日。之后用该数据创建的产品还须另行登记和公示。",
+      product: "产品须单独登记：登记机构审查并公示，公示期满后核发登记凭证，之后即可设置收益分配。",
       split: "各收款方及收取手续费的数据交易机构均签署后，收益分配即生效。",
       listing: "数据交易机构审核并签署后，产品即显示在产品目录中。",
     },
     holdersOnly: "此步骤须由数据经营权的权利人办理。",
 
+    application: "登记申请",
     dataName: "数据名称",
     description: "简介",
     dataFile: "数据文件",
@@ -123,6 +137,13 @@ export const words = inBothLanguages(
       fused: "多方共同生成，未订立协议",
     },
     personalHint: "个人信息须经匿名化处理后方可登记。",
+    dataGradeHint:
+      "请按本机构的数据分类分级结果填写，或咨询首席数据官。一般数据为 1 至 4 级，1 级敏感程度最低，账本对这四级的签署要求相同；重要数据为 5 级，还须管理员签署。",
+    duplicate: "本机构已就该文件申请过登记",
+    duplicateHint: (titles) => ["请继续使用", titles, "，或选择其他文件。"],
+    rights: "申请登记的权利",
+    rightsHint:
+      "默认申请数据持有权、数据使用权和数据经营权。享有使用权可用该数据创建产品，享有经营权可对外销售或许可。可在“更多选项”中调整。",
 
     derived: "已使用该数据的产品",
     notUsable: "使用该数据创建产品，须享有其数据使用权份额或取得许可。",
@@ -134,7 +155,8 @@ export const words = inBothLanguages(
     tooManySources: (most) => `请将数据来源减至 ${most} 项以内。`,
     licensed: "已获许可",
     process: "加工说明文件",
-    processHint: "说明产品的加工过程。",
+    processHint: "说明产品的加工过程，格式不限。例如：“去除重复行程，再按道路和小时汇总。”",
+    unitHint: "买方按此单位订购，单价在挂牌时设置。",
     gradeHint: "默认为各数据来源的最高级别。",
     gradeTooLow: (least) => `数据来源中最高为 ${least} 级，请勿低于该级别。`,
     revealsPurchase: "产品的数据来源是公开的，使用该来源将公开您购买过其许可。合同及价格仍不公开。",
@@ -171,10 +193,12 @@ export const words = inBothLanguages(
     previewIncomplete: "分配信息填写完整且比例合计为 100% 后，显示各方金额。",
 
     free: "免费提供",
-    price: "单价",
+    price: (perUnit) => `单价 ${perUnit}`,
+    priceHint: "计量单位在登记产品时确定。",
     purposes: "允许的用途",
     purposesHint: "最多 16 项，不选则不限用途。",
     terms: "销售条款文件",
+    termsHint: "写明销售条件，格式不限。例如：“5 日内以 CSV 格式交付，限内部使用 12 个月，不得转售。”",
 
     viewPage: "查看产品页面",
     operations: {

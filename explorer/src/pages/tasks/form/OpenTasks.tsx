@@ -1,4 +1,3 @@
-import { type Code, outcomes } from "circula";
 import { useEffect } from "preact/hooks";
 import { to } from "../../../address.ts";
 import { Answer } from "../../../components/Answer.tsx";
@@ -7,12 +6,11 @@ import { Button } from "../../../components/Button.tsx";
 import { Disclosure } from "../../../components/Layout.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
 import { UserText } from "../../../components/UserText.tsx";
-import { language } from "../../../language.ts";
 import { taskName } from "../../../ledger/deal/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../../loaded.ts";
 import type { MemberPageProps } from "../../../members_only.tsx";
-import { TaskBadges } from "../columns.tsx";
+import { blockedReason, TaskBadges } from "../columns.tsx";
 import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
 import { addressOf, canBatch, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
 import { words as listWords } from "../words.ts";
@@ -95,10 +93,7 @@ function Warnings({ task }: { task: Task }) {
         </Banner>
       )}
       {blocked && (
-        <Banner
-          tone="warning"
-          title={say.blocked(outcomes[blocked.code as Code]?.[language()] ?? blocked.code)}
-        >
+        <Banner tone="warning" title={say.blocked(blockedReason(blocked.code))}>
           <Disclosure title={say.details}>
             <UserText text={blocked.detail} />
           </Disclosure>

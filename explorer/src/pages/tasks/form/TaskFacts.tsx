@@ -25,7 +25,7 @@ const choice = (field: string, value: string | undefined) =>
 const organisation = (oid: string | undefined) => oid && <Organisation oid={oid} />;
 const time = (seconds: string | undefined) => Number(seconds) > 0 && moment(`${seconds}000`);
 
-/** `isBrief` keeps only the rows that identify an item of a batch. */
+/** `isBrief` keeps only the rows that identify an item of a batch, and the contents of an application. */
 export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) {
   const say = words().facts;
   const common = listWords();
@@ -50,7 +50,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     ],
     [say.account, account],
   ];
-  if (isBrief) return <Facts rows={brief} />;
+  if (isBrief) return <Facts rows={[...brief, ...applicationRows(item)]} />;
   const deadline: Row = [common.deadline, next.due_ms && <Deadline task={item} />];
   return (
     <Facts rows={[...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline]} />
