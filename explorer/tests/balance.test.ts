@@ -25,7 +25,9 @@ describePages("balance", (pages) => {
       "/v1/related": (query: URLSearchParams) => ({
         subjects: related.filter(({ kind }) => kind === query.get("kind")),
       }),
-      "/v1/subjects": { subjects: [{ id: "north/CNY", fields: { bank: "harbour" } }] },
+      "/v1/subjects": {
+        subjects: ["north/CNY", "west/CNY"].map((id) => ({ id, fields: { bank: "harbour" } })),
+      },
     });
     await keyFigure(page, "Available", "125.00");
     await keyFigure(page, "Available", "7.00");
@@ -37,6 +39,7 @@ describePages("balance", (pages) => {
     await page.getByRole("link", { name: "Add funds" }).click();
     await page.getByText("quote your organisation code: us.").waitFor();
     await page.getByRole("row", { name: "north harbour CNY" }).waitFor();
+    expect(await page.getByRole("row", { name: "west" }).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
   });
 });

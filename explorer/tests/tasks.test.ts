@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { ledgerTerms } from "circula";
 import { expect, test } from "vitest";
 import { forms } from "../src/forms/catalogue.ts";
+import type { Item } from "../src/pages/tasks/form/items.ts";
 import { responsesTo } from "../src/pages/tasks/form/responses.ts";
 import { toTask } from "../src/pages/tasks/task.ts";
 import { nodes, recoveryTask, status, subject, task } from "./answers.ts";
@@ -68,6 +69,35 @@ test("a hold outlasts the last due date by the acceptance period and five days",
     "place.amount_minor": "6000.00",
     "place.expires_s": "2026-07-11T00:00:00+08:00",
   });
+});
+
+test("a contract's defaults follow the order, the product and the listing", () => {
+  const next = task("sign_contract", []);
+  const defaults = (day: string, quantity: number, extras: Pick<Item, "ordered" | "details">) => {
+    const order = toTask(
+      { ...subject("order/or-1", { quantity, currency: "CNY" }), tasks: [next] },
+      next,
+      reader,
+    );
+    return responsesTo({ ...order, ...extras, nowMs: Date.parse(day), rules: 3 })[0]?.initial;
+  };
+  const ordered = { kind: "api", unit: "month" } as const;
+  expect(defaults("2026-12-01", 2, { ordered })).toMatchObject({
+    "sign.licence.to_s": "2027-01-31",
+    "sign.licence.modes": ["api"],
+    "sign.licence.acts": ["view", "query", "process", "derive"],
+  });
+  expect(defaults("2026-01-31", 1, { ordered })).toMatchObject({
+    "sign.licence.to_s": "2026-02-28",
+    "sign.milestones": [{ due_s: "2026-02-07" }],
+  });
+  expect(defaults("2026-05-10", 2, { ordered: { kind: "api" }, details: { modes: ["file"] } })).toMatchObject(
+    {
+      "sign.licence.to_s": "2027-05-09",
+      "sign.licence.modes": ["file"],
+      "sign.licence.acts": ["view", "download", "process", "derive"],
+    },
+  );
 });
 
 const payout = (key: string, more = {}) => ({

@@ -1,4 +1,5 @@
 // A buyer's pages against one node. The other parties use the command line.
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -8,6 +9,7 @@ import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from 
 import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
 import { findProduct, orderProduct, submitOrder } from "./shopping.ts";
 import { confirm } from "./signing.ts";
+import { attach, openTask, review } from "./tasks.ts";
 
 describe.skipIf(!program || !chromiumPath)(
   "buying (needs chromium and CIRCULA_BIN)",
@@ -48,7 +50,10 @@ describe.skipIf(!program || !chromiumPath)(
       browser = await startBrowser();
       for (const name of ["data.txt", "terms.txt"]) writeFileSync(path(name), name);
       asset = register("asset --title Roads --content data.txt", "as");
-      product = register(`product --title Congestion --kind index --input ${asset} --process data.txt`, "pd");
+      product = register(
+        `product --title Congestion --kind api --unit month --input ${asset} --process data.txt`,
+        "pd",
+      );
       const payees = [
         { party: "@exchange-a", share_ppm: 20_000 },
         { party: "@provider", share_ppm: 980_000 },
@@ -86,7 +91,7 @@ describe.skipIf(!program || !chromiumPath)(
 
       await page.getByRole("link", { name: "Sign in to order" }).click();
       await submitKeys(page, [path("homes/buyer/keys/cdo.pem")]);
-      await page.getByLabel("Quantity").fill("1.5");
+      await page.getByLabel("Quantity (months)").fill("1.5");
       await press("Review order");
       await page.getByText("Enter a whole number from 1 to 1,000,000.").waitFor();
       expect(await barriers(page)).toEqual([]);
@@ -94,10 +99,27 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByLabel("Purpose").selectOption("research");
       await page.getByText("You will need 50.00 CNY more").waitFor();
       const order = idIn(await submitOrder(page), "or");
+      const number = order.slice(0, 9);
+      await page
+        .locator(".facts", { hasText: new RegExp(`${number}.*3 months.*Seller.*provider`, "i") })
+        .waitFor();
+      await page.getByRole("link", { name: "View listing" }).click();
+      await page.getByRole("link", { name: "Order", exact: true }).click();
+      await page.locator(".banner", { hasText: "You already have an order" }).getByText(number).waitFor();
 
       await go("#/");
-      await page.getByRole("row", { name: /Congestion.*Awaiting seller.*300\.00/ }).waitFor();
+      await page
+        .getByRole("row", { name: /Congestion.*Awaiting seller.*300\.00/ })
+        .getByText(number)
+        .waitFor();
       run("provider", `submit order accept ${order}`);
+      await openTask(page, "sign_contract", number);
+      await page.getByText("Only one party fills in this form").waitFor();
+      await page.getByText("covers the months ordered").waitFor();
+      await page.getByRole("checkbox", { name: "API", checked: true }).waitFor();
+      await attach(page, "contract.txt");
+      await review(page);
+      await page.locator(".draft .confirmation .primary").waitFor();
       propose(
         `contract sign ${order} --acts process --to ${nextYear}-12-31 --milestone 300.00@${nextYear}-06-30 --acceptance-days 5 --forum @arbitrator --text terms.txt --signer @buyer:cdo`,
         "exchange-a",

@@ -135,6 +135,8 @@ describeChain(
       await registrar.locator(".refusal").getByRole("button", { name: "Remove" }).click();
       await registrar.locator(".refusal").waitFor({ state: "detached" });
       await confirm(registrar);
+      await registrar.getByRole("link", { name: "Next: Examine the application" }).click();
+      await registrar.getByRole("heading", { name: "For all items (2)" }).waitFor();
 
       await completeTask(registrar, "examine", respond("Refuse", { Note: "Incomplete" }), "Rails");
       await openBatch(registrar, "examine", 2);
@@ -224,6 +226,7 @@ describeChain(
 
       const order = placeOrder();
       await completeTask(seller, "answer_order");
+      await seller.getByRole("link", { name: "Next: Sign the contract" }).waitFor();
       await completeTask(seller, "sign_contract", async (page) => {
         await attach(page, "contract.txt");
         await page.getByRole("button", { name: /^Add.*Milestones/ }).click();
@@ -293,6 +296,9 @@ describeChain(
       await confirm(bank);
       await openTask(buyer, "hold");
       await buyer.getByText(/Your balance is 49\.50\sCNY too low/).waitFor();
+      await buyer.getByText(/available at .*exchange-a/i).waitFor();
+      await buyer.getByRole("link", { name: "Add funds" }).click();
+      await buyer.getByText("Transfer at least 49.50 CNY").waitFor();
       await recordDeposit(exchange, { oid, amount: "49.50", reference: "D-3" });
       await signFromInbox(bank);
       await openPage(exchange, "#/deposits");
@@ -305,6 +311,10 @@ describeChain(
       ]);
       expect(tasks.status()).toBe(200);
       await completeTask(buyer, "hold");
+      await openPage(buyer, "#/balance");
+      await buyer.getByRole("link", { name: "600.00" }).click();
+      await row(buyer, /Index.*Funded.*600\.00/);
+      expect(await buyer.locator("main tbody tr").count()).toBe(1);
     });
 
     test("a large deposit that the exchange enters goes to two of the bank's finance keys", async () => {
@@ -316,14 +326,34 @@ describeChain(
 
     test("a delivery is rejected, repeated and settled, and the unfunded milestone is terminated", async () => {
       await completeTask(seller, "deliver");
-      await completeTask(seller, "finish");
+      await seller.getByRole("link", { name: "Next: Finish the delivery" }).click();
+      await seller.getByRole("radio", { name: "A file was delivered" }).waitFor();
+      await attach(seller, "delivery.csv");
+      await sign(seller);
+      await seller.getByText(/Next: Accept or reject the delivery\s*Waiting for .*buyer/i).waitFor();
+      await openTask(buyer, "accept");
+      await buyer.getByText("does not affect the payment").waitFor();
+      const received = buyer.getByLabel("Check the received file");
+      await received.setInputFiles(join(market.directory, file("other.csv")));
+      await buyer.getByText("This file differs").waitFor();
+      await received.setInputFiles(join(market.directory, file("delivery.csv")));
+      await buyer.getByText("This file matches").waitFor();
       await completeTask(buyer, "accept", respond("Reject", {}, "defects.txt"));
       await completeTask(
         seller,
         "deliver_again",
         respond("API", { "Access address": "https://example.com/index" }),
       );
-      await completeTask(buyer, "accept");
+      await completeTask(buyer, "accept", async (page) => {
+        await page.getByLabel("Check the received address").fill("https://example.com/other");
+        await page.getByText("This address differs").waitFor();
+        await page.getByLabel("Check the received address").fill("https://example.com/index");
+        await page.getByText("This address matches").waitFor();
+      });
+      await openTask(exchange, "settle");
+      await exchange.getByText("the seller's invoice to the buyer").waitFor();
+      await exchange.getByRole("link", { name: "View the agreed shares" }).click();
+      await exchange.getByText("100%").first().waitFor();
       await completeTask(exchange, "settle");
       advance("28d");
       await completeTask(seller, "end");

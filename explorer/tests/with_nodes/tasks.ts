@@ -22,9 +22,10 @@ export async function openTask(page: Page, action: string, text: string | RegExp
 
 export const review = (page: Page) => page.locator("main form [type=submit]").click();
 
+/** Skips the file check in a task's summary. */
 export const attach = (within: Page | Locator, name: string) =>
   within
-    .locator("input[type=file]")
+    .locator("//input[@type='file'][ancestor::form]")
     .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(name) });
 
 type Fill = (page: Page) => Promise<unknown>;

@@ -115,7 +115,7 @@ export {
 export { type ObjectKind, objectId, objectText, parseObjectId } from "./values/object_id.ts";
 export { checkOrganisationCode, isOrganisationCode } from "./values/organisation_code.ts";
 export { type Code, LedgerError } from "./values/problem.ts";
-export { accountDigest, referenceDigest, referenceForm } from "./values/reference.ts";
+export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
 export { effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";

@@ -11,11 +11,32 @@ export const taskName = (action: string) => capitalised(actionLabel(action));
 
 export const words = inBothLanguages(
   {
+    units: (isPlural: boolean) => {
+      const s = isPlural ? "s" : "";
+      return {
+        unspecified: `unit${s}`,
+        call: `call${s}`,
+        row: `row${s}`,
+        mb: "MB",
+        seat: `seat${s}`,
+        month: `month${s}`,
+        file: `file${s}`,
+      };
+    },
     you: "you",
     youFirst: "You",
     roles: { registrar: "a registrar", regulator: "a regulator" },
   },
   {
+    units: () => ({
+      unspecified: "单位",
+      call: "次",
+      row: "行",
+      mb: "MB",
+      seat: "席位",
+      month: "个月",
+      file: "份",
+    }),
     you: "您",
     youFirst: "您",
     roles: { registrar: "登记机构", regulator: "监管机构" },

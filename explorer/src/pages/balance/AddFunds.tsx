@@ -1,25 +1,45 @@
 import type { Shape } from "circula";
+import { money } from "../../amount.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { allPages } from "../../ledger/all_pages.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
+import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
+import { ownAccounts } from "./load.ts";
 import { words } from "./words.ts";
 
 type Bank = Subject<Shape<"BankState">>;
 
+/** The wanted "exchange/currency", or else the member's own exchanges, or else all. */
+async function loadBanks(oid: string, wanted: string, signal: AbortSignal): Promise<Bank[]> {
+  const [banks, member, accounts] = await Promise.all([
+    allPages<Bank>("/v1/subjects?prefix=bank/&view=1&limit=1000", signal),
+    subjectFields<Shape<"OrgState">>(`org/${oid}`, signal),
+    ownAccounts(oid, signal),
+  ]);
+  const at = (exchanges: readonly unknown[]) =>
+    banks.filter(({ id }) => exchanges.includes(id.split("/")[0]));
+  const candidates = [
+    banks.filter(({ id }) => id === wanted),
+    at([member?.admitted_by, ...accounts.map(({ exchange }) => exchange)]),
+  ];
+  return candidates.find((rows) => rows.length > 0) ?? banks;
+}
+
 /** Only a settlement bank can record a deposit, so members get instructions instead of a form. */
-export function AddFunds({ oid }: { oid: string }) {
+export function AddFunds({ oid, query }: { oid: string; query: URLSearchParams }) {
   const say = words();
-  const banks = useLoaded(
-    (signal) => allPages<Bank>("/v1/subjects?prefix=bank/&view=1&limit=1000", signal),
-    [],
-  );
+  const wanted = `${query.get("exchange")}/${query.get("currency")}`;
+  const banks = useLoaded((signal) => loadBanks(oid, wanted, signal), [wanted]);
+  const minor = query.get("minor") ?? "";
+  const hasAmount = /^[1-9]\d{0,18}$/.test(minor) && banks.value?.[0]?.id === wanted;
   return (
     <>
       <Section title={say.byTransfer}>
+        {hasAmount && <p class="key-value">{say.toTransfer(money(minor, query.get("currency") ?? ""))}</p>}
         <ol>
           <li>{say.steps.ask}</li>
           <li>{say.steps.transfer(oid)}</li>

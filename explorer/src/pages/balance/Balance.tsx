@@ -20,7 +20,7 @@ export default membersOnly(({ who, query }) => {
   return (
     <>
       <PageHeader title={words().addFunds} context={<a href={to("balance")}>{words().title}</a>} />
-      <AddFunds oid={who.oid} />
+      <AddFunds oid={who.oid} query={query} />
     </>
   );
 });

@@ -37,7 +37,7 @@ export function FundsTable({ oid, funds, ...table }: Props) {
     // A member that has only debts or suspended funds may have no available account.
     const hasAccount = part === "avail" && row.susp + row.claw + row.due === 0n;
     if (row[part] === 0n && !hasAccount) return undefined;
-    if (part === "held") return to("orders");
+    if (part === "held") return to("orders", { held: row.exchange, currency: row.currency });
     return part === "transit" ? to("payouts") : to("account", part, oid, row.exchange, row.currency);
   };
   const column = (part: Part): Column<Funds> =>

@@ -27,9 +27,10 @@ export const words = inBothLanguages(
     emptyHint: "Your account at an exchange opens with your first deposit or sale.",
     requestPayout: "Request payout",
     addFunds: "Add funds",
+    toTransfer: (amount: string) => `Transfer at least ${amount}`,
     byTransfer: "Pay by bank transfer",
     steps: {
-      ask: "Get the bank account details from the exchange that lists the product.",
+      ask: "Get the bank account details from your exchange, shown below.",
       transfer: (oid: string) => `Make the transfer, and quote your organisation code: ${oid}.`,
       wait: "The funds become available at that exchange when its settlement bank records the deposit.",
     },
@@ -62,9 +63,10 @@ export const words = inBothLanguages(
     emptyHint: "首次入金或取得销售收入时，将自动在交易机构开户。",
     requestPayout: "申请出金",
     addFunds: "办理入金",
+    toTransfer: (amount) => `至少需转入 ${amount}`,
     byTransfer: "通过银行转账入金",
     steps: {
-      ask: "向拟采购产品所在的交易机构索取其银行账户信息。",
+      ask: "向下表中您的开户交易机构索取其银行账户信息。",
       transfer: (oid) => `办理转账，并在附言中注明本机构的统一社会信用代码：${oid}。`,
       wait: "结算银行记录入金后，资金即可在该交易机构使用。",
     },

@@ -1,6 +1,6 @@
 import { Printer } from "lucide-preact";
 import { type PageProps, to } from "../../address.ts";
-import { count, money } from "../../amount.ts";
+import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
@@ -9,9 +9,11 @@ import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
+import { quantityText } from "../../ledger/deal/quantity.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
@@ -98,9 +100,17 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
   );
 }
 
-function Summary({ deal: { order, contract, terms, milestones } }: { deal: LoadedDeal }) {
+function Summary({
+  deal: { order, contract, terms, milestones, tasks, number, unit },
+}: {
+  deal: LoadedDeal;
+}) {
   const say = words();
   const party = (oid: string | undefined) => oid && <Organisation oid={oid} />;
+  // An order names its seller only after acceptance. Until then, the sellers are the holders that can accept it.
+  const sellers = terms.seller
+    ? [terms.seller]
+    : tasks.find(({ action }) => action === "answer_order")?.actors;
   const settled = milestones.reduce((sum, { settled_minor }) => sum + BigInt(settled_minor), 0n);
   return (
     <Section
@@ -109,12 +119,13 @@ function Summary({ deal: { order, contract, terms, milestones } }: { deal: Loade
     >
       <Facts
         rows={[
+          [say.orderNumber, number],
           [say.total, <strong>{money(terms.total_minor, terms.currency)}</strong>],
           [say.settled, settled > 0n && money(settled, terms.currency)],
           [say.product, <TitleName id={terms.product} />],
-          [say.quantity, order && count(order.fields.quantity)],
+          [say.quantity, order && quantityText(order.fields.quantity, unit)],
           [say.purpose, order?.fields.purpose && <CodeLabel list="purposes" code={order.fields.purpose} />],
-          [say.seller, party(terms.seller)],
+          [say.seller, sellers && listed(sellers.map(party))],
           [say.buyer, party(terms.buyer)],
           [say.exchange, party(terms.exchange) || say.reported],
           [say.arbitrator, party(contract?.fields.forum)],

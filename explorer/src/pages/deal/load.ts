@@ -4,6 +4,8 @@ import type { RelatedSubject, Subject } from "../../api_types.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
+import { orderNumber } from "../../ledger/deal/order_number.ts";
+import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import type { StepFields } from "./steps.ts";
@@ -15,6 +17,8 @@ type Payout = Shape<"PayoutState">;
 export interface Deal {
   /** The contract or, until there is one, the order. */
   readonly terms: Contract | Order;
+  readonly number: string;
+  readonly unit: Shape<"ProductUnit"> | undefined;
   /** Absent for a reported deal. */
   readonly order: Subject<Order> | undefined;
   /** Absent until an order has become one. */
@@ -59,6 +63,8 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   const current = pending.find(({ subject }) => subject === key);
   return {
     terms,
+    number: orderNumber(latest),
+    unit: order && (await orderedProduct(order.fields, signal))?.unit,
     order,
     contract,
     licence,

@@ -1,16 +1,16 @@
 import type { Shape } from "circula";
-import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
+import { type AccountAt, addFundsAddress } from "../balance/address.ts";
 import { words } from "./words.ts";
 
 interface Props {
   readonly buyer: string;
-  readonly at: { readonly exchange: string; readonly currency: string };
+  readonly at: AccountAt;
   readonly required: bigint;
 }
 
@@ -28,7 +28,14 @@ export function AvailableFunds({ buyer, at: { exchange, currency }, required }: 
         balance >= required ? (
           <Banner tone="valid">{say.balance(money(balance, currency))}</Banner>
         ) : (
-          <Banner tone="info" actions={<Button href={to("balance", { add: "1" })}>{say.addFunds}</Button>}>
+          <Banner
+            tone="info"
+            actions={
+              <Button href={addFundsAddress({ exchange, currency }, required - balance)}>
+                {say.addFunds}
+              </Button>
+            }
+          >
             {say.balance(money(balance, currency))} {say.shortfall(money(required - balance, currency))}
           </Banner>
         )

@@ -11,11 +11,13 @@ import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { unitName } from "../../ledger/deal/quantity.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { codeLabel } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { AvailableFunds } from "./AvailableFunds.tsx";
 import type { ProductPage } from "./load.ts";
+import { OpenOrders } from "./OpenOrders.tsx";
 import { Price } from "./offer.tsx";
 import { words } from "./words.ts";
 
@@ -57,9 +59,9 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
       open_until_s,
     });
   };
-  const numberField = (name: keyof typeof typed, max: number, hint?: string) => (
+  const numberField = (name: keyof typeof typed, label: string, max: number, hint?: string) => (
     <Field
-      label={say[name]}
+      label={label}
       hint={hint}
       error={showsErrors && !wholeNumber(typed[name], max) ? say.wholeNumber(count(max)) : undefined}
     >
@@ -100,6 +102,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
         />
       ) : (
         <Columns side={side}>
+          <OpenOrders buyer={buyer} product={offer.product} />
           <Section>
             <Form
               submit={say.review}
@@ -115,8 +118,8 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                   code ? (codeLabel("purposes", code) ?? code) : say.noPurpose,
                 ])}
               />
-              {numberField("quantity", maxQuantity)}
-              {numberField("days", maxDays, say.daysHint)}
+              {numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
+              {numberField("days", say.days, maxDays, say.daysHint)}
               <Facts
                 rows={[
                   [say.seller, listed(page.sellers.map((oid) => <Organisation oid={oid} />))],

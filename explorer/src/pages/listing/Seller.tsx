@@ -29,7 +29,9 @@ export function Seller({
           [say.contact, details.contact_url && <ExternalLink url={details.contact_url} />],
         ]}
       />
-      <Button href={to("catalogue", { supplier: maker })}>{say.moreProducts}</Button>
+      <Button href={to("catalogue", { supplier: maker })}>
+        {sellers.includes(maker) ? say.moreFromSeller : say.moreProducts}
+      </Button>
     </Section>
   );
 }

@@ -2,14 +2,35 @@ import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { membersOnly } from "../../members_only.tsx";
-import { loadOrders } from "./load.ts";
+import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
+import { loadHeldOrders, loadOrders } from "./load.ts";
 import { Sides } from "./Sides.tsx";
 import { OrderTable } from "./tables.tsx";
 import { words } from "./words.ts";
 
-export default membersOnly(function Orders({ who, ...address }) {
+export default membersOnly((props) =>
+  props.query.has("held") ? <HeldOrders {...props} /> : <Orders {...props} />,
+);
+
+function HeldOrders({ who, query }: MemberPageProps) {
+  const at = { exchange: query.get("held") ?? "", currency: query.get("currency") ?? "" };
+  const loaded = useLoaded((signal) => loadHeldOrders(who.oid, at, signal), [at.exchange, at.currency]);
+  const say = words();
+  return (
+    <>
+      <PageHeader title={say.heldOrders} actions={<Button href={to("orders")}>{say.allOrders}</Button>}>
+        <Organisation oid={at.exchange} />
+      </PageHeader>
+      <Answer of={loaded} isPart>
+        {(orders) => <OrderTable {...orders} caption={say.sides.purchases} reader={who.oid} file="held" />}
+      </Answer>
+    </>
+  );
+}
+
+function Orders({ who, ...address }: MemberPageProps) {
   const loaded = useLoaded((signal) => loadOrders(who.oid, signal), [who.oid]);
   const say = words();
   return (
@@ -40,4 +61,4 @@ export default membersOnly(function Orders({ who, ...address }) {
       </Answer>
     </>
   );
-});
+}

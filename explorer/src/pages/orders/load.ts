@@ -2,7 +2,9 @@ import type { Shape } from "circula";
 import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
+import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import type { AccountAt } from "../balance/address.ts";
 import { type AnyLicence, dealStatus, licenceStatus } from "../deal/status.tsx";
 import { dealTasks } from "../deal/tasks.ts";
 
@@ -21,9 +23,11 @@ export async function loadOrders(oid: string, signal: AbortSignal) {
   const open = new Map(pending.map((subject) => [subject.id, subject]));
   const rows = subjects
     .filter(({ fields }) => fields.status !== "contracted")
-    .map(({ id, fields, last }) => ({
+    .map(({ id, subject, fields, last }) => ({
       ...fields,
       id,
+      subject,
+      number: orderNumber({ id, fields }),
       status: dealStatus(open.get(id)?.fields ?? fields),
       tasks: tasks.filter(({ deal }) => deal === id),
       updatedMs: last.time_ms,
@@ -32,6 +36,21 @@ export async function loadOrders(oid: string, signal: AbortSignal) {
     purchases: rows.filter(({ buyer }) => buyer === oid),
     sales: rows.filter(({ buyer }) => buyer !== oid),
   };
+}
+
+/** The purchases with money on hold at an exchange. */
+export async function loadHeldOrders(oid: string, { exchange, currency }: AccountAt, signal: AbortSignal) {
+  const [{ purchases }, holds] = await Promise.all([
+    loadOrders(oid, signal),
+    relatedTo<Shape<"HoldState">>(`org/${oid}`, ["hold"], signal, { open: true }),
+  ]);
+  const held = new Map<string, bigint>();
+  for (const { subject, fields } of holds) {
+    const contract = `contract/${subject.split("/")[1]}`;
+    if (fields.exchange === exchange && fields.currency === currency)
+      held.set(contract, (held.get(contract) ?? 0n) + BigInt(fields.amount_minor));
+  }
+  return { held, rows: purchases.filter(({ subject }) => held.has(subject)) };
 }
 
 /** Licences from contracts, and those that holders granted directly. */

@@ -53,18 +53,34 @@ function Empty({ title, isSeller }: { title: string; isSeller: boolean }) {
   );
 }
 
-export function OrderTable({ isSeller = false, reader, ...table }: Props<OrderRow> & { reader: string }) {
+interface OrderProps extends Props<OrderRow> {
+  readonly reader: string;
+  /** The amounts on hold by contract subject, which replace the totals. */
+  readonly held?: ReadonlyMap<string, bigint>;
+}
+
+export function OrderTable({ isSeller = false, reader, held, ...table }: OrderProps) {
   const say = dealWords();
   const party = isSeller ? "buyer" : "seller";
+  const product = productColumn<OrderRow>(({ id }) => to("deal", id));
   const columns: Column<OrderRow>[] = [
-    productColumn(({ id }) => to("deal", id)),
+    {
+      ...product,
+      show: (row) => (
+        <div>
+          {product.show(row)}
+          <div class="quiet">{row.number}</div>
+        </div>
+      ),
+      text: async (row) => `${await product.text?.(row)} ${row.number}`,
+    },
     { ...organisationColumn(say[party], (row) => row[party] || soleActor(row)), isMinor: !isSeller },
     statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
     amountColumn(
-      say.total,
-      (row) => row.total_minor,
+      held ? words().held : say.total,
+      (row) => held?.get(row.subject) ?? row.total_minor,
       (row) => row.currency,
     ),
   ];

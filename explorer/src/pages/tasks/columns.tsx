@@ -6,9 +6,10 @@ import type { Column } from "../../components/Table.tsx";
 import { csvText, textCell } from "../../download.ts";
 import { language } from "../../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
+import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
 import { isoMoment, lastMoment } from "../../time.ts";
-import { addressOf, type Task } from "./task.ts";
+import { addressOf, isDeal, type Task } from "./task.ts";
 import { words } from "./words.ts";
 
 const RequestSummary = lazy(() => import("../inbox/RequestSummary.tsx"));
@@ -51,14 +52,16 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
   return [
     {
       title: say.task,
-      text: ({ next }) => taskName(next.action),
+      text: (task) => `${taskName(task.next.action)} ${isDeal(task) ? orderNumber(task) : ""}`,
       show: (task) => (
         <div>
           <a href={task.approval ? to("inbox", task.approval) : addressOf(task)}>
             {taskName(task.next.action)}
           </a>{" "}
           <TaskBadges task={task} />
-          <div class="quiet">{milestoneOf(task)}</div>
+          <div class="quiet">
+            {[isDeal(task) && orderNumber(task), milestoneOf(task)].filter(Boolean).join(" · ")}
+          </div>
           {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
         </div>
       ),

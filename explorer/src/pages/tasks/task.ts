@@ -48,6 +48,11 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
 
 export const addressOf = ({ id, next }: Task) => taskAddress(id, next.action, next.milestone);
 
+export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
+
+export const detailsAddress = (task: Task) =>
+  isDeal(task) ? to("deal", task.id) : to("object", task.kind, task.id);
+
 /** Identifies a task among those with the same action. */
 export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);
 

@@ -12,7 +12,7 @@ import { useLoaded } from "../../../loaded.ts";
 import type { MemberPageProps } from "../../../members_only.tsx";
 import { blockedReason, TaskBadges } from "../columns.tsx";
 import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
-import { addressOf, canBatch, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
+import { addressOf, canBatch, detailsAddress, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
 import { words as listWords } from "../words.ts";
 import { loadEntries } from "./entries.ts";
 import { loadItems } from "./items.ts";
@@ -70,9 +70,6 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
     </>
   );
 }
-
-const detailsAddress = ({ kind, id }: Task) =>
-  kind === "order" || kind === "contract" ? to("deal", id) : to("object", kind, id);
 
 function Warnings({ task }: { task: Task }) {
   const say = words();

@@ -1,7 +1,8 @@
-import { to } from "../../../address.ts";
 import { money } from "../../../amount.ts";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
+import { Organisation } from "../../../ledger/NameLinks.tsx";
+import { addFundsAddress } from "../../balance/address.ts";
 import type { Item } from "./items.ts";
 import { words } from "./words.ts";
 
@@ -19,9 +20,15 @@ export function Shortfall({ items }: { items: readonly Item[] }) {
         <Banner
           tone="warning"
           title={say.shortfall(money(missing, currency))}
-          actions={<Button href={to("balance", { add: "1" })}>{say.addFunds}</Button>}
+          actions={<Button href={addFundsAddress({ ...funds, currency }, missing)}>{say.addFunds}</Button>}
         >
-          {say.shortfallWhy(money(needed, currency), money(funds.availableMinor, currency))}
+          <p>
+            {say.shortfallWhy(
+              money(needed, currency),
+              money(funds.availableMinor, currency),
+              <Organisation oid={funds.exchange} />,
+            )}
+          </p>
         </Banner>
       )
     );

@@ -1,11 +1,14 @@
 // The information on which a task is decided.
 
 import type { ComponentChildren } from "preact";
-import { count, money } from "../../../amount.ts";
+import { to } from "../../../address.ts";
+import { money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { capitalised } from "../../../language.ts";
 import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
+import { orderNumber } from "../../../ledger/deal/order_number.ts";
+import { quantityText } from "../../../ledger/deal/quantity.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../../ledger/places.ts";
@@ -13,8 +16,9 @@ import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { moment } from "../../../time.ts";
 import { Deadline, milestoneOf } from "../columns.tsx";
+import { isDeal } from "../task.ts";
 import { words as listWords } from "../words.ts";
-import { type Item, stateOf } from "./items.ts";
+import { type Item, milestoneState, stateOf } from "./items.ts";
 import { words } from "./words.ts";
 
 type Row = readonly [string, ComponentChildren];
@@ -42,6 +46,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     paid_to.status === "withdrawn since" && say.withdrawn,
   ];
   const brief: Row[] = [
+    [say.orderNumber, isDeal(item) && orderNumber(item)],
     [common.data, title && <TitleName id={title} />],
     [role ? say[role === "maker" ? "applicant" : role] : common.party, parties],
     [
@@ -61,16 +66,32 @@ function dealRows(item: Item): Row[] {
   const say = words().facts;
   const order = stateOf(item, "order");
   const payout = stateOf(item, "payout");
-  const milestone = stateOf(item, "contract")?.milestones[(item.next.milestone ?? 0) - 1];
+  const milestone = milestoneState(item);
   return [
-    [say.quantity, order && count(order.quantity)],
+    [say.quantity, order && quantityText(order.quantity, item.ordered?.unit)],
     [say.purpose, order?.purpose && <CodeLabel list="purposes" code={order.purpose} />],
     [say.region, text(order?.territory && regionName(order.territory))],
+    [say.exchange, organisation((payout ?? item.funds)?.exchange)],
     [say.available, item.funds && money(item.funds.availableMinor, item.currency)],
+    [say.method, choice("mode", milestone?.mode)],
     [say.delivered, time(milestone?.delivered_at_s)],
     [say.accepted, time(milestone?.accepted_at_s)],
-    [say.exchange, organisation(payout?.exchange)],
+    ...settlementRows(item),
     [say.requested, time(payout?.ordered_at_s)],
+  ];
+}
+
+function settlementRows(item: Item): Row[] {
+  const say = words().facts;
+  const contract = stateOf(item, "contract");
+  if (!contract || !item.next.action.startsWith("settle")) return [];
+  const { seller, agreement, agreement_version } = contract;
+  return [
+    [say.seller, organisation(seller)],
+    [
+      say.split,
+      <a href={to("object", "agreement", agreement, String(agreement_version))}>{say.viewShares}</a>,
+    ],
   ];
 }
 

@@ -10,8 +10,10 @@ import { useBatch } from "../../../forms/use_batch.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
 import { AccountCheck } from "./AccountCheck.tsx";
+import { Delivered } from "./Delivered.tsx";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
+import { Onward } from "./Onward.tsx";
 import { Proposed } from "./Proposed.tsx";
 import { Shortfall } from "./Shortfall.tsx";
 import { TaskFacts } from "./TaskFacts.tsx";
@@ -33,12 +35,14 @@ export function TaskForm({ items, entries: all, by }: Props) {
     all.filter(({ response }) => response.name === name),
     say.sameReference,
   );
+  const [isDone, setDone] = useState(false);
   const { entries } = batch;
   if (batch.draft) {
     const onward = (
-      <Button kind="primary" href={to("tasks")}>
-        {say.backToList}
-      </Button>
+      <>
+        {isDone && <Onward done={entries.map(({ item }) => item)} by={by} />}
+        <Button href={to("tasks")}>{say.backToList}</Button>
+      </>
     );
     return (
       <DraftToSign
@@ -46,6 +50,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
         {...batch.draft}
         by={by}
         signersByRecord={entries.map(({ item }) => item.signers ?? [])}
+        onAccepted={() => setDone(true)}
         onward={onward}
       />
     );
@@ -81,6 +86,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
       </div>
       <TaskFacts item={entry.item} isBrief />
       <AccountCheck item={entry.item} />
+      {entry.item.delivery && <Delivered of={entry.item.delivery} />}
       {batch.fields(entry, entry.response.each ?? [])}
     </fieldset>
   );
@@ -126,6 +132,12 @@ function Background({ item }: { item: Item }) {
     <Section title={words().summary}>
       <TaskFacts item={item} />
       <AccountCheck item={item} />
+      {item.delivery && <Delivered of={item.delivery} />}
+      {item.next.action === "sign_contract" && (
+        <p>
+          <a href={to("listing", stateOf(item, "order")?.listing ?? "")}>{words().listedTerms}</a>
+        </p>
+      )}
       {request && <LinkedFields type={TitleRequestState} view={Object.fromEntries([request])} />}
       {(kind === "decision" || kind === "resolution") && <Proposed hex={hex} />}
     </Section>

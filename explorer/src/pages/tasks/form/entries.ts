@@ -5,6 +5,7 @@ import type { BatchEntry } from "../../../forms/use_batch.tsx";
 import { itemKey } from "../task.ts";
 import { type Item, stateOf } from "./items.ts";
 import { responsesTo, type TaskResponse } from "./responses.ts";
+import { words } from "./words.ts";
 
 /** One response to one task, ready to be filled in. */
 export interface Entry extends BatchEntry {
@@ -15,10 +16,18 @@ export interface Entry extends BatchEntry {
 function specOf(
   { kind, fixed, shared = [], each = [], more = [] }: TaskResponse,
   by: string,
-  { currency, amountMinor }: Item,
+  { currency, amountMinor, ordered }: Item,
 ): FormSpec {
   const required = [...shared, ...each];
-  const spec = formSpec(kind, { by, currency, fixed, required, only: [...required, ...more] });
+  const say = words().hints;
+  const hints = {
+    "sign.text": say.contractText,
+    "sign.licence.to_s": ordered?.unit === "month" ? say.orderedTerm : say.defaultTerm,
+    "accept.score_ppm": say.score,
+    "reject.score_ppm": say.score,
+    invoice: say.invoice,
+  };
+  const spec = formSpec(kind, { by, currency, fixed, required, hints, only: [...required, ...more] });
   const inputs = spec.inputs.map((input) =>
     more.includes(input.path) ? { ...input, required: false, prominent: false } : input,
   );

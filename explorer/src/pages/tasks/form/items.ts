@@ -1,8 +1,11 @@
 // Loads the subjects, other than the task's own, that its form and its facts require.
+
 import type { Shape } from "circula";
 import { ask } from "../../../api.ts";
 import type { Status } from "../../../api_types.ts";
 import type { Demand } from "../../../draft/signing_keys.ts";
+import { orderedProduct } from "../../../ledger/deal/quantity.ts";
+import { historyOf } from "../../../ledger/history.ts";
 import { loadTitles } from "../../../ledger/holdings.ts";
 import { subjectFields } from "../../../ledger/subject_fields.ts";
 import { majority, operators } from "../../sell/forms/sale.ts";
@@ -21,6 +24,9 @@ interface States {
 export const stateOf = <Kind extends keyof States>(task: Task, kind: Kind) =>
   task.kind === kind ? (task.fields as unknown as States[Kind]) : undefined;
 
+export const milestoneState = (task: Task) =>
+  stateOf(task, "contract")?.milestones[(task.next.milestone ?? 0) - 1];
+
 export interface Item extends Task {
   readonly nowMs: number;
   readonly rules: number;
@@ -28,10 +34,17 @@ export interface Item extends Task {
   readonly registration?: Shape<"TitleState"> | undefined;
   readonly version?: Shape<"ProductVersionState"> | undefined;
   readonly licence?: Shape<"LicenceState"> | undefined;
+  readonly ordered?: Shape<"ProductDescription"> | undefined;
+  /** A listing made before rules 3 has none. */
+  readonly details?: Shape<"ListingDetails"> | undefined;
+  /** The milestone's latest delivery. */
+  readonly delivery?: Shape<"DeliveryComplete"> | undefined;
   /** The majority of the right to operate, which a dry run does not name. */
   readonly signers?: readonly Demand[];
   /** The account that a hold debits. */
-  readonly funds?: { readonly account: string; readonly availableMinor: bigint } | undefined;
+  readonly funds?:
+    | { readonly account: string; readonly exchange: string; readonly availableMinor: bigint }
+    | undefined;
 }
 
 export async function loadItems(
@@ -55,7 +68,7 @@ async function extrasOf(
   task: Task,
   by: string,
   signal: AbortSignal,
-): Promise<Pick<Item, "registration" | "version" | "licence" | "funds" | "signers">> {
+): Promise<Omit<Item, keyof Task | "nowMs" | "rules">> {
   const { id, kind, next, subject } = task;
   if (kind === "asset" || kind === "product") {
     const product = stateOf(task, "product");
@@ -66,17 +79,30 @@ async function extrasOf(
   }
   const order = stateOf(task, "order");
   if (order) {
-    const [holders, titles] = await Promise.all([
+    const [holders, titles, ordered, details] = await Promise.all([
       operators(order.product),
       loadTitles([order.product], signal),
+      orderedProduct(order, signal),
+      subjectFields<Shape<"ListingDetails">>(`listing_details/${order.listing}`, signal),
     ]);
-    return { signers: titles.flatMap((title) => majority(holders, order.seller || by, title)) };
+    return {
+      ordered,
+      details,
+      signers: titles.flatMap((title) => majority(holders, order.seller || by, title)),
+    };
   }
   const contract = stateOf(task, "contract");
   if (contract && next.action === "hold") {
     const account = `account/avail/${contract.buyer}@${contract.exchange}/${contract.currency}`;
     const state = await subjectFields<Shape<"AccountState">>(account, signal);
-    return { funds: { account, availableMinor: BigInt(state?.balance_minor ?? 0) } };
+    return {
+      funds: { account, exchange: contract.exchange, availableMinor: BigInt(state?.balance_minor ?? 0) },
+    };
+  }
+  if (next.action === "accept") {
+    const history = await historyOf<{ n?: number; complete?: Shape<"DeliveryComplete"> }>(subject, signal);
+    const latest = history?.rows.findLast(({ fields }) => fields.complete && fields.n === next.milestone);
+    return { delivery: latest?.fields.complete };
   }
   if (next.action !== "deliver" && next.action !== "resume") return {};
   return { licence: await subjectFields(subject.replace("contract", "licence"), signal) };

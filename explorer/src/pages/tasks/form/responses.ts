@@ -1,9 +1,9 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
-import { plainAmount } from "circula";
+import { plainAmount, type Shape } from "circula";
 import type { FormKind } from "../../../forms/catalogue.ts";
 import type { Values } from "../../../forms/model.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
-import { type Item, stateOf } from "./items.ts";
+import { type Item, milestoneState, stateOf } from "./items.ts";
 import type { words } from "./words.ts";
 
 /** Fields are identified by their paths in the SDK's form. */
@@ -26,16 +26,43 @@ const dayMs = 86_400_000;
 /** The ledger requires a hold to outlast the acceptance period by this much. */
 const holdMarginDays = 5;
 
-function lastDayAfter(years: number, nowMs: number): string {
-  const date = new Date(isoDay(nowMs));
-  return isoDay(date.setUTCFullYear(date.getUTCFullYear() + years) - dayMs);
+/** The last day of a term that starts today. A term from 31 January ends with February. */
+function lastDayAfter(months: number, nowMs: number): string {
+  const today = new Date(isoDay(nowMs));
+  const [year, month] = [today.getUTCFullYear(), today.getUTCMonth() + months];
+  return isoDay(Math.min(Date.UTC(year, month, today.getUTCDate() - 1), Date.UTC(year, month + 1, 0)));
+}
+
+const modeByKind: Partial<Record<Shape<"ProductKind">, Shape<"DeliveryMode">>> = {
+  api: "api",
+  service: "api",
+  report: "report",
+  privacy_compute: "mpc",
+};
+
+const isDownload = (mode: Shape<"DeliveryMode">) => mode === "file" || mode === "report";
+
+/** Uses the listing's delivery methods, or else the usual one for the product, and the acts that they require. */
+function licenceDefaults({ details, ordered }: Item): Values {
+  const modes = details?.modes?.length ? details.modes : [modeByKind[ordered?.kind ?? "dataset"] ?? "file"];
+  const acts = [
+    modes.some((mode) => isDownload(mode) || mode === "api") && "view",
+    !modes.every(isDownload) && "query",
+    modes.some(isDownload) && "download",
+    "process",
+    "derive",
+  ];
+  return { "sign.licence.modes": modes, "sign.licence.acts": acts.filter(Boolean) };
 }
 
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
 const amount = ({ amountMinor = "0", currency }: Item) => plainAmount(BigInt(amountMinor), currency);
 
 const signContract: Responder = (item) => {
-  const hasPurpose = Boolean(stateOf(item, "order")?.purpose);
+  const order = stateOf(item, "order");
+  const months = item.ordered?.unit === "month" ? order?.quantity : undefined;
+  // Delivery must be due before the licence ends, even if that is after one month.
+  const deliveryDays = months ? 7 : 30;
   const paths = (...names: string[]) => names.map((name) => `sign.${name}`);
   return [
     {
@@ -43,17 +70,17 @@ const signContract: Responder = (item) => {
       kind: "contract sign",
       fixed: { "sign.order": item.id },
       initial: {
-        "sign.milestones": [{ amount_minor: amount(item), due_s: isoDay(item.nowMs + 30 * dayMs) }],
+        "sign.milestones": [{ amount_minor: amount(item), due_s: isoDay(item.nowMs + deliveryDays * dayMs) }],
         "sign.acceptance_days": "5",
-        "sign.licence.acts": ["process", "derive"],
-        "sign.licence.to_s": lastDayAfter(1, item.nowMs),
+        ...licenceDefaults(item),
+        "sign.licence.to_s": lastDayAfter(months ?? 12, item.nowMs),
       },
       each: paths(
         "text",
         "milestones",
         "acceptance_days",
         "licence.acts",
-        ...(hasPurpose ? [] : ["licence.purposes"]),
+        ...(order?.purpose ? [] : ["licence.purposes"]),
         "licence.modes",
         "licence.to_s",
         "forum",
@@ -94,10 +121,13 @@ const startDelivery: Responder = (item) => {
   ];
 };
 
-const finishDelivery: Responder = (item) => [
-  { name: "deliverFile", kind: "delivery complete", fixed: milestone(item), each: ["complete.content"] },
-  { name: "deliverAccess", kind: "delivery complete", fixed: milestone(item), each: ["complete.endpoint"] },
-];
+const finishDelivery: Responder = (item) => {
+  const responses: TaskResponse[] = [
+    { name: "deliverFile", kind: "delivery complete", fixed: milestone(item), each: ["complete.content"] },
+    { name: "deliverAccess", kind: "delivery complete", fixed: milestone(item), each: ["complete.endpoint"] },
+  ];
+  return milestoneState(item)?.mode === "api" ? responses.reverse() : responses;
+};
 
 const settlement = (item: Item): TaskResponse => ({
   name: "settle",
@@ -123,7 +153,7 @@ const issue: Responder = (item) => {
     name: "issue",
     kind: isVersion1 ? "certify issue" : "TitleDecision.issue",
     fixed: { [path("subject")]: item.id },
-    initial: { [path("valid_to_s")]: lastDayAfter(3, item.nowMs) },
+    initial: { [path("valid_to_s")]: lastDayAfter(36, item.nowMs) },
     shared: [path("valid_to_s")],
     each: isJoint ? rights.map(path) : [],
     more: [

@@ -21,8 +21,11 @@ export const words = inBothLanguages(
       "The task is complete once all parties have signed. To change the details, decline the request first.",
     openRequest: "Open in inbox",
     shortfall: (amount: string) => `Your balance is ${amount} too low`,
-    shortfallWhy: (needed: string, available: string) =>
-      `You need ${needed} and have ${available} available. Transfer the difference to the settlement bank, and return once it has recorded the deposit.`,
+    shortfallWhy: (needed: string, available: string, exchange: Part): Part => [
+      `You need ${needed} and have ${available} available at `,
+      exchange,
+      ". Transfer the difference to its settlement bank, and return once the deposit is recorded.",
+    ],
     addFunds: "Add funds",
     noForm: "This task has no form of its own",
     noFormWhy: "Check its details, then choose the matching form.",
@@ -40,6 +43,34 @@ export const words = inBothLanguages(
       matches: "Matches",
       differs: "Does not match the request. Check the number, or ask the payee before you pay.",
     },
+    next: (task: string) => `Next: ${task}`,
+    waitingFor: (names: Part): Part => ["Waiting for ", names],
+    listedTerms: "View the listing and its terms",
+
+    hints: {
+      contractText:
+        "Attach the document agreed between buyer and seller, usually based on the listing's terms. It is not uploaded, so send the other signers a copy.",
+      orderedTerm: "The default covers the months ordered, counted from today.",
+      defaultTerm: "The order specifies no term. The default is 12 months from today.",
+      score: "Rate the delivery from 0 to 100%. The score is recorded, but does not affect the payment.",
+      invoice: "Attach the seller's invoice to the buyer for this amount. The file is not uploaded.",
+    },
+    delivery: {
+      file: "Delivered file",
+      access: "Delivered access address",
+      where:
+        "The seller sends it to you directly; the ledger stores only its digest. If you have not received it, ask the seller or reject the delivery before the deadline.",
+      size: "Size (bytes)",
+      rows: "Rows",
+      salted: "The delivery has a salted digest, so this page cannot check it.",
+      checkFile: "Check the received file",
+      checkFileHint: "The file is not uploaded.",
+      fileMatches: "This file matches the recorded delivery.",
+      fileDiffers: "This file differs from the recorded delivery. Ask the seller for the original file.",
+      checkAddress: "Check the received address",
+      addressMatches: "This address matches the recorded delivery.",
+      addressDiffers: "This address differs from the recorded delivery.",
+    },
 
     facts: {
       buyer: "Buyer",
@@ -51,6 +82,10 @@ export const words = inBothLanguages(
       unregistered:
         "The request contains only a digest (a digital fingerprint). Pay to the account in your own records.",
       withdrawn: "(withdrawn after the request)",
+      orderNumber: "Order number",
+      method: "Delivery method",
+      split: "Revenue split",
+      viewShares: "View the agreed shares",
       quantity: "Quantity",
       purpose: "Purpose",
       region: "Region",
@@ -102,7 +137,7 @@ export const words = inBothLanguages(
     },
     notes: {
       acceptOrder: "Next, you agree a contract with the buyer.",
-      sign: "The seller, the buyer and the exchange all sign.",
+      sign: "Only one party fills in this form, usually the seller. The other party and the exchange then sign from their inboxes.",
       hold: "The seller is paid only after the delivery is accepted.",
       start: "Send the data to the buyer outside the ledger, then record the delivery as finished.",
       accept: "Acceptance is final, and allows the exchange to pay the seller.",
@@ -127,8 +162,11 @@ export const words = inBothLanguages(
     inInboxWhy: "各方签署后即办结。如需修改内容，请先拒签该请求。",
     openRequest: "在会签箱中查看",
     shortfall: (amount) => `余额不足，还差 ${amount}`,
-    shortfallWhy: (needed, available) =>
-      `需预留 ${needed}，可用余额为 ${available}。请向结算银行转入差额，待银行登记入金后再办理。`,
+    shortfallWhy: (needed, available, exchange) => [
+      `需预留 ${needed}，您在`,
+      exchange,
+      `的可用余额为 ${available}。请向其结算银行转入差额，待银行登记入金后再办理。`,
+    ],
     addFunds: "入金",
     noForm: "该事项没有专用表单",
     noFormWhy: "请查看详情，再选择相应的表单。",
@@ -146,6 +184,33 @@ export const words = inBothLanguages(
       matches: "一致",
       differs: "与出金申请不一致。请检查账号，或在出金前向收款方核实。",
     },
+    next: (task) => `下一步：${task}`,
+    waitingFor: (names) => ["待", names, "办理"],
+    listedTerms: "查看挂牌及其条款",
+
+    hints: {
+      contractText:
+        "请选择买卖双方商定的合同文件，通常以挂牌条款为基础。文件不会上传，请另行发送给其他签署方。",
+      orderedTerm: "默认按订购月数自今日起算。",
+      defaultTerm: "订单未约定期限，默认自今日起 12 个月。",
+      score: "请按 0 至 100% 为本次交付评分。评分仅作记录，不影响付款。",
+      invoice: "请选择卖方就本笔金额向买方开具的发票。文件不会上传。",
+    },
+    delivery: {
+      file: "交付的文件",
+      access: "交付的接入地址",
+      where: "由卖方直接发送给您，账本只保存其哈希值。如未收到，请在期限前联系卖方或拒收。",
+      size: "大小（字节）",
+      rows: "行数",
+      salted: "交付哈希值已加盐，无法在本页比对。",
+      checkFile: "比对收到的文件",
+      checkFileHint: "文件不会上传。",
+      fileMatches: "此文件与交付记录一致。",
+      fileDiffers: "此文件与交付记录不一致，请向卖方索取原始文件。",
+      checkAddress: "比对收到的地址",
+      addressMatches: "此地址与交付记录一致。",
+      addressDiffers: "此地址与交付记录不一致。",
+    },
 
     facts: {
       buyer: "买方",
@@ -156,6 +221,10 @@ export const words = inBothLanguages(
       account: "收款账户",
       unregistered: "申请中只有账户的哈希值（数字指纹），请向收款方的预留账户出金。",
       withdrawn: "（申请后已撤销）",
+      orderNumber: "订单号",
+      method: "交付方式",
+      split: "收益分配",
+      viewShares: "查看约定的分配比例",
       quantity: "数量",
       purpose: "用途",
       region: "地区",
@@ -207,7 +276,7 @@ export const words = inBothLanguages(
     },
     notes: {
       acceptOrder: "接受后，需与买方签署合同。",
-      sign: "合同由卖方、买方和数据交易机构三方签署。",
+      sign: "本表只需一方填写，通常为卖方；另一方和数据交易机构随后在会签箱中签署。",
       hold: "验收通过后，款项才会支付给卖方。",
       start: "请在账本之外向买方传送数据，再登记完成交付。",
       accept: "验收后不可撤回，数据交易机构即可向卖方结算。",

@@ -1,0 +1,30 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { Banner } from "../../components/Banner.tsx";
+import type { Contract } from "../../ledger/deal/contract.ts";
+import { orderNumber } from "../../ledger/deal/order_number.ts";
+import { relatedTo } from "../../ledger/related.ts";
+import { listed } from "../../listed.ts";
+import { useLoaded } from "../../loaded.ts";
+import { words } from "./words.ts";
+
+/** Warns a buyer against ordering a product twice. */
+export function OpenOrders({ buyer, product }: { buyer: string; product: string }) {
+  const { value = [] } = useLoaded(
+    (signal) =>
+      relatedTo<Shape<"OrderState"> | Contract>(`org/${buyer}`, ["order", "contract"], signal, {
+        open: true,
+      }),
+    [buyer],
+  );
+  const links = value
+    .filter(({ fields }) => fields.buyer === buyer && fields.product === product)
+    .map((deal) => <a href={to("deal", deal.id)}>{orderNumber(deal)}</a>);
+  return (
+    links.length > 0 && (
+      <Banner tone="info" title={words().alreadyOrdered(links.length)}>
+        <p>{listed(links)}</p>
+      </Banner>
+    )
+  );
+}

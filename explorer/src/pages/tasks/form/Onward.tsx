@@ -1,0 +1,49 @@
+import { Button } from "../../../components/Button.tsx";
+import { Actors } from "../../../ledger/deal/Actors.tsx";
+import { loadTasks } from "../../../ledger/deal/next.ts";
+import { taskName } from "../../../ledger/deal/words.ts";
+import { useLoaded } from "../../../loaded.ts";
+import { loadQueue } from "../queue.ts";
+import { addressOf, batchAddress, canBatch, detailsAddress, itemKey, type Task } from "../task.ts";
+import { words } from "./words.ts";
+
+async function loadFollowing(done: readonly Task[], by: string, signal: AbortSignal) {
+  const single = done.length === 1 ? done[0] : undefined;
+  const [{ tasks }, pending] = await Promise.all([
+    loadQueue(by, signal),
+    single ? loadTasks({ of: single.subject }, signal) : [],
+  ]);
+  const own = tasks.filter(({ id, next }) => !next.optional && done.some((task) => task.id === id));
+  const first = own.find((task) => done.map(itemKey).includes(itemKey(task))) ?? own[0];
+  const batch = own.filter((task) => !single && canBatch(task) && task.next.action === first?.next.action);
+  const others = pending.flatMap(({ tasks }) => tasks).filter(({ optional }) => !optional);
+  return {
+    own: first && {
+      action: first.next.action,
+      href: batch.length > 1 ? batchAddress(first.next.action, batch.map(itemKey)) : addressOf(first),
+    },
+    other: others.find(({ milestone }) => milestone === single?.next.milestone) ?? others[0],
+    details: single && detailsAddress(single),
+  };
+}
+
+/** Follows completed tasks with the reader's next task on the same objects, or else names the party that acts next. */
+export function Onward({ done, by }: { done: readonly Task[]; by: string }) {
+  const say = words();
+  const { own, other, details } = useLoaded((signal) => loadFollowing(done, by, signal), []).value ?? {};
+  if (own)
+    return (
+      <Button kind="primary" href={own.href}>
+        {say.next(taskName(own.action))}
+      </Button>
+    );
+  if (other)
+    return (
+      <p>
+        {say.next(taskName(other.action))}
+        <br />
+        {say.waitingFor(<Actors of={other} reader={by} />)}
+      </p>
+    );
+  return details ? <Button href={details}>{say.viewDetails}</Button> : null;
+}
