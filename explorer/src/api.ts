@@ -2,7 +2,7 @@
 
 import { type LedgerNode, NodeProblem, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
-import { nodeUrl, pinnedChainId } from "./identity/connection.ts";
+import { nodeUrl, pinnedChainId } from "./connection.ts";
 import { renewSession, sessionToken } from "./session.ts";
 
 export const answerTimeoutMs = 30_000;

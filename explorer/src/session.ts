@@ -1,7 +1,7 @@
 // The session token, shared by all tabs. Its storage item is empty after expiry, and absent after sign-out.
 
 import { changeNotifier } from "./changes.ts";
-import { isSigningApp, nodeUrl } from "./identity/connection.ts";
+import { isSigningApp, nodeUrl } from "./connection.ts";
 
 // The signing app has one storage area for all nodes, and no node may receive another's token.
 const item = isSigningApp ? `circula-session ${nodeUrl()}` : "circula-session";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Who } from "../src/api_types.ts";
 import { words } from "../src/ledger/words.ts";
-import { homeOf, memberLinks, publicLinks } from "../src/shell/links.ts";
+import { homeOf, memberLinks, publicLinks } from "../src/navigation.ts";
 import { pages as routes } from "../src/shell/pages.ts";
 import { nodes, status } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";

@@ -1,7 +1,7 @@
 import { type Answer, fromHex, type Shape } from "circula";
 import { ask } from "../api.ts";
 import type { Status, Subject, Who } from "../api_types.ts";
-import { pinnedChainId } from "../identity/connection.ts";
+import { pinnedChainId } from "../connection.ts";
 import { canSignHere } from "../identity/keys.ts";
 
 export interface SigningContext {

@@ -5,7 +5,7 @@ import { Field } from "../components/Field.tsx";
 import { Form } from "../components/Form.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { UserText } from "../components/UserText.tsx";
-import { isSigningApp, nodeUrl } from "./connection.ts";
+import { isSigningApp, nodeUrl } from "../connection.ts";
 import { InputError } from "./input.ts";
 import { type KeyFile, readKeyFiles } from "./key_files.ts";
 import { idleMinutes } from "./keys.ts";

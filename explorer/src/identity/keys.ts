@@ -3,8 +3,8 @@
 import { ask } from "../api.ts";
 import type { Status } from "../api_types.ts";
 import { changeNotifier } from "../changes.ts";
+import { isSigningApp } from "../connection.ts";
 import { renewSession, renewSessionWith } from "../session.ts";
-import { isSigningApp } from "./connection.ts";
 
 export interface UnlockedKey {
   /** The public key, in hex. */

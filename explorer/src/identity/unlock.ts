@@ -3,8 +3,8 @@
 import { closeSession, fromHex, LedgerError, openSession, publicKey, type Shape, toHex } from "circula";
 import { ApiProblem, anonymousNode, answerTimeoutMs, ask, hasCode, problemOf } from "../api.ts";
 import type { Status, Subject, Who } from "../api_types.ts";
+import { pinnedChainId } from "../connection.ts";
 import { renewSession, sessionToken, startSession } from "../session.ts";
-import { pinnedChainId } from "./connection.ts";
 import { InputError } from "./input.ts";
 import { decryptKey, type KeyFile } from "./key_files.ts";
 import { addKeys, lockKeys, type UnlockedKey, unlockedKeys } from "./keys.ts";

@@ -3,7 +3,7 @@
 
 import { to } from "../address.ts";
 import { askForText } from "../api.ts";
-import { chainIdIn, isSigningApp, pinnedPolicy, pinPolicy } from "../identity/connection.ts";
+import { chainIdIn, isSigningApp, pinnedPolicy, pinPolicy } from "../connection.ts";
 import { language } from "../language.ts";
 import type { Checked } from "./checked.ts";
 import type { Job, JobReply, Jobs } from "./worker.ts";

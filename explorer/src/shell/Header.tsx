@@ -5,9 +5,9 @@ import type { Who } from "../api_types.ts";
 import { Button } from "../components/Button.tsx";
 import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
+import { homeOf, type Link, linkIcons, memberLinks, publicLinks, sectionOf } from "../navigation.ts";
 import { Account } from "./Account.tsx";
 import { InboxCount } from "./InboxCount.tsx";
-import { homeOf, type Link, linkIcons, memberLinks, publicLinks, sectionOf } from "./links.ts";
 import { words } from "./words.ts";
 
 interface Props {

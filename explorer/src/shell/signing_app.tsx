@@ -2,7 +2,7 @@
 
 import { render } from "preact";
 import { to } from "../address.ts";
-import { connection } from "../identity/connection.ts";
+import { connection } from "../connection.ts";
 import { Setup } from "../pages/settings/Setup.tsx";
 import { sessionToken } from "../session.ts";
 import "../style.css";

@@ -1,8 +1,8 @@
 import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
+import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
-import { membersOnly } from "../../members_only.tsx";
 import { words } from "./words.ts";
 
 export default membersOnly(({ who }) => {

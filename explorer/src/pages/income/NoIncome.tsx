@@ -3,7 +3,7 @@ import type { Who } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Section } from "../../components/Layout.tsx";
-import { memberLinks } from "../../shell/links.ts";
+import { memberLinks } from "../../navigation.ts";
 import type { Payee } from "./load.ts";
 import { words } from "./words.ts";
 

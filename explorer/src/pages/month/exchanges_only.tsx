@@ -1,8 +1,8 @@
 import type { ComponentType } from "preact";
 import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { words } from "./words.ts";
 
 export const exchangesOnly = (Page: ComponentType<MemberPageProps>) =>

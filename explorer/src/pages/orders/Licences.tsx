@@ -1,7 +1,7 @@
 import { Answer } from "../../components/Answer.tsx";
+import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { membersOnly } from "../../members_only.tsx";
 import { loadLicences } from "./load.ts";
 import { Sides } from "./Sides.tsx";
 import { LicenceTable } from "./tables.tsx";

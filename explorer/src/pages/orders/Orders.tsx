@@ -1,10 +1,10 @@
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { loadHeldOrders, loadOrders } from "./load.ts";
 import { Sides } from "./Sides.tsx";
 import { OrderTable } from "./tables.tsx";

@@ -6,11 +6,11 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { Disclosure } from "../../components/Layout.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
 

@@ -3,6 +3,7 @@ import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
@@ -15,7 +16,6 @@ import {
 } from "../../ledger/columns.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { loadRows, type Row, type View } from "./load.ts";
 import { words } from "./words.ts";
 

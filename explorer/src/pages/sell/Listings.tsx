@@ -4,12 +4,12 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { lazy } from "../../components/lazy.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isProduct, loadRights, titleIds } from "../../ledger/holdings.ts";
 import { isLive, loadOffers } from "../../ledger/offers.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { ListingTable } from "./ListingTable.tsx";
 import { words } from "./words.ts";
 

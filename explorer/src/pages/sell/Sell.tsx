@@ -7,6 +7,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { lazy } from "../../components/lazy.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Stepper } from "../../components/Stepper.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -17,7 +18,6 @@ import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import type { StageProps } from "./forms/props.ts";
 import { ListingTable } from "./ListingTable.tsx";
 import {

@@ -7,7 +7,7 @@ import { Field } from "../../components/Field.tsx";
 import { Form } from "../../components/Form.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { chainIdIn, connection, saveConnection } from "../../identity/connection.ts";
+import { chainIdIn, connection, saveConnection } from "../../connection.ts";
 import { InputError } from "../../identity/input.ts";
 import { signOut } from "../../identity/sign_out.ts";
 import { useAttempt } from "../../identity/use_attempt.ts";

@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { nodeUrl } from "../../identity/connection.ts";
+import { nodeUrl } from "../../connection.ts";
 import { canSignHere, lockKeys, useUnlockedKeys } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { useLoaded } from "../../loaded.ts";

@@ -3,7 +3,7 @@ import { Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
-import { connection } from "../../identity/connection.ts";
+import { connection } from "../../connection.ts";
 import { ConnectionForm } from "./ConnectionForm.tsx";
 import { Keys } from "./Keys.tsx";
 import { words } from "./words.ts";

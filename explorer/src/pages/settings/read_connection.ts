@@ -1,7 +1,7 @@
 import { ask, Fault, parsePolicy } from "circula";
 import { ApiProblem, answerTimeoutMs, nodeAt, problemOf } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
-import { type Connection, chainIdIn } from "../../identity/connection.ts";
+import { type Connection, chainIdIn } from "../../connection.ts";
 import { InputError, readText } from "../../identity/input.ts";
 import { words } from "./words.ts";
 

@@ -7,7 +7,7 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { isSigningApp, nodeUrl, publicLink } from "../../identity/connection.ts";
+import { isSigningApp, nodeUrl, publicLink } from "../../connection.ts";
 import { canSignHere } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { useLoaded } from "../../loaded.ts";

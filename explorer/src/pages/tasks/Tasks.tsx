@@ -1,7 +1,7 @@
 import { Answer } from "../../components/Answer.tsx";
 import { lazy } from "../../components/lazy.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type MemberPageProps, membersOnly } from "../../members_only.tsx";
 import { InNotice } from "./InNotice.tsx";
 import { loadQueue, refresh } from "./queue.ts";
 import { TaskList } from "./TaskList.tsx";

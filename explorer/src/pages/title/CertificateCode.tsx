@@ -1,6 +1,6 @@
 import encodeQR from "qr";
 import { to } from "../../address.ts";
-import { publicLink } from "../../identity/connection.ts";
+import { publicLink } from "../../connection.ts";
 import { words } from "./words.ts";
 
 /** The margin that ISO/IEC 18004 requires. */

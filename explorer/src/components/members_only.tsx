@@ -1,7 +1,7 @@
 import type { ComponentType } from "preact";
-import type { PageProps } from "./address.ts";
-import type { Who } from "./api_types.ts";
-import { SignInRequired } from "./components/Problem.tsx";
+import type { PageProps } from "../address.ts";
+import type { Who } from "../api_types.ts";
+import { SignInRequired } from "./Problem.tsx";
 
 export type MemberPageProps = PageProps & { readonly who: Who };
 

@@ -28,7 +28,7 @@ import {
   Users,
   Wallet,
 } from "lucide-preact";
-import type { Who } from "../api_types.ts";
+import type { Who } from "./api_types.ts";
 
 /** Every link by its route, in menu order. */
 export const linkIcons = {
