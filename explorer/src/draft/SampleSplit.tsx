@@ -5,7 +5,7 @@ import { firstSale } from "../ledger/income/first_sale.ts";
 import { words as incomeWords } from "../ledger/income/words.ts";
 import { wordFor } from "../ledger/words.ts";
 import { createdBy } from "./created.ts";
-import { bodyOf } from "./requests.ts";
+import { agreementIn, offerIn } from "./requests.ts";
 import { nameIn, type ProvenState } from "./review/proven.ts";
 import { Party } from "./review/Summary.tsx";
 import { words } from "./words.ts";
@@ -21,10 +21,10 @@ const samplePriceMinor = 1_000_000n;
 
 /** Each payee's amount from one sale, if the record registers a revenue agreement. */
 export function SampleSplit({ record, records, state }: Props) {
-  const { terms, currency } = bodyOf({ record }, "Agreement")?.register ?? {};
+  const { terms, currency } = agreementIn({ record }) ?? {};
   if (!terms || !currency) return null;
   const listing = records
-    .map((other) => bodyOf({ record: other }, "Listing")?.list)
+    .map((other) => offerIn({ record: other }))
     .find((list) => list?.agreement === objectText("agreement", createdBy(record)));
   const price = BigInt(listing?.price_minor ?? 0) || samplePriceMinor;
   const lines = firstSale(terms, price);

@@ -99,3 +99,13 @@ function decode(
     throw fault;
   }
 }
+
+type WithRecord = Pick<SignatureRequest, "record">;
+
+/** The revenue agreement that a record of either version registers. */
+export const agreementIn = (of: WithRecord) =>
+  (bodyOf(of, "AgreementV2") ?? bodyOf(of, "Agreement"))?.register;
+
+/** The offer that a record of either version lists. */
+export const offerIn = (of: WithRecord) =>
+  bodyOf(of, "DetailedListing")?.list?.offer ?? bodyOf(of, "Listing")?.list;

@@ -67,6 +67,7 @@ test.skipIf(!program || !chromiumPath).each([
     });
     await openFromInbox(partner);
     await partner.locator(".draft").getByText(name).first().waitFor();
+    await partner.locator(".draft").getByText("2,940.00").waitFor();
     await picture(partner, "review");
     await confirm(partner);
     await signFromInbox(exchange);

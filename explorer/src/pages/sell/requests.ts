@@ -1,7 +1,7 @@
 // Matches the requests in an organisation's inbox with the stages of selling.
 import { objectText } from "circula";
 import { createdBy } from "../../draft/created.ts";
-import { bodyOf, recentRequests, type SignatureRequest } from "../../draft/requests.ts";
+import { agreementIn, bodyOf, offerIn, recentRequests, type SignatureRequest } from "../../draft/requests.ts";
 
 export type StageRequest = SignatureRequest & NonNullable<ReturnType<typeof subjectOf>>;
 
@@ -18,8 +18,8 @@ function subjectOf(request: SignatureRequest) {
   if (asset) return { stage: "data", title: objectText("asset", created) } as const;
   if (bodyOf(request, "Product")?.register)
     return { stage: "product", title: objectText("product", created) } as const;
-  const split = (bodyOf(request, "AgreementV2") ?? bodyOf(request, "Agreement"))?.register;
+  const split = agreementIn(request);
   if (split) return { stage: "split", title: split.product ?? "" } as const;
-  const offer = bodyOf(request, "DetailedListing")?.list?.offer ?? bodyOf(request, "Listing")?.list;
+  const offer = offerIn(request);
   return offer && ({ stage: "listing", title: offer.product ?? "" } as const);
 }
