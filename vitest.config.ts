@@ -1,4 +1,13 @@
 import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+
+/** Without recorded timings, Vitest starts with the largest files. The two slowest files are small. */
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isSlow = ({ moduleId }: TestSpecification) => Number(/\/(demo|journey)\.test\.ts$/.test(moduleId));
+    return (await super.sort(files)).sort((a, b) => isSlow(b) - isSlow(a));
+  }
+}
 
 export default defineConfig({
   resolve: { conditions: ["circula-source"] },
@@ -9,6 +18,7 @@ export default defineConfig({
     hookTimeout: 120_000,
     // Tests wait for their browsers more than they compute: on two cores one at a time takes half as long again.
     maxWorkers: 3,
+    sequence: { sequencer: SlowestFirst },
     projects: [
       { extends: true, test: { name: "sdk", include: ["sdk/js/tests/**/*.test.ts"] } },
       {

@@ -4,7 +4,7 @@ import { wasCutShort } from "../src/loaded.ts";
 
 /** A node that has `total` rows, and tells them a thousand at a time. */
 function node(total: number) {
-  vi.stubGlobal("sessionStorage", { getItem: () => null });
+  vi.stubGlobal("localStorage", { getItem: () => null });
   vi.stubGlobal("location", { origin: "http://node.invalid" });
   vi.stubGlobal("fetch", async (url: URL) => {
     const from = Number(url.searchParams.get("from") ?? 0);

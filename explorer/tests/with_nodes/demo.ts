@@ -14,6 +14,8 @@ export interface Demo {
   readonly directory: string;
   /** What a command says, in the home of a member. */
   run(member: string, ...words: string[]): string;
+  /** One sign-in link per member, because a key's 17th session would end the one that the demo printed. */
+  link(member: string): string;
   /** Ends one node, as a power cut would. */
   kill(node: number): void;
   end(): Promise<void>;
@@ -39,6 +41,7 @@ export function startDemo(): Demo {
     demo.once("error", fail);
     demo.once("close", () => fail(new Error(`The demo ended:\n${said}`)));
   });
+  const links: Record<string, string> = {};
   return {
     ready,
     directory,
@@ -47,6 +50,10 @@ export function startDemo(): Demo {
         encoding: "utf8",
         cwd: room,
       }),
+    link(member) {
+      links[member] ??= this.run(member, "page").trim();
+      return links[member];
+    },
     kill(node) {
       const [pid] = readFileSync(join(directory, `${node}/node.pid`), "utf8").split(" ");
       process.kill(Number(pid), "SIGKILL");

@@ -10,7 +10,7 @@ import { demo, open } from "./fixture.ts";
 const dataset = "Container dwell times";
 
 async function openMoney(member: string, name = dataset): Promise<Page> {
-  const page = await open(demo.run(member, "page").trim(), "en-GB");
+  const page = await open(demo.link(member), "en-GB");
   await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
   await page.goto(new URL(`#/case/${name}?tab=money`, page.url()).href);
   await page.getByRole("heading", { level: 1, name }).waitFor();

@@ -52,7 +52,7 @@ export async function picture(page: Page, name: string) {
 }
 /** Signs in, and goes on to a page that the header names. */
 export async function signIn(member: string, locale: string, to: string) {
-  const page = await open(demo.run(member, "page").trim(), locale);
+  const page = await open(demo.link(member), locale);
   // Visitors see some of these links too, and following one too early abandons the sign-in.
   await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
   await page.locator(`.member .menu a[href='#/${to}']`).click();

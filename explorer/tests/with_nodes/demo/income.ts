@@ -142,7 +142,7 @@ export default function tests(): void {
       demo.run(member, "statement", ...words, "--year", "2023", "--currency", "CNY", "-q", ...more);
     const { kind, org, exchange, lines, lines_minor, closing_minor } = JSON.parse(command("--json"));
     expect(lines.length).toBeGreaterThan(1);
-    const page = await open(demo.run(member, "page").trim(), locale);
+    const page = await open(demo.link(member), locale);
     await page.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
     const address = kind ? `#/account/${kind}/${org}/${exchange}/CNY/2023` : "#/income/2023/lines";
     await page.goto(new URL(address, page.url()).href);

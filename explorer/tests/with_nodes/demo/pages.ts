@@ -81,7 +81,7 @@ export default function tests(): void {
     test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator"])(
       "pages of %s",
       async (member) => {
-        const { origin } = new URL(demo.run("exchange-a", "page"));
+        const { origin } = new URL(demo.link("exchange-a"));
         const page =
           member === "visitor" ? await open(origin, locale) : await signIn(member, locale, "nodes");
         await page.emulateMedia({ colorScheme });

@@ -21,7 +21,7 @@ const languages = [
 
 export default function tests(): void {
   test.each(languages)("a stranger finds who holds some data: $locale", async (say) => {
-    const { origin } = new URL(demo.run("exchange-a", "page"));
+    const { origin } = new URL(demo.link("exchange-a"));
     const page = await open(`${origin}/#/certificate`, say.locale);
     await page.getByRole("searchbox").first().fill("bus gps traces");
     await page.keyboard.press("Enter");
@@ -40,7 +40,7 @@ export default function tests(): void {
   });
 
   test.each(languages)("a node that lengthens a certificate is found out: $locale", async (say) => {
-    const { origin } = new URL(demo.run("exchange-a", "page"));
+    const { origin } = new URL(demo.link("exchange-a"));
     const page = await open(`${origin}/#/find/bus gps traces`, say.locale);
     await page.getByRole("link", { name: "Bus GPS traces" }).first().click();
     await page.locator(".side a[href^='#/certificate/']").first().click();
@@ -59,7 +59,7 @@ export default function tests(): void {
   });
 
   test("a product frozen through its source is marked wherever it is offered", async () => {
-    const { origin } = new URL(demo.run("exchange-a", "page"));
+    const { origin } = new URL(demo.link("exchange-a"));
     const page = await open(`${origin}/#/market/2023/listed`, "en-GB");
     const row = page.getByRole("row").filter({ hasText: "Frozen" }).first();
     await row.locator("a[href^='#/listing/']").click();
@@ -84,7 +84,7 @@ export default function tests(): void {
   test("a dated extract takes 3 clicks from the regulator's home, and the command line verifies it", async () => {
     const run = (...words: string[]) => JSON.parse(demo.run("exchange-a", ...words, "--json"));
     const { id } = run("find", "Bus GPS traces").found[0];
-    const page = await open(demo.run("regulator", "page").trim(), "en-GB");
+    const page = await open(demo.link("regulator"), "en-GB");
     const counter = await page.evaluateHandle(() => {
       const counted = { clicks: 0 };
       addEventListener("pointerdown", () => counted.clicks++);
