@@ -49,11 +49,11 @@ export const words = inBothLanguages(
 
     hints: {
       contractText:
-        "Attach the document agreed between buyer and seller, usually based on the listing's terms. It is not uploaded, so send the other signers a copy.",
+        "Attach the document agreed between buyer and seller, usually based on the listing's terms. Send the other signers a copy.",
       orderedTerm: "The default covers the months ordered, counted from today.",
       defaultTerm: "The order specifies no term. The default is 12 months from today.",
       score: "Rate the delivery from 0 to 100%. The score is recorded, but does not affect the payment.",
-      invoice: "Attach the seller's invoice to the buyer for this amount. The file is not uploaded.",
+      invoice: "Attach the seller's invoice to the buyer for this amount.",
     },
     delivery: {
       file: "Delivered file",
@@ -189,12 +189,11 @@ export const words = inBothLanguages(
     listedTerms: "查看挂牌及其条款",
 
     hints: {
-      contractText:
-        "请选择买卖双方商定的合同文件，通常以挂牌条款为基础。文件不会上传，请另行发送给其他签署方。",
+      contractText: "请选择买卖双方商定的合同文件，通常以挂牌条款为基础。请另行发送给其他签署方。",
       orderedTerm: "默认按订购月数自今日起算。",
       defaultTerm: "订单未约定期限，默认自今日起 12 个月。",
       score: "请按 0 至 100% 为本次交付评分。评分仅作记录，不影响付款。",
-      invoice: "请选择卖方就本笔金额向买方开具的发票。文件不会上传。",
+      invoice: "请选择卖方就本笔金额向买方开具的发票。",
     },
     delivery: {
       file: "交付的文件",
