@@ -124,7 +124,7 @@ describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", ()
         : realFetch(url, init),
     );
     await expect(give("vendor-b", draft)).rejects.toMatchObject({ code: "E_CONNECT" });
-    expect(run("provider", "tasks", id)).toContain("submit the signed draft");
+    expect(run("provider", "tasks", id)).toContain("submit the signed request");
     if (client === "SDK") await give("vendor-b", draft);
     else run("provider", "approval", "give", id, "-y");
     expect(await stateOf(id)).toMatchObject({ status: "executed" });
