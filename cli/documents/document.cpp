@@ -200,12 +200,10 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
   for (const std::string& proof : parts.proofs)
     proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
   const json::object& first = sheets.front().get_object();
-  json::object values{{"title", first.at("title")},
-                      {"date", first.at("date")},
-                      {"version", std::to_string(version)},
-                      {"version_1", version == 1},
-                      {"style", document_file("style.css")},
-                      {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
+  json::object values{
+      {"title", first.at("title")},          {"date", first.at("date")},
+      {"version", std::to_string(version)},  {"version_1", version == 1},
+      {"style", document_file("style.css")}, {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
   add_language(values, parts.language);
   if (!parts.report.empty())
     values["audit"] = json::object{{"checkpoint", crypto::to_base64(crypto::as_bytes(parts.checkpoint))},
