@@ -68,6 +68,8 @@ struct DryRun {
   std::vector<Requirement> requirements;
   std::vector<AppliedEffect> effects;
   std::vector<SubjectKey> of_parties;  // read or changed, and for their parties only
+  // The signatures that approval policies add. Set if the rule succeeded and any signer has a policy.
+  std::optional<std::vector<Requirement>> by_policies = {};
 };
 
 // A subject of the executed state with its proof, as of block `height`.

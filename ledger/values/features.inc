@@ -120,3 +120,7 @@ CIRCULA_FEATURE(kGuarantees, 3, "Violations of the [guarantees](../../guarantees
                 "Reported by the audit", "Fail the audit")
 CIRCULA_FEATURE(kApprovalInbox, 3, "Collecting signatures for a draft",
                 "By exchanging files", "Also in the [approval inbox](approvals.md)")
+CIRCULA_FEATURE(kApprovalPolicies, 3, "Required signatures",
+                "The same for all organisations", "An [approval policy](controls.md#policy) can add to them")
+CIRCULA_FEATURE(kMandates, 3, "Acting for another organisation",
+                "Not possible", "Within a [mandate](controls.md#delegate)")
