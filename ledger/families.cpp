@@ -18,6 +18,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
+#include "ledger/attestation_family.h"
 #include "ledger/decisions/resolution.h"
 #include "ledger/format/genesis.h"
 #include "ledger/market/listing.h"
@@ -78,6 +79,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kPurchasedLicenceFamily, Feature::kPurchasedLicences},
     {&kApprovalFamily, Feature::kApprovalInbox},
     {&kPendingUpgradeFamily, Feature::kExpiringUpgrades},
+    {&kAttestationFamily, Feature::kAttestations},
 };
 
 template <std::uint16_t version>

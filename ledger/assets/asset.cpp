@@ -28,16 +28,6 @@ constexpr std::uint32_t kSubjectBuckets[] = {0, 100, 1'000, 10'000, 100'000, 1'0
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
 
-// "GB/T 36344-2018", "ISO/IEC 25012": as it is printed, in one line.
-Result<void> check_standard(const std::string& code, const std::string& field) {
-  if (auto good = check_text(code, kStandardBytesMax, field); !good) return good;
-  const bool known = std::ranges::all_of(code, [](char c) {
-    return is_digit(c) || is_capital(c) || c == '/' || c == ' ' || c == '-' || c == '.';
-  });
-  if (known && !code.empty() && is_capital(code.front()) && code.back() != ' ') return {};
-  return error(Code::E_FORMAT, "expected a standard code such as GB/T 36344-2018", field);
-}
-
 Result<void> check_codes(std::uint32_t rules, const proto::AssetDescription& description) {
   if (auto good = check_region(rules, description.region(), "description.region"); !good) return good;
   if (auto good = check_industry(rules, description.industry(), "description.industry"); !good) return good;
@@ -103,6 +93,15 @@ Result<void> check_lists(const proto::AssetDescription& description) {
 }
 
 }  // namespace
+
+Result<void> check_standard(const std::string& code, const std::string& field) {
+  if (auto good = check_text(code, kStandardBytesMax, field); !good) return good;
+  const bool known = std::ranges::all_of(code, [](char c) {
+    return is_digit(c) || is_capital(c) || c == '/' || c == ' ' || c == '-' || c == '.';
+  });
+  if (known && !code.empty() && is_capital(code.front()) && code.back() != ' ') return {};
+  return error(Code::E_FORMAT, "expected a standard code such as GB/T 36344-2018", field);
+}
 
 Result<void> check_asset_description(std::uint32_t rules, const proto::AssetDescription& description) {
   if (description.asset_class() == proto::ASSET_CLASS_UNSPECIFIED)

@@ -23,6 +23,8 @@ inline constexpr std::uint16_t kEffectAssetRegistered = 601;
 inline constexpr std::uint32_t kGradeImportant = 5;
 inline constexpr std::uint32_t kGradeCore = 6;
 
+// Accepts the printed code of a standard, such as "GB/T 36344-2018" or "ISO/IEC 25012".
+[[nodiscard]] Result<void> check_standard(const std::string& code, const std::string& field);
 // What a description alone decides.
 [[nodiscard]] Result<void> check_asset_description(std::uint32_t rules,
                                                    const proto::AssetDescription& description);

@@ -124,3 +124,5 @@ CIRCULA_FEATURE(kApprovalPolicies, 3, "Required signatures",
                 "The same for all organisations", "An [approval policy](controls.md#policy) can add to them")
 CIRCULA_FEATURE(kMandates, 3, "Acting for another organisation",
                 "Not possible", "Within a [mandate](controls.md#delegate)")
+CIRCULA_FEATURE(kAttestations, 3, "[Attestations](attestations.md)",
+                "None", "Credentials, assessments, valuations and filings")

@@ -46,12 +46,12 @@ CIRCULA_CODE(11, E_ROLE, kExecution, 403, false, 5,
              "Use an organisation with the required role, and a key with the required usage.",
              "Wrong role", "角色不符")
 CIRCULA_CODE(12, E_POLICY, kExecution, 403, false, 5,
-             "A signature required by the rules or by the organisation's policy is missing.",
-             "Collect the required signatures on a draft, then submit it.",
+             "A signature required by the rules or by an organisation's approval policy is missing.",
+             "Collect the reported signatures in the approval inbox or on a draft, then submit it.",
              "Missing approval", "缺少必要的批准签名")
 CIRCULA_CODE(13, E_DELEGATION, kExecution, 403, false, 5,
-             "The record refers to a delegation that does not exist or does not cover it.",
-             "Omit the delegation, and sign with the organisation's own keys.",
+             "The mandate does not exist, has ended or does not cover the record.",
+             "Stay within the mandate, or ask the principal to grant a new one or to sign the record itself.",
              "Invalid delegation", "授权委托无效")
 CIRCULA_CODE(14, E_ORG_SUSPENDED, kExecution, 403, false, 5,
              "An organisation involved in the record is suspended.",
@@ -160,8 +160,8 @@ CIRCULA_CODE(603, E_DUP_CONTENT, kExecution, 409, false, 4,
              "certify another title by giving a reason.",
              "Content already registered", "内容重复登记")
 CIRCULA_CODE(604, E_NO_BASIS, kExecution, 422, false, 4,
-             "The data contains personal information, and no lawful basis is recorded.",
-             "Remove or anonymise the personal information before registering the data.",
+             "The data contains personal information, and no valid lawful basis covers this use.",
+             "Anonymise the data. From rules 3, its holders can instead file a basis with `attest basis`.",
              "No lawful basis", "缺少合法性基础")
 CIRCULA_CODE(605, E_RIGHT_SOURCE, kExecution, 422, false, 4,
              "The stated basis does not support this right, or the title does not include it.",
@@ -180,12 +180,12 @@ CIRCULA_CODE(802, E_OBJECTION_OPEN, kExecution, 409, false, 4,
              "Wait until the objection is decided or withdrawn.",
              "Open objection", "存在未决异议")
 CIRCULA_CODE(803, E_ASSESS_MISSING, kExecution, 422, false, 4,
-             "There is no valid, passed assessment.",
-             "Obtain an assessment from an independent assessor.",
-             "Missing assessment", "缺少合规评估")
+             "A required compliance assessment, risk assessment or valuation is missing, expired or revoked.",
+             "Obtain it from an accredited assessor. A provider can also file its own risk assessment.",
+             "Missing assessment", "缺少评估")
 CIRCULA_CODE(804, E_RELATED, kExecution, 403, false, 5,
-             "The registrar is related to an applicant or a prospective holder.",
-             "Use an independent registrar.",
+             "The registrar, assessor or other issuer is related to an interested party.",
+             "Use an organisation that is independent of the applicants, holders and clients.",
              "Related party", "存在关联关系")
 CIRCULA_CODE(805, E_CERT_NO, kExecution, 422, false, 4,
              "A certificate number or registrar code is invalid, or the registrar cannot issue a number.",
@@ -196,6 +196,22 @@ CIRCULA_CODE(901, E_STANDING, kExecution, 403, false, 5,
              "Applicants and holders cannot object to their own title, and only they can answer an objection.",
              "Check that you are signing as the correct organisation.",
              "No standing", "无权提出或答复异议")
+CIRCULA_CODE(1001, E_CRED, kExecution, 403, false, 5,
+             "The organisation has no valid credential for this activity.",
+             "Ask its regulator to issue one with `attest credential`.",
+             "Credential required", "缺少资质")
+CIRCULA_CODE(1002, E_EXPORT, kExecution, 422, false, 4,
+             "Personal or important data would go abroad without a valid export filing.",
+             "Ask the provider to file the export to this recipient with `attest export`.",
+             "Export filing required", "缺少数据出境备案")
+CIRCULA_CODE(1003, E_ROUTE, kExecution, 422, false, 4,
+             "The data, the exporter or this year's number of persons requires a stricter export route.",
+             "File the export under the reported route.",
+             "Stricter export route required", "出境途径不符合要求")
+CIRCULA_CODE(1004, E_ASSESSOR_ROTATION, kExecution, 403, false, 5,
+             "The assessor or its affiliates have made too many consecutive yearly risk assessments for this client.",
+             "Use an unrelated assessor for this year.",
+             "Assessor rotation required", "须轮换评估机构")
 CIRCULA_CODE(1101, E_NO_RIGHT, kExecution, 403, false, 4,
              "The organisation does not hold the required right, or the signers hold too small a share.",
              "Find the holders with `circula history`, and ask them to sign.",
@@ -205,8 +221,8 @@ CIRCULA_CODE(1102, E_PPM, kExecution, 422, false, 4,
              "Correct the shares. The whole is 1,000,000 ppm, and a holder can transfer only its own share.",
              "Invalid shares", "份额不符")
 CIRCULA_CODE(1103, E_ENCUMBERED, kExecution, 409, false, 4,
-             "The share is pledged or otherwise encumbered.",
-             "Release the pledge first.",
+             "The action affects shares that are pledged.",
+             "Use only unpledged shares, or ask the lender to release the pledge.",
              "Right encumbered", "权利已设负担")
 CIRCULA_CODE(1104, E_GRADE_APPROVAL, kExecution, 403, false, 5,
              "This action on important data (grade 5) requires a regulator's approval.",
@@ -233,8 +249,8 @@ CIRCULA_CODE(1401, E_INPUT_BASIS, kExecution, 422, false, 4,
              "Use the maker's own products, or certified inputs for which it has right U or a licence to derive.",
              "No right to use the input", "无权使用上游数据")
 CIRCULA_CODE(1404, E_GRADE_LOWERED, kExecution, 422, false, 4,
-             "The grade is lower than that of an input or source.",
-             "Use a grade at least as high as that of every input and source.",
+             "The grade or the level of personal information is lower than that of an input or source.",
+             "Match the highest input or source. From rules 3, an assessor can attest a product's de-identification.",
              "Grade too low", "数据级别过低")
 CIRCULA_CODE(1501, E_NOT_CERTIFIED, kExecution, 409, false, 4,
              "The asset or product has no certificate in force, or an input's certificate was revoked.",

@@ -1,0 +1,34 @@
+#include "ledger/attestation_family.h"
+
+#include "ledger/attestations/assessments.h"
+#include "ledger/attestations/renewal.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr const AttestationRule* kAttestationRules[] = {
+    &kCredentialRule, &kCdoRule, &kConformityRule, &kQualityRule, &kComplianceRule, &kValuationRule,
+};
+
+Result<void> attest_any_kind(Execution& execution, const proto::Attest& body) {
+  return apply_attest(execution, kAttestationRules, body);
+}
+
+// A suspended licensee must still be able to report an erasure.
+bool reports_erasure(const proto::Attest& body) { return body.has_erasure(); }
+
+constexpr RecordType kAttestRecords[] = {
+    record_type<proto::Attest, attest_any_kind, reports_erasure>(kRecordAttest, 1, "ATTEST")};
+constexpr EffectType kAttestEffects[] = {
+    effect_type<proto::AttestationState>(kEffectAttested, "attestation issued"),
+    effect_type<proto::AttestationState>(kEffectAttestationRevoked, "attestation revoked")};
+constexpr SubjectFields kAttestSubjects[] = {
+    subject_fields<proto::AttestationState>(SubjectKind::kAttestation, "attestation/"),
+    subject_fields<proto::AttestationState>(SubjectKind::kFiling, "filing/")};
+
+}  // namespace
+
+const Family kAttestationFamily = {"attestation",    kAttestRecords, kAttestEffects, kAttestSubjects, {}, {},
+                                   attestation_tasks};
+
+}  // namespace circula::ledger

@@ -1,0 +1,140 @@
+#include "ledger/attestations/parties.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/rights.h"
+#include "ledger/assets/title.h"
+#include "ledger/members/identity.h"
+
+namespace circula::ledger {
+namespace {
+
+proto::OrgState party_state(Execution& execution, const std::string& oid) {
+  return execution.read<proto::OrgState>(org_key(oid)).value_or(proto::OrgState());
+}
+
+bool is_supervisor_of(const Execution& execution, const proto::OrgState& regulator,
+                      const proto::OrgState& other) {
+  return supervises(execution.codes(), regulator, other.profile().region(), other.profile().industry());
+}
+
+bool is_current_licensee(Execution& execution, const Registered& title, const std::string& oid) {
+  const proto::TitleState state = title_of(execution, title);
+  return std::ranges::any_of(state.lent(), [&](const proto::LentRight& lent) {
+    return lent.licensee() == oid && execution.time_s() < lent.to_s();
+  });
+}
+
+struct HolderMajority {
+  std::set<std::string> holders;
+  std::uint64_t signed_ppm = 0;
+};
+
+// The holders that have signed, and as many of the largest others as a majority requires.
+HolderMajority complete_majority(const Execution& execution, const proto::RightState& table) {
+  HolderMajority majority;
+  std::vector<proto::Holder> others;
+  for (const proto::Holder& holder : table.holders()) {
+    if (execution.has_signed(holder.oid(), kExecutive)) {
+      majority.holders.insert(holder.oid());
+      majority.signed_ppm += holder.ppm();
+    } else {
+      others.push_back(holder);
+    }
+  }
+  std::ranges::stable_sort(others, std::greater(), &proto::Holder::ppm);
+  std::uint64_t ppm = majority.signed_ppm;
+  for (const proto::Holder& holder : others) {
+    if (ppm >= kHolderQuorumPpm) break;
+    majority.holders.insert(holder.oid());
+    ppm += holder.ppm();
+  }
+  return majority;
+}
+
+}  // namespace
+
+std::set<std::string> title_owners(Execution& execution, const ShortId& title) {
+  std::set<std::string> owners;
+  for (const proto::RightKind right : kRightKinds) {
+    const proto::RightState table = right_table(execution, title, right);
+    for (const proto::Holder& holder : table.holders()) owners.insert(holder.oid());
+  }
+  if (!owners.empty()) return owners;
+  const auto registered = read_registered(execution, title);
+  if (!registered) return {};
+  const proto::TitleState state = title_of(execution, *registered);
+  return {state.applicants().begin(), state.applicants().end()};
+}
+
+Result<std::set<std::string>> find_clients(Execution& execution, const proto::AttestationScope& scope) {
+  if (scope.subject().empty()) return std::set{scope.organisation()};
+  CIRCULA_TRY(const auto title, find_registered(execution, scope.subject(), "scope.subject"));
+  if (const std::string& client = scope.client(); !client.empty()) {
+    if (title_owners(execution, title.id()).contains(client) || is_current_licensee(execution, title, client))
+      return std::set{client};
+    return error(
+        Code::E_NO_RIGHT,
+        fmt::format("{} is not a holder or licensee of the title, or an applicant awaiting certification",
+                    client),
+        "scope.client");
+  }
+  HolderMajority best;
+  for (const proto::RightKind right : kRightKinds) {
+    HolderMajority majority = complete_majority(execution, right_table(execution, title.id(), right));
+    if (best.holders.empty() || majority.signed_ppm > best.signed_ppm) best = std::move(majority);
+  }
+  return best.holders.empty() ? title_owners(execution, title.id()) : best.holders;
+}
+
+bool are_affiliated(Execution& execution, const std::string& one, const std::string& other) {
+  const std::string parent = party_state(execution, one).profile().parent();
+  const std::string other_parent = party_state(execution, other).profile().parent();
+  return one == other || parent == other || other_parent == one ||
+         (!parent.empty() && parent == other_parent);
+}
+
+Result<void> check_issuer_independent(Execution& execution, const proto::AttestationState& attestation) {
+  const proto::AttestationScope& scope = attestation.scope();
+  std::set<std::string> interested(attestation.clients().begin(), attestation.clients().end());
+  if (!scope.recipient().empty()) interested.insert(scope.recipient());
+  if (!scope.subject().empty()) {
+    CIRCULA_TRY(const auto title, find_registered(execution, scope.subject(), "scope.subject"));
+    const proto::TitleState state = title_of(execution, title);
+    interested.insert(state.applicants().begin(), state.applicants().end());
+    interested.merge(title_owners(execution, title.id()));
+  }
+  for (const std::string& oid : interested) {
+    if (are_affiliated(execution, attestation.issuer(), oid))
+      return error(Code::E_RELATED, fmt::format("{} is not independent of {}", attestation.issuer(), oid),
+                   "author");
+  }
+  return {};
+}
+
+bool regulates(Execution& execution, const std::string& oid, const proto::AttestationState& attestation) {
+  const proto::OrgState regulator = party_state(execution, oid);
+  if (!has_kind(regulator, proto::ORG_KIND_REGULATOR)) return false;
+  if (const auto title = find_registered(execution, attestation.scope().subject(), {})) {
+    const SupervisedPlace place = supervised_place(execution, *title);
+    if (supervises(execution.codes(), regulator, place.region, place.industry)) return true;
+  }
+  return std::ranges::any_of(attestation.clients(), [&](const std::string& client) {
+    return is_supervisor_of(execution, regulator, party_state(execution, client));
+  });
+}
+
+bool can_overrule(Execution& execution, const std::string& oid, const std::string& regulator,
+                  const proto::AttestationState& attestation) {
+  const proto::OrgState earlier = party_state(execution, regulator);
+  if (!has_kind(earlier, proto::ORG_KIND_REGULATOR) || earlier.status() == proto::ORG_STATUS_EXITED)
+    return regulates(execution, oid, attestation);
+  const proto::OrgState later = party_state(execution, oid);
+  return oid == regulator ||
+         (is_supervisor_of(execution, later, earlier) && !is_supervisor_of(execution, earlier, later));
+}
+
+}  // namespace circula::ledger
