@@ -11,6 +11,7 @@ import { UnlockKeys } from "../identity/UnlockKeys.tsx";
 import { listed } from "../listed.ts";
 import type { SigningContext } from "./context.ts";
 import type { FormNotes } from "./new_record.ts";
+import { PriceUnit } from "./PriceUnit.tsx";
 import { isAccepted, type Prepared } from "./prepare.ts";
 import type { ProvenNames } from "./prove_names.ts";
 import { ReferencedFiles } from "./ReferencedFiles.tsx";
@@ -20,6 +21,7 @@ import { isReadable, Records } from "./review/Records.tsx";
 import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
 import { words as reviewWords } from "./review/words.ts";
 import { SampleSplit } from "./SampleSplit.tsx";
+import { SettledAmounts } from "./SettledAmounts.tsx";
 import { words } from "./words.ts";
 
 export type Reviewed = Prepared & ProvenNames & { readonly context: SigningContext };
@@ -71,6 +73,8 @@ export function Review(props: Props) {
             <UserText text={text} most={400} />
           </p>
         ))}
+        {record && <PriceUnit record={record} />}
+        {outcome && <SettledAmounts outcome={outcome} />}
         {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
         {isReceived && record && outcome && isAccepted(outcome) && (
           <SampleSplit record={record} records={records} state={state} />

@@ -40,7 +40,7 @@ export function useProvenState(records: readonly LedgerRecord[]): ProvenState | 
   return useLoaded(() => proveNames(records), [records.map(({ id }) => toHex(id)).join()]).value?.state;
 }
 
-async function cachedProof(subject: string): Promise<Proof> {
+export async function cachedProof(subject: string): Promise<Proof> {
   if (cache.has(subject)) return cache.get(subject);
   const proof = prove(subject);
   cache.set(subject, proof);

@@ -58,6 +58,9 @@ export const words = inBothLanguages(
     paused: "Signing is paused until the ledger is running again",
     pausedWhy:
       "Keep this page open: the review appears automatically. If the outage continues, contact your exchange.",
+    settledAmounts: "Amount per payee, as forecast by the node",
+    otherPayees: "Other payees",
+    priceUnit: (unit: string) => `One unit is ${unit}.`,
     sampleSplit: (price: string) => `Example: the split of a first sale of ${price}`,
     files: {
       check: "Check a file",
@@ -177,6 +180,9 @@ export const words = inBothLanguages(
 
     paused: "账本恢复运行前，暂时无法签署",
     pausedWhy: "请保持本页打开，恢复后将自动显示核对内容。如长时间未恢复，请联系数据交易机构。",
+    settledAmounts: "各收款方金额（节点试算）",
+    otherPayees: "其他收款方",
+    priceUnit: (unit) => `计价单位：${unit}。`,
     sampleSplit: (price) => `试算：首笔销售 ${price} 的分配结果`,
     files: {
       check: "比对文件",

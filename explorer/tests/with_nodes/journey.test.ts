@@ -12,7 +12,7 @@ import { newPerson } from "./people.ts";
 import { addPayee, listProduct, makeProduct, registerData, setSplit } from "./selling.ts";
 import { orderProduct } from "./shopping.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
-import { completeTask, openPage, recordDeposit, requestPayout } from "./tasks.ts";
+import { attach, completeTask, openPage, openTask, recordDeposit, requestPayout, review } from "./tasks.ts";
 
 test.skipIf(!program || !chromiumPath).each([
   { locale: "en-GB", data: "Road sensor readings", name: "Traffic index", settled: "Settled" },
@@ -72,19 +72,27 @@ test.skipIf(!program || !chromiumPath).each([
     await confirm(partner);
     await signFromInbox(exchange);
     await listProduct(provider, product, "10000", data);
-    await signFromInbox(exchange);
+    await openFromInbox(exchange);
+    await exchange.getByText(/^(One unit is|计价单位：) ?1 /).waitFor();
+    await confirm(exchange);
 
     const deal = await orderProduct(buyer, name);
     await completeTask(provider, "answer_order");
     await completeTask(provider, "sign_contract");
-    await signFromInbox(buyer);
     await signFromInbox(exchange);
+    await signFromInbox(buyer);
+    await buyer.locator(".draft a.primary[href$='/hold/1']").waitFor();
     await recordDeposit(bank, { oid: market.oid("buyer"), amount: "10000", reference: "T-1" });
     await completeTask(buyer, "hold");
     await completeTask(provider, "deliver");
     await completeTask(provider, "finish");
     await completeTask(buyer, "accept");
-    await completeTask(exchange, "settle");
+    await openTask(exchange, "settle");
+    await attach(exchange, "invoice.txt");
+    await review(exchange);
+    for (const amount of ["200.00", "6,860.00", "2,940.00"])
+      await exchange.locator(".draft dd", { hasText: amount }).waitFor();
+    await confirm(exchange);
     await openPage(buyer, deal);
     await buyer.locator(".page-header .badge", { hasText: settled }).waitFor();
 

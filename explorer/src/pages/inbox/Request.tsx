@@ -19,6 +19,7 @@ import { Submitter } from "../../draft/Submitter.tsx";
 import { WhenRunning } from "../../draft/WhenRunning.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { type LoadedRequest, loadRequest } from "./load.ts";
+import { NextTask } from "./NextTask.tsx";
 import { RequestStatus } from "./RequestStatus.tsx";
 import { Respond } from "./Respond.tsx";
 import { words } from "./words.ts";
@@ -40,7 +41,14 @@ export default function Request({ id }: { id: string }) {
       >
         {value && say.from(<Party oid={value.request.stored.requester} state={value.state} />)}
       </PageHeader>
-      <Submitter onward={<Button href={to("inbox")}>{say.backToInbox}</Button>}>
+      <Submitter
+        onward={
+          <>
+            {value && <NextTask after={value} />}
+            <Button href={to("inbox")}>{say.backToInbox}</Button>
+          </>
+        }
+      >
         {(submit) => (
           <WhenRunning of={loaded}>
             {(of) =>
