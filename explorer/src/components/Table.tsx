@@ -21,6 +21,8 @@ interface Props<Row> {
   readonly total?: readonly ComponentChildren[];
   /** Adds a CSV download of all rows, with this file name and no extension. */
   readonly file?: string;
+  /** Replace the first headings of the CSV file. */
+  readonly headings?: readonly string[] | undefined;
   /** The content of the CSV file, if it has other columns than the table. */
   readonly csv?: () => string;
   /** A message, or an <EmptyState>, for a table without rows. */
@@ -43,7 +45,8 @@ export function Table<Row>(props: Props<Row>) {
   const name = useId();
   const say = words();
   const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
-  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
+  const save = () =>
+    downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows, props.headings)));
   // The roles are explicit because browsers drop them when a table is laid out as blocks.
   // biome-ignore-start lint/a11y/noRedundantRoles: see above
   const cell = (column: Column<Row>, content: ComponentChildren) => (
@@ -125,11 +128,18 @@ const sortIcons = { ascending: ArrowUp, descending: ArrowDown };
 const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
   `${figures ? "figures" : ""} ${isMinor ? "minor" : ""}`;
 
-export function csvRows<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[][] {
+export function csvRows<Row>(
+  columns: readonly Column<Row>[],
+  rows: readonly Row[],
+  headings: readonly string[] = [],
+): string[][] {
   const saved = columns.filter((column) => column.csv);
   const cell = ({ csv, figures }: Column<Row>, row: Row) => {
     const text = csv?.(row) ?? "";
     return figures ? text : textCell(text);
   };
-  return [saved.map(({ title }) => title), ...rows.map((row) => saved.map((column) => cell(column, row)))];
+  return [
+    saved.map(({ heading, title }, at) => headings[at] ?? heading ?? title),
+    ...rows.map((row) => saved.map((column) => cell(column, row))),
+  ];
 }

@@ -8,6 +8,8 @@ export interface Column<Row> {
   readonly show: (row: Row) => ComponentChildren;
   /** Aligns to the right and sorts numerically. */
   readonly figures?: boolean;
+  /** The heading in the CSV file, if it differs from `title`. */
+  readonly heading?: string;
   /** The cell in the CSV file, which omits columns without it. */
   readonly csv?: (row: Row) => string;
   /** The text to sort and filter by, if it differs from `csv`: for example, a name that must be loaded. */

@@ -18,6 +18,7 @@ import { count, figure, money, share } from "../amount.ts";
 import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
 import { type Column, Table } from "../components/Table.tsx";
+import { csvHeadings } from "../csv/headings.ts";
 import { Fields } from "../ledger/Fields.tsx";
 import { IncomeTable } from "../ledger/income/IncomeTable.tsx";
 import { linesOf, totalsOf } from "../ledger/income/lines.ts";
@@ -151,7 +152,13 @@ function Right({ facts, beside }: Props) {
         </p>
       </Finding>
       {changes.length > 0 && (
-        <Table caption={say.changes} columns={changeColumns(beside)} rows={changes} file={`right-${id}`} />
+        <Table
+          caption={say.changes}
+          columns={changeColumns(beside)}
+          rows={changes}
+          headings={csvHeadings().provenChanges()}
+          file={`right-${id}`}
+        />
       )}
     </>
   );

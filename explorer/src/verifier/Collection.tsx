@@ -5,6 +5,7 @@ import { Badge } from "../components/Badge.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { type Column, Table } from "../components/Table.tsx";
+import { csvLabels } from "../csv/labels.ts";
 import { Named } from "../ledger/Named.tsx";
 import { words as ledgerWords, wordFor } from "../ledger/words.ts";
 import type { Given } from "./given.ts";
@@ -86,7 +87,7 @@ function Parts({ of: parts, names, open }: PartsProps) {
           <Button onClick={() => open(part)}>{say.openProof}</Button>
         </span>
       ),
-      csv: ({ facts }) => (facts ? say.verified : say.notVerified),
+      csv: ({ facts }) => csvLabels()[facts ? "verified" : "notVerified"],
     },
   ];
   return <Table caption={say.proofs} columns={columns} rows={parts} file="proofs" />;

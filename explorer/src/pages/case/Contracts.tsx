@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { money } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import {
   dayColumn,
   linkedColumn,
@@ -73,6 +74,7 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
         caption={say.contracts}
         columns={contracts}
         rows={record.deals}
+        headings={csvHeadings().buyers()}
         file={`buyers-${record.id}`}
         empty={say.noContracts}
       />

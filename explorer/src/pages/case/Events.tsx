@@ -1,4 +1,6 @@
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { dayColumn, textColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { words as orderWords } from "../regulatory-orders/words.ts";
@@ -11,11 +13,14 @@ export function Events({ of: record }: { of: CaseRecord }) {
   const say = words();
   const columns: Column<CaseEvent>[] = [
     dayColumn(say.date, ({ ms }) => ms),
-    textColumn(say.event, ({ happening }) => say.events[happening]),
+    exportedAs(
+      textColumn(say.event, ({ happening }) => say.events[happening]),
+      ({ happening }) => releasedLabel(csvLabels().caseEvents, happening),
+    ),
     {
       title: say.subject,
       show: ({ about }) => (about ? <TitleName id={about} /> : orderWords().allTitles),
-      csv: ({ about }) => (about ? record.nameOf(about) : orderWords().allTitles),
+      csv: ({ about }) => (about ? record.nameOf(about) : csvLabels().allTitles),
     },
     {
       title: say.parties,
@@ -37,6 +42,7 @@ export function Events({ of: record }: { of: CaseRecord }) {
       caption={say.tabs.timeline}
       columns={columns}
       rows={eventsOf(record)}
+      headings={csvHeadings().timeline()}
       file={`timeline-${record.id}`}
     />
   );

@@ -2,6 +2,8 @@ import { to } from "../../address.ts";
 import { Late } from "../../components/Late.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
@@ -35,7 +37,8 @@ export function OpenTable({ cases, ...rest }: Props) {
         ) : (
           taskName(next.action)
         ),
-      csv: ({ next }) => actionLabel(next.action),
+      text: ({ next }) => actionLabel(next.action),
+      csv: ({ next }) => releasedLabel(csvLabels().caseActions, next.action) ?? actionLabel(next.action),
     },
     { ...organisationColumn(say.filedBy, ({ by }: OpenCase) => by), isMinor: true },
     {
@@ -49,5 +52,14 @@ export function OpenTable({ cases, ...rest }: Props) {
       csv: ({ next }) => isoMoment(Number(next.due_ms)),
     },
   ];
-  return <Table columns={columns} rows={cases} file="cases" empty={say.noCases} {...rest} />;
+  return (
+    <Table
+      columns={columns}
+      rows={cases}
+      headings={csvHeadings().cases()}
+      file="cases"
+      empty={say.noCases}
+      {...rest}
+    />
+  );
 }

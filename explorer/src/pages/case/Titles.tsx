@@ -1,6 +1,7 @@
 import { share } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
 import { certificateColumn } from "../title/CertificateLink.tsx";
@@ -34,7 +35,15 @@ export function Titles({ of: record }: { of: CaseRecord }) {
     },
     certificateColumn(({ register }) => register.registered.fields.certificate),
   ];
-  return <Table caption={say.titles} columns={columns} rows={record.titles} file={`titles-${record.id}`} />;
+  return (
+    <Table
+      caption={say.titles}
+      columns={columns}
+      rows={record.titles}
+      headings={csvHeadings().caseTitles()}
+      file={`titles-${record.id}`}
+    />
+  );
 }
 
 export function Derived({ of: record }: { of: CaseRecord }) {
@@ -58,6 +67,7 @@ export function Derived({ of: record }: { of: CaseRecord }) {
       caption={say.derived}
       columns={columns}
       rows={record.made}
+      headings={csvHeadings().derivedTitles()}
       file={`made-${record.id}`}
       empty={say.noDerived}
     />

@@ -7,6 +7,8 @@ import { Section } from "../../components/Layout.tsx";
 import { Timeline } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { words as common } from "../../components/words.ts";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { isoDay } from "../../time.ts";
 import type { Deal } from "./load.ts";
@@ -43,13 +45,16 @@ export function History({ deal }: { deal: Deal }) {
     const rows = events.map((event) => {
       const party = partyOf(event);
       const amount = event.amountMinor ? plainAmount(BigInt(event.amountMinor), currency) : "";
-      return [nameOf(event), isoDay(event.ms), party ? textCell(deal.terms[party]) : "", amount];
+      const { dealSteps, ofMilestone } = csvLabels();
+      const step = releasedLabel(dealSteps, event.name) ?? say.events[event.name];
+      return [
+        event.milestone && deal.milestones.length > 1 ? ofMilestone(step, event.milestone) : step,
+        isoDay(event.ms),
+        party ? textCell(deal.terms[party]) : "",
+        amount,
+      ];
     });
-    downloadText(
-      "deal-steps.csv",
-      "text/csv",
-      csvText([[say.step, say.date, say.by, `${say.amount} (${currency})`], ...rows]),
-    );
+    downloadText("deal-steps.csv", "text/csv", csvText([csvHeadings().dealSteps(currency), ...rows]));
   };
   const entries = events.map((event) => {
     const party = partyOf(event);

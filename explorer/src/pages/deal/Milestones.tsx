@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Milestone } from "../../ledger/deal/contract.ts";
 import { isoMoment, lastValid } from "../../time.ts";
@@ -41,6 +42,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
       caption={say.milestones}
       columns={columns}
       rows={rows}
+      headings={csvHeadings().milestones(currency)}
       file="deal-parts"
       {...(rows.length > 1 && { total })}
     />

@@ -9,6 +9,7 @@ import { Id } from "../../components/Id.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { subjectKindLabel } from "../../ledger/labels/labels.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
@@ -49,6 +50,7 @@ export default function Find({ path: [query = ""] }: PageProps) {
             columns={columns()}
             rows={found}
             rowKey={({ href }) => href}
+            headings={csvHeadings().search()}
             file="search"
             empty={empty}
             actions={hasMore && <Button onClick={loadMore}>{say.more}</Button>}

@@ -5,10 +5,13 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { Grid } from "../../components/Layout.tsx";
 import { usePaged } from "../../components/Pager.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
+import { day } from "../../time.ts";
 import { words as accountWords } from "../account/words.ts";
 import type { PeriodAccounts } from "./accounts.ts";
 import type { Statement } from "./load.ts";
@@ -43,6 +46,7 @@ function Summary({
   const { kind, exchange, openingMinor, closingMinor, moves } = account;
   const totals = [...new Set(moves.map(({ cause }) => cause))].map((cause) => ({
     label: wordFor(say.causes, cause),
+    exported: releasedLabel(csvLabels().movements, cause),
     minor: sumOf(moves.filter((move) => move.cause === cause)),
   }));
   return (
@@ -50,11 +54,22 @@ function Summary({
       caption={[<div class="quiet">{say.kinds[kind]}</div>, <Organisation oid={exchange} />]}
       actions={<Button href={to("account", kind, oid, exchange, currency, period)}>{say.movements}</Button>}
       columns={[
-        textColumn(say.type, (row) => row.label),
+        exportedAs(
+          textColumn(say.type, (row) => row.label),
+          (row) => row.exported,
+        ),
         amountColumn(say.amount, (row) => row.minor, currency),
       ]}
-      rows={[{ label: say.opening, minor: openingMinor }, ...totals]}
+      rows={[
+        {
+          label: say.opening,
+          exported: csvLabels().opening(day(account.period?.fromMs ?? 0n)),
+          minor: openingMinor,
+        },
+        ...totals,
+      ]}
       total={[say.closing, figure(closingMinor, currency)]}
+      headings={csvHeadings().totals(currency)}
       file={`account-${kind}-${exchange}`}
     />
   );

@@ -1,8 +1,10 @@
 // Tables that divide a statement's total. Each row opens its lines.
+
 import { to } from "../../address.ts";
 import { count, figure } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Line, sumOf } from "../../ledger/income/lines.ts";
 import { soldId } from "../../ledger/Named.tsx";
@@ -23,6 +25,7 @@ interface Props {
   readonly caption: string;
   readonly rows: readonly Group[];
   readonly columns: readonly Column<Group>[];
+  readonly headings?: readonly string[] | undefined;
   readonly file?: string;
   readonly pageSize?: number;
 }
@@ -49,7 +52,14 @@ export function ByMonth({ of }: { of: Statement }) {
     csv: ({ key }) => key,
   };
   return (
-    <Breakdown of={of} caption={words().by.month} rows={rows} columns={[month]} file="income-by-month" />
+    <Breakdown
+      of={of}
+      caption={words().by.month}
+      rows={rows}
+      columns={[month]}
+      headings={csvHeadings().incomeByMonth(of.currency)}
+      file="income-by-month"
+    />
   );
 }
 
@@ -89,6 +99,7 @@ export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) 
       caption={say.by[by]}
       rows={rows}
       columns={columns}
+      headings={by === "product" ? csvHeadings().incomeByProduct(of.currency) : undefined}
       file={`income-by-${by}`}
       pageSize={8}
     />

@@ -1,5 +1,7 @@
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, exportedAs, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, dateColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -26,8 +28,19 @@ export function PayoutTable({ accounts, payouts, currency }: PeriodAccounts & { 
       show: (row) => (bank(row) ? <UserText text={bank(row)} /> : say.unregistered),
       csv: bank,
     },
-    statusColumn(({ fields }) => fields?.status),
+    exportedAs(
+      statusColumn(({ fields }) => fields?.status),
+      ({ fields }) => releasedLabel(csvLabels().payouts, fields?.status),
+    ),
     amountColumn(say.amount, (row) => row.minor, currency),
   ];
-  return <Table caption={say.payouts} columns={columns} rows={rows} file="payouts" />;
+  return (
+    <Table
+      caption={say.payouts}
+      columns={columns}
+      rows={rows}
+      headings={csvHeadings().payouts(currency)}
+      file="payouts"
+    />
+  );
 }

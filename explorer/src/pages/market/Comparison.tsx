@@ -1,6 +1,8 @@
 import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels } from "../../csv/labels.ts";
 import type { YearView } from "./figures.ts";
 import { changeOf, countsOf, dataOf, sumBefore, sumOf, yearBefore } from "./figures.ts";
 import { type Figure, linesOf, salesOf } from "./lines/address.ts";
@@ -8,8 +10,10 @@ import { Opens } from "./lines/Opens.tsx";
 import { signedPercent } from "./roughly.ts";
 import { words } from "./words.ts";
 
+type Indicators = ReturnType<typeof csvLabels>["indicators"];
+
 interface Row {
-  readonly name: string;
+  readonly name: keyof Indicators;
   readonly now: bigint | number | undefined;
   readonly before: bigint | number | undefined;
   readonly show: (value: bigint | number) => string;
@@ -34,18 +38,23 @@ export function Comparison(props: YearView) {
       ),
     csv: (row: Row) => (row[of] === undefined ? "" : row.csv(row[of])),
   });
+  const labelIn =
+    (labels: Indicators) =>
+    ({ name }: Row) =>
+      name === "value" ? labels.value(props.currency) : labels[name];
   const isFirst = rows.every(({ before }) => before === undefined);
   return (
     <>
       <Table
         caption={say.compared}
         columns={[
-          { title: say.figure, show: ({ name }: Row) => name, csv: ({ name }) => name },
+          { title: say.figure, show: labelIn(say.rows), csv: labelIn(csvLabels().indicators) },
           ...(isFirst ? [] : [column(yearBefore(year), "before")]),
           column(year, "now"),
           ...(isFirst ? [] : [{ title: say.change, figures: true, show: changeText }]),
         ]}
         rows={rows}
+        headings={csvHeadings().indicators()}
         file={`market-${year}`}
       />
       <p class="quiet">
@@ -62,12 +71,11 @@ function changeText({ now, before }: Row): string {
 }
 
 function rowsOf({ market, sales, year, currency, mayReadSales }: YearView): Row[] {
-  const say = words().rows;
   const sold = [sumOf(sales, year), sumBefore(market, sales, year)].map((sum) => (sum?.to ? sum : undefined));
   const counts = [year, yearBefore(year)].map((each) => countsOf(market, each));
   const data = counts.map(dataOf);
   const row = <Value extends bigint | number>(
-    name: string,
+    name: Row["name"],
     [now, before]: readonly (Value | undefined)[],
     lines: Row["lines"],
     show: (value: bigint | number) => string = count,
@@ -81,39 +89,39 @@ function rowsOf({ market, sales, year, currency, mayReadSales }: YearView): Row[
   const sum = (numbers: readonly number[] | undefined) => numbers?.reduce((all, each) => all + each, 0);
   return [
     row(
-      say.value(currency),
+      "value",
       sold.map((each) => each?.valueMinor),
       soldIn,
       (value) => figure(BigInt(value), currency),
       (value) => plainAmount(BigInt(value), currency),
     ),
     row(
-      say.sales,
+      "sales",
       sold.map((each) => each?.sales),
       soldIn,
     ),
     row(
-      say.institutions,
+      "institutions",
       counts.map((each) => sum(each?.institutions.map((kind) => kind.count))),
       counted("institutions"),
     ),
     row(
-      say.products,
+      "products",
       counts.map((each) => each?.products),
       counted("products"),
     ),
     row(
-      say.listed,
+      "listed",
       counts.map((each) => sum(each?.listed.map(({ products }) => products))),
       counted("listed"),
     ),
     row(
-      say.certified,
+      "certified",
       data.map((each) => each?.certified),
       counted("certified"),
     ),
     row(
-      say.dormant,
+      "dormant",
       data.map((each) => each?.dormant),
       counted("dormant"),
     ),

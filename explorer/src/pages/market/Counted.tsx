@@ -1,5 +1,6 @@
 import { count } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { regionName } from "../../ledger/places.ts";
 import type { YearView } from "./figures.ts";
@@ -77,6 +78,7 @@ export function Institutions(props: YearView) {
         ...countColumns(props.year, rows, "institutions"),
       ]}
       rows={rows}
+      headings={csvHeadings().institutions()}
       file={`market-${props.year}-institutions`}
     />
   );

@@ -2,6 +2,7 @@ import { plainAmount } from "circula";
 import { count, figure } from "../../amount.ts";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import type { Period, YearView } from "./figures.ts";
 import { salesOf } from "./lines/address.ts";
 import { Opens } from "./lines/Opens.tsx";
@@ -42,6 +43,7 @@ export function Months({ sales, year, currency, mayReadSales }: YearView) {
           },
         ]}
         rows={newest}
+        headings={csvHeadings().salesByMonth(currency)}
         file={`market-${year}-by-month`}
       />
       <p class="quiet">

@@ -2,6 +2,7 @@ import { plainAmount } from "circula";
 import type { ComponentChildren } from "preact";
 import { figure } from "../../amount.ts";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { capitalised } from "../../language.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords, wordFor } from "../../ledger/words.ts";
@@ -101,6 +102,7 @@ function Parts(props: PartsProps) {
           </Opens>,
           "",
         ]}
+        headings={csvHeadings()[choice](currency)}
         file={`market-${year}-${file}`}
       />
       <p class="quiet">

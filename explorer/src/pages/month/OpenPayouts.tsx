@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, dayColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { shortDay } from "../../time.ts";
 import { monthOf } from "../income/periods.ts";
@@ -37,6 +38,7 @@ export function OpenPayouts({ books: { payouts, exchange, currency, month, parts
       columns={columns}
       rows={payouts}
       total={[say.total, "", "", "", figure(parts.transit, currency)]}
+      headings={csvHeadings().openPayouts(currency)}
       file={`payouts-${month}`}
       empty={say.allPaid}
     />

@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -54,6 +55,7 @@ export function PartLines({ books, part }: Props) {
           columns={columns}
           rows={found}
           total={[say.total, figure(books.parts[part], currency)]}
+          headings={csvHeadings()[kind ? "memberFunds" : "heldFunds"](currency)}
           file={`${part}-${month}`}
         />
       )}

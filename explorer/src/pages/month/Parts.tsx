@@ -2,6 +2,8 @@ import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, exportedAs } from "../../csv/labels.ts";
 import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
@@ -20,12 +22,16 @@ export function Parts({ books: { parts, currency, exchange, month, isWhole } }: 
       caption={say.tabs.funds}
       actions={<Button href={account("bank")}>{say.movements}</Button>}
       columns={[
-        textColumn(say.item, (part) => say.parts[part]),
+        exportedAs(
+          textColumn(say.item, (part) => say.parts[part]),
+          (part) => csvLabels().funds[part],
+        ),
         linkedColumn(amount, (part) => (parts[part] > 0n ? details(part) : undefined)),
       ]}
       rows={isWhole ? names : []}
       empty={say.tooMany}
       total={[say.total, figure(parts.bank, currency)]}
+      headings={csvHeadings().totals(currency)}
       file={`bank-${month}`}
     />
   );

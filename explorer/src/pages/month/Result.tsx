@@ -4,6 +4,7 @@ import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { csvRows, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { nameOf } from "../../ledger/names.ts";
@@ -73,7 +74,13 @@ export function Result({ of }: { of: Outcome }) {
         <p class="quiet">{say.notStored}</p>
       </Banner>
       {differences.length > 0 && (
-        <Table caption={say.toResolve} columns={columns} rows={differences} file={`differences-${month}`} />
+        <Table
+          caption={say.toResolve}
+          columns={columns}
+          rows={differences}
+          headings={csvHeadings().differences(books.currency)}
+          file={`differences-${month}`}
+        />
       )}
       <Table caption={say.balances} columns={balanceColumns} rows={balances} />
       {notes.length > 0 && (

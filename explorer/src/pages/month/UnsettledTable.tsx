@@ -3,6 +3,7 @@ import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { lastMoment, shortDay } from "../../time.ts";
@@ -50,6 +51,13 @@ export function UnsettledTable({ unsettled, pending, currency, file }: Props) {
     { title: say.settlement, show: settlement },
   ];
   return (
-    <Table caption={say.unsettled} columns={columns} rows={unsettled} file={file} empty={say.allSettled} />
+    <Table
+      caption={say.unsettled}
+      columns={columns}
+      rows={unsettled}
+      headings={currency ? csvHeadings().unsettled(currency) : undefined}
+      file={file}
+      empty={say.allSettled}
+    />
   );
 }

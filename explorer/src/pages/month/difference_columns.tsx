@@ -2,6 +2,7 @@ import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn, dayColumn, linkedColumn } from "../../ledger/columns.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
@@ -20,7 +21,8 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
       show: ({ kind }) => (
         <Badge tone={kind === "other_reference" ? "info" : "warning"}>{say.differences[kind]}</Badge>
       ),
-      csv: ({ kind }) => say.differences[kind],
+      text: ({ kind }) => say.differences[kind],
+      csv: ({ kind }) => releasedLabel(csvLabels().differences, kind) ?? say.differences[kind],
     },
     dayColumn(say.roles.date, (row) => dayOfDifference(row) * msPerDay),
     {

@@ -6,6 +6,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { titleColumn } from "../../ledger/columns.tsx";
 import { subjectsById } from "../../ledger/lookup.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
@@ -34,6 +35,7 @@ export function Contracts({ oid, isSignedIn }: { oid: string; isSignedIn: boolea
         <Table<(typeof rows)[number]>
           caption={say.tabs.contracts}
           rows={rows}
+          headings={csvHeadings().contracts()}
           file={`contracts-${oid}`}
           empty={
             <EmptyState title={say.noContracts} action={signIn}>
@@ -124,6 +126,7 @@ export function Proposals({ oid }: { oid: string }) {
         <Table<(typeof rows)[number]>
           caption={say.tabs.proposals}
           rows={rows}
+          headings={csvHeadings().decisions()}
           file={`decisions-${oid}`}
           empty={say.noProposals}
           columns={[

@@ -1,6 +1,7 @@
 import { alignedShares } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { nameColumn } from "../../ledger/columns.tsx";
 import { loadTitles, type Right, shareOf, type Title, titleIds } from "../../ledger/holdings.ts";
 import { statusColumn } from "../../ledger/Status.tsx";
@@ -27,6 +28,7 @@ export function Holdings({ oid, rights, nowMs }: { oid: string; rights: readonly
         <Table<Title>
           caption={say.tabs.titles}
           rows={rows.toSorted((a, b) => Number(hasEnded(a)) - Number(hasEnded(b)))}
+          headings={csvHeadings().holdings()}
           file={`titles-${oid}`}
           empty={say.noTitles}
           columns={[

@@ -6,6 +6,7 @@ import { Badge } from "../../components/Badge.tsx";
 import { Columns } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvLabels, exportedAs } from "../../csv/labels.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { loadApplications, type Title } from "../../ledger/holdings.ts";
 import { type Listing, loadOffers } from "../../ledger/offers.ts";
@@ -83,7 +84,9 @@ export function Products({
                   ? []
                   : [organisationColumn(say.exchange, exchange)]),
                 { title: ledgerWords().status, show: status },
-                { ...textColumn(say.price, price), figures: true },
+                exportedAs({ ...textColumn(say.price, price), figures: true }, ({ listing }) =>
+                  listing?.fields.price_minor === "0" ? csvLabels().free : undefined,
+                ),
               ]}
             />
           </Columns>

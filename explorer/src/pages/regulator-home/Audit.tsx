@@ -8,6 +8,7 @@ import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { useDrop } from "../../drop.ts";
 import { day } from "../../time.ts";
 import {
@@ -99,7 +100,16 @@ function Findings({ of: { details, observed, guarantees, names } }: { of: AuditR
     },
   ];
   const table = (caption: string, rows: readonly AuditFinding[], file: string) =>
-    rows.length > 0 && <Table caption={caption} columns={columns} rows={rows} file={file} pageSize={5} />;
+    rows.length > 0 && (
+      <Table
+        caption={caption}
+        columns={columns}
+        rows={rows}
+        headings={csvHeadings().audit()}
+        file={file}
+        pageSize={5}
+      />
+    );
   return (
     <>
       {table(say.findings, details, "audit-findings")}

@@ -4,6 +4,7 @@ import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { isoDay, shortDay } from "../../time.ts";
@@ -68,6 +69,7 @@ export function OrderTable({ orders, who, activeOnly, file = "orders", ...rest }
       columns={columns}
       rows={activeOnly ? orders.filter(isActive) : orders}
       empty={activeOnly ? say.noneActive : say.none}
+      headings={csvHeadings().activeOrders()}
       file={file}
       {...rest}
     />

@@ -2,6 +2,8 @@ import { to } from "../../address.ts";
 import { share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { amountColumn } from "../../ledger/columns.tsx";
 import { words as incomeWords } from "../../ledger/income/words.ts";
 import { type KnownNames, soldId } from "../../ledger/Named.tsx";
@@ -45,7 +47,9 @@ export function PartTable({ part, oid, currency, names }: Props) {
           <UserText text={basis(row)} />
         </div>,
       ],
-      csv: (row) => [item(row), basis(row)].filter(Boolean).join(", "),
+      text: item,
+      csv: ({ line }) =>
+        line ? exportedItem(line, nameOf(line.for_party)) : csvLabels()[isSold ? "price" : "royalty"],
     },
     highlighted({
       title: say.payee,
@@ -73,6 +77,7 @@ export function PartTable({ part, oid, currency, names }: Props) {
       columns={columns}
       rows={rowsOf(part)}
       pageSize={20}
+      headings={csvHeadings().sale(currency)}
       file={`sale-${part.path}`}
     />
   );
@@ -92,4 +97,11 @@ function basisOf({ kind, rate }: SharedLine, party: string): string {
   if (kind === "overflow" || kind === "advance" || kind === "withhold") return chargedTo(party);
   if (!rate) return "";
   return rate.of && rate.of !== "unspecified" ? bases[rate.of](share(rate.ppm)) : share(rate.ppm);
+}
+
+function exportedItem({ kind, rate }: SharedLine, party: string): string {
+  const labels = csvLabels();
+  if (kind === "overflow" || kind === "advance" || kind === "withhold") return labels.chargedTo[kind](party);
+  const name = wordFor(labels.incomeKinds, kind);
+  return rate ? labels.rate(name, share(rate.ppm), releasedLabel(labels.bases, rate.of) ?? "") : name;
 }

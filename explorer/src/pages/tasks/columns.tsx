@@ -3,8 +3,10 @@ import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
+import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, textCell } from "../../download.ts";
-import { language } from "../../language.ts";
+import { capitalised, language } from "../../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
@@ -92,8 +94,9 @@ export function tasksCsv(tasks: readonly Task[]): string {
     const { id, next, frozen_by, title = id, party = "", amountMinor, currency } = task;
     const blocked = next.blocked ? say.blocked(next.blocked.code) : "";
     const amount = amountMinor ? `${plainAmount(BigInt(amountMinor), currency)} ${currency}` : "";
-    const name = taskName(next.action) + blocked + (frozen_by ? say.frozen : "");
+    const action = capitalised(releasedLabel(csvLabels().tasks, next.action) ?? taskName(next.action));
+    const name = action + blocked + (frozen_by ? say.frozen : "");
     return [...[name, title, party].map(textCell), amount, dueOf(task)];
   };
-  return csvText([say.headings.split(","), ...tasks.map(line)]);
+  return csvText([csvHeadings().tasks(), ...tasks.map(line)]);
 }

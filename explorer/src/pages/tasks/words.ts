@@ -47,7 +47,6 @@ export const words = inBothLanguages(
       ". If the institution requested this key, no action is needed. Otherwise the institution or its regulator must revoke the key before it becomes valid.",
     ],
     csv: {
-      headings: "Task,About,With,Amount,By",
       blocked: (code: string) => ` (currently blocked: ${code})`,
       frozen: " (account FROZEN)",
     },
@@ -94,7 +93,6 @@ export const words = inBothLanguages(
       "登记了新的管理员密钥。如确由该机构申请，无需处理；否则须由该机构或其监管机构在密钥生效前将其撤销。",
     ],
     csv: {
-      headings: "待办事项,相关产权,对方,金额,期限",
       blocked: (code) => `（当前无法办理：${code}）`,
       frozen: "（账户已冻结）",
     },

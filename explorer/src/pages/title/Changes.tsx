@@ -2,6 +2,7 @@ import type { TitleChange } from "circula";
 import { to as addressOf } from "../../address.ts";
 import { share } from "../../amount.ts";
 import { type Column, Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { words as ledgerWords } from "../../ledger/words.ts";
 import { isoDay, shortDay } from "../../time.ts";
@@ -42,6 +43,7 @@ export function Changes({ register, ms, isSignedIn }: Props) {
         columns={columns(register, isSignedIn)}
         rows={rows}
         empty={say.noHolders}
+        headings={csvHeadings().changes()}
         file={`changes-${id}`}
       />
       {hasMoved && <p class="quiet">{say.forParties}</p>}

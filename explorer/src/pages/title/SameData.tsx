@@ -1,5 +1,6 @@
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
+import { csvHeadings } from "../../csv/headings.ts";
 import { dayColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { certificateColumn } from "./CertificateLink.tsx";
 import type { OtherTitle } from "./others.ts";
@@ -19,7 +20,13 @@ export function SameData({ register: { id, others, registered } }: { register: R
     <>
       {registered.fields.description?.content?.salted && <p class="quiet">{say.salted}</p>}
       {others.length > 0 && (
-        <Table caption={say.sameData} columns={columns} rows={others} file={`same-data-${id}`} />
+        <Table
+          caption={say.sameData}
+          columns={columns}
+          rows={others}
+          headings={csvHeadings().sameData()}
+          file={`same-data-${id}`}
+        />
       )}
     </>
   );

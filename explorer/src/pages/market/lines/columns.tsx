@@ -5,6 +5,7 @@ import { to } from "../../../address.ts";
 import { figure, money } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
+import { csvHeadings } from "../../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { nameOf } from "../../../ledger/names.ts";
@@ -31,7 +32,11 @@ function since<Fields>(): Column<Line<Fields>> {
 }
 
 function state<Fields extends { readonly status: string }>(): Column<Line<Fields>> {
-  return { ...statusColumn(({ fields }) => fields.status), title: words().state };
+  return {
+    ...statusColumn(({ fields }) => fields.status),
+    title: words().state,
+    heading: csvHeadings().marketLines.state,
+  };
 }
 
 export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
@@ -44,6 +49,7 @@ export function institutionColumns(only: Only): Columns<Shape<"OrgState">> {
     },
     ...unless(only, {
       title: say.kind,
+      heading: csvHeadings().marketLines.kind,
       show: ({ of }) => wordFor(ledgerWords().organisations, of),
       csv: ({ of }) => of,
     }),
@@ -69,7 +75,10 @@ export function productColumns(): Columns<Shape<"ProductState">> {
       ),
       csv: ({ fields }) => fields.title,
     },
-    organisationColumn(say.maker, ({ fields }) => fields.maker),
+    {
+      ...organisationColumn(say.maker, ({ fields }) => fields.maker),
+      heading: csvHeadings().marketLines.maker,
+    },
     state(),
     since(),
   ];
@@ -93,6 +102,7 @@ export function offerColumns(only: Only): Columns<Shape<"ListingState">> {
     since(),
     {
       title: say.price,
+      heading: csvHeadings().marketLines.price,
       figures: true,
       show: ({ id, fields: { price_minor, currency } }) => (
         <a href={to("listing", id)}>{price_minor === "0" ? say.free : money(price_minor, currency)}</a>
@@ -107,6 +117,7 @@ export function titleColumns(only: Only): Columns<Shape<"AssetState">> {
   return [
     {
       title: say.title,
+      heading: csvHeadings().marketLines.title,
       show: ({ id, fields }) => (
         <span>
           {named("title", id, fields.description?.title)} <RestrictionMark subject={`asset/${id}`} />
@@ -153,6 +164,7 @@ export function saleColumns(
     { title: say.month, show: ({ since }) => month(since), csv: ({ since }) => since },
     {
       title: roles ? say.income(currency) : say.amount(currency),
+      heading: csvHeadings().marketLines[roles ? "income" : "amount"](currency),
       figures: true,
       show: ({ id, value_minor = "0" }) => <a href={to("sale", id)}>{figure(value_minor, currency)}</a>,
       csv: ({ value_minor = "0" }) => plainAmount(BigInt(value_minor), currency),
