@@ -330,7 +330,8 @@ class ChainAudit {
     ++report_.entries;
     report_.effects += effects.size();
     const Position& here = ledger_->position();
-    const AuditedEntry audited{at, here.height, here.time_ms, *decoded, record, salt_seed, effects};
+    const AuditedEntry audited{at,     here.height, here.time_ms, *decoded,
+                               record, salt_seed,   effects,      ledger_.get()};
     const std::size_t found = report_.findings.kept().size();
     for (const auto& rule : rules_) rule->entry(audited, report_.findings);
     guarantees_.entry(audited, ledger_->rules().number(), report_.findings);

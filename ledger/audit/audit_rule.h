@@ -100,6 +100,8 @@ struct AuditedEntry {
   const SignedRecord* record;  // of a record entry
   ByteView salt_seed;          // of its effects (subject.h); empty for a block entry
   const std::vector<AppliedEffect>& effects;
+  // The re-executed ledger at the end of the entry's block, for facts that predate a rule's memory.
+  const Ledger* ledger = nullptr;
 };
 
 class AuditRule {
