@@ -14,6 +14,7 @@
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/objection.h"
 #include "ledger/assets/product.h"
+#include "ledger/assets/protection.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
@@ -80,6 +81,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kApprovalFamily, Feature::kApprovalInbox},
     {&kPendingUpgradeFamily, Feature::kExpiringUpgrades},
     {&kAttestationFamily, Feature::kAttestations},
+    {&kProtectionFamily, Feature::kSecurityGates},
 };
 
 template <std::uint16_t version>

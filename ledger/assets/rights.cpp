@@ -114,7 +114,7 @@ Result<void> check_shares(const proto::RightState& table, const Move& move) {
 template <class Effect>
 Result<void> write_move(Execution& execution, const Move& move, std::uint16_t effect_type) {
   const ShortId subject = short_id(move.subject);
-  CIRCULA_TRY(permit_recipients(execution, subject, move.right, move.to, move.field + ".to"));
+  CIRCULA_TRY(permit_recipients(execution, subject, move.right, move.from, move.to, move.field + ".to"));
   std::map<std::string, std::uint32_t> shares;
   std::map<std::string, int> open_items;
   const proto::RightState before = right_table(execution, subject, move.right);
@@ -306,12 +306,16 @@ Result<void> count_surrender(Execution& execution, const Registered& subject,
 }
 
 Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,
-                               const Holders& recipients, const std::string& field) {
-  if (right != proto::RIGHT_KIND_USE) return {};
+                               const std::string& from, const Holders& recipients, const std::string& field) {
+  if (recipients.empty()) return {};
   const proto::RightState table = right_table(execution, subject, right);
   for (const proto::Holder& recipient : recipients) {
     if (held_ppm(table, recipient.oid()) > 0) continue;
-    CIRCULA_TRY(execution.permit(Action::kAcquireUse, Target::title(subject).by(recipient.oid()), field));
+    const Target target = Target::title(subject).provided(from, recipient.oid());
+    if (right == proto::RIGHT_KIND_USE) {
+      CIRCULA_TRY(execution.permit(Action::kAcquireUse, target, field));
+    }
+    CIRCULA_TRY(execution.permit(Action::kProvide, target, field));
   }
   return {};
 }

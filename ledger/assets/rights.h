@@ -49,7 +49,7 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
 
 // Runs the guards for each recipient that would become a holder of right U.
 [[nodiscard]] Result<void> permit_recipients(
-    Execution& execution, const ShortId& subject, proto::RightKind right,
+    Execution& execution, const ShortId& subject, proto::RightKind right, const std::string& from,
     const google::protobuf::RepeatedPtrField<proto::Holder>& recipients, const std::string& field);
 
 // What was agreed counts now: what must hold is asked again, and the fault is in `field`.

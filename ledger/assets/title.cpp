@@ -81,8 +81,8 @@ void request_tasks(Execution& execution, const proto::TitleRequestState& request
             .due_ms = ledger_ms(request.answer_by_s()),
             .permitted = permit_approval(execution, *subject, request, {})};
   if (task.permitted)
-    task.permitted =
-        permit_recipients(execution, subject->id(), request.transfer().right(), request.transfer().to(), {});
+    task.permitted = permit_recipients(execution, subject->id(), request.transfer().right(),
+                                       request.transfer().from(), request.transfer().to(), {});
   const std::int64_t ends_s = title_of(execution, *subject).ends_s();
   if (request.has_renew() && request.answer_by_s() <= ends_s) {
     task.otherwise = "title_renewed";

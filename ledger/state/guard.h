@@ -10,6 +10,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "ledger/values/object_id.h"
 #include "ledger/values/outcome.h"
@@ -36,6 +37,8 @@ enum class Action : std::uint8_t {
   kSpendHold,    // pay an account's hold to others
   kAcquireUse,   // become a holder of right U
   kUsePurchase,  // use as a product's input under a purchased licence
+  kProvide,      // give a recipient the data: by a sale, a standalone licence or a share of a right
+  kAddVersion,   // extend a product, and thus its standalone licences, by the new version
 };
 
 // The object of an action. Constructing a target reads no subject.
@@ -66,11 +69,26 @@ struct Target {
     return std::move(*this);
   }
 
+  // This title or version, as provided by one organisation to another, for the purposes of a licence if there is one.
+  [[nodiscard]] Target provided(std::string from, std::string to, std::vector<std::string> licensed = {}) && {
+    provider = std::move(from);
+    purposes = std::move(licensed);
+    return std::move(*this).by(std::move(to));
+  }
+  // This version, as sold by an exchange contract.
+  [[nodiscard]] Target under(const ObjectId& deal) && {
+    contract = deal;
+    return std::move(*this);
+  }
+
   Kind kind;
   ObjectId id = {};
   std::uint32_t version = 0;
   std::string digest = {};
   std::string oid = {}, exchange = {}, currency = {};
+  std::string provider = {};
+  std::vector<std::string> purposes = {};
+  std::optional<ObjectId> contract = {};
 };
 
 // The origin of a restriction, for display.

@@ -22,6 +22,8 @@ struct Task {
   bool optional = false;  // a right rather than a duty
   std::uint32_t milestone = 0;
   Result<void> permitted = {};  // an error while the action is blocked, for example by a guard
+  std::map<std::string_view, std::string> scope =
+      {};  // of the attestation to issue, by field, as users write it
 };
 
 // The input and output of Family::tasks.

@@ -126,3 +126,5 @@ CIRCULA_FEATURE(kMandates, 3, "Acting for another organisation",
                 "Not possible", "Within a [mandate](controls.md#delegate)")
 CIRCULA_FEATURE(kAttestations, 3, "[Attestations](attestations.md)",
                 "None", "Credentials, assessments, valuations and filings")
+CIRCULA_FEATURE(kSecurityGates, 3, "Personal data, and products of a lower grade than their inputs",
+                "Cannot be registered", "Can be registered, subject to [gates](security.md#gates)")

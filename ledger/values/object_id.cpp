@@ -23,6 +23,7 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"right", ObjectKind::kAsset},
     {"title", ObjectKind::kAsset},
     {"unfrozen", ObjectKind::kAsset},
+    {"protection", ObjectKind::kAsset},
     {"counter", ObjectKind::kAgreement},
     {"period", ObjectKind::kAgreement},
     {"terms", ObjectKind::kAgreement},
