@@ -5,6 +5,9 @@
 //  1. a task function changes nothing and does not depend on signers;
 //  2. only open subjects have tasks. Whether a subject is open depends on its fields alone, so nodes can index it;
 //  3. the actors of a private subject's tasks are its parties or their successors.
+//
+// A duty is a task that regulators supervise. It can arise on a closed subject, is kept after it is fulfilled, and is
+// private even if its subject is public.
 #pragma once
 
 #include "crypto/encoding.h"
@@ -26,6 +29,26 @@ struct Task {
       {};  // of the attestation to issue, by field, as users write it
 };
 
+struct Duty {
+  std::string_view action;  // labelled like a task's
+  std::string owed_by;
+  std::string owed_to = {};     // also reads the duty
+  std::string ordered_by = {};  // a regulator, which reads the duty even outside its scope
+  std::string title = {};       // "as-…" or "pd-…"
+  std::string occasion = {};    // distinguishes a subject's duties with the same action: an id or a year
+  Seconds due_s = 0;            // exclusive
+  Seconds done_s = 0;           // 0: not fulfilled
+  SubjectKey evidence = {};     // the subject that fulfilled it
+  Result<void> permitted = {};
+
+  [[nodiscard]] bool is_overdue(std::uint64_t time_ms) const {
+    return done_s == 0 && ledger_ms(due_s) <= time_ms;
+  }
+};
+
+// The organisation that can owe duties on a subject. Empty if other subjects determine it; nullopt if there is none.
+using Obligor = std::optional<std::string>;
+
 // The input and output of Family::tasks.
 class TaskList {
  public:
@@ -39,6 +62,8 @@ class TaskList {
   bool is_open = false;
   bool can_have_tasks = false;
   std::vector<Task> tasks = {};
+  Obligor obligor = {};
+  std::vector<Duty> duties = {};
 
   // REQUIRES: the key is <kind>/<id>.
   [[nodiscard]] ShortId id() const {
@@ -58,6 +83,18 @@ void task_rule(TaskList& list) {
   list.is_open = true;
   list.can_have_tasks |= sizeof...(add) != 0;
   if (list.execution != nullptr) (add(*list.execution, fields, list), ...);
+}
+
+// The same for duties. `obligor` takes the fields alone, so that nodes can index the subject.
+template <class Fields, Obligor (*obligor)(const Fields&), auto add>
+void duty_rule(TaskList& list) {
+  if (list.type != Fields::descriptor()) return;
+  list.has_rule = true;
+  Fields fields;
+  const Obligor found = fields.ParseFromString(list.fields) ? obligor(fields) : std::nullopt;
+  if (!found) return;
+  list.obligor = !list.obligor || list.obligor == found ? *found : std::string();
+  if (list.execution != nullptr) add(*list.execution, fields, list);
 }
 
 }  // namespace circula::ledger
