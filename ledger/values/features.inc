@@ -128,3 +128,7 @@ CIRCULA_FEATURE(kAttestations, 3, "[Attestations](attestations.md)",
                 "None", "Credentials, assessments, valuations and filings")
 CIRCULA_FEATURE(kSecurityGates, 3, "Personal data, and products of a lower grade than their inputs",
                 "Cannot be registered", "Can be registered, subject to [gates](security.md#gates)")
+CIRCULA_FEATURE(kRecalls, 3, "[Recalls](rights.md#reg_order-recall) and [seizures](rights.md#reg_order-seize)",
+                "None", "A regulator can order erasure, and move frozen shares or money to a custodian")
+CIRCULA_FEATURE(kDuties, 3, "[Duties](duties.md)",
+                "None", "Erasures and yearly risk assessments have deadlines")

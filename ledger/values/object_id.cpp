@@ -19,6 +19,9 @@ constexpr ObjectKindRow kObjectKinds[] = {
 constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"listing_details", ObjectKind::kListing},
     {"payout_bank", ObjectKind::kPayout},
+    {"recall", ObjectKind::kRegOrder},
+    {"withdrawal", ObjectKind::kAsset},
+    {"custody", ObjectKind::kContract},
     {"pins", ObjectKind::kAgreement},
     {"right", ObjectKind::kAsset},
     {"title", ObjectKind::kAsset},

@@ -17,3 +17,4 @@ CIRCULA_OBJECT(kRegOrder, "reg_order", "ro")
 CIRCULA_OBJECT(kGrant, "grant", "gr")
 CIRCULA_OBJECT(kApproval, "approval", "ap")  // has the id of the record that awaits approval
 CIRCULA_OBJECT(kMandate, "mandate", "md")
+CIRCULA_OBJECT(kSeizure, "seizure", "sz")
