@@ -12,6 +12,7 @@
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/tasks_command.h"
+#include "cli/read/title_attestations.h"
 #include "cli/read/title_restriction.h"
 #include "cli/shell/amount.h"
 #include "cli/shell/command.h"
@@ -286,6 +287,7 @@ Result<int> show_title(const Asked& asked) {
     CIRCULA_TRY(auto others, others_words(asked, subject, earlier, answer));
     text += others;
   }
+  if (!asked.arguments.has("as-of")) text += add_attestations(asked.names, path, subject, asked.at, answer);
   text += registration_tasks(asked, path);
   if (certificate) {
     text += certificate->text(name_of) + "\n";

@@ -12,6 +12,10 @@
 namespace circula::cli::bank {
 namespace {
 
+constexpr std::string_view kCsvSeparators = ",;\t|";
+constexpr std::string_view kXlsxSignature = "PK\x03\x04";
+constexpr std::string_view kXlsSignature = "\xD0\xCF\x11\xE0";
+
 // Empty if the bytes are not valid in this encoding.
 std::string to_utf8(const char* encoding, std::string_view bytes) {
   const iconv_t converter = iconv_open("UTF-8", encoding);
@@ -73,7 +77,7 @@ Statement workbook_statement(std::vector<Table> tables, const ReadOptions& optio
 // The separator is the one that yields a heading row.
 Statement csv_statement(std::string_view text, const ReadOptions& options) {
   std::vector<Table> attempts;
-  for (const char separator : {',', ';', '\t', '|'}) {
+  for (const char separator : kCsvSeparators) {
     Table& table = attempts.emplace_back(read_csv(text, separator));
     if (const auto layout = find_layout(table, options)) return table_statement(table, *layout, options);
     table.rows.resize(std::min(table.rows.size(), limit("title_rows")));
@@ -83,8 +87,8 @@ Statement csv_statement(std::string_view text, const ReadOptions& options) {
 
 Statement detect_and_read(std::string_view bytes, const ReadOptions& options) {
   check_limit("file_bytes", bytes.size());
-  if (bytes.starts_with("PK\x03\x04")) return workbook_statement(read_xlsx(bytes), options);
-  if (bytes.starts_with("\xD0\xCF\x11\xE0")) return workbook_statement(read_xls(bytes), options);
+  if (bytes.starts_with(kXlsxSignature)) return workbook_statement(read_xlsx(bytes), options);
+  if (bytes.starts_with(kXlsSignature)) return workbook_statement(read_xls(bytes), options);
   if (bytes.starts_with("%PDF")) throw Refusal("format", {}, "PDF");
   const std::string text = unix_text(decode(bytes));
   const std::size_t start = text.find_first_not_of(" \t\n");
@@ -102,6 +106,19 @@ Statement detect_and_read(std::string_view bytes, const ReadOptions& options) {
 Result<Statement> read_statement(std::string_view bytes, const ReadOptions& options) {
   try {
     return detect_and_read(bytes, options);
+  } catch (const Refusal& refusal) {
+    return error(Code::E_FORMAT, refusal.what());
+  }
+}
+
+Result<std::vector<Table>> read_tables(std::string_view bytes) {
+  try {
+    if (bytes.starts_with(kXlsxSignature)) return read_xlsx(bytes);
+    if (bytes.starts_with(kXlsSignature)) return read_xls(bytes);
+    const std::string text = unix_text(decode(bytes));
+    std::vector<Table> tables;
+    for (const char separator : kCsvSeparators) tables.push_back(read_csv(text, separator));
+    return tables;
   } catch (const Refusal& refusal) {
     return error(Code::E_FORMAT, refusal.what());
   }

@@ -8,9 +8,13 @@
 
 #include "cli/reconcile/read_options.h"
 #include "cli/reconcile/statement.h"
+#include "cli/reconcile/table.h"
 
 namespace circula::cli::bank {
 
 [[nodiscard]] Result<Statement> read_statement(std::string_view bytes, const ReadOptions& options);
+
+// For other tabular files: the sheets of a workbook, or a text file parsed once with each possible separator.
+[[nodiscard]] Result<std::vector<Table>> read_tables(std::string_view bytes);
 
 }  // namespace circula::cli::bank

@@ -106,11 +106,22 @@ Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& ar
 }  // namespace
 
 std::span<const KindGroup> record_kinds() {
-  static const std::array kGroups{asset_kinds(),      title_kinds(),   certificate_kinds(),
-                                  registrar_kinds(),  licence_kinds(), purchased_licence_kinds(),
-                                  market_kinds(),     order_kinds(),   trade_kinds(),
-                                  money_kinds(),      income_kinds(),  member_kinds(),
-                                  regulation_kinds(), govern_kinds(),  other_kinds()};
+  static const std::array kGroups{asset_kinds(),
+                                  title_kinds(),
+                                  certificate_kinds(),
+                                  registrar_kinds(),
+                                  attest_kinds(),
+                                  licence_kinds(),
+                                  purchased_licence_kinds(),
+                                  market_kinds(),
+                                  order_kinds(),
+                                  trade_kinds(),
+                                  money_kinds(),
+                                  income_kinds(),
+                                  member_kinds(),
+                                  regulation_kinds(),
+                                  govern_kinds(),
+                                  other_kinds()};
   return kGroups;
 }
 

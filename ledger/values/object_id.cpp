@@ -27,6 +27,8 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"title", ObjectKind::kAsset},
     {"unfrozen", ObjectKind::kAsset},
     {"protection", ObjectKind::kAsset},
+    {"attestation", ObjectKind::kAsset},
+    {"filing", ObjectKind::kAsset},
     {"counter", ObjectKind::kAgreement},
     {"period", ObjectKind::kAgreement},
     {"terms", ObjectKind::kAgreement},

@@ -16,6 +16,7 @@
 #include "ledger/money/settlement_banks.h"
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
+#include "ledger/values/organisation_code.h"
 #include "node/api/fields.h"
 #include "node/api/terms_access.h"
 
@@ -141,6 +142,16 @@ void add_agreement_parties(const Backend& backend, const std::string& agreement,
   }
 }
 
+// The organisations in the key can also prove that the filing is absent. A lawful basis passes with its title.
+void add_filing_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
+  for (const std::size_t number : {1U, 3U, 4U}) {
+    if (std::string oid = part(key, number); ledger::check_oid(oid)) found.insert(std::move(oid));
+  }
+  if (part(key, 2) != "basis") return;
+  for (const char right : {'H', 'U', 'O'})
+    add_named_in(backend, ledger::right_key(part(key, 1), right), found);
+}
+
 bool runs_node(const ledger::proto::Configuration& configuration, const std::string& oid) {
   return std::any_of(configuration.members().begin(), configuration.members().end(),
                      [&](const ledger::proto::Member& member) { return member.oid() == oid; });
@@ -198,6 +209,7 @@ Oids parties_of_record(const Backend& backend, const ledger::proto::Record& reco
 Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
   Oids found;
   const ledger::SubjectKindRow& row = ledger::row_of(ledger::kind_of(key));
+  if (row.kind == SubjectKind::kFiling) add_filing_parties(backend, key, found);
   switch (row.audience) {
     case Audience::kOwner:
       found.insert(part(key, 1 + row.forms.find('o')));

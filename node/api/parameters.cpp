@@ -9,6 +9,7 @@
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
+#include "ledger/values/organisation_code.h"
 #include "node/views/related_view.h"
 
 namespace circula::node::api {
@@ -25,8 +26,13 @@ bool is_lower_hex(std::string_view text) {
   return text.find_first_not_of("0123456789abcdef") == std::string_view::npos;
 }
 
+// These can also concern an organisation or, for an erasure, a licence.
+bool is_attested(std::string_view kind) { return kind == "attestation" || kind == "filing"; }
+
 // What stands on assets and products alike.
-bool is_of_either(std::string_view kind) { return kind == "right" || kind == "title" || kind == "unfrozen"; }
+bool is_of_either(std::string_view kind) {
+  return kind == "right" || kind == "title" || is_attested(kind) || kind == "unfrozen";
+}
 
 // The whole hexadecimal digits that the first characters of a base32 id fix.
 std::string hex_of_base32_prefix(std::string_view text) {
@@ -56,6 +62,9 @@ Error ambiguous(std::string_view text, std::size_t count) {
 
 Result<std::string> object_part(const Backend& backend, std::string_view kind, std::string_view text,
                                 const Readable& readable) {
+  if (is_attested(kind) && ledger::check_oid(text)) return std::string(text);
+  if (is_attested(kind) && text.starts_with("lc-")) kind = "licence";
+  if (is_attested(kind) && text.starts_with("gr-")) kind = "grant";
   if (is_of_either(kind) && text.starts_with("pd-")) kind = "product";
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
@@ -200,7 +209,7 @@ std::string display_id(const Backend& backend, const SubjectKey& key) {
   const std::string kind = key.substr(0, slash);
   std::string rest = key.substr(slash + 1);
   std::optional<ObjectKind> object = ledger::object_of(kind);
-  if (!object) return rest;
+  if (!object || (is_attested(kind) && rest.find("/erasure") != std::string::npos)) return rest;
   const std::string first = rest.substr(0, rest.find('/'));
   if (is_of_either(kind)) {
     const auto product = backend.subject("product/" + first);
