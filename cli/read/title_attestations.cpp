@@ -25,7 +25,8 @@ std::string attestation_status(Names& names, const boost::json::object& fields, 
 std::string attestation_rows(Names& names, const Telling& telling, const boost::json::object& subject,
                              std::uint64_t versions, ledger::Seconds now) {
   const boost::json::object& fields = object_at(subject, "fields");
-  std::string text = "  " + as_sentence(summary_phrase("attested", fields, telling)) + "\n" +
+  const std::string claim = summary_phrase("attested", fields, telling);
+  std::string text = "  " + (claim.empty() ? code_text(text_at(fields, "kind")) : as_sentence(claim)) + "\n" +
                      tr("    Issued by {}; {}\n", names.described(code_text(text_at(fields, "issuer"))),
                         attestation_status(names, fields, now));
   if (const std::uint64_t version = number_at(object_at(fields, "scope"), "version"); version != 0)
@@ -64,7 +65,7 @@ std::string add_attestations(Names& names, const std::string& path, const boost:
   std::string standards, others;
   for (const boost::json::value& subject : *subjects) {
     const std::string kind = text_at(object_at(object_in(subject), "fields"), "kind");
-    if (kind.empty() || kind == "erasure") continue;  // an erasure concerns a licence
+    if (kind == "erasure") continue;  // an erasure concerns a licence
     (kind == "conformity" ? standards : others) +=
         attestation_rows(names, telling, object_in(subject), number_at(fields, "versions"), now);
   }

@@ -1,7 +1,7 @@
 import type { RecordForm } from "circula";
 import { type FormKind, forms } from "./catalogue.ts";
 import { customInput, inputOf } from "./inputs.ts";
-import type { Adapter } from "./kinds/completion.ts";
+import { type Adapter, fullPath } from "./kinds/completion.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
@@ -41,7 +41,7 @@ export function formSpec(kind: FormKind, options: FormOptions): FormSpec {
   const prefix = form.operation ? `${form.operation}.` : "";
   const inputs = new Map(form.fields.map((field) => [field.path, inputOf(form.body.name, field)]));
   for (const [name, changes] of Object.entries(adapter.inputs?.() ?? {})) {
-    const path = prefix + name;
+    const path = fullPath(prefix, name);
     inputs.set(path, { ...(inputs.get(path) ?? customInput(path, "", changes)), ...changes } as Input);
   }
   const { by, currency, fixed } = options;

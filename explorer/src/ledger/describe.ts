@@ -20,6 +20,7 @@ type TextField =
 export type SubjectFields = { readonly [Name in TextField]?: string } & {
   readonly profile?: { readonly name?: string };
   readonly description?: { readonly title?: string };
+  readonly scope?: { readonly subject?: string; readonly organisation?: string };
   readonly freeze?: {
     readonly subject?: string;
     readonly organisation?: string;
@@ -30,7 +31,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 // docs/reference/records/common.md, "Subject visibility"
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
-  decision resolution title data voucher objection reg_order frozen unfrozen grant royalties`.split(/\s+/);
+  attestation decision resolution title data voucher objection reg_order frozen unfrozen grant royalties`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 
@@ -38,13 +39,13 @@ const nameOfId = (id: string | undefined) => (id ? nameOf(subjectKey(id)) : unde
 
 /** The subject's own name, or else the title and the party (other than `reader`) that it concerns. Can be empty. */
 export async function subjectName(fields: SubjectFields, reader?: string): Promise<string> {
-  const { profile, title, description, product, subject, asset, freeze } = fields;
+  const { profile, title, description, product, subject, asset, freeze, scope } = fields;
   const own = profile?.name ?? title ?? description?.title;
   if (own) return own;
   const party = parties.map((name) => fields[name]).find((oid) => oid && oid !== reader);
   const ids = [
-    product ?? subject ?? asset ?? freeze?.subject,
-    party ?? freeze?.organisation ?? freeze?.account?.oid,
+    product ?? subject ?? asset ?? freeze?.subject ?? scope?.subject,
+    party ?? freeze?.organisation ?? freeze?.account?.oid ?? scope?.organisation,
   ];
   return (await Promise.all(ids.map(nameOfId))).filter(Boolean).join(" · ");
 }

@@ -6,7 +6,9 @@ import type { Input, Values } from "../model.ts";
 import { refuse } from "../read_text.ts";
 import { words } from "../words.ts";
 
-/** Its paths are relative to the operation. */
+export const fullPath = (prefix: string, path: string) => (path.startsWith("/") ? path.slice(1) : prefix + path);
+
+/** Its paths are relative to the operation or, with a leading slash, to the body. */
 export interface Adapter {
   /** Changes to inputs. An unknown path adds an auxiliary input. */
   inputs?(): Readonly<Record<string, Partial<Input>>>;
@@ -39,21 +41,21 @@ export class Completion {
 
   /** Empty if the field has no value. */
   text(path: string): string {
-    return String(this.#parsed[this.#prefix + path] ?? "");
+    return String(this.#parsed[fullPath(this.#prefix, path)] ?? "");
   }
 
   rows(path: string): JsonObject[] {
-    return [this.#parsed[this.#prefix + path] ?? []].flat() as JsonObject[];
+    return [this.#parsed[fullPath(this.#prefix, path)] ?? []].flat() as JsonObject[];
   }
 
   file(path: string): File | undefined {
-    const value = this.#typed[this.#prefix + path];
+    const value = this.#typed[fullPath(this.#prefix, path)];
     return value instanceof File ? value : undefined;
   }
 
   set(path: string, value: Json | undefined): void {
-    if (value === undefined) delete this.#parsed[this.#prefix + path];
-    else this.#parsed[this.#prefix + path] = value;
+    if (value === undefined) delete this.#parsed[fullPath(this.#prefix, path)];
+    else this.#parsed[fullPath(this.#prefix, path)] = value;
   }
 
   /** Sets a field unless the user or the caller has. */
@@ -68,6 +70,6 @@ export class Completion {
   }
 
   refuse(path: string, message: string): never {
-    return refuse(message, this.#prefix + path);
+    return refuse(message, fullPath(this.#prefix, path));
   }
 }

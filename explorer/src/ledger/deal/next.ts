@@ -24,6 +24,7 @@ const partyFields = [
   "maker",
   "proposed_by",
   "requester",
+  "issuer",
 ] as const;
 
 /** Fields with the same meaning in every kind of subject. */
@@ -32,7 +33,7 @@ export type CommonFields = Partial<
     (typeof partyFields)[number] | "product" | "subject" | "amount_minor" | "total_minor" | "currency",
     string
   >
->;
+> & { readonly scope?: { readonly subject?: string } };
 
 export function loadTasks<Fields = CommonFields>(
   filter: Pick<Query<"listTasks">, "for" | "of" | "kind">,
@@ -42,7 +43,7 @@ export function loadTasks<Fields = CommonFields>(
 }
 
 export function titleOf({ kind, id, fields }: TaskSubject<CommonFields>): string | undefined {
-  return kind === "asset" || kind === "product" ? id : (fields.product ?? fields.subject);
+  return kind === "asset" || kind === "product" ? id : (fields.product ?? fields.subject ?? (fields.scope?.subject || undefined));
 }
 
 export function counterparty({ fields, recovery }: TaskSubject<CommonFields>, reader?: string) {

@@ -27,6 +27,7 @@ export const subjectKindLabel = (kind: string) =>
 
 /** The kind, with the part of the id that tells siblings apart: a right's letter, or a version or milestone number. */
 export function subjectLabel(kind: string, id: string): string {
+  if (kind === "attestation" || kind === "filing") return optionLabel("kind", id.split("/")[1] ?? kind);
   const right = kind === "right" && { H: "holding", U: "use", O: "operation" }[id.slice(-1)];
   if (right) return optionLabel("right", right);
   const part = kind === "config" ? id : /\/([1-9]\d{0,3})$/.exec(id)?.[1];

@@ -21,6 +21,7 @@ const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   money: ["FUNDS_IN", "PAYOUT"],
   members: ["ORG", "KEY"],
   registry: ["CERTIFY", "OBJECTION"],
+  attestations: ["ATTEST"],
   governance: ["REG_ORDER", "GOVERN", "CLOCK"],
   other: [],
 };
@@ -40,7 +41,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "RegOrder",
     "Resolution",
   ],
-  3: ["DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery"],
+  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery"],
 };
 
 const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);

@@ -13,6 +13,7 @@ export const words = inBothLanguages(
     groups: {
       data: "Data and titles",
       registry: "Registration and objections",
+      attestations: "Assessments and filings",
       products: "Products and listings",
       trade: "Orders and delivery",
       income: "Revenue and settlement",
@@ -51,6 +52,7 @@ export const words = inBothLanguages(
     groups: {
       data: "数据与产权登记",
       registry: "登记审查与异议",
+      attestations: "评估与备案",
       products: "产品与挂牌",
       trade: "订单与交付",
       income: "收益与结算",

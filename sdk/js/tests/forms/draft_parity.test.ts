@@ -36,7 +36,7 @@ const hex = createHash("sha256").update(data).digest("hex");
 const digest = { suite: 1, digest: hex };
 const account = toView(DataDigest, accountDigest(data, Buffer.from(hex, "hex")));
 
-/** Keys are paths below the operation. */
+/** Keys are paths below the operation or, with a leading slash, below the body. */
 interface SpecialCase {
   /** Options whose syntax differs from the form's values. */
   args?: string;
@@ -60,6 +60,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       asset: { description: { title: "Old", grade: 2 } },
       title: { rights: ["holding", "use", "operation"], data: hex },
       product: { versions: 4 },
+      right: { holders: [{ oid: low }] },
       listing: { currency, price_minor: "500", price_version: 2 },
       order: { currency, purpose: "research" },
       contract: { currency, milestones: [{ amount_minor: "500" }] },
@@ -138,6 +139,10 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     };
     const holders = [{ oid: low, ppm: "1000000" }];
     const decision = { args: hex, values: { decision: hex.slice(0, 32) } };
+    const latest = { "/scope.version": "4" };
+    const dimensions = ["conformance", "completeness", "accuracy", "consistency", "timeliness", "accessibility"];
+    writeFileSync(file("scores.csv"), dimensions.map((name, at) => `${name},9${at}%\n`).join(""));
+    const scores = Object.fromEntries(dimensions.map((name, at) => [`${name}_ppm`, `9${at}0000`]));
     const exchange = { exchange: low };
     return {
       asset: application,
@@ -152,6 +157,11 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "certify answer": { args: "--refuse late", values: { refused: true, reason: "late" } },
       "certify group": { args: `--with ${other}`, values: { data: hex } },
       "certify adopt": { values: { "description.size_bytes": data.length } },
+      "attest conformity": { args: asset, values: { "/scope.subject": asset } },
+      "attest quality": { args: "--figures scores.csv", values: scores, defaults: latest },
+      "attest compliance": { defaults: latest },
+      "attest valuation": { defaults: { "/scope.client": low } },
+      "attest revoke": { args: low, values: { "/scope.organisation": low } },
       "licence grant": {
         args: asset,
         values: { subject: asset },
@@ -257,7 +267,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     const below = (values: JsonObject): JsonObject =>
       Object.fromEntries(
         Object.entries(values).map(([path, value]) => [
-          form.operation ? `${form.operation}.${path}` : path,
+          path.startsWith("/") ? path.slice(1) : form.operation ? `${form.operation}.${path}` : path,
           value,
         ]),
       );
