@@ -82,7 +82,7 @@ export function Contracts({ of: record }: { of: CaseRecord }) {
         caption={say.agreements}
         columns={agreements}
         rows={record.money.agreements}
-        file={`agreements-${record.id}`}
+        file={`case-agreements-${record.id}`}
         empty={say.noAgreements}
       />
     </>

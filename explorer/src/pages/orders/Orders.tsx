@@ -24,7 +24,9 @@ function HeldOrders({ who, query }: MemberPageProps) {
         <Organisation oid={at.exchange} />
       </PageHeader>
       <Answer of={loaded} isPart>
-        {(orders) => <OrderTable {...orders} caption={say.sides.purchases} reader={who.oid} file="held" />}
+        {(orders) => (
+          <OrderTable {...orders} caption={say.sides.purchases} reader={who.oid} file="funded-orders" />
+        )}
       </Answer>
     </>
   );

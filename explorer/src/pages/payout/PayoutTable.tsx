@@ -64,7 +64,9 @@ export function PayoutTable({ payouts, who, actions, allowsLateReturn }: Props) 
     },
     ...(payouts.some(button) ? [{ title: say.action, show: button }] : []),
   ];
-  return <Table caption={say.history} columns={columns} rows={payouts} file="payouts" empty={say.empty} />;
+  return (
+    <Table caption={say.history} columns={columns} rows={payouts} file="payout-history" empty={say.empty} />
+  );
 }
 
 const statusOf = ({ fields, frozen_by }: Payout) => (frozen_by ? "frozen" : fields.status);

@@ -22,7 +22,13 @@ interface Props {
   readonly csv?: () => string;
 }
 
-export function OrderTable({ orders, who, activeOnly, file = "orders", ...rest }: Props) {
+export function OrderTable({
+  orders,
+  who,
+  activeOnly,
+  file = activeOnly ? "orders" : "regulatory-orders",
+  ...rest
+}: Props) {
   const say = words();
   const targetId = ({ fields: { freeze } }: Order) =>
     freeze.subject || freeze.data || freeze.organisation || freeze.account?.oid || "";
@@ -69,7 +75,7 @@ export function OrderTable({ orders, who, activeOnly, file = "orders", ...rest }
       columns={columns}
       rows={activeOnly ? orders.filter(isActive) : orders}
       empty={activeOnly ? say.noneActive : say.none}
-      headings={csvHeadings().activeOrders()}
+      headings={activeOnly ? csvHeadings().activeOrders() : undefined}
       file={file}
       {...rest}
     />

@@ -61,7 +61,7 @@ export default function Titles({ query }: PageProps) {
               columns={columns()}
               rows={rows.filter(matches)}
               empty={say.noTitles}
-              file="titles"
+              file="title-register"
             />
             <p class="quiet">{say.limit}</p>
           </>

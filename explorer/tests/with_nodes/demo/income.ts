@@ -20,7 +20,7 @@ const languages = [
     locale: "zh-CN",
     overview: "overview.zh.png",
     total: "收入合计",
-    matches: "与证明一致",
+    matches: "账本数据与证明一致",
     save: "保存证明",
     proven: /在2023年5月收入/,
   },

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { readAddress } from "../../../src/address.ts";
 import { pages as routes } from "../../../src/shell/pages.ts";
 import { barriers, waitMs } from "../../browser.ts";
+import { csvHeadingsOn, releasedHeadings } from "../../csv_downloads.ts";
 import { openEachPart } from "../../opened_figures.ts";
 import { openPage } from "../tasks.ts";
 import { demo, open, picture, signIn } from "./fixture.ts";
@@ -76,6 +77,7 @@ export default function tests(): void {
     { locale: "en-GB", colorScheme: "light", sizes: [phone, desktop] },
     { locale: "zh-CN", colorScheme: "dark", sizes: [desktop, phone] },
   ] as const)("$locale, $colorScheme", ({ locale, colorScheme, sizes }) => {
+    const downloads: Awaited<ReturnType<typeof csvHeadingsOn>> = [];
     const visited = new Map<string, string>();
 
     test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator"])(
@@ -106,6 +108,7 @@ export default function tests(): void {
               });
           }
           await expect.poll(() => barriers(page), { message: address, timeout: waitMs }).toEqual([]);
+          downloads.push(...(await csvHeadingsOn(page)));
           queue.push(
             ...(await page.$$eval("a[href^='#/']:not([aria-current])", (links) =>
               links.map((link) => link.getAttribute("href") ?? ""),
@@ -114,6 +117,13 @@ export default function tests(): void {
         }
       },
     );
+
+    test("CSV downloads keep their released headings", () => {
+      const released = releasedHeadings[locale] ?? {};
+      const compared = downloads.filter(([file]) => file in released);
+      expect(compared.filter(([file, headings]) => !released[file]?.includes(headings))).toEqual([]);
+      expect(new Set(compared.map(([file]) => file)).size).toBeGreaterThan(15);
+    });
 
     test("links lead to every route", () => {
       const reached = new Set(visited.values());
