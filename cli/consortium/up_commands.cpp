@@ -15,6 +15,7 @@
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/web_files.h"
+#include "crypto/try.h"
 #include "ledger/storage/directory.h"
 
 namespace circula::cli {
@@ -228,8 +229,10 @@ Result<Running> bring_up(Shell& shell, const std::string& directory, const Clust
   if (!running.founded) {
     if (auto done = move_taken_ports(terminal, *cluster); !done) return done.error();
   }
-  if (const auto app = web_file("circula.html")) {
-    if (auto written = write_text(directory + "/circula.html", *app); !written) return written.error();
+  for (const char* name : {"circula.html", "verify.html"}) {
+    const auto page = web_file(name);
+    if (!page) continue;
+    CIRCULA_TRY(write_text(directory + "/" + name, *page));
   }
   auto begun = start_until_ready(shell, *cluster, outlives, started);
   if (!begun) return begun.error();

@@ -51,7 +51,12 @@ describePages("a case", (pages) => {
   test("is saved as one file that is checked without a node", async () => {
     const page = await pages.open(refused, recorded);
     await page.getByRole("row", { name: /vendor-b.*ownership.*upheld/i }).waitFor();
-    await page.locator(".page-header").getByText("a proof file for verify.html").waitFor();
+    await page.locator(".page-header").getByText("for verify.html").waitFor();
+    const timeline = page.getByRole("table", { name: "Timeline" });
+    expect(await timeline.count()).toBe(0);
+    await page.emulateMedia({ media: "print" });
+    await timeline.waitFor();
+    await page.emulateMedia({ media: "screen" });
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download case file" }).click();
     const file = readFileSync(await (await saving).path(), "utf8");
@@ -89,7 +94,14 @@ describePages("a case", (pages) => {
   });
 
   test("reports the contracts beyond its limit as omitted", async () => {
-    const fields = { buyer: "1", seller: "2", signed_at_s: "1", milestones: [] };
+    const fields = {
+      buyer: "1",
+      seller: "2",
+      signed_at_s: "1",
+      milestones: [],
+      total_minor: "1",
+      currency: "CNY",
+    };
     const subjects = Array.from({ length: 201 }, (_, n) => subject(`contract/ct-${n}`, fields));
     const page = await pages.open(refused, { ...recorded, "/v1/related": { subjects } });
     await page.getByText("Items beyond the limit of 200").waitFor();

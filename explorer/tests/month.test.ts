@@ -122,7 +122,7 @@ describePages("month's end", (pages) => {
     expect(report).toContain("Closing balance,298987.50,299000.00,-12.50");
     expect(report).toContain("missing in the ledger,2026-04-28,FEE-9,-12.50,");
     expect(report).toContain("Exchange name,Coast Exchange");
-    await page.getByText("is not stored and does not lock the month").waitFor();
+    await page.getByText("stores no result and does not lock the month").waitFor();
     expect(await page.locator(".stepper .done").allInnerTexts()).toEqual(["Add the bank statement"]);
 
     await drop(
@@ -197,7 +197,12 @@ describePages("month's end", (pages) => {
   test.each([
     ["T-1,300000.00,300005.00", "299005.00", "Differences found", "The opening balances differ."],
     ["T-1,300000.00,300000.00", "298000.00", "Differences found", "do not follow from its lines"],
-    ["T-9,300000.00,300000.00", "299000.00", "Reconciled", "Check that both are the same transfer."],
+    [
+      "T-9,300000.00,300000.00",
+      "299000.00",
+      "Reconciled",
+      "2 lines match. Matched by amount and date, with a different reference: 1.",
+    ],
   ])(
     "judges a file with the deposit %s and the closing balance %s",
     async (deposit, closing, result, advice) => {

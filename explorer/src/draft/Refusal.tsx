@@ -1,11 +1,13 @@
 import { type Code, outcomes } from "circula";
 import type { ComponentChildren } from "preact";
 import { Banner } from "../components/Banner.tsx";
+import { UserText } from "../components/UserText.tsx";
 import { words as shared } from "../components/words.ts";
 import { language } from "../language.ts";
+import { isObjectId, subjectAddress } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
 import type { Translate } from "./messages.ts";
-import type { ProvenState } from "./review/proven.ts";
+import { nameIn, type ProvenState } from "./review/proven.ts";
 import { Party } from "./review/Summary.tsx";
 import { words } from "./words.ts";
 
@@ -40,9 +42,15 @@ export function Refusal({ code, detail, state, actions }: Props) {
     <div class="refusal">
       <Banner tone="down" title={known?.[language()] ?? say.results.refused.title} actions={actions}>
         <p>
-          {cause.split(/\b([0-9A-Z]{18})\b/).map((part) => (
-            <Party oid={part} state={state} />
-          ))}
+          {cause.split(/\b([0-9A-Z]{18}|[a-z]{2}-[0-9a-z]{26})\b/).map((part) =>
+            isObjectId(part) ? (
+              <a href={subjectAddress(part)} target="_blank" rel="noopener">
+                <UserText text={nameIn(state, part) ?? part} />
+              </a>
+            ) : (
+              <Party oid={part} state={state} />
+            ),
+          )}
         </p>
         <p>{remedy}</p>
         <p class="quiet">{shared().code(code)}</p>

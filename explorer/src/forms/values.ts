@@ -50,13 +50,13 @@ export function activeInputs(inputs: readonly Input[], values: Values): Input[] 
   });
 }
 
-/** The labels and texts of the typed inputs that enter a record only as digests. */
+/** The labels, and the texts or file names, of the inputs that enter a record only as digests. */
 export const typedReferences = (inputs: readonly Input[], values: Values) =>
-  activeInputs(inputs, values)
-    .filter(
-      ({ kind, hidden, source, path }) => kind === "reference" && !hidden && !source && textOf(values[path]),
-    )
-    .map(({ caption, path }) => [caption, textOf(values[path]).trim()] as const);
+  activeInputs(inputs, values).flatMap(({ kind, hidden, source, path, caption }) => {
+    const value = values[path];
+    const text = value instanceof File ? value.name : kind === "reference" && !source && textOf(value).trim();
+    return text && !hidden ? [[caption, text] as const] : [];
+  });
 
 /** The values that reproduce a message in the API's JSON view. */
 export function valuesFromView(inputs: readonly Input[], view: JsonObject, currency: string): Values {

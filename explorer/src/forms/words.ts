@@ -145,7 +145,7 @@ export const words = inBothLanguages(
     passphrase: "口令",
     unlock: "解锁",
     required: "请填写此项。",
-    requiredChoice: "请选择。",
+    requiredChoice: "请从列表中选择一项。",
     requiredFile: "请选择文件。",
     badAmount: (example) => `请用阿拉伯数字填写完整金额，例如 ${example}。`,
     zero: "请输入大于 0 的数值。",

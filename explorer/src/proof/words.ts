@@ -77,7 +77,7 @@ export const words = inBothLanguages(
   },
   {
     checking: "正在与证明核对……",
-    matches: "与证明一致",
+    matches: "账本数据与证明一致",
     meaning: "您的浏览器已依据账本各节点的签名核对数据。",
     technical: "显示技术细节",
     waiting: "等待证明：投票节点尚未签署",

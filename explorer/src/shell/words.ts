@@ -74,7 +74,7 @@ export const words = inBothLanguages(
       tasks: "待办",
       inbox: "会签箱",
       case: "案件",
-      month: "月末结账",
+      month: "月末对账",
       data: "我的数据",
       products: "数据产品",
       members: "成员",

@@ -415,8 +415,10 @@ describeChain(
       await review(bank);
       await bank.getByText("Same as item 1.").waitFor();
       await bank.getByLabel(bankReference).last().fill("P-2");
+      await bank.getByLabel("Account on file").last().fill("6222 0000");
       await review(bank);
       await bank.getByText("Bank reference, as you entered it: P-2").waitFor();
+      await bank.locator(".banner", { hasText: "Item 2" }).getByText("Does not match the request.").waitFor();
       await confirm(bank);
       await openPage(bank, "#/payouts");
       await bank.locator("tr", { hasText: "200.00" }).getByRole("link", { name: "Record return" }).click();

@@ -32,7 +32,7 @@ export const words = inBothLanguages(
   },
   {
     review: (records) => (records === 1 ? "核对内容" : `核对 ${records} 条记录`),
-    entered: (label) => `您填写的${label}：`,
+    entered: (label) => `您提供的${label}：`,
     total: "合计",
     details: "详情",
     recordType: "记录类型",

@@ -55,12 +55,14 @@ export default function Activity({ query }: PageProps) {
         actions={
           <>
             <SearchField hint={say.goToBlock} button={say.go} onSearch={goToBlock} />
-            <Button href={endingAt(end + pageSize)} disabled={end === size}>
-              {say.newer}
-            </Button>
-            <Button href={endingAt(first)} disabled={first === 0}>
-              {say.older}
-            </Button>
+            <div class="row">
+              <Button href={endingAt(end + pageSize)} disabled={end === size}>
+                {say.newer}
+              </Button>
+              <Button href={endingAt(first)} disabled={first === 0}>
+                {say.older}
+              </Button>
+            </div>
           </>
         }
       >

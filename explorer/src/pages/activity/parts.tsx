@@ -44,7 +44,7 @@ export function entryColumns(): Column<Event>[] {
     { title: say.type, show: link, text: label },
     {
       title: say.outcome,
-      show: (event) => event.kind === "record" && <Outcome of={event.outcome} />,
+      show: (event) => (event.kind === "record" ? <Outcome of={event.outcome} /> : say.automatic),
       text: (event) => (event.kind === "record" ? outcomeText(event.outcome) : ""),
     },
   ];

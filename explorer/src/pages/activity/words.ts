@@ -39,11 +39,12 @@ export const words = inBothLanguages(
     parent: "Parent hash",
     stateRoot: "State root",
     logRoot: "Log root",
+    automatic: "Applied automatically",
     blockCovers:
-      "The proof covers the block's number, time, proposer, rules version, number of entries, hash and state root. Each record is checked on its own page.",
+      "The proof shows that this block is part of the ledger, and covers its number, time, proposer, rules version, number of entries, hash and state root. Each record is checked on its own page.",
     recordCovers:
       "The proofs cover the record's type, outcome, block, time and any signed content shown. Its effects and the signers' organisations are reported by the node.",
-    offline: "Checking a record in verify.html requires its receipt, not these inclusion proofs.",
+    offline: "To check a record offline, download its receipt and open it in verify.html.",
     noBlock: "Block not found",
     noRecord: "Record not found",
     notFoundWhy: "Check the link. If the item is new, this node may not have received it yet.",
@@ -107,11 +108,12 @@ export const words = inBothLanguages(
     parent: "父区块哈希",
     stateRoot: "状态根",
     logRoot: "日志根",
+    automatic: "已自动处理",
     blockCovers:
-      "证明涵盖区块的编号、时间、提议节点、规则版本、条目数、哈希和状态根。各条记录在其页面上分别核对。",
+      "证明表明本区块已写入账本，并涵盖其编号、时间、提议节点、规则版本、条目数、哈希和状态根（账本状态的摘要）。各条记录在其页面上分别核对。",
     recordCovers:
       "证明涵盖记录的类型、执行结果、区块、时间和所显示的签署内容。变更和签署方所属机构由节点提供，未经证明。",
-    offline: "在 verify.html 中验证记录须使用回执，不能使用此处的包含证明。",
+    offline: "如需离线验证某条记录，请下载其回执并用 verify.html 打开。",
     noBlock: "未找到区块",
     noRecord: "未找到记录",
     notFoundWhy: "请检查链接。如果是刚提交的内容，本节点可能尚未收到。",

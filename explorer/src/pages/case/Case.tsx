@@ -119,30 +119,34 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
         label={say.sections}
         tabs={tabs.map((one) => ({ title: say.tabs[one], href: address(one), isCurrent: one === tab }))}
       />
-      {tab === "overview" && (
-        <>
-          <Figures>
-            <Figure
-              label={say.validTitles}
-              value={count(titles.filter(({ standing }) => standing.state === "in_force").length)}
-            />
-            <Figure label={say.derived} value={count(made.length)} />
-            <Figure
-              label={say.buyers}
-              value={count(new Set(deals.map(({ fields }) => fields.buyer)).size)}
-              href={address("contracts")}
-            />
-            <Figure label={say.freezes} value={count(orders.filter(isActive).length)} />
-          </Figures>
-          {deadlines.length > 0 && <OpenTable caption={say.deadlines} cases={deadlines} />}
-          <Titles of={record} />
-          <Disputes of={record} who={who} />
-          <Derived of={record} />
-        </>
-      )}
-      {tab === "money" && <Payments of={record} />}
-      {tab === "contracts" && <Contracts of={record} />}
-      {tab === "timeline" && <Events of={record} />}
+      <div class={tab === "overview" ? "stack" : "stack print-only"}>
+        <Figures>
+          <Figure
+            label={say.validTitles}
+            value={count(titles.filter(({ standing }) => standing.state === "in_force").length)}
+          />
+          <Figure label={say.derived} value={count(made.length)} />
+          <Figure
+            label={say.buyers}
+            value={count(new Set(deals.map(({ fields }) => fields.buyer)).size)}
+            href={address("contracts")}
+          />
+          <Figure label={say.freezes} value={count(orders.filter(isActive).length)} />
+        </Figures>
+        {deadlines.length > 0 && <OpenTable caption={say.deadlines} cases={deadlines} />}
+        <Titles of={record} />
+        <Disputes of={record} who={who} />
+        <Derived of={record} />
+      </div>
+      <div class={tab === "money" ? "stack" : "stack print-only"}>
+        <Payments of={record} />
+      </div>
+      <div class={tab === "contracts" ? "stack" : "stack print-only"}>
+        <Contracts of={record} />
+      </div>
+      <div class={tab === "timeline" ? "stack" : "stack print-only"}>
+        <Events of={record} />
+      </div>
     </>
   );
 }

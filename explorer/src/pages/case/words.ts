@@ -30,13 +30,14 @@ export const words = inBothLanguages(
       timeline: "Timeline",
     },
     download: "Download case file",
-    downloadHint: "The case file is a proof file for verify.html. For a readable copy, print each tab.",
+    downloadHint:
+      "The case file contains the proofs, for verify.html. Print gives a readable copy of all tabs, also as PDF.",
     preparing: "Preparing…",
     missing: (n: string) => `Proofs missing from the file: ${n}. Reload to try again.`,
     covers:
       "Each title, objection, regulatory order, contract, agreement and payment has a proof. Names, posting dates, deadlines and sale restrictions are reported by the node, and no proof shows that its lists are complete.",
     scope:
-      "A case does not include listings, purchase orders, licence terms, the prices of title transfers, royalties from products that do not name this data as a source, or account movements such as deposits and payouts.",
+      "Open a contract for its listing, purchase order and licence, and a title for its transfers. A case does not include deposits, payouts, or royalties from products that do not name this data as a source.",
     omitted: "Omitted from this page and the case file",
     hidden: {
       public: "All contracts and payments. Sign in to see those that you may read.",
@@ -115,7 +116,7 @@ export const words = inBothLanguages(
     },
     posted: "Posted",
     payer: "From",
-    payee: "To",
+    payee: "To, before the split",
 
     date: "Date",
     event: "Event",
@@ -171,13 +172,14 @@ export const words = inBothLanguages(
       timeline: "时间线",
     },
     download: "下载案卷",
-    downloadHint: "案卷是供 verify.html 验证的证明文件。如需阅读用的副本，请打印各标签页。",
+    downloadHint:
+      "案卷是供 verify.html 验证的证明文件。选择“打印”可获得包含全部标签页的阅读副本，也可另存为 PDF。",
     preparing: "正在生成……",
     missing: (n) => `案卷缺少 ${n} 项证明，请刷新后重试。`,
     covers:
       "每项产权登记、异议、监管命令、合同、协议和款项均有证明。名称、入账日期、办理期限和交易限制由节点报告；证明不保证节点所列项目没有遗漏。",
     scope:
-      "案件不包含挂牌、订单、许可条款、产权转让价款、未将本数据登记为来源的产品所付的许可使用费，以及入金、出金等账户变动。",
+      "挂牌、订单和许可条款见各合同，产权转让见各产权。案件不包含入金、出金，以及未将本数据登记为来源的产品所付的许可使用费。",
     omitted: "本页和案卷均不包含以下内容",
     hidden: {
       public: "全部合同和款项。登录后可查看您有权查阅的部分。",
@@ -255,7 +257,7 @@ export const words = inBothLanguages(
     },
     posted: "入账日期",
     payer: "付款方",
-    payee: "收款方",
+    payee: "收款方（分配前）",
 
     date: "日期",
     event: "事件",

@@ -18,6 +18,7 @@ const purposesOf = ({ offer }: Entry) => offer.purposes.map((value) => code("pur
 
 const facets = {
   category: ({ details }) => (details.category ? [code("categories", details.category)] : []),
+  kind: ({ product }) => (product.kind ? [term(product.kind)] : []),
   price: (entry) => [priceBand(entry)],
   delivery: ({ details }) => details.modes?.map(term) ?? [],
   supplier: ({ supplier }) => [supplier],

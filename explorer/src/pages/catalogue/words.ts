@@ -14,6 +14,7 @@ export const words = inBothLanguages(
     facets: {
       category: "Category",
       price: "Unit price",
+      kind: "Product type",
       delivery: "Delivery",
       supplier: "Supplier",
       exchange: "Exchange",
@@ -49,6 +50,7 @@ export const words = inBothLanguages(
     facets: {
       category: "类别",
       price: "单价",
+      kind: "产品类型",
       delivery: "交付方式",
       supplier: "供应商",
       exchange: "数据交易机构",

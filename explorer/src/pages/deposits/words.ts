@@ -36,7 +36,7 @@ export const words = inBothLanguages(
   {
     title: "入金",
     summary: "结算银行为成员账户收到的款项。",
-    noAccount: "只有数据交易机构及其结算银行可以登记入金",
+    noAccount: "只有数据交易机构及其结算银行可以记录入金",
     viewBalance: "查看余额",
     exchange: "数据交易机构",
     recent: "近期入金",
@@ -50,7 +50,7 @@ export const words = inBothLanguages(
     action: "操作",
     correct: "更正",
 
-    record: "登记入金",
+    record: "记录入金",
     bankSigns: "入金经结算银行签署后入账。",
     deposit: (number) => `第 ${number} 笔入金`,
     memberHint: "其他数据交易机构的成员须在其所属机构入金，因此不在列表中。",

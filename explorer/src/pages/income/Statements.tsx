@@ -67,7 +67,7 @@ export default membersOnly(({ who, path, query }) => {
           earlier && <Button href={to("statements", earlier, payee.query)}>{say.earlier}</Button>,
         ]}
       >
-        {say.statementsHint}
+        {say.statementsHint} {say.filesHint}
       </PageHeader>
       <Answer of={loaded} isPart>
         {({ months }) =>

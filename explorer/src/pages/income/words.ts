@@ -61,6 +61,7 @@ export const words = inBothLanguages(
     unregistered: "Not registered",
 
     statements: "Statements",
+    filesHint: "In the CSV file, “Balance” is your cumulative income, not your available balance.",
     statementsHint:
       "Each statement is one printable HTML file that contains its proof. The totals in this list are reported by the node.",
     allStatements: "View all months",
@@ -126,6 +127,8 @@ export const words = inBothLanguages(
     unregistered: "未登记",
 
     statements: "对账单",
+    filesHint:
+      "对账单文件的标题为“收益结算单”。为便于导入财务软件，CSV 固定使用英文表头；其中 Balance 为累计收入，并非可用余额。",
     statementsHint: "每份对账单是一个内含证明、可打印的 HTML 文件。列表中的合计由节点报告。",
     allStatements: "查看各月收入",
     earlier: "更早月份",

@@ -146,14 +146,16 @@ function Meanings({ profile, onProfile, currency }: ProfileProps & { currency: s
     <fieldset class="stack">
       <legend>{say.meaningsHow}</legend>
       <Grid>
-        {Object.entries<string>({ ...say.meanings, [currency]: currency }).map(([meaning, name]) => (
-          <TextOption
-            key={meaning}
-            name={name}
-            value={entries.flatMap(([text, given]) => (given === meaning ? text : [])).join(", ")}
-            onValue={(list) => assign(meaning, list)}
-          />
-        ))}
+        {Object.entries<string>({ ...say.meanings, [currency]: say.currencyName(currency) }).map(
+          ([meaning, name]) => (
+            <TextOption
+              key={meaning}
+              name={name}
+              value={entries.flatMap(([text, given]) => (given === meaning ? text : [])).join(", ")}
+              onValue={(list) => assign(meaning, list)}
+            />
+          ),
+        )}
       </Grid>
     </fieldset>
   );

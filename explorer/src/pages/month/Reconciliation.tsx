@@ -102,6 +102,7 @@ export function Reconciliation({ books }: { books: Books }) {
             onValue={(value) => update({ typed: value })}
           />
         </Grid>
+        <p class="quiet">{say.notStored}</p>
         {file && (
           <ReadingOptions
             isNeeded={refusal?.setting !== undefined}

@@ -71,7 +71,6 @@ export function Result({ of }: { of: Outcome }) {
         {summary.map((text) => (
           <p>{text}</p>
         ))}
-        <p class="quiet">{say.notStored}</p>
       </Banner>
       {differences.length > 0 && (
         <Table

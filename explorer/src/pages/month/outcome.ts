@@ -28,6 +28,8 @@ function coversMonth({ books, comparison: { period } }: Outcome): boolean {
 /** A line without a reference has none that could differ, so its amount and date suffice for a match. */
 export function matchesOf({ agree, differences: all }: Comparison) {
   const differences = all.filter(({ kind, line }) => kind !== "other_reference" || line?.references.length);
+  // Differences that fail the reconciliation come first.
+  differences.sort((a, b) => Number(a.kind === "other_reference") - Number(b.kind === "other_reference"));
   const byAmount = all.length - differences.length;
   return { matched: agree + byAmount, byAmount, differences };
 }
@@ -35,8 +37,15 @@ export function matchesOf({ agree, differences: all }: Comparison) {
 function linesText(comparison: Comparison): string {
   const { matched, differences } = matchesOf(comparison);
   const missing = differences.filter(({ line, movement }) => !line || !movement).length;
-  const differing = differences.length - missing;
-  return words().lines(count(matched), missing ? count(missing) : "", differing ? count(differing) : "");
+  const references = differences.filter(({ kind }) => kind === "other_reference").length;
+  const differing = differences.length - missing - references;
+  const say = words();
+  const lines = say.lines(
+    count(matched + references),
+    missing ? count(missing) : "",
+    differing ? count(differing) : "",
+  );
+  return references > 0 ? lines + say.otherReferences(count(references)) : lines;
 }
 
 /** As in `circula reconcile`, a different reference alone is not a failure. */
@@ -67,7 +76,7 @@ export function summaryOf(outcome: Outcome): string[] {
       ? say.noBalance
       : balanceText(closingMinor - ledger.closingMinor, books.currency),
     comparison.openingDiffers && say.openingDiffers,
-    statement.gaps.length > 0 && say.inconsistent,
+    statement.gaps.length > 0 && say.inconsistent(String(statement.gaps[0]?.row)),
     !coversMonth(outcome) && say.notCovered(month(books.month)),
     !books.isOver && say.notOver,
   ].filter((text) => text !== false);

@@ -60,11 +60,11 @@ export const words = inBothLanguages(
     returned: "Returned",
   },
   {
-    title: "月末结账",
+    title: "月末对账",
     exchangesOnly: "本页仅供数据交易机构使用",
     home: "返回首页",
     reconcile: (month) => `${month}对账`,
-    position: (day) => `月末结账情况，截至${day}`,
+    position: (day) => `月末对账情况，截至${day}`,
     nodesUp: "可用投票节点",
     inProgress: "本月未结束",
     covers: "证明涵盖银行账户账面余额。余额构成、未结事项和用于对账的明细由节点报告，未经验证。",

@@ -72,7 +72,8 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
                   <UserText text={title} />
                 </a>
                 <div class="quiet">
-                  {certificate} · <UserText text={name} />
+                  {certificate} · {say.applicant}
+                  <UserText text={name} />
                 </div>
               </div>
               <ExtractButton id={id} {...extract} />

@@ -27,7 +27,7 @@ export const words = inBothLanguages(
     freeze: "Freeze title",
     freezeAgain: "Add another freeze",
     freezeEffect:
-      "A frozen title cannot be sold, transferred or licensed until the freeze is lifted. The reason is public.",
+      "A frozen title cannot be sold, transferred or licensed until the freeze is lifted, and its open contracts cannot be delivered or settled. The reason is public.",
     chooseTitle: "Choose a title",
     includeProducts: "Also freeze derived products",
     derived: (n: string) => `Products and assets derived from this title: ${n}. `,
@@ -62,7 +62,7 @@ export const words = inBothLanguages(
     lifted: (on) => `${on}解除`,
     freeze: "冻结产权登记",
     freezeAgain: "追加冻结",
-    freezeEffect: "冻结解除前，该产权不得出售、转让或许可。冻结理由将公开。",
+    freezeEffect: "冻结解除前，该产权不得出售、转让或许可，未完成的合同不得交付或结算。冻结理由将公开。",
     chooseTitle: "选择产权登记",
     includeProducts: "一并冻结衍生产品",
     derived: (n) => `本产权有 ${n} 项衍生产品和数据资产。`,

@@ -42,7 +42,7 @@ export const words = inBothLanguages(
     print: "Print",
     extract: "Download extract",
     extractHint:
-      "The extract proves the holders and omits charges, such as freezes. To check it, get verify.html from your exchange or regulator.",
+      "The extract proves the holders and omits freezes. To check it, open it in verify.html, which your IT staff provide with circula.html.",
     preparing: "Preparing…",
     extractFailed: (cause: string) => `The download failed (${cause}). Try again.`,
     sell: "Sell",
@@ -188,7 +188,8 @@ export const words = inBothLanguages(
     today: "今天",
     print: "打印",
     extract: "下载权属摘录",
-    extractHint: "摘录证明权利人，不含冻结等权利负担。如需验证，请向交易机构或监管机构索取 verify.html。",
+    extractHint:
+      "摘录证明权利人，不含冻结情况。可用 verify.html 验证，该文件由运维人员随 circula.html 一并提供。",
     preparing: "正在生成……",
     extractFailed: (cause) => `下载失败（${cause}），请重试。`,
     sell: "出售",

@@ -1,14 +1,21 @@
-import { useState } from "preact/hooks";
 import { Badge } from "../../../components/Badge.tsx";
 import { Field } from "../../../components/Field.tsx";
 import { digestOf } from "../../../forms/reference.ts";
 import { type Item, stateOf } from "./items.ts";
 import { words } from "./words.ts";
 
+interface Props {
+  readonly item: Item;
+  readonly text: string;
+  readonly onText: (text: string) => void;
+}
+
+export const accountDiffers = (item: Item, text = "") =>
+  text.trim() !== "" && digestOf(text)?.digest !== stateOf(item, "payout")?.account?.digest;
+
 /** Compares the bank's own details with the account typed in a payout request. Registered accounts are salted. */
-export function AccountCheck({ item }: { item: Item }) {
+export function AccountCheck({ item, text, onText }: Props) {
   const say = words().accountCheck;
-  const [text, setText] = useState("");
   const account = stateOf(item, "payout")?.account;
   if (!account?.digest || account.salted) return null;
   const matches = digestOf(text)?.digest === account.digest;
@@ -17,13 +24,13 @@ export function AccountCheck({ item }: { item: Item }) {
       label={say.label}
       optional
       hint={say.hint}
-      error={text.trim() && !matches ? say.differs : undefined}
+      error={accountDiffers(item, text) ? say.differs : undefined}
     >
       <input
         autocomplete="off"
         maxLength={200}
         value={text}
-        onInput={(event) => setText(event.currentTarget.value)}
+        onInput={(event) => onText(event.currentTarget.value)}
       />
       <span role="status">{matches && <Badge tone="valid">{say.matches}</Badge>}</span>
     </Field>

@@ -1,6 +1,8 @@
 import { TitleRequestState } from "circula";
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { to } from "../../../address.ts";
+import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
 import { EmptyState } from "../../../components/EmptyState.tsx";
 import { Form, Option } from "../../../components/Form.tsx";
@@ -9,7 +11,7 @@ import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
-import { AccountCheck } from "./AccountCheck.tsx";
+import { AccountCheck, accountDiffers } from "./AccountCheck.tsx";
 import { Delivered } from "./Delivered.tsx";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
@@ -36,6 +38,14 @@ export function TaskForm({ items, entries: all, by }: Props) {
     say.sameReference,
   );
   const [isDone, setDone] = useState(false);
+  const [accounts, setAccounts] = useState<Readonly<Record<string, string>>>({});
+  const accountCheck = (item: Item) => (
+    <AccountCheck
+      item={item}
+      text={accounts[item.id] ?? ""}
+      onText={(text) => setAccounts({ ...accounts, [item.id]: text })}
+    />
+  );
   const { entries } = batch;
   if (batch.draft) {
     const onward = (
@@ -44,21 +54,33 @@ export function TaskForm({ items, entries: all, by }: Props) {
         <Button href={to("tasks")}>{say.backToList}</Button>
       </>
     );
+    const warning = ({ item }: Entry, index: number) =>
+      accountDiffers(item, accounts[item.id]) && (
+        <Banner
+          tone="warning"
+          title={`${say.accountCheck.label}${entries.length > 1 ? ` · ${say.item(index + 1)}` : ""}`}
+        >
+          {say.accountCheck.differs}
+        </Banner>
+      );
     return (
-      <DraftToSign
-        key={entries.length}
-        {...batch.draft}
-        by={by}
-        signersByRecord={entries.map(({ item }) => item.signers ?? [])}
-        onAccepted={() => setDone(true)}
-        onward={onward}
-      />
+      <>
+        {!isDone && entries.map(warning)}
+        <DraftToSign
+          key={entries.length}
+          {...batch.draft}
+          by={by}
+          signersByRecord={entries.map(({ item }) => item.signers ?? [])}
+          onAccepted={() => setDone(true)}
+          onward={onward}
+        />
+      </>
     );
   }
 
   const [first] = entries;
   const single = items.length === 1 ? items[0] : undefined;
-  if (single?.approval) return <Background item={single} />;
+  if (single?.approval) return <Background item={single}>{accountCheck(single)}</Background>;
   const notes: Partial<Record<string, string>> = say.notes;
   const decision = name && (
     <>
@@ -85,7 +107,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
         )}
       </div>
       <TaskFacts item={entry.item} isBrief />
-      <AccountCheck item={entry.item} />
+      {accountCheck(entry.item)}
       {entry.item.delivery && <Delivered of={entry.item.delivery} />}
       {batch.fields(entry, entry.response.each ?? [])}
     </fieldset>
@@ -112,7 +134,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
       <Shortfall items={entries.map(({ item }) => item)} />
       {single ? (
         <div class="columns halves">
-          <Background item={single} />
+          <Background item={single}>{accountCheck(single)}</Background>
           {form}
         </div>
       ) : (
@@ -122,7 +144,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
   );
 }
 
-function Background({ item }: { item: Item }) {
+function Background({ item, children }: { item: Item; children: ComponentChildren }) {
   const { change, renew, deregister, transfer, surrender } = stateOf(item, "title_request") ?? {};
   const request = Object.entries({ change, renew, deregister, transfer, surrender }).find(
     ([, value]) => value,
@@ -131,7 +153,7 @@ function Background({ item }: { item: Item }) {
   return (
     <Section title={words().summary}>
       <TaskFacts item={item} />
-      <AccountCheck item={item} />
+      {children}
       {item.delivery && <Delivered of={item.delivery} />}
       {item.next.action === "sign_contract" && (
         <p>

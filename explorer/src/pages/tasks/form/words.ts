@@ -165,7 +165,7 @@ export const words = inBothLanguages(
     shortfallWhy: (needed, available, exchange) => [
       `需预留 ${needed}，您在`,
       exchange,
-      `的可用余额为 ${available}。请向其结算银行转入差额，待银行登记入金后再办理。`,
+      `的可用余额为 ${available}。请向其结算银行转入差额，待银行记录入金后再办理。`,
     ],
     addFunds: "入金",
     noForm: "该事项没有专用表单",
