@@ -31,7 +31,9 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 // docs/reference/records/common.md, "Subject visibility"
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
-  attestation decision resolution title data voucher objection reg_order frozen unfrozen grant royalties`.split(/\s+/);
+  attestation decision resolution title data voucher objection reg_order frozen unfrozen grant royalties`.split(
+    /\s+/,
+  );
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 

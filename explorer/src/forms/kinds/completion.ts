@@ -6,7 +6,8 @@ import type { Input, Values } from "../model.ts";
 import { refuse } from "../read_text.ts";
 import { words } from "../words.ts";
 
-export const fullPath = (prefix: string, path: string) => (path.startsWith("/") ? path.slice(1) : prefix + path);
+export const fullPath = (prefix: string, path: string) =>
+  path.startsWith("/") ? path.slice(1) : prefix + path;
 
 /** Its paths are relative to the operation or, with a leading slash, to the body. */
 export interface Adapter {

@@ -43,7 +43,9 @@ export function loadTasks<Fields = CommonFields>(
 }
 
 export function titleOf({ kind, id, fields }: TaskSubject<CommonFields>): string | undefined {
-  return kind === "asset" || kind === "product" ? id : (fields.product ?? fields.subject ?? (fields.scope?.subject || undefined));
+  return kind === "asset" || kind === "product"
+    ? id
+    : (fields.product ?? fields.subject ?? (fields.scope?.subject || undefined));
 }
 
 export function counterparty({ fields, recovery }: TaskSubject<CommonFields>, reader?: string) {

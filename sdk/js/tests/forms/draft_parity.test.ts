@@ -140,7 +140,14 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     const holders = [{ oid: low, ppm: "1000000" }];
     const decision = { args: hex, values: { decision: hex.slice(0, 32) } };
     const latest = { "/scope.version": "4" };
-    const dimensions = ["conformance", "completeness", "accuracy", "consistency", "timeliness", "accessibility"];
+    const dimensions = [
+      "conformance",
+      "completeness",
+      "accuracy",
+      "consistency",
+      "timeliness",
+      "accessibility",
+    ];
     writeFileSync(file("scores.csv"), dimensions.map((name, at) => `${name},9${at}%\n`).join(""));
     const scores = Object.fromEntries(dimensions.map((name, at) => [`${name}_ppm`, `9${at}0000`]));
     const exchange = { exchange: low };
