@@ -8,6 +8,8 @@
 #include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
 #include "ledger/approvals/approval.h"
+#include "ledger/controls/agency.h"
+#include "ledger/controls/policy_check.h"
 #include "ledger/decisions/stops.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
@@ -73,6 +75,21 @@ bool is_policy(Code code) {
 std::string record_field(const Error& found) {
   if (found.field == "author" || found.field == "signers") return found.field;
   return found.field.empty() ? "body" : "body." + found.field;
+}
+
+// Runs after all other checks, so that a record cannot use expectations to probe another signer's policy.
+Result<void> apply_controls(Execution& execution, BlockState& state, const proto::Record& record,
+                            const std::optional<Agency>& agency, DryRun* dry) {
+  const PolicyCheck policies(execution, state, record, agency ? agency->party.agent() : std::string_view());
+  if (agency) charge_mandate(execution, *agency);
+  if (!policies.has_policies()) return {};
+  CIRCULA_TRY(policies.check_payout());
+  if (dry != nullptr) {
+    dry->by_policies = policies.requirements();
+    return {};
+  }
+  CIRCULA_TRY(policies.enforce());
+  return execution.within_limits();
 }
 
 }  // namespace
@@ -163,7 +180,7 @@ Result<void> BlockRun::check_first(const SignedRecord& record) const {
   return {};
 }
 
-Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record) const {
+Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record, DryRun* dry) const {
   const proto::Record& fields = record.fields;
   const RecordType* type = chain_.rules.find_record_type(fields.type(), fields.version());
   if (type == nullptr || !is_active(chain_, fields)) {
@@ -190,8 +207,10 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
   if (auto good = check_no_audit_key(execution); !good) return good;
 
   if (auto good = check_signers(execution, *type, crypto::as_bytes(fields.body())); !good) return good;
+  std::optional<Agency> agency;
   if ((!fields.on_behalf().empty() && fields.on_behalf() != author->oid) || !fields.delegation().empty()) {
-    return error(Code::E_DELEGATION, "the delegation does not exist", "delegation");
+    CIRCULA_TRY(agency, begin_agency(execution, fields));
+    CIRCULA_TRY(check_signers(execution, *type, crypto::as_bytes(fields.body())));  // now of the principal
   }
   const Result<void> done = type->execute(execution, crypto::as_bytes(fields.body()));
   if (done || !is_policy(done.error().code)) {
@@ -207,7 +226,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
                    "expects");
     }
   }
-  return {};
+  return apply_controls(execution, state_, fields, agency, dry);
 }
 
 Result<void> BlockRun::check_room(const Execution& execution) const {
@@ -266,10 +285,12 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
 DryRun BlockRun::dry_record(const SignedRecord& record) {
   Execution execution = begin(&record, time_ms_, true);
   Result<void> done = check_first(record);
-  if (done) done = run_rule(execution, record);
-  Error outcome = done ? Error{Code::E_OK, {}, {}} : done.error();
-  outcome.detail = shown_text(outcome.detail);
-  DryRun result{std::move(outcome), execution.requirements(), {}, execution.touched_of_parties()};
+  DryRun result{};
+  if (done) done = run_rule(execution, record, &result);
+  result.error = done ? Error{Code::E_OK, {}, {}} : done.error();
+  result.error.detail = shown_text(result.error.detail);
+  result.requirements = execution.requirements();
+  result.of_parties = execution.touched_of_parties();
   if (done) {
     result.effects = execution.effects();
     execution.commit();

@@ -37,7 +37,9 @@ class BlockRun {
   [[nodiscard]] Execution begin(const SignedRecord* record, std::uint64_t time_ms, bool collects) const;
   // Time and replay: E_TIME, E_EARLY, E_EXPIRED, E_REPLAY.
   [[nodiscard]] Result<void> check_first(const SignedRecord& record) const;
-  [[nodiscard]] Result<void> run_rule(Execution& execution, const SignedRecord& record) const;
+  // In a dry run, `dry` receives the signatures that policies require.
+  [[nodiscard]] Result<void> run_rule(Execution& execution, const SignedRecord& record,
+                                      DryRun* dry = nullptr) const;
   [[nodiscard]] Result<void> check_room(const Execution& execution) const;
   [[nodiscard]] Result<void> check_expectations(const Execution& execution,
                                                 const proto::Record& record) const;

@@ -20,6 +20,8 @@
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/attestation_family.h"
+#include "ledger/controls/mandate.h"
+#include "ledger/controls/policy.h"
 #include "ledger/decisions/resolution.h"
 #include "ledger/format/genesis.h"
 #include "ledger/market/listing.h"
@@ -82,6 +84,8 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kPendingUpgradeFamily, Feature::kExpiringUpgrades},
     {&kAttestationFamily, Feature::kAttestations},
     {&kProtectionFamily, Feature::kSecurityGates},
+    {&kPolicyFamily, Feature::kApprovalPolicies},
+    {&kMandateFamily, Feature::kMandates},
 };
 
 template <std::uint16_t version>

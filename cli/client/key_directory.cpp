@@ -15,7 +15,7 @@ Result<std::vector<PublicKey>> KeyDirectory::find_all(const std::string& oid,
   std::vector<PublicKey> keys;
   for (const std::string& usage : usages) {
     for (const Row& row : rows_) {
-      if (row.oid == oid && row.usage == usage) keys.push_back(row.key);
+      if (row.oid == oid && row.usage == usage && row.is_valid) keys.push_back(row.key);
     }
   }
   if (!keys.empty()) return keys;
@@ -48,7 +48,10 @@ Result<void> KeyDirectory::load() {
     const std::string subject = text_at(row, "subject");
     auto key = crypto::fixed_from_hex<PublicKey>(subject.substr(subject.find('/') + 1), "key");
     if (!key || number_at(fields, "revoked_at_s") != 0) continue;
-    rows_.push_back({*key, text_at(fields, "oid"), text_at(fields, "usage")});
+    const std::uint64_t end_s = number_at(fields, "not_after_s");
+    const bool is_valid =
+        now_s_ == 0 || (number_at(fields, "not_before_s") <= now_s_ && (end_s == 0 || now_s_ < end_s));
+    rows_.push_back({*key, text_at(fields, "oid"), text_at(fields, "usage"), is_valid});
   }
   loaded_ = true;
   return {};

@@ -44,6 +44,9 @@ class NodeClient {
                                                        Freshness freshness = Freshness::kAny);
   // All pages of a list: the items of `list` of each, following `next`.
   [[nodiscard]] Result<boost::json::array> get_all(const std::string& target, std::string_view list);
+  // Signs in with the first of the home's keys that the ledger knows. Requests do this automatically, except to
+  // routes that omit private subjects instead of asking for a session.
+  [[nodiscard]] Result<void> open_session();
 
  private:
   NodeClient(Shell& shell, Home home) : shell_(&shell), home_(std::move(home)) {}
@@ -53,9 +56,6 @@ class NodeClient {
                                                  std::string_view body,
                                                  Freshness freshness = Freshness::kAny);
   [[nodiscard]] Result<void> connect();
-  // With the first key of the home that the ledger knows: one may have been replaced, or not be registered
-  // yet.
-  [[nodiscard]] Result<void> open_session();
   [[nodiscard]] Result<void> open_session_with(const StoredKey& stored);
 
   Shell* shell_;

@@ -29,7 +29,8 @@ std::string send_this(const Home& home) {
 constexpr Option kDraftingOptions[] = {
     {"--key", "KEY", "Use this key from the home as the author (name or public key)"},
     {"--signer", "ORG", "Add a signer: @org, @org:usage or a public key", Take::kList},
-    {"--on-behalf", "OID", "Act on behalf of another organisation"},
+    {"--on-behalf", "@ORG", "Act as the agent of this organisation, under its mandate"},
+    {"--mandate", "ID", "Use this mandate (md-…) if the principal has granted several"},
     {"--expires-in", "TIME",
      "Set the record's lifetime, such as 90m or 12h (default: 7d, or 30d on a scripted clock)"},
     {"--expect", "SUBJECT=N", "Execute only if SUBJECT is still at version N", Take::kList},
@@ -48,6 +49,7 @@ DraftingOptions drafting_options(const Arguments& arguments) {
   options.author_key = arguments.text("key");
   options.signers = arguments.list("signer");
   options.on_behalf = arguments.text("on-behalf");
+  options.mandate = arguments.text("mandate");
   options.expects = arguments.list("expect");
   options.dry_run = !arguments.has("no-dry-run");
   return options;

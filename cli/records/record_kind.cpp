@@ -119,6 +119,7 @@ std::span<const KindGroup> record_kinds() {
                                   money_kinds(),
                                   income_kinds(),
                                   member_kinds(),
+                                  control_kinds(),
                                   regulation_kinds(),
                                   govern_kinds(),
                                   other_kinds()};

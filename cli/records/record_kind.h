@@ -84,6 +84,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup income_kinds();
 [[nodiscard]] KindGroup money_kinds();
 [[nodiscard]] KindGroup member_kinds();
+[[nodiscard]] KindGroup control_kinds();
 [[nodiscard]] KindGroup govern_kinds();
 [[nodiscard]] KindGroup other_kinds();
 [[nodiscard]] std::span<const KindGroup> record_kinds();

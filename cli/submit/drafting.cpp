@@ -12,6 +12,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/submit/inbox.h"
+#include "cli/submit/mandate_choice.h"
 #include "cli/summaries/shown_draft.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -132,16 +133,16 @@ std::vector<std::string> texts(const boost::json::array& list) {
 // Who may sign for a requirement: one's own keys first, since they are at hand, then those of the ledger.
 Result<std::vector<PublicKey>> candidates(const Home& home, KeyDirectory& directory, const std::string& oid,
                                           const std::vector<std::string>& usages) {
+  CIRCULA_TRY(const auto known, directory.find_all(oid, usages));
   std::vector<PublicKey> keys;
   if (oid == home.settings.oid) {
     CIRCULA_TRY(auto own, list_keys(home));
     for (const std::string& usage : usages) {
       for (const StoredKey& key : own) {
-        if (key.usage == usage && directory.owner(key.key) == oid) keys.push_back(key.key);
+        if (key.usage == usage && std::ranges::count(known, key.key) != 0) keys.push_back(key.key);
       }
     }
   }
-  CIRCULA_TRY(auto known, directory.find_all(oid, usages));
   for (const PublicKey& key : known) {
     if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
   }
@@ -271,7 +272,7 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
   CIRCULA_TRY(auto body, encode_body(input));
   CIRCULA_TRY(auto time, chain_time(client, home));
   CIRCULA_TRY(auto author, author_key(home, input, options));
-  KeyDirectory directory(client);
+  KeyDirectory directory(client, time.now_ms);
   std::set<PublicKey> signers;
   for (const std::string& text : options.signers) {
     CIRCULA_TRY(auto key, signer_key(names, directory, text, input.signer_usages));
@@ -285,11 +286,11 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
   if (lifetime_ms == 0) lifetime_ms = time.scripted ? kLifetimeScriptedMs : kLifetimeWallMs;
   record.set_expires_at_ms(time.now_ms + lifetime_ms);
   record.set_nonce(std::string(crypto::random_fixed<ledger::ShortId>().text()));
-  record.set_on_behalf(options.on_behalf);
   CIRCULA_TRY(set_expectations(options.expects, names, record));
   record.set_type(input.type);
   record.set_version(input.version);
   record.set_body(std::string(crypto::as_text(body)));
+  CIRCULA_TRY(set_principal(names, home.settings.oid, options, record));
 
   Drafted drafted;
   drafted.draft.chain_id = time.chain_id;

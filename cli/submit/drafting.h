@@ -27,7 +27,8 @@ struct RecordInput {
 struct DraftingOptions {
   std::string author_key;            // name or public key in the home; empty: by usage
   std::vector<std::string> signers;  // public keys in hex, "@org", an oid; "@org:usage"
-  std::string on_behalf;
+  std::string on_behalf;             // "@org" or an oid
+  std::string mandate;
   std::uint64_t lifetime_ms = 0;     // 0: by the clock of the chain
   std::vector<std::string> expects;  // "SUBJECT=VERSION", as `circula show` takes the subject
   bool dry_run = true;

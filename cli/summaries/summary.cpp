@@ -244,12 +244,18 @@ Summary words_of(const ledger::proto::Record& record, const SummarySource& sourc
     renderer.currency_unverified = related.unverified;
   }
   std::string text = renderer.render(template_of(entries.at(key)), fields);
+  const bool is_by_agent = record.delegation().size() == ledger::ShortId::kSize;
+  if (is_by_agent) {
+    const auto mandate =
+        ledger::object_text(ledger::ObjectKind::kMandate, ledger::short_id(record.delegation()));
+    text += renderer.phrase("agency", {{"principal", record.on_behalf()}, {"mandate", mandate}});
+  }
   if (!related.fields.empty()) {
     const json::object context{{"text", renderer.phrase("about." + about, related.fields)},
                                {"unverified", related.unverified}};
     text += renderer.phrase("context", context);
   }
-  return {std::move(text), std::move(key), std::move(fields), flag_at(entry, "routine")};
+  return {std::move(text), std::move(key), std::move(fields), flag_at(entry, "routine") && !is_by_agent};
 }
 
 std::string summary_phrase(std::string_view format, const json::value& value, const SummarySource& source,

@@ -188,6 +188,8 @@ Result<bool> waits_for_registrar(Execution& execution, const Registered& subject
     CIRCULA_TRY(ask_registrar(execution, subject, std::move(asked)));
     return true;
   }
+  if (execution.rules().has(Feature::kApprovalPolicies))
+    execution.note_signed(registrar_in_charge(execution, subject), kExecutive);
   CIRCULA_TRY(execution.permit(Action::kTransfer, Target::title(subject.id()), move.field + ".subject"));
   proto::TitleState title = title_of(execution, subject);
   if (end_holder_requests(execution, title))

@@ -9,6 +9,7 @@
 #include "crypto/state_tree.h"
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
+#include "ledger/audit/audit_controls.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
@@ -155,6 +156,7 @@ AuditRules audit_rules() {
   rules.push_back(make_trade_patterns());
   rules.push_back(std::make_unique<ApprovalAudit>());
   rules.push_back(make_assessors_rule());
+  rules.push_back(make_controls_rule());
   return rules;
 }
 

@@ -21,8 +21,9 @@ std::int64_t sum_of(std::int64_t left_minor, std::int64_t right_minor) {
 }
 
 // Of the last 24 hours and the rest of the hour in which they began.
-proto::PayoutSumsState sums_of_a_day(Execution& execution, const proto::PayoutOrder& order) {
-  auto state = execution.read<proto::PayoutSumsState>(payout_sums_key(order.payee(), order.currency()))
+proto::PayoutSumsState sums_of_a_day(Execution& execution, const std::string& payee,
+                                     const std::string& currency) {
+  auto state = execution.read<proto::PayoutSumsState>(payout_sums_key(payee, currency))
                    .value_or(proto::PayoutSumsState());
   const std::uint64_t hour = execution.time_ms() / kHourMs;
   auto& sums = *state.mutable_sums();
@@ -34,14 +35,18 @@ proto::PayoutSumsState sums_of_a_day(Execution& execution, const proto::PayoutOr
 
 }  // namespace
 
+std::int64_t payouts_of_a_day(Execution& execution, const std::string& payee, const std::string& currency) {
+  const proto::PayoutSumsState day = sums_of_a_day(execution, payee, currency);
+  return std::accumulate(day.sums().begin(), day.sums().end(), std::int64_t{0},
+                         [](std::int64_t sum_minor, const proto::PayoutSum& sum) {
+                           return sum_of(sum_minor, sum.amount_minor());
+                         });
+}
+
 Result<void> require_finance_for_order(Execution& execution, const proto::PayoutOrder& order) {
   if (!execution.rules().has(Feature::kDailyPayoutThreshold))
     return require_finance(execution, order.payee(), order.amount_minor(), "order.payee");
-  const proto::PayoutSumsState day = sums_of_a_day(execution, order);
-  const std::int64_t before_minor = std::accumulate(day.sums().begin(), day.sums().end(), std::int64_t{0},
-                                                    [](std::int64_t sum_minor, const proto::PayoutSum& sum) {
-                                                      return sum_of(sum_minor, sum.amount_minor());
-                                                    });
+  const std::int64_t before_minor = payouts_of_a_day(execution, order.payee(), order.currency());
   auto signed_by =
       require_finance(execution, order.payee(), sum_of(before_minor, order.amount_minor()), "order.payee");
   // A stranger is not told.
@@ -53,7 +58,7 @@ Result<void> require_finance_for_order(Execution& execution, const proto::Payout
 }
 
 void count_order(Execution& execution, const proto::PayoutOrder& order) {
-  proto::PayoutSumsState day = sums_of_a_day(execution, order);
+  proto::PayoutSumsState day = sums_of_a_day(execution, order.payee(), order.currency());
   const std::uint64_t hour = execution.time_ms() / kHourMs;
   if (day.sums().empty() || day.sums().rbegin()->hour() != hour) day.add_sums()->set_hour(hour);
   proto::PayoutSum& last = *day.mutable_sums()->rbegin();

@@ -10,6 +10,10 @@
 
 namespace circula::ledger {
 
+// The sum of the orders that still count. REQUIRES: rules 2 or later.
+[[nodiscard]] std::int64_t payouts_of_a_day(Execution& execution, const std::string& payee,
+                                            const std::string& currency);
+
 // E_POLICY; it says what was ordered before.
 [[nodiscard]] Result<void> require_finance_for_order(Execution& execution, const proto::PayoutOrder& order);
 

@@ -40,7 +40,8 @@ SubjectPtr BlockState::subject(const SubjectKey& key) {
   if (const auto kept = kept_.find(key); kept != kept_.end()) return kept->second;
   auto stored = state_ != nullptr ? state_->find(key) : read_shared(read_, key);
   if (!stored) throw StorageFault{stored.error()};
-  if (*stored && kept_.size() < kKeptMax) kept_.emplace(key, *stored);
+  // Every record looks up its signers' policies, which rarely exist. Other absent subjects are rarely read twice.
+  if ((*stored || key.starts_with("policy/")) && kept_.size() < kKeptMax) kept_.emplace(key, *stored);
   return std::move(*stored);
 }
 

@@ -96,6 +96,8 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
   if (both_signed(execution, state)) {
     execution.note_signed(state.seller(), kExecutive);
     execution.note_signed(state.buyer(), kExecutive);
+    if (execution.rules().has(Feature::kApprovalPolicies) && all_three_signed(execution, state))
+      execution.note_signed(exchange_of(execution, state), kExecutive);
     return {};
   }
   const std::string& author = execution.author_oid();

@@ -17,6 +17,7 @@
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/values/organisation_code.h"
+#include "node/api/agent_access.h"
 #include "node/api/fields.h"
 #include "node/api/terms_access.h"
 
@@ -322,7 +323,7 @@ bool Caller::may_read_terms(const SubjectKey& key) const {
 
 bool Caller::may_read_private(const SubjectKey& key) const {
   if (ledger::kind_of(key) == SubjectKind::kTerms) return may_read_terms(key);
-  return may_read(parties_of_subject(*backend_, key)) &&
+  return (may_read(parties_of_subject(*backend_, key)) || is_agent_in_deal(*backend_, oid_, key)) &&
          std::ranges::all_of(terms_disclosed_by(*backend_, key),
                              [this](const SubjectKey& terms) { return may_read_terms(terms); });
 }

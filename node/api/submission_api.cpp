@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "ledger/agreements/confidential.h"
+#include "ledger/controls/policy_check.h"
 #include "ledger/format/envelope.h"
 #include "ledger/values/text.h"
 #include "node/api/context.h"
@@ -87,19 +88,40 @@ json::array usages_view(ledger::Usages usages) {
   return names;
 }
 
+// Anybody can list another member's key as a signer. A policy's requirements are therefore disclosed only to its
+// readers, and between organisations that the record's own rule requires.
+std::vector<ledger::Requirement> disclosed_policies(const Caller& caller, const ledger::DryRun& run) {
+  const auto is_required = [&run](const std::string& oid) {
+    return std::ranges::count(run.requirements, oid, &ledger::Requirement::oid) != 0;
+  };
+  auto disclosed = run.by_policies.value_or(std::vector<ledger::Requirement>());
+  std::erase_if(disclosed, [&](const ledger::Requirement& one) {
+    return !(is_required(caller.oid()) && is_required(one.oid)) &&
+           !caller.may_read_subject(ledger::policy_key(one.oid));
+  });
+  return disclosed;
+}
+
+json::object requirement_view(const ledger::Requirement& one) {
+  return {{"oid", one.oid}, {"usages", usages_view(one.usages)}, {"met", one.met}, {"count", one.count}};
+}
+
 json::object dry_run_view(const Backend& backend, const Caller& caller, const ledger::DryRun& run) {
   json::object record;
-  put_outcome(record, run.error.code);
+  const auto policies = disclosed_policies(caller, run);
+  const auto unmet = std::ranges::find(policies, false, &ledger::Requirement::met);
+  const ledger::Error outcome = unmet == policies.end() ? run.error : ledger::policy_refusal(*unmet);
+  put_outcome(record, outcome.code);
   const bool has_hidden_terms = std::ranges::any_of(run.of_parties, [&](const ledger::SubjectKey& key) {
     return ledger::kind_of(key) == ledger::SubjectKind::kTerms && !caller.may_read_subject(key);
   });
-  const ledger::Error shown = has_hidden_terms ? ledger::without_terms(run.error) : run.error;
+  const ledger::Error shown = has_hidden_terms ? ledger::without_terms(outcome) : outcome;
   put_details(record, shown.detail, shown.field);
   json::array requirements, effects;
-  for (const ledger::Requirement& one : run.requirements) {
-    requirements.push_back(json::object{
-        {"oid", one.oid}, {"usages", usages_view(one.usages)}, {"met", one.met}, {"count", one.count}});
-  }
+  // Policies come first, because the keys that they require often satisfy the rule as well.
+  for (const ledger::Requirement& one : policies)
+    requirements.emplace_back(requirement_view(one)).as_object()["policy"] = true;
+  for (const ledger::Requirement& one : run.requirements) requirements.push_back(requirement_view(one));
   for (const ledger::AppliedEffect& effect : run.effects) {
     // Their number alone would tell whose balance is how large.
     json::object view = effect_view(backend, caller, effect.subject, effect.bytes);
@@ -120,7 +142,7 @@ ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger:
     const auto is_readable = [&](const ledger::SubjectKey& key) { return caller.may_read_subject(key); };
     const bool open = (own && std::ranges::any_of(runs[n].requirements, is_callers)) ||
                       std::ranges::all_of(runs[n].of_parties, is_readable);
-    if (!open && caller.oid().empty())
+    if ((!open || runs[n].by_policies) && caller.oid().empty())
       return error(Code::E_SESSION, "the record affects private subjects; open a session first");
     if (!open) return Caller::not_party();
     own = own && std::ranges::all_of(runs[n].requirements, is_callers);

@@ -166,6 +166,9 @@ void put_record(json::object& object, const Backend& backend, const ledger::prot
   put_time(object, "expires_at", record.expires_at_ms());
   object["nonce"] = hex_text(crypto::as_bytes(record.nonce()));
   if (!record.on_behalf().empty()) object["on_behalf"] = record.on_behalf();
+  if (!record.delegation().empty())
+    object["mandate"] =
+        ledger::object_text(ledger::ObjectKind::kMandate, ledger::short_id(record.delegation()));
   json::array expects;
   for (const ledger::proto::Expectation& one : record.expects()) {
     expects.push_back(json::object{{"subject", ledger::shown_text(one.subject())},

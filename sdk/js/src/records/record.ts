@@ -21,6 +21,8 @@ export interface RecordHead {
   expiresAtMs?: bigint;
   /** Versions of subjects that the author saw; with another one the record fails, and changes nothing. */
   expects?: readonly { subject: string; version: bigint }[];
+  /** Set if the author acts as an agent: the principal's organisation code, and the id of its mandate. */
+  onBehalf?: { principal: string; mandate: Uint8Array } | undefined;
   /** Absent: 16 random bytes. */
   nonce?: Uint8Array;
 }
@@ -51,6 +53,7 @@ export function buildRecord<T extends object>(
     created_at_ms: createdAtMs,
     expires_at_ms: head.expiresAtMs ?? createdAtMs + lifetimeMs,
     nonce: head.nonce ?? crypto.getRandomValues(new Uint8Array(16)),
+    ...(head.onBehalf && { on_behalf: head.onBehalf.principal, delegation: head.onBehalf.mandate }),
     expects: [...(head.expects ?? [])]
       .sort((a, b) => (a.subject < b.subject ? -1 : 1))
       .map(({ subject, version }) => ({ subject: bytesOf(subject), version })),

@@ -1,6 +1,7 @@
 // Signing summaries, from the catalogue that `circula sign` also uses.
 import { toHex } from "../../crypto/bytes.ts";
 import { catalogue } from "../../generated/summaries.ts";
+import { objectText } from "../../values/object_id.ts";
 import { isJsonObject } from "../../wire/json_text.ts";
 import { toView } from "../../wire/view.ts";
 import type { LedgerRecord } from "../record.ts";
@@ -55,11 +56,16 @@ function render(record: LedgerRecord, options: RenderOptions): string | undefine
   const currency = related ? scalarOf(valueAt(related.fields, "currency")) : options.names?.currency;
   const renderer = new Renderer(options, currency, unverified);
   const text = renderer.entry(entry, fields);
+  const { on_behalf: principal, delegation } = record.fields;
+  const agency =
+    delegation.length === 16
+      ? renderer.phrase("agency", { principal, mandate: objectText("mandate", delegation) })
+      : "";
   const context = related
     ? renderer.phrase("context", {
         text: renderer.phrase(`about.${entry.about}`, related.fields),
         unverified,
       })
     : "";
-  return text + context + renderer.phrase("stop");
+  return text + agency + context + renderer.phrase("stop");
 }
