@@ -1,5 +1,6 @@
 #include "ledger/audit/audit_assessors.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "ledger/assets/title.pb.h"
