@@ -117,6 +117,8 @@ std::string right_text(char letter, const std::string& object) {
 
 std::string object_in(const ledger::SubjectKey& subject) {
   const auto parts = key_parts_of(subject);
+  // A title has many attestations, so its id alone would misstate a proof of absence.
+  if (parts.front() == "attestation" || parts.front() == "filing") return {};
   const auto kind = ledger::object_of(parts.front());
   const auto id = parts.size() > 1 && kind ? crypto::fixed_from_hex<ledger::ObjectId>(parts[1])
                                            : crypto::Result<ledger::ObjectId>(crypto::malformed(""));

@@ -40,9 +40,10 @@ function responses(action: string, key = `contract/${id}`, rules = 3) {
   return responsesTo({ ...toTask({ ...subject(key, contract), tasks: [next] }, next, reader), nowMs, rules });
 }
 
-const inboxActions = ["sign_draft", "submit_draft"];
+/** These open the inbox or link to a form. */
+const linkedActions = ["renew_attestation", "sign_draft", "submit_draft"];
 
-test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !inboxActions.includes(action)))(
+test.each(Object.keys(ledgerTerms.en.task_actions).filter((action) => !linkedActions.includes(action)))(
   "every response to %s supplies the required fields of an existing form",
   (action) => {
     const all = [...responses(action), ...responses(action, "decision/00", 1)];
@@ -166,7 +167,7 @@ describePages("tasks", (pages) => {
   );
 
   test("links drafts to the inbox, also from their former address", async () => {
-    const drafts = inboxActions.map((action, index) => ({
+    const drafts = linkedActions.map((action, index) => ({
       ...subject(`approval/ap-${index}`, {}),
       tasks: [task(action, [reader])],
     }));

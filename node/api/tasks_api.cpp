@@ -97,6 +97,7 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
   if (query.actor.empty()) return {views::Name(views::kWithTasks)};
   const bool is_application = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
   if (is_application && !is_of_kind(backend, query.actor, proto::ORG_KIND_REGISTRAR)) return {query.actor};
+  if (kind == SubjectKind::kAttestation) return {query.actor};  // its tasks are for the clients that it names
   if (is_public) return {views::Name(views::kWithTasks)};
   return private_lists(backend, query.actor, kind);
 }

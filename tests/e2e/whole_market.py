@@ -55,8 +55,15 @@ class Market:
     def fill(self):
         self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
+        self.assess(asset)
         self.dispute(asset)
         self.close_month(agreement)
+
+    def assess(self, asset):
+        report = ["--document", self.file("report")]
+        self.submit("regulator", "attest", "credential", "@assessor", "--for", "valuation", *report)
+        self.agree(["assessor", "provider"], "attest", "valuation", asset, "--client", "@provider", "--value",
+                   "3000000.00", "--methods", "cost,income", *report)
 
     def trade(self):
         """From an asset to the money in the bank."""

@@ -18,7 +18,7 @@ namespace circula::ledger::testing {
       const auto bytes = crypto::as_bytes(effect.effect());
       effects.push_back({effect.subject(), {bytes.begin(), bytes.end()}});
     }
-    const AuditedEntry audited{index, row.height(), block.time_ms, *entry, nullptr, {}, effects};
+    const AuditedEntry audited{index, row.height(), block.time_ms, *entry, nullptr, {}, effects, &ledger};
     for (AuditRule* rule : rules) rule->entry(audited, findings);
     return index + 1 < block.log_size;
   });

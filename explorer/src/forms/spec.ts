@@ -1,6 +1,7 @@
 import type { RecordForm } from "circula";
 import { type FormKind, forms } from "./catalogue.ts";
 import { customInput, inputOf } from "./inputs.ts";
+import { assessmentAdapters } from "./kinds/assessments.ts";
 import { type Adapter, fullPath } from "./kinds/completion.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
@@ -28,6 +29,7 @@ export interface FormSpec extends InputSet {
 
 const adapters = {
   ...titleAdapters,
+  ...assessmentAdapters,
   ...tradeAdapters,
   ...moneyAdapters,
   ...memberAdapters,

@@ -77,6 +77,8 @@ class ApiVisibility : public testing::ApiServer {
         {"bank", {chain.oid("exchange") + "/CNY", kEverybody}},
         {"trade_certificate", {"R1-2024-000001-G", proof ? kEverybody : kNotThere}},
         {"data", {digest, proof ? kEverybody : kNotThere}},
+        {"attestation", {member + "/cdo", proof ? kEverybody : kNotThere}},
+        {"filing", {hex + "/valuation/" + member, proof ? kParty : kPartyNotThere}},
         {"voucher", {"SJ3512026070042", proof ? kEverybody : kNotThere}},
         {"title_request", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"approval", {hex, proof ? kNoPartyAbsence : kNoParty}},

@@ -1,7 +1,9 @@
 // Codes of members, their keys, assets, certificates and rights (records 1, 2, 6, 8, 11).
 #include "ledger/assets/objection.pb.h"
 #include "ledger/assets/reg_order.pb.h"
+#include "tests/ledger/attest_records.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/proposals.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
 #include "tests/node/codes.h"
@@ -75,6 +77,23 @@ TEST_F(Codes, E_RIGHT_SOURCE) {
       title_spec("provider.cdo", kAssetRegister, 2,
                  application_body(chain, "a", {"provider"}, bodies::TITLE_BASIS_ENTRUSTED));
   refuses(application, "body.basis");
+}
+
+TEST_F(Codes, E_CRED) {
+  chain.upgrade_to(3);
+  const ShortId asset = certified(chain, "provider", asset_body("a"));
+  refuses(spec("broker", ledger::kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}), "author");
+}
+
+TEST_F(Codes, E_ASSESS_MISSING) {
+  const ShortId listing = sale().listing;
+  chain.upgrade_to(3);
+  require_ok(chain.submit(decision(parameter("compliance_required", 0, 1))));
+  bodies::Listing body;
+  body.mutable_suspend()->set_listing(id_text(listing));
+  require_ok(chain.submit(spec("provider", kListing, body, {"exchange"})));
+  body.mutable_resume()->set_listing(id_text(listing));
+  refuses(spec("provider", kListing, body, {"exchange"}), "body.resume.listing");
 }
 
 TEST_F(Codes, E_STANDING) {

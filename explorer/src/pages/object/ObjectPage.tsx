@@ -11,6 +11,7 @@ import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { ifReadable } from "../../ledger/access.ts";
+import { attestationIn, revocationAddress } from "../../ledger/attestation_forms.ts";
 import { type SubjectFields, subjectName } from "../../ledger/describe.ts";
 import { LinkedFields } from "../../ledger/LinkedFields.tsx";
 import { subjectLabel } from "../../ledger/labels/labels.ts";
@@ -60,15 +61,18 @@ export default function ObjectPage({ path, who }: PageProps) {
         const type = stateTypeOf(subject.subject);
         const mainPage = subjectAddress(subject.subject);
         const label = subjectLabel(kind, id);
+        const attestation = attestationIn(subject);
+        const isRevoked = Boolean(attestation?.revoked_by);
+        const canRevoke = attestation && !isRevoked && (who?.oid === attestation.issuer || who?.kinds.includes("regulator"));
         const hasHistory = kind !== "replay";
         return (
           <>
             <PageHeader
               title={name ? <UserText text={name} /> : label}
               context={name && label}
-              status={<Status of={status} />}
+              status={<Status of={isRevoked ? "revoked" : status} />}
               actions={
-                mainPage !== objectAddress(subject.subject) && <Button href={mainPage}>{say.open}</Button>
+                canRevoke ? <Button kind="danger" href={revocationAddress(attestation)}>{say.revoke}</Button> : mainPage !== objectAddress(subject.subject) && <Button href={mainPage}>{say.open}</Button>
               }
               proof={<SubjectProof of={subject} covers={say.covers} />}
             />

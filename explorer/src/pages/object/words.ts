@@ -7,6 +7,7 @@ export const words = inBothLanguages(
     open: "Open main page",
     covers:
       "The proof covers the status and the fields in the overview. Names, tasks, the history and related items are reported by the node.",
+    revoke: "Revoke",
     overview: "Overview",
     belongsTo: "Belongs to",
     details: "Details",
@@ -34,6 +35,7 @@ export const words = inBothLanguages(
     notFoundWhy: "请检查链接，或按名称、编号搜索。",
     open: "打开主页面",
     covers: "证明涵盖状态和概览中的各字段。名称、待办、历史和相关事项由节点提供，未经证明。",
+    revoke: "撤销",
     overview: "概览",
     belongsTo: "所属",
     details: "详细信息",

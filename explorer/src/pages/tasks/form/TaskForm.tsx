@@ -9,6 +9,7 @@ import { Form, Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
+import { attestationIn } from "../../../ledger/attestation_forms.ts";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
 import { AccountCheck, accountDiffers } from "./AccountCheck.tsx";
@@ -17,6 +18,7 @@ import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
 import { Onward } from "./Onward.tsx";
 import { Proposed } from "./Proposed.tsx";
+import { Renewal } from "./Renewal.tsx";
 import { Shortfall } from "./Shortfall.tsx";
 import { TaskFacts } from "./TaskFacts.tsx";
 import { words } from "./words.ts";
@@ -81,6 +83,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
   const [first] = entries;
   const single = items.length === 1 ? items[0] : undefined;
   if (single?.approval) return <Background item={single}>{accountCheck(single)}</Background>;
+  const expiring = single?.next.action === "renew_attestation" && attestationIn(single);
   const notes: Partial<Record<string, string>> = say.notes;
   const decision = name && (
     <>
@@ -135,7 +138,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
       {single ? (
         <div class="columns halves">
           <Background item={single}>{accountCheck(single)}</Background>
-          {form}
+          {expiring ? <Renewal of={expiring} /> : form}
         </div>
       ) : (
         <div class="narrow">{form}</div>
