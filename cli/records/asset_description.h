@@ -7,6 +7,10 @@
 
 namespace circula::cli {
 
+inline constexpr Field kClaimedStandards = {"--standards", "CODES",
+                                            "Claim conformity to standards, such as \"GB/T 36344-2018\"",
+                                            "standards", Form::kCodes};
+
 // Adds to the body the digest and size of --content, and the sources.
 [[nodiscard]] Result<void> describe_data(Making& making);
 // The same below a name in the body.

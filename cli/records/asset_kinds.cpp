@@ -158,6 +158,7 @@ constexpr Field kAssetFields[] = {
      "data_subjects_bucket", Form::kNumber},
     {"--industry", "CODE", "Industry code (GB/T 4754)", "industry"},
     {"--region", "CODE", "Region code (GB/T 2260)", "region"},
+    kClaimedStandards,
     {"--rows", "N", "Number of rows", "rows", Form::kNumber},
     {"--update", "RHYTHM", "Update frequency: once (default), day, week, month or stream", "update",
      Form::kText, "once"},

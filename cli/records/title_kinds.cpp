@@ -17,6 +17,10 @@ Result<void> describe_anew(Making& making) {
   for (const char* name : {"title", "summary", "region", "industry", "update"}) {
     if (making.arguments.has(name)) description[name] = making.arguments.text(name);
   }
+  if (making.arguments.has("standards")) {
+    CIRCULA_TRY(auto codes, field_value(kClaimedStandards, nullptr, making.arguments, making.names));
+    description["standards"] = std::move(codes);
+  }
   making.body["description"] = std::move(description);
   return {};
 }
@@ -124,6 +128,7 @@ constexpr Field kApplyFields[] = {
      Form::kText, "none"},
     {"--industry", "CODE", "Industry code (GB/T 4754)", "industry"},
     {"--region", "CODE", "Region code (GB/T 2260)", "region"},
+    kClaimedStandards,
     {"--update", "RHYTHM", "Update frequency: once (default), day, week, month or stream", "update",
      Form::kText, "once"},
     {"--rights", "RIGHTS", "Claim the rights to hold (H), use (U) or operate (O) (default: H,U,O)",
@@ -139,6 +144,7 @@ constexpr Field kChangeFields[] = {
     {"--region", "CODE", "Region code (GB/T 2260)"},
     {"--industry", "CODE", "Industry code (GB/T 4754)"},
     {"--update", "RHYTHM", "Update frequency: once, day, week, month or stream"},
+    {kClaimedStandards.name, kClaimedStandards.value, kClaimedStandards.help, "", Form::kCodes},
     derived("description"),
 };
 constexpr Field kRenewFields[] = {

@@ -21,7 +21,8 @@ std::set<std::string> renewing_clients(Execution& execution, const proto::Attest
   if (!title || is_title_over(execution, *title)) return {};
   if (!scope.client().empty() && find_clients(execution, scope)) return {scope.client()};
   std::set<std::string> owners = title_owners(execution, title->id());
-  std::erase_if(owners, [&](const std::string& oid) { return std::ranges::count(attestation.clients(), oid) == 0; });
+  std::erase_if(owners,
+                [&](const std::string& oid) { return std::ranges::count(attestation.clients(), oid) == 0; });
   return owners;
 }
 

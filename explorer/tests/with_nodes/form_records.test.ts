@@ -9,6 +9,7 @@ import {
   type ObjectKind,
   objectText,
   openSession,
+  QualityClaim,
   readRecord,
   sealEnvelope,
   submit,
@@ -116,6 +117,38 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
         region: "350000",
       }),
     );
+
+  test("credentials, assessments and revocations", async () => {
+    const document = file;
+    const asset = await newAsset("Taxi GPS");
+    const product = await send(
+      "provider",
+      "product",
+      { "description.title": "Taxi index", "description.kind": "index", "description.inputs": [{ subject: asset, weight_ppm: "100" }], "description.process": file },
+      "product",
+    );
+    const assess = (kind: FormKind, values: Values) => send("assessor provider", kind, { document, ...values });
+    const assessor = { "scope.organisation": oid("assessor") };
+    const activities = ["valuation", "quality", "conformity", "compliance"];
+    await send("regulator", "attest credential", { ...assessor, activities, document });
+    await send("provider", "attest cdo", { document, to_s: inDays(700) });
+    const standard = { "scope.standard": "GB/T 36073-2025" };
+    const conformity = { ...standard, "scope.organisation": oid("provider") };
+    await assess("attest conformity", { ...conformity, level: "3" });
+    await assess("attest conformity", { ...standard, "scope.subject": product });
+    await assess("attest compliance", { "scope.subject": asset });
+    const scores = Object.fromEntries(QualityClaim.fields.map(({ name }, at) => [name, String(at * 19.5)]));
+    await assess("attest quality", { "scope.subject": product, ...scores });
+    expect(await lookUp(`attestation/${product}/quality/1`)).toHaveProperty("quality.accuracy_ppm", 390_000);
+    await assess("attest valuation", { "scope.subject": asset, value_minor: "3,000,000", methods: ["income", "cost"] });
+    for (const target of [
+      { kind: "quality", "scope.subject": product },
+      { kind: "valuation", "scope.subject": asset },
+      { kind: "conformity", ...conformity },
+      { kind: "credential", ...assessor, "scope.activity": "quality" },
+    ])
+      await send("regulator", "attest revoke", { ...target, reason: "Issued in error" });
+  });
 
   test("titles, licences, objections and freezes", async () => {
     const subject = await newAsset("Bus GPS");

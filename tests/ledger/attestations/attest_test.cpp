@@ -29,7 +29,8 @@ class Attestations : public ::testing::Test {
             .time_ms = ledger_ms(parse_time("2026-03-02").value()),
             .scopes = {{"department", {"35", ""}}}};
   }
-  std::string attest(const std::string& issuer, const proto::Attest& body, std::vector<std::string> signers = {}) {
+  std::string attest(const std::string& issuer, const proto::Attest& body,
+                     std::vector<std::string> signers = {}) {
     return outcome(chain, spec(issuer, kRecordAttest, body, std::move(signers)));
   }
   std::string assess(const proto::Attest& body) { return attest("broker", body, {"provider"}); }
@@ -42,7 +43,8 @@ class Attestations : public ::testing::Test {
     return attest(author, attest_revoke_body(kind_in(issued), issued.scope()));
   }
   std::string revoke_credential(const std::string& author, const std::string& assessor) {
-    return attest(author, attest_revoke_body(kCredential, credential_scope(chain.oid(assessor), proto::ACTIVITY_QUALITY)));
+    return attest(author, attest_revoke_body(kCredential,
+                                             credential_scope(chain.oid(assessor), proto::ACTIVITY_QUALITY)));
   }
   static proto::AttestationKind kind_in(const proto::Attest& body) {
     return static_cast<proto::AttestationKind>(body.op_case());
@@ -54,7 +56,8 @@ class Attestations : public ::testing::Test {
 
   void give(const std::string& to, std::uint32_t ppm) {
     require_ok(chain.submit(with_registrar(
-        chain, chain.by_cdos(kRights, transfer_body(chain, asset, "provider", {{to, ppm}}, ppm), {"provider", to}))));
+        chain, chain.by_cdos(kRights, transfer_body(chain, asset, "provider", {{to, ppm}}, ppm),
+                             {"provider", to}))));
   }
   void set_parent(const std::string& child, const std::string& parent) {
     proto::Org body;
@@ -111,7 +114,8 @@ TEST(AttestationFormat, state_and_kinds_mirror_the_record) {
 TEST(AttestationUpgrade, titles_of_rules_1_can_be_assessed_from_rules_3) {
   TestChain chain(TestChain::Options{.rules = 1});
   const ShortId asset = certified(chain, "provider", asset_body("Bus GPS"));
-  const RecordSpec record = spec("broker", kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"});
+  const RecordSpec record =
+      spec("broker", kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"});
   chain.upgrade_to(2);
   EXPECT_EQ(outcome(chain, record), "E_TYPE");
   chain.upgrade_to(3);
@@ -125,7 +129,8 @@ TEST_F(Attestations, keys_contain_the_scope) {
   const SubjectKey key = attested_key(proto::ATTESTATION_KIND_CONFORMITY, scope);
   EXPECT_EQ(key, attestation_key(product, "conformity", 2, "GB_T~36344-2018"));
   EXPECT_TRUE(is_subject_key(key));
-  EXPECT_EQ(attested_key(kValuation, valuation.scope()), filing_key(asset, "valuation", chain.oid("provider")));
+  EXPECT_EQ(attested_key(kValuation, valuation.scope()),
+            filing_key(asset, "valuation", chain.oid("provider")));
 }
 
 TEST_F(Attestations, only_a_regulator_with_jurisdiction_accredits) {
@@ -182,7 +187,8 @@ TEST_F(Attestations, officer_and_cdo_sign_the_appointment) {
 }
 
 TEST_F(Attestations, a_majority_of_one_right_is_the_client) {
-  EXPECT_THAT(chain.submit(spec("broker", kRecordAttest, quality)).detail, ::testing::HasSubstr(chain.oid("provider")));
+  EXPECT_THAT(chain.submit(spec("broker", kRecordAttest, quality)).detail,
+              ::testing::HasSubstr(chain.oid("provider")));
   give("vendor-b", 500'000);
   EXPECT_EQ(attest("broker", quality, {"vendor-b"}), "E_POLICY");
   give("vendor-b", 1);
@@ -299,12 +305,14 @@ TEST_F(Attestations, validate_the_scope_and_the_claim) {
   EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_scope()->set_year(2026); }), "E_FORMAT");
   EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_scope()->set_subject("short"); }), "E_FORMAT");
   EXPECT_EQ(assess(quality, [](auto& body) { body.set_note("li@example.com"); }), "E_PI_FIELD");
-  EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_quality()->set_accuracy_ppm(1'000'001); }), "E_LIMIT");
+  EXPECT_EQ(assess(quality, [](auto& body) { body.mutable_quality()->set_accuracy_ppm(1'000'001); }),
+            "E_LIMIT");
   for (const auto& scope : {title_scope(asset, 1), title_scope(product, 0), title_scope(product, 2)})
     EXPECT_EQ(assess(attest_body(kQuality, scope)), "E_REF");
   EXPECT_EQ(assess(attest_revoke_body(proto::ATTESTATION_KIND_UNSPECIFIED, quality.scope())), "E_FORMAT");
 
-  proto::Attest conformity = attest_body(proto::ATTESTATION_KIND_CONFORMITY, organisation_scope(chain.oid("provider")));
+  proto::Attest conformity =
+      attest_body(proto::ATTESTATION_KIND_CONFORMITY, organisation_scope(chain.oid("provider")));
   EXPECT_EQ(chain.submit(spec("broker", kRecordAttest, conformity)).field, "body.scope.standard");
   conformity.mutable_scope()->set_standard("GB_T~36073-2025");
   EXPECT_EQ(assess(conformity), "E_FORMAT");
@@ -315,8 +323,11 @@ TEST_F(Attestations, validate_the_scope_and_the_claim) {
 }
 
 TEST_F(Attestations, listing_requires_compliance_of_that_version_once_switched_on) {
-  const auto by_both = [](const proto::Listing& body) { return spec("provider", kListing, body, {"exchange"}); };
-  proto::Listing offer = chain.listing_body(product, chain.agree("provider", product, all_to(chain.oid("provider"))));
+  const auto by_both = [](const proto::Listing& body) {
+    return spec("provider", kListing, body, {"exchange"});
+  };
+  proto::Listing offer =
+      chain.listing_body(product, chain.agree("provider", product, all_to(chain.oid("provider"))));
   const ShortId listing = chain.create(by_both(offer));
   decide(parameter("compliance_required", 0, 1));
   EXPECT_EQ(outcome(chain, spec("buyer", kOrder, chain.order_body(listing))), "E_OK");
@@ -326,7 +337,8 @@ TEST_F(Attestations, listing_requires_compliance_of_that_version_once_switched_o
   EXPECT_EQ(outcome(chain, by_both(chain.resume_body(listing))), "E_OK");
 
   require_ok(chain.submit(by_both(chain.delist_body(listing))));
-  require_ok(chain.submit(spec("provider.cdo", kProduct, version_body(product, 2, description("Bus index", {of_asset(asset)})))));
+  require_ok(chain.submit(
+      spec("provider.cdo", kProduct, version_body(product, 2, description("Bus index", {of_asset(asset)})))));
   offer.mutable_list()->set_product_version(2);
   EXPECT_EQ(outcome(chain, by_both(offer)), "E_ASSESS_MISSING");
   const proto::Attest second = attest_body(kCompliance, title_scope(product, 2));
@@ -355,7 +367,9 @@ TEST_F(Attestations, remind_the_client_during_the_last_30_days) {
 TEST_F(Attestations, audit_detects_unaccredited_and_related_assessors) {
   ASSERT_EQ(assess(quality), "E_OK");
   const proto::AttestationState report = stored(quality);
-  auto credential = chain.read<proto::AttestationState>(attestation_key(chain.oid("broker"), "credential", "quality")).value();
+  auto credential =
+      chain.read<proto::AttestationState>(attestation_key(chain.oid("broker"), "credential", "quality"))
+          .value();
   auto rule = make_assessors_rule();
   const auto finding = [&](const proto::AttestationState& state, std::uint16_t type = kEffectAttested) {
     const Entry entry = RecordEntry{};

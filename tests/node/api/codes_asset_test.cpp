@@ -82,7 +82,8 @@ TEST_F(Codes, E_RIGHT_SOURCE) {
 TEST_F(Codes, E_CRED) {
   chain.upgrade_to(3);
   const ShortId asset = certified(chain, "provider", asset_body("a"));
-  refuses(spec("broker", ledger::kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}), "author");
+  refuses(spec("broker", ledger::kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}),
+          "author");
 }
 
 TEST_F(Codes, E_ASSESS_MISSING) {

@@ -255,7 +255,7 @@ export const words = inBothLanguages(
       replaces_nothing: "不替代来源方的产品",
       retention_days: "删除期限（天）",
       "conformity.level": "达到的等级",
-      "revoke.kind": "证明类别",
+      "revoke.kind": "鉴证类别",
       "scope.version": "产品版本",
       "scope.licence": "购买的许可",
       high_minor: "区间上限",
