@@ -39,6 +39,9 @@ enum class Action : std::uint8_t {
   kUsePurchase,  // use as a product's input under a purchased licence
   kProvide,      // give a recipient the data: by a sale, a standalone licence or a share of a right
   kAddVersion,   // extend a product, and thus its standalone licences, by the new version
+  kDispose,      // transfer, surrender or pledge a number of one holder's shares
+  kDeregister,   // request or approve the title's deregistration
+  kRetire,       // retire the product
 };
 
 // The object of an action. Constructing a target reads no subject.
@@ -55,6 +58,10 @@ struct Target {
   static Target newest(const ObjectId& id) { return {Kind::kNewest, id}; }
   // All titles to the data with this digest.
   static Target data(std::string digest) { return {.kind = Kind::kData, .digest = std::move(digest)}; }
+  // A holder's shares of right 'H', 'U' or 'O'.
+  static Target shares(const ObjectId& id, char letter, std::string holder, std::uint64_t count) {
+    return {.kind = Kind::kTitle, .id = id, .oid = std::move(holder), .right = letter, .ppm = count};
+  }
   // An organisation's money at one exchange, in one currency.
   static Target account(std::string oid, std::string exchange, std::string currency) {
     return {.kind = Kind::kAccount,
@@ -89,6 +96,8 @@ struct Target {
   std::string provider = {};
   std::vector<std::string> purposes = {};
   std::optional<ObjectId> contract = {};
+  char right = 0;
+  std::uint64_t ppm = 0;
 };
 
 // The origin of a restriction, for display.

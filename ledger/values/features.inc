@@ -132,3 +132,5 @@ CIRCULA_FEATURE(kRecalls, 3, "[Recalls](rights.md#reg_order-recall) and [seizure
                 "None", "A regulator can order erasure, and move frozen shares or money to a custodian")
 CIRCULA_FEATURE(kDuties, 3, "[Duties](duties.md)",
                 "None", "Erasures and yearly risk assessments have deadlines")
+CIRCULA_FEATURE(kPledges, 3, "[Pledges](pledges.md)",
+                "None", "Shares of a right can secure a debt")

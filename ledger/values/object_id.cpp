@@ -24,6 +24,7 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"custody", ObjectKind::kContract},
     {"pins", ObjectKind::kAgreement},
     {"right", ObjectKind::kAsset},
+    {"pledged", ObjectKind::kAsset},
     {"title", ObjectKind::kAsset},
     {"unfrozen", ObjectKind::kAsset},
     {"protection", ObjectKind::kAsset},

@@ -18,3 +18,4 @@ CIRCULA_OBJECT(kGrant, "grant", "gr")
 CIRCULA_OBJECT(kApproval, "approval", "ap")  // has the id of the record that awaits approval
 CIRCULA_OBJECT(kMandate, "mandate", "md")
 CIRCULA_OBJECT(kSeizure, "seizure", "sz")
+CIRCULA_OBJECT(kPledge, "pledge", "pl")

@@ -14,6 +14,7 @@
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_recovery.pb.h"
 #include "ledger/money/settlement_banks.h"
+#include "ledger/pledges/pledge.pb.h"
 #include "ledger/state/registry.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/values/organisation_code.h"
@@ -126,6 +127,15 @@ void add_deposit_parties(const Backend& backend, const SubjectKey& key, Oids& fo
   if (deposit) add_venue(backend, {deposit->exchange(), deposit->currency()}, ledger_time_s(backend), found);
 }
 
+void add_pledge_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
+  const auto pledge = read<ledger::proto::PledgeState>(backend, key);
+  if (!pledge) return;
+  const auto successors = read<ledger::proto::Successors>(backend, ledger::config_key("successors"))
+                              .value_or(ledger::proto::Successors());
+  found.insert({pledge->holder(), pledge->lender(),
+                ledger::successor_of(successors, pledge->registrar(), ledger::proto::ORG_KIND_REGISTRAR)});
+}
+
 void add_named_in(const Backend& backend, const SubjectKey& key, Oids& found) {
   const auto subject = backend.subject(key);
   if (!subject || !*subject) return;
@@ -234,6 +244,9 @@ Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
       break;
     case Audience::kDepositParties:
       add_deposit_parties(backend, key, found);
+      break;
+    case Audience::kPledgeParties:
+      add_pledge_parties(backend, key, found);
       break;
     case Audience::kPayoutParties:
       add_payout_parties(backend, key, found);

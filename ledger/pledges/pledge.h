@@ -1,0 +1,34 @@
+// Record 13 PLEDGE: a holder pledges shares of a right to secure a debt. pledged/<title> publicly lists the title's open
+// pledges; the private pledge/<id> has the debt and the valuation.
+//
+// Invariants (I20)
+//  1. a holder's pledged shares never exceed its holding, and move only when their pledge is enforced;
+//  2. a pledge is listed, and is an open item of its holder and its lender, exactly while it is open;
+//  3. a pledge blocks only actions that its holder could block.
+#pragma once
+
+#include "ledger/pledges/pledge.pb.h"
+#include "ledger/state/registry.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::ledger {
+
+extern const Family kPledgeFamily;
+
+inline constexpr std::uint16_t kRecordPledge = 13;
+inline constexpr std::uint16_t kEffectPledge = 1301;
+inline constexpr std::uint16_t kEffectPledgesListed = 1302;
+
+// The start of the day after the due date.
+[[nodiscard]] inline Seconds enforceable_from(Seconds due_s) { return start_of_day(day_of(due_s) + 1); }
+
+// Reads nothing before rules 3.
+[[nodiscard]] proto::PledgedState open_pledges(Execution& execution, const ShortId& title);
+[[nodiscard]] std::uint32_t pledged_ppm(Execution& execution, const ShortId& title, proto::RightKind right,
+                                        const std::string& holder);
+
+// For an action that all holders of the right must sign: so must the lenders of their pledges on the title.
+[[nodiscard]] Result<void> require_pledge_lenders(Execution& execution, const ShortId& title,
+                                                  proto::RightKind right, std::string_view field);
+
+}  // namespace circula::ledger
