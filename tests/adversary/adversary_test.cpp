@@ -31,6 +31,7 @@ struct Campaign {
   Outcomes outcomes;
   int sequences = 0;
   int at_last_rules = 0;
+  std::size_t deals_by_agents = 0;
   bool full = false;  // at least as long as the default, so that coverage can be required
 };
 
@@ -66,6 +67,7 @@ Campaign run_campaign(std::uint32_t first_rules, std::uint32_t last_rules, int s
     World world(static_cast<std::uint64_t>(seed), first_rules, setting("COLLUDERS", 2));
     search(world, moves, last_rules, campaign.outcomes);
     steps += world.chain.steps().size();
+    campaign.deals_by_agents += world.objects("agent").size();
     // A rare move gets more seeds, so that an unrelated change to the sequences does not fail the test.
     if (first_rules == kNewestRules && campaign.full && seed + 1 == first_seed + campaign.sequences &&
         campaign.sequences < 8 * sequences && !unsuccessful_moves(campaign.outcomes).empty())
@@ -135,6 +137,7 @@ TEST(Adversary, finds_nothing_under_the_newest_rules) {
   EXPECT_THAT(campaign.seeds, ::testing::IsEmpty());
   if (campaign.full) {
     EXPECT_THAT(unsuccessful_moves(campaign.outcomes), ::testing::IsEmpty());
+    EXPECT_GT(campaign.deals_by_agents, 0u);
   }
   if (setting("SHOW") == nullptr) return;
   for (const auto& [move, outcomes] : campaign.outcomes) {

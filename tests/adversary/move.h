@@ -92,6 +92,7 @@ struct Move {
 using Moves = std::vector<Move>;
 
 [[nodiscard]] Moves member_moves();
+[[nodiscard]] Moves control_moves();
 [[nodiscard]] Moves governance_moves();
 [[nodiscard]] Moves title_moves();
 [[nodiscard]] Moves attestation_moves();

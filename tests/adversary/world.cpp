@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ledger/controls/mandate.pb.h"
 #include "ledger/members/clock.pb.h"
 #include "tests/ledger/identity_records.h"
 
@@ -90,7 +91,19 @@ ChainStep World::sign(const Attempt& attempt) {
   return step;
 }
 
+bool World::submit_as_agent(Attempt attempt, Focus& focus) {
+  const std::string id = pick("mandate");
+  if (id.empty() || attempt.signers.empty()) return false;
+  const proto::MandateTerms terms = chain.read<proto::MandateState>(mandate_key(short_id(id)))->terms();
+  if (attempt.signers.front() != terms.principal()) return false;
+  attempt.signers.front() = terms.agent();
+  attempt.record.on_behalf = terms.principal();
+  attempt.record.delegation = id;
+  return submit(std::move(attempt), focus).code == Code::E_OK;
+}
+
 Error World::submit(Attempt attempt, Focus& focus) {
+  if (attempt.record.delegation.empty() && submit_as_agent(attempt, focus)) return {Code::E_OK, {}, {}};
   for (;;) {
     const ChainStep step = sign(attempt);
     if (!step.envelope) return {Code::E_POLICY, {}, {}};

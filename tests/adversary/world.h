@@ -52,6 +52,8 @@ class World {
     std::string name, holder;
   };
   [[nodiscard]] ChainStep sign(const Attempt& attempt);
+  // Lets one of the author's agents try the record, whether or not its mandate covers it.
+  [[nodiscard]] bool submit_as_agent(Attempt attempt, Focus& focus);
   void note_change(const SubjectKey& key, Focus& focus);
 
   Ids coalition_;

@@ -12,7 +12,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 BINARY = Path(os.environ["CIRCULA_BINARY"])
-PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md", "docs/guides/trading.md"]
+PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md", "docs/guides/trading.md",
+         "docs/guides/cdo.md"]
 END = "-- end of block --"
 
 

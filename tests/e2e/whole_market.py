@@ -82,7 +82,11 @@ class Market:
                              "--agreement", agreement, "--price", "10000.00", "--purposes", "research", "--offer",
                              self.file("offer"))
         self.agree(["provider", "exchange-a"], "listing", "describe", listing, "--description", "Speed by road")
-        order = self.submit("buyer", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01")
+        self.submit("buyer", "approval-policy", "set", "--rule", "contract:5000.00:cdo,finance")
+        self.agree(["buyer", "broker"], "delegate", "grant", "@broker", "--types", "order", "--each", "10000.00",
+                   "--total", "10000.00", "--products", product, "--to", "2030-01-01")
+        order = self.submit("broker", "order", "place", listing, "--purpose", "research", "--open-until", "2030-01-01",
+                            "--on-behalf", "@buyer")
         self.submit("provider", "order", "accept", order)
         contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "derive",
                               "--to", "2030-01-01", "--milestone", "10000.00@2029-01-01", "--acceptance-days", 5,

@@ -86,9 +86,12 @@ TEST(Summary, matches_the_shared_vectors) {
   std::size_t count = 0;
   for (std::string line; std::getline(cases, line); ++count) {
     const auto one = boost::json::parse(line).as_object();
-    const auto record =
-        record_of(one.at("type").to_number<std::uint32_t>(), boost::json::serialize(one.at("body")),
-                  one.at("version").to_number<std::uint32_t>());
+    auto record = record_of(one.at("type").to_number<std::uint32_t>(), boost::json::serialize(one.at("body")),
+                            one.at("version").to_number<std::uint32_t>());
+    if (one.contains("principal")) {
+      record.set_on_behalf(text_at(one, "principal"));
+      record.set_delegation(std::string(16, '\x5a'));
+    }
     SummarySource source;
     if (one.at("state") != "none")
       source.state = [&](const std::string& key) {

@@ -75,11 +75,11 @@ std::string without_names(const std::vector<AuditFinding>& findings) {
 }  // namespace
 
 // With the waiting periods of production it begins with rules 2 only when its clock is scripted.
-PlantedChain::PlantedChain(proto::Profile profile)
+PlantedChain::PlantedChain(proto::Profile profile, std::uint32_t rules)
     : TradeChain(
           Options{.clock = profile == proto::PROFILE_PRODUCTION ? proto::CLOCK_SCRIPTED : proto::CLOCK_WALL,
                   .profile = profile,
-                  .rules = 2,
+                  .rules = rules,
                   .book = &book_of_deeds()}) {}
 PlantedChain::~PlantedChain() { forget_deeds(); }
 

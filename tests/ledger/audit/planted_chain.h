@@ -18,7 +18,7 @@ void forget_deeds();
 
 class PlantedChain : public TradeChain {
  public:
-  explicit PlantedChain(proto::Profile profile = proto::PROFILE_REHEARSAL);
+  explicit PlantedChain(proto::Profile profile = proto::PROFILE_REHEARSAL, std::uint32_t rules = 2);
   ~PlantedChain();
   PlantedChain(const PlantedChain&) = delete;
   PlantedChain& operator=(const PlantedChain&) = delete;

@@ -124,11 +124,12 @@ describe("the shared vectors", () => {
     .trim()
     .split("\n")
     .map((line) => {
-      const { type, version, state: trust, body } = JSON.parse(line);
+      const { type, version, state: trust, body, principal } = JSON.parse(line);
+      const onBehalf = principal && { principal, mandate: new Uint8Array(16).fill(0x5a) };
       const row = recordTypes.find((known) => known.type === type && known.version === version);
       const message = row?.body as MessageType<object>;
       const record = readRecord(
-        buildRecord(message, fromView(message, body), { author: publicKey(new Uint8Array(32)) }),
+        buildRecord(message, fromView(message, body), { author: publicKey(new Uint8Array(32)), onBehalf }),
       );
       const state = (key: string) =>
         trust !== "none" && subjects[key]
