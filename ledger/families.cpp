@@ -32,6 +32,7 @@
 #include "ledger/members/organisation.h"
 #include "ledger/members/pending_upgrade.h"
 #include "ledger/members/record_key.h"
+#include "ledger/members/terms.h"
 #include "ledger/money/account.h"
 #include "ledger/money/deposit.h"
 #include "ledger/money/funds.h"
@@ -82,6 +83,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kPurchasedLicenceFamily, Feature::kPurchasedLicences},
     {&kApprovalFamily, Feature::kApprovalInbox},
     {&kPendingUpgradeFamily, Feature::kExpiringUpgrades},
+    {&kTermsFamily, Feature::kTerms},
     {&kAttestationFamily, Feature::kAttestations},
     {&kProtectionFamily, Feature::kSecurityGates},
     {&kPolicyFamily, Feature::kApprovalPolicies},

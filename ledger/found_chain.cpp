@@ -3,6 +3,7 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/terms.h"
 #include "ledger/money/account.h"
 
 namespace circula::ledger {
@@ -36,6 +37,7 @@ void found_chain(Execution& execution, const proto::Genesis& genesis) {
   for (const proto::SettlementBank& appointed : genesis.settlement_banks()) {
     appoint_bank(execution, appointed);
   }
+  initialise_terms(execution);
 }
 
 }  // namespace circula::ledger

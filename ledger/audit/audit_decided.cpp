@@ -10,6 +10,7 @@
 #include "ledger/format/decided.pb.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/terms.h"
 #include "ledger/money/account.h"
 #include "ledger/values/calendar.h"
 
@@ -176,6 +177,21 @@ bool says(const proto::Proposal& proposal, const SubjectKey& key, const Effect& 
   if (key == config_key("banks")) return says_banks(proposal, effect, before);
   if (key == config_key("codes")) return says_codes(proposal, effect, before);
   return key == config_key("stops") && says_stops(proposal, effect, before);
+}
+
+bool matches_terms(const proto::Proposal& proposal, const Effect& effect,
+                   const std::optional<std::string>& previous, std::uint64_t time_ms) {
+  const auto now_s = static_cast<Seconds>(time_ms / 1000);
+  proto::Terms expected = previous ? as<proto::Terms>(*previous) : default_terms();
+  if (!previous) expected.set_in_force_since_s(now_s);
+  const std::string& name = proposal.parameter().parameter();
+  const bool is_initial = !previous && proposal.subject_case() == proto::Proposal::SUBJECT_NOT_SET;
+  if (!is_initial && (name.ends_with("_since_s") || !set_parameter(proposal.parameter(), expected)))
+    return false;
+  if (name == "risk_required") expected.set_risk_required_since_s(expected.risk_required() ? now_s : 0);
+  if (name == "compliance_required")
+    expected.set_compliance_required_since_s(expected.compliance_required() ? now_s : 0);
+  return is_equal(as<proto::Terms>(effect.fields), expected);
 }
 
 }  // namespace circula::ledger

@@ -16,4 +16,9 @@ namespace circula::ledger {
 [[nodiscard]] bool says(const proto::Proposal& proposal, const SubjectKey& key, const Effect& effect,
                         const std::optional<std::string>& previous, const std::set<std::string>& with_veto);
 
+// Whether an effect on config/terms, in a block of this time, is exactly the proposed change. An empty proposal
+// expects the initial values, which are written once.
+[[nodiscard]] bool matches_terms(const proto::Proposal& proposal, const Effect& effect,
+                                 const std::optional<std::string>& previous, std::uint64_t time_ms);
+
 }  // namespace circula::ledger

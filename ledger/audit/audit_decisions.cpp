@@ -82,7 +82,7 @@ class Decisions final : public AuditRule {
     const proto::Configuration members = roll_.members();
     std::set<SubjectKey> decided;
     for (const auto& [key, effect] : effects) {
-      if (is_for_members(key, effect) && !is_configured(entry.entry, key)) decided.insert(key);
+      if (is_for_members(key, effect) && !is_configured(entry, key, effect)) decided.insert(key);
     }
     for (const auto& [key, effect] : effects)
       roll_.follow(key, effect, static_cast<std::int64_t>(entry.time_ms / 1000));
@@ -92,7 +92,7 @@ class Decisions final : public AuditRule {
       for (const SubjectKey& key : decided) {
         if (enacted == nullptr) {
           find(entry, fmt::format("{} changed without a decision of the members", key), findings);
-        } else if (!is_decided(*enacted, members, key, effects[key])) {
+        } else if (!is_decided(*enacted, members, key, effects[key], entry.time_ms)) {
           find(entry, fmt::format("{} differs from the members' decision", key), findings);
         }
       }
@@ -150,13 +150,16 @@ class Decisions final : public AuditRule {
 
   // `members` are those before the entry.
   [[nodiscard]] bool is_decided(const Decision& decision, const proto::Configuration& members,
-                                const SubjectKey& key, const Effect& effect) {
+                                const SubjectKey& key, const Effect& effect, std::uint64_t time_ms) {
     if (key == config_key("voters/next")) return says_next(decision, members, effect);
     if (key == config_key("upgrade")) return matches_upgrade(decision, effect);
-    const auto previous = values_.find(key);
-    return says(decision.proposal, key, effect,
-                previous == values_.end() ? std::nullopt : std::optional(previous->second),
-                roll_.next_with_veto());
+    if (key == config_key("terms")) return matches_terms(decision.proposal, effect, previous(key), time_ms);
+    return says(decision.proposal, key, effect, previous(key), roll_.next_with_veto());
+  }
+
+  [[nodiscard]] std::optional<std::string> previous(const SubjectKey& key) const {
+    const auto found = values_.find(key);
+    return found == values_.end() ? std::nullopt : std::optional(found->second);
   }
 
   [[nodiscard]] bool is_for_members(const SubjectKey& key, const Effect& effect) const {
@@ -177,9 +180,13 @@ class Decisions final : public AuditRule {
   }
 
   // Configuration blocks carry out what was decided about nodes; audit.cpp checks them.
-  static bool is_configured(const Entry& entry, const SubjectKey& key) {
-    const auto* due = std::get_if<DueEntry>(&entry);
-    return due != nullptr && due->rule == kRuleConfigured && key.starts_with("config/voters");
+  // The upgrade to rules 3 also creates config/terms.
+  [[nodiscard]] bool is_configured(const AuditedEntry& entry, const SubjectKey& key,
+                                   const Effect& effect) const {
+    const auto* due = std::get_if<DueEntry>(&entry.entry);
+    if (due == nullptr || due->rule != kRuleConfigured) return false;
+    if (key == config_key("terms")) return matches_terms({}, effect, previous(key), entry.time_ms);
+    return key.starts_with("config/voters");
   }
 
   // What a record objects to, with success.

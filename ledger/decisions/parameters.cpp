@@ -8,6 +8,7 @@
 #include "ledger/decisions/matter.h"
 #include "ledger/format/canonical.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
 
@@ -87,6 +88,7 @@ void replace_year(Days& days, std::uint32_t year, const Dates& dates) {
 struct Changeable {
   std::string_view name;
   std::int64_t max;
+  std::int64_t min = 0;
 };
 constexpr Changeable kChangeable[] = {
     {"notice_working_days", 250},
@@ -106,6 +108,36 @@ bool is_of_titles(std::string_view name) {
   return std::ranges::find(kTitleTerms, name, &Changeable::name) != std::end(kTitleTerms);
 }
 
+constexpr Changeable kTermBounds[] = {
+    {"risk_required", 1},
+    {"compliance_required", 1},
+    {"erasure_working_days", 250, 1},
+    {"assessor_years_max", 10, 1},  // the rotation check reads one filing per year
+    {"export_contract_persons", 1'000'000'000, 1},
+    {"export_assessment_persons", 1'000'000'000, 1},
+    {"export_assessment_sensitive_persons", 1'000'000'000, 1},
+    {"credential_days_max", 3'653, 1},
+    {"cdo_days_max", 3'653, 1},
+    {"conformity_days_max", 3'653, 1},
+    {"quality_days_max", 3'653, 1},
+    {"compliance_days_max", 3'653, 1},
+    {"valuation_days_max", 3'653, 1},
+    {"deidentification_days_max", 3'653, 1},
+    {"basis_days_max", 3'653, 1},
+    {"risk_days_max", 3'653, 1},
+    {"export_days_max", 3'653, 1},
+};
+bool is_term(const Execution& execution, std::string_view name) {
+  return execution.rules().has(Feature::kTerms) &&
+         std::ranges::find(kTermBounds, name, &Changeable::name) != std::end(kTermBounds);
+}
+
+std::span<const Changeable> bounds_for(const Execution& execution, std::string_view name) {
+  if (is_term(execution, name)) return kTermBounds;
+  if (is_of_titles(name)) return kTitleTerms;
+  return kChangeable;
+}
+
 std::string why_not_changed(const std::string& name) {
   const auto* field = proto::Parameters::descriptor()->FindFieldByName(name);
   if (field == nullptr) return fmt::format("unknown parameter \"{}\"", name);
@@ -117,6 +149,7 @@ std::int64_t value_of(const google::protobuf::Message& parameters, const std::st
   const auto& field = *parameters.GetDescriptor()->FindFieldByName(name);
   const auto& reflection = *parameters.GetReflection();
   using Field = google::protobuf::FieldDescriptor;
+  if (field.cpp_type() == Field::CPPTYPE_BOOL) return reflection.GetBool(parameters, &field) ? 1 : 0;
   if (field.cpp_type() == Field::CPPTYPE_UINT32) return reflection.GetUInt32(parameters, &field);
   if (field.cpp_type() == Field::CPPTYPE_INT64) return reflection.GetInt64(parameters, &field);
   return static_cast<std::int64_t>(reflection.GetUInt64(parameters, &field));
@@ -126,13 +159,31 @@ void set_value(google::protobuf::Message& parameters, const std::string& name, s
   const auto& field = *parameters.GetDescriptor()->FindFieldByName(name);
   const auto& reflection = *parameters.GetReflection();
   using Field = google::protobuf::FieldDescriptor;
-  if (field.cpp_type() == Field::CPPTYPE_UINT32) {
+  if (field.cpp_type() == Field::CPPTYPE_BOOL) {
+    reflection.SetBool(&parameters, &field, value != 0);
+  } else if (field.cpp_type() == Field::CPPTYPE_UINT32) {
     reflection.SetUInt32(&parameters, &field, static_cast<std::uint32_t>(value));
   } else if (field.cpp_type() == Field::CPPTYPE_INT64) {
     reflection.SetInt64(&parameters, &field, value);
   } else {
     reflection.SetUInt64(&parameters, &field, static_cast<std::uint64_t>(value));
   }
+}
+
+std::int64_t current_value(Execution& execution, const std::string& name) {
+  if (is_term(execution, name)) return value_of(chain_terms(execution), name);
+  if (is_of_titles(name)) return value_of(title_terms(execution), name);
+  return value_of(parameters_now(execution), name);
+}
+
+void change_term(Execution& execution, const proto::ParameterChange& change) {
+  proto::Terms terms = chain_terms(execution);
+  set_value(terms, change.parameter(), change.after());
+  // A switch starts at the block's time, which can be later than the end of the veto window.
+  if (const std::string since = change.parameter() + "_since_s";
+      proto::Terms::descriptor()->FindFieldByName(since) != nullptr)
+    set_value(terms, since, change.after() == 0 ? 0 : static_cast<Seconds>(execution.chain().time_ms / 1000));
+  write_terms(execution, terms);
 }
 
 }  // namespace
@@ -174,18 +225,16 @@ void change_calendar(Execution& execution, const proto::CalendarChange& change) 
 
 Result<void> check_parameter(Execution& execution, const proto::ParameterChange& change) {
   const std::string_view name = change.parameter();
-  const bool of_titles = is_of_titles(name);
-  const std::span<const Changeable> rows =
-      of_titles ? std::span(kTitleTerms) : std::span<const Changeable>(kChangeable);
+  const std::span<const Changeable> rows = bounds_for(execution, name);
   const auto changeable = std::ranges::find(rows, name, &Changeable::name);
   if (changeable == rows.end())
     return error(Code::E_FORMAT, why_not_changed(change.parameter()), "parameter.parameter");
-  if (change.after() < 0 || change.after() > changeable->max)
-    return error(Code::E_FORMAT,
-                 fmt::format("the value must be 0 to {}, not {}", changeable->max, change.after()),
-                 "parameter.after");
-  const std::int64_t now = of_titles ? value_of(title_terms(execution), change.parameter())
-                                     : value_of(parameters_now(execution), change.parameter());
+  if (change.after() < changeable->min || change.after() > changeable->max)
+    return error(
+        Code::E_FORMAT,
+        fmt::format("the value must be {} to {}, not {}", changeable->min, changeable->max, change.after()),
+        "parameter.after");
+  const std::int64_t now = current_value(execution, change.parameter());
   if (now != change.before())
     return error(Code::E_CONFLICT,
                  fmt::format("the current value is {}, but the proposal expects {}; propose it again", now,
@@ -196,6 +245,7 @@ Result<void> check_parameter(Execution& execution, const proto::ParameterChange&
 }
 
 void change_parameter(Execution& execution, const proto::ParameterChange& change) {
+  if (is_term(execution, change.parameter())) return change_term(execution, change);
   if (is_of_titles(change.parameter())) {
     proto::TitleTerms terms = title_terms(execution);
     set_value(terms, change.parameter(), change.after());

@@ -15,6 +15,7 @@
 #include "ledger/members/node_limits.h"
 #include "ledger/members/pending_upgrade.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
 
@@ -377,6 +378,7 @@ void follow_configuration(Execution& execution, const proto::Configuration& conf
       if (find_member(configured, member.node_id()) == nullptr) keep_identity(execution, member);
     }
   }
+  initialise_terms(execution);
 }
 
 bool is_node_key(Execution& execution, const std::string& public_key) {

@@ -134,3 +134,5 @@ CIRCULA_FEATURE(kDuties, 3, "[Duties](duties.md)",
                 "None", "Erasures and yearly risk assessments have deadlines")
 CIRCULA_FEATURE(kPledges, 3, "[Pledges](pledges.md)",
                 "None", "Shares of a right can secure a debt")
+CIRCULA_FEATURE(kTerms, 3, "[Assessment and security parameters](common.md#assessment-and-security-parameters)",
+                "None", "Switches, periods and thresholds, changed by resolution")
