@@ -25,10 +25,12 @@ constexpr EffectType kAttestEffects[] = {
 constexpr SubjectFields kAttestSubjects[] = {
     subject_fields<proto::AttestationState>(SubjectKind::kAttestation, "attestation/"),
     subject_fields<proto::AttestationState>(SubjectKind::kFiling, "filing/")};
+constexpr Action kComplianceActions[] = {Action::kList};
+constexpr Guard kAttestGuards[] = {{kComplianceActions, compliance_gate}};
 
 }  // namespace
 
-const Family kAttestationFamily = {"attestation",    kAttestRecords, kAttestEffects, kAttestSubjects, {}, {},
-                                   attestation_tasks};
+const Family kAttestationFamily = {"attestation", kAttestRecords,   kAttestEffects, kAttestSubjects, {},
+                                   kAttestGuards, attestation_tasks};
 
 }  // namespace circula::ledger

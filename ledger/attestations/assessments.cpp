@@ -6,8 +6,8 @@
 #include "crypto/try.h"
 #include "ledger/assets/title.h"
 #include "ledger/attestations/renewal.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/apportion.h"
-#include "ledger/values/currency.h"
 
 namespace circula::ledger {
 namespace {
@@ -101,6 +101,13 @@ Result<void> assess_value(Execution& execution, const proto::AttestationState* p
 }
 
 }  // namespace
+
+std::optional<Veto> compliance_gate(Execution& execution, const Target& target) {
+  if (!chain_terms(execution).compliance_required()) return std::nullopt;
+  const auto assessment = require_attestation(execution, proto::ATTESTATION_KIND_COMPLIANCE,
+                                              title_scope(target.id, target.version), {});
+  return assessment ? std::nullopt : std::optional(Veto{assessment.error()});
+}
 
 const AttestationRule kCredentialRule = {.kind = proto::ATTESTATION_KIND_CREDENTIAL,
                                          .scopes = {kScopeOrganisation | kScopeActivity},

@@ -12,4 +12,7 @@ extern const AttestationRule kQualityRule;
 extern const AttestationRule kComplianceRule;
 extern const AttestationRule kValuationRule;
 
+// The guard on listing a product version while compliance_required is on.
+[[nodiscard]] std::optional<Veto> compliance_gate(Execution& execution, const Target& target);
+
 }  // namespace circula::ledger

@@ -4,6 +4,7 @@
 #include "ledger/audit/audit_memory.h"
 #include "ledger/tasks.h"
 #include "tests/ledger/attest_records.h"
+#include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/proposals.h"
 #include "tests/ledger/trade_records.h"
@@ -67,13 +68,6 @@ class Attestations : public ::testing::Test {
     profile.set_parent(chain.oid(parent));
     require_ok(chain.submit(spec(child, kOrg, body)));
   }
-  void decide(const proto::Proposal& proposal, std::vector<std::string> signers = {"regulator"}) {
-    proto::Resolution body;
-    *body.mutable_propose() = proposal;
-    RecordSpec record = spec("exchange", kGovern, body, std::move(signers));
-    record.version = 2;
-    require_ok(chain.submit(record));
-  }
   void make_regulator(const std::string& name, const std::string& region) {
     proto::Proposal proposal;
     proto::StandingChange& change = *proposal.mutable_standing();
@@ -81,7 +75,9 @@ class Attestations : public ::testing::Test {
     *change.mutable_before()->mutable_kinds() = chain.read<proto::OrgState>(org_key(change.oid()))->kinds();
     change.mutable_after()->add_kinds(proto::ORG_KIND_REGULATOR);
     change.mutable_after()->set_region(region);
-    decide(proposal, {"regulator", name});
+    RecordSpec record = decision(proposal);
+    record.signers = {"regulator", name};
+    require_ok(chain.submit(record));
   }
   // The actors of the renewal task.
   std::vector<std::string> reminded(const proto::Attest& body) {
@@ -329,7 +325,7 @@ TEST_F(Attestations, listing_requires_compliance_of_that_version_once_switched_o
   proto::Listing offer =
       chain.listing_body(product, chain.agree("provider", product, all_to(chain.oid("provider"))));
   const ShortId listing = chain.create(by_both(offer));
-  decide(parameter("compliance_required", 0, 1));
+  turn_on(chain, "compliance_required");
   EXPECT_EQ(outcome(chain, spec("buyer", kOrder, chain.order_body(listing))), "E_OK");
   require_ok(chain.submit(by_both(chain.suspend_body(listing))));
   EXPECT_EQ(outcome(chain, by_both(chain.resume_body(listing))), "E_ASSESS_MISSING");

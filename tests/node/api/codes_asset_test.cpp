@@ -2,8 +2,8 @@
 #include "ledger/assets/objection.pb.h"
 #include "ledger/assets/reg_order.pb.h"
 #include "tests/ledger/attest_records.h"
+#include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
-#include "tests/ledger/proposals.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
 #include "tests/node/codes.h"
@@ -89,7 +89,7 @@ TEST_F(Codes, E_CRED) {
 TEST_F(Codes, E_ASSESS_MISSING) {
   const ShortId listing = sale().listing;
   chain.upgrade_to(3);
-  require_ok(chain.submit(decision(parameter("compliance_required", 0, 1))));
+  turn_on(chain, "compliance_required");
   bodies::Listing body;
   body.mutable_suspend()->set_listing(id_text(listing));
   require_ok(chain.submit(spec("provider", kListing, body, {"exchange"})));
