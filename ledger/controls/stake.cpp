@@ -10,6 +10,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_limit.h"
+#include "ledger/pledges/pledge.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/lending.pb.h"
 
@@ -74,6 +75,10 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
     }
     case SubjectKind::kPayout:
       return payout_stake(execution, key);
+    case SubjectKind::kPledge: {
+      const auto pledge = *execution.read<proto::PledgeState>(key);
+      return {pledge.subject(), pledge.currency(), pledge.secured_minor()};
+    }
     case SubjectKind::kMandate: {
       const auto terms = execution.read<proto::MandateState>(key)->terms();
       return {{}, terms.currency(), terms.total_limit_minor()};
