@@ -13,6 +13,7 @@
 #include "cli/client/node_client.h"
 #include "cli/consortium/fictional_names.h"
 #include "cli/consortium/institutions.h"
+#include "cli/consortium/official_holidays.h"
 #include "cli/shell/free_port.h"
 #include "cli/shell/home.h"
 #include "cli/shell/language.h"
@@ -155,6 +156,8 @@ Result<void> found_chain(Cluster& cluster, const ClusterPlan& plan) {
     words.insert(words.end(), {"--settlement-bank", exchanges[at] + "=" + bank + "/CNY"});
   }
   if (!plan.time.empty()) words.insert(words.end(), {"--time", plan.time});
+  for (const std::string& days : plan.holidays) words.insert(words.end(), {"--holidays", days});
+  for (const std::string& days : plan.workdays) words.insert(words.end(), {"--workdays", days});
   if (auto done = run_command(words); !done) return done.error();
   for (const ClusterNode& node : cluster.nodes) {
     if (!node.voter) continue;
@@ -322,6 +325,9 @@ Result<Cluster> found_in(const std::string& directory, const ClusterPlan& plan, 
   if (auto done = read_genesis(*cluster); !done) return done.error();
   if (interrupted()) return error(Code::E_UNAVAILABLE, "interrupted");
   progress(tr("genesis"), tr("{} (founders: {})", cluster->origin, plan.voters));
+  if (std::ranges::count(plan.holidays, kOfficialHolidays) != 0)
+    progress(tr("holidays"), tr("official through {}; add later years with `circula decide holidays`",
+                                ledger::kLastOfficialYear));
   if (auto settled = settle_ports(*cluster); !settled) return settled.error();
   return cluster;
 }

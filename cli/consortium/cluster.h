@@ -33,6 +33,7 @@ struct ClusterPlan {
   std::string time;  // of a scripted chain's genesis
   std::uint64_t rules = ledger::kNewestRules;
   bool market = false;  // with all institutions of a national market (cli/consortium/institutions.h)
+  std::vector<std::string> holidays = {}, workdays = {};  // as `genesis assemble` takes them
 };
 
 struct ClusterNode {

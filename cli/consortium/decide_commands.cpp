@@ -310,7 +310,8 @@ constexpr Option kBankOptions[] = {
 };
 constexpr Option kHolidaysOptions[] = {
     {"YEAR", "", "Current or future year", Take::kValue, true},
-    {"DATES", "", "All weekday holidays, such as 2027-01-01,2027-02-05/2027-02-11, or `none`", Take::kList},
+    {"DATES", "", "All weekday holidays, such as 2027-01-01,2027-02-05/2027-02-11, or `official` or `none`",
+     Take::kList},
     {"--workdays", "DATES", "All working days that fall on weekends, or `none`", Take::kList},
     kSigner,
     kDryRun,
@@ -319,9 +320,11 @@ constexpr Option kHolidaysOptions[] = {
 constexpr Option kParameterOptions[] = {
     {"NAME", "",
      "Parameter: notice, veto-window, key-recovery, activation-lead, stop-max, two-finance-above, "
-     "title-accept, title-examine, title-answer, title-length or title-renewal",
+     "title-accept, title-examine, title-answer, title-length or title-renewal. Rules 3 add risk-required, "
+     "compliance-required, erasure, assessor-years, export-contract, export-assessment, export-sensitive and "
+     "the validity of each kind of attestation, such as quality-validity",
      Take::kValue, true},
-    {"VALUE", "", "New value, such as 72h, 7 (working days) or 2000000.00 CNY", Take::kValue, true},
+    {"VALUE", "", "New value, such as 72h, 7 (working days), 2000000.00 CNY, on or off", Take::kValue, true},
     {"UNIT", "", "Unit, if it is not part of VALUE"},
     kSigner,
     kDryRun,
@@ -398,7 +401,7 @@ const Command kDecideCommands[] = {
     {"decide holidays", "Propose a year's holidays and working days", kHolidaysOptions,
      &draft_proposal<propose_holidays>,
      "2027 2027-01-01,2027-02-05/2027-02-11 --workdays 2027-02-20 -o h.json", kHowItGoes},
-    {"decide parameter", "Propose changing a time limit or threshold", kParameterOptions,
+    {"decide parameter", "Propose changing a time limit, threshold or switch", kParameterOptions,
      &draft_proposal<propose_parameter>, "veto-window 72h", kHowItGoes},
     {"decide currency", "Propose adding a currency", kCurrencyOptions, &draft_proposal<propose_currency>,
      "XYZ --decimals 2", kHowItGoes},

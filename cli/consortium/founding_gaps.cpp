@@ -8,6 +8,7 @@
 #include "ledger/format/genesis.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/official_calendar.h"
 
 namespace circula::cli {
 namespace {
@@ -106,7 +107,13 @@ class Gaps {
         return ledger::civil_date(static_cast<ledger::DayNumber>(day)).year == wanted;
       });
       if (!has_holidays)
-        add(fmt::format("Every weekday of {} is a working day: no holidays are set", wanted),
+        add(ledger::official_year(wanted)
+                ? fmt::format("Every weekday of {} is a working day: no holidays are set, although "
+                              "--holidays official provides them",
+                              wanted)
+                : fmt::format("Every weekday of {} is a working day: no holidays are set, and this release "
+                              "has no official calendar for that year",
+                              wanted),
             "decide holidays YEAR DATES");
     }
   }

@@ -9,6 +9,7 @@
 
 #include "cli/consortium/founding_gaps.h"
 #include "cli/consortium/node_setup.h"
+#include "cli/consortium/official_holidays.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
@@ -20,6 +21,7 @@
 #include "cli/summaries/genesis_view.h"
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/genesis.h"
@@ -192,6 +194,7 @@ Result<std::string> origin_of(const Arguments& arguments, const proto::Genesis& 
 Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::string_view option) {
   std::set<ledger::DayNumber> days;
   for (const std::string& text : arguments.list(option)) {
+    if (option == "holidays" && text == kOfficialHolidays) continue;
     const auto range = parse_days(text);
     if (!range) return error(Code::E_USAGE, "--" + std::string(option) + ": " + range.error().detail);
     if (range->first < 0)
@@ -204,13 +207,19 @@ Result<std::set<ledger::DayNumber>> days_of(const Arguments& arguments, std::str
   return days;
 }
 
-Result<void> add_calendar(const Arguments& arguments, proto::Parameters& parameters) {
-  auto holidays = days_of(arguments, "holidays");
-  if (!holidays) return holidays.error();
-  auto workdays = days_of(arguments, "workdays");
-  if (!workdays) return workdays.error();
-  for (const ledger::DayNumber day : *holidays) parameters.add_holidays(static_cast<std::uint32_t>(day));
-  for (const ledger::DayNumber day : *workdays) parameters.add_workdays(static_cast<std::uint32_t>(day));
+Result<void> add_calendar(const Arguments& arguments, proto::Genesis& genesis) {
+  CIRCULA_TRY(auto holidays, days_of(arguments, "holidays"));
+  CIRCULA_TRY(auto workdays, days_of(arguments, "workdays"));
+  if (std::ranges::count(arguments.list("holidays"), kOfficialHolidays) != 0) {
+    const std::int32_t year =
+        ledger::civil_date(ledger::day_of(static_cast<ledger::Seconds>(genesis.time_ms() / 1000))).year;
+    CIRCULA_TRY(auto official, official_days(year, std::max(year, ledger::kLastOfficialYear)));
+    holidays.merge(official.holidays);
+    workdays.merge(official.workdays);
+  }
+  proto::Parameters& parameters = *genesis.mutable_parameters();
+  for (const ledger::DayNumber day : holidays) parameters.add_holidays(static_cast<std::uint32_t>(day));
+  for (const ledger::DayNumber day : workdays) parameters.add_workdays(static_cast<std::uint32_t>(day));
   return {};
 }
 
@@ -253,7 +262,7 @@ Result<void> add_terms(const Arguments& arguments, proto::Genesis& genesis) {
   auto extra = arguments.number("finality-extra");
   if (!extra) return extra.error();
   genesis.mutable_parameters()->set_finality_extra(static_cast<std::uint32_t>(*extra));
-  if (auto added = add_calendar(arguments, *genesis.mutable_parameters()); !added) return added;
+  CIRCULA_TRY(add_calendar(arguments, genesis));
   std::map<std::pair<std::uint32_t, std::uint32_t>, int> types;
   for (const ledger::Family* family : ledger::rules_1().families()) {
     for (const ledger::RecordType& type : family->records) types[{type.number, type.version}] = 1;
@@ -415,7 +424,8 @@ constexpr Option kAssembleOptions[] = {
     {"--time", "TIME", "Start a scripted clock at TIME"},
     {"--finality-extra", "N", "Require N cosignatures beyond the quorum"},
     {"--rules", "N", "Rules version: 1 (default), or 2 for scripted and rehearsal chains"},
-    {"--holidays", "DATES", "Weekday holidays, such as 2026-05-01,2026-10-01/2026-10-07", Take::kList},
+    {"--holidays", "DATES",
+     "Weekday holidays, such as 2026-10-01/2026-10-07, or `official` for China's calendar", Take::kList},
     {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},
     {"--generated-keys", "", "Mark the keys as generated from a seed (never for production)", Take::kFlag},
     {"-o,--output", "FILE", "Write the draft to FILE (default: genesis.draft.json)"},

@@ -5,18 +5,22 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "cli/consortium/official_holidays.h"
 #include "cli/shell/duration.h"
 #include "cli/shell/member.h"
 #include "cli/shell/time_option.h"
 #include "cli/submit/drafting.h"
 #include "cli/summaries/chain_parameter.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/assets/title.h"
 #include "ledger/families.h"
 #include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
+#include "ledger/format/membership.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/account.pb.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -159,6 +163,51 @@ Result<std::set<DayNumber>> changed_days(const YearOfDays& of, const std::set<Da
   return days;
 }
 
+// Past days cannot change, so only the future official days are adopted.
+void adopt_future_days(DayNumber today, const std::set<DayNumber>& official, std::set<DayNumber>& days) {
+  days.erase(days.upper_bound(today), days.end());
+  days.insert(official.upper_bound(today), official.end());
+}
+
+Result<ledger::CalendarExceptions> proposed_days(const Arguments& arguments, const YearOfDays& of,
+                                                 const ledger::CalendarExceptions& now) {
+  ledger::CalendarExceptions after = now;
+  const std::vector<std::string> dates = dates_of(arguments.list("DATES"));
+  if (std::ranges::count(dates, kOfficialHolidays) == 0) {
+    CIRCULA_TRY(after.holidays, changed_days(of, now.holidays, dates, true));
+    CIRCULA_TRY(after.workdays, changed_days(of, now.workdays, arguments.list("workdays"), false));
+    if (after != now) return after;
+    return error(
+        Code::E_USAGE,
+        fmt::format(
+            "nothing would change; list the holidays of {}, such as 2027-10-01/2027-10-07, or \"none\"",
+            of.year));
+  }
+  if (dates.size() > 1 || arguments.has("workdays"))
+    return error(Code::E_USAGE, "`official` sets both holidays and working days; omit the other dates");
+  CIRCULA_TRY(const auto official, official_days(of.year, of.year));
+  adopt_future_days(of.today, official.holidays, after.holidays);
+  adopt_future_days(of.today, official.workdays, after.workdays);
+  if (after != now) return after;
+  return error(
+      Code::E_USAGE,
+      fmt::format("nothing would change; the rest of {} already follows the official calendar", of.year));
+}
+
+// The fields of the subject that contains the parameter.
+Result<boost::json::object> current_parameters(const Typed& typed, const ChainParameter& parameter) {
+  if (is_in_terms(parameter)) {
+    if (has_feature(ledger::rules_of(typed.council.members), ledger::Feature::kTerms))
+      return typed.names.fields("config/terms");
+    return error(Code::E_USAGE, fmt::format("the parameter {} requires rules 3; see `circula rules --help`",
+                                            parameter.name));
+  }
+  if (!is_of_titles(parameter)) return typed.names.fields("config/parameters");
+  auto terms = typed.names.fields("config/title_terms");
+  if (terms || terms.error().code != Code::E_NOT_FOUND) return terms;
+  return ledger::json_view(ledger::default_title_terms());
+}
+
 Result<std::uint32_t> type_of(const std::string& text) {
   std::vector<std::string> names;
   const std::string wanted = in_capitals(text);
@@ -270,30 +319,15 @@ Proposed propose_holidays(const Typed& typed) {
   if (!parameters) return parameters.error();
   const auto holidays = days_in(of.year, parameters->holidays());
   const auto workdays = days_in(of.year, parameters->workdays());
-  auto free = changed_days(of, holidays, typed.arguments.list("DATES"), true);
-  if (!free) return free.error();
-  auto worked = changed_days(of, workdays, typed.arguments.list("workdays"), false);
-  if (!worked) return worked.error();
-  if (*free == holidays && *worked == workdays)
-    return error(
-        Code::E_USAGE,
-        fmt::format(
-            "nothing would change; list the holidays of {}, such as 2027-10-01/2027-10-07, or \"none\"",
-            text));
+  CIRCULA_TRY(const auto after, proposed_days(typed.arguments, of, {holidays, workdays}));
   proto::Proposal proposal;
   proto::CalendarChange& change = *proposal.mutable_calendar();
   change.set_year(static_cast<std::uint32_t>(*year));
   put_days(holidays, *change.mutable_before()->mutable_holidays());
   put_days(workdays, *change.mutable_before()->mutable_workdays());
-  put_days(*free, *change.mutable_after()->mutable_holidays());
-  put_days(*worked, *change.mutable_after()->mutable_workdays());
+  put_days(after.holidays, *change.mutable_after()->mutable_holidays());
+  put_days(after.workdays, *change.mutable_after()->mutable_workdays());
   return proposal;
-}
-
-Result<boost::json::object> title_terms_now(Names& names) {
-  auto terms = names.fields("config/title_terms");
-  if (terms || terms.error().code != Code::E_NOT_FOUND) return terms;
-  return ledger::json_view(ledger::default_title_terms());
 }
 
 Proposed propose_parameter(const Typed& typed) {
@@ -307,13 +341,11 @@ Proposed propose_parameter(const Typed& typed) {
     const std::string unit = typed.arguments.text("UNIT");
     auto value = value_of_text(parameter, typed.arguments.text("VALUE") + (unit.empty() ? "" : " " + unit));
     if (!value) return value.error();
-    auto parameters =
-        is_of_titles(parameter) ? title_terms_now(typed.names) : typed.names.fields("config/parameters");
-    if (!parameters) return parameters.error();
+    CIRCULA_TRY(const auto parameters, current_parameters(typed, parameter));
     proto::Proposal proposal;
     proto::ParameterChange& change = *proposal.mutable_parameter();
     change.set_parameter(std::string(parameter.field));
-    change.set_before(signed_at(*parameters, parameter.field));
+    change.set_before(flag_at(parameters, parameter.field) ? 1 : signed_at(parameters, parameter.field));
     change.set_after(*value);
     return proposal;
   }

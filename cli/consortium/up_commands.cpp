@@ -299,6 +299,8 @@ Result<ClusterPlan> plan_of(const Arguments& arguments) {
   if (!rules) return rules.error();
   plan.rules = *rules;
   plan.market = arguments.has("market");
+  plan.holidays = arguments.list("holidays");
+  plan.workdays = arguments.list("workdays");
   return plan;
 }
 
@@ -347,6 +349,10 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
   watch_for_interrupts();
   if (is_cluster(*directory)) {
     if (auto same = check_same_plan(*directory, arguments); !same) return same.error();
+    if (arguments.has("holidays") || arguments.has("workdays"))
+      shell.terminal().note(
+          tr("The consortium already exists, so its calendar is unchanged. To change it, use `circula decide "
+             "holidays`."));
   } else {
     if (plan->profile == "production" && plan->clock == "wall")
       return error(
@@ -419,6 +425,9 @@ constexpr Option kUpOptions[] = {
     {"--clock", "CLOCK", "Ledger clock: wall (real time, the default) or scripted (advances on command)"},
     {"--time", "TIME", "Start a scripted clock at TIME"},
     {"--rules", "N", "Rules version; use 1 to rehearse an upgrade (default: the latest)"},
+    {"--holidays", "DATES",
+     "Weekday holidays, such as 2026-10-01/2026-10-07, or `official` for China's calendar", Take::kList},
+    {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},
     {"--market", "", "Create the institutions of a national market, including 48 exchanges and 32 regulators",
      Take::kFlag},
     {"--foreground", "", "Stay in the foreground, and stop all nodes on Ctrl-C, SIGTERM or hangup",

@@ -10,6 +10,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/assets/title.pb.h"
+#include "ledger/members/terms.pb.h"
 
 namespace circula::cli {
 namespace {
@@ -28,7 +29,37 @@ constexpr ChainParameter kChainParameters[] = {
     {"title-answer", "answer_working_days", Unit::kWorkingDays},
     {"title-length", "title_days_max", Unit::kDays},
     {"title-renewal", "renewal_days", Unit::kDays},
+    {"risk-required", "risk_required", Unit::kSwitch},
+    {"compliance-required", "compliance_required", Unit::kSwitch},
+    {"erasure", "erasure_working_days", Unit::kWorkingDays},
+    {"assessor-years", "assessor_years_max", Unit::kCount},
+    {"export-contract", "export_contract_persons", Unit::kCount},
+    {"export-assessment", "export_assessment_persons", Unit::kCount},
+    {"export-sensitive", "export_assessment_sensitive_persons", Unit::kCount},
+    {"credential-validity", "credential_days_max", Unit::kDays},
+    {"cdo-validity", "cdo_days_max", Unit::kDays},
+    {"conformity-validity", "conformity_days_max", Unit::kDays},
+    {"quality-validity", "quality_days_max", Unit::kDays},
+    {"compliance-validity", "compliance_days_max", Unit::kDays},
+    {"valuation-validity", "valuation_days_max", Unit::kDays},
+    {"deidentification-validity", "deidentification_days_max", Unit::kDays},
+    {"basis-validity", "basis_days_max", Unit::kDays},
+    {"risk-validity", "risk_days_max", Unit::kDays},
+    {"export-validity", "export_days_max", Unit::kDays},
 };
+
+ledger::Result<std::int64_t> parse_switch_value(const std::string& text) {
+  if (text == "on" || text == "1") return 1;
+  if (text == "off" || text == "0") return 0;
+  return error(ledger::Code::E_USAGE, fmt::format("expected on or off, not \"{}\"", text));
+}
+
+ledger::Result<std::int64_t> parse_count_value(const std::string& text) {
+  const auto count = crypto::u64_from_decimal(text);
+  if (count && *count <= INT64_MAX) return static_cast<std::int64_t>(*count);
+  return error(ledger::Code::E_USAGE,
+               fmt::format("expected a whole number without separators or a unit, not \"{}\"", text));
+}
 
 }  // namespace
 
@@ -38,12 +69,18 @@ bool is_of_titles(const ChainParameter& parameter) {
   return ledger::proto::TitleTerms::descriptor()->FindFieldByName(std::string(parameter.field)) != nullptr;
 }
 
+bool is_in_terms(const ChainParameter& parameter) {
+  return ledger::proto::Terms::descriptor()->FindFieldByName(std::string(parameter.field)) != nullptr;
+}
+
 std::string duration_text(std::uint64_t time_ms) {
   const LanguageScope english(Language::kEnglish);
   return summary_phrase("duration", time_ms);
 }
 
 ledger::Result<std::int64_t> value_of_text(const ChainParameter& parameter, const std::string& text) {
+  if (parameter.unit == Unit::kSwitch) return parse_switch_value(text);
+  if (parameter.unit == Unit::kCount) return parse_count_value(text);
   const auto space = text.find(' ');
   const std::string number = text.substr(0, space);
   const std::string typed_unit = space == std::string::npos ? std::string() : text.substr(space + 1);

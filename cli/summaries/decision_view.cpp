@@ -47,6 +47,8 @@ std::string proposal_consequences(const proto::Proposal& proposal) {
                              can_veto(proposal.standing().before()));
   } else if (!proposal.bank().before().empty()) {
     text = tr("The previous bank completes the payouts that are already ordered. ");
+  } else if (proposal.parameter().parameter().ends_with("_required")) {
+    text = tr("The switch does not affect contracts that are already signed. ");
   } else if (proposal.has_calendar() || proposal.has_parameter()) {
     text = tr("The change applies from the next block and does not move existing deadlines. ");
   } else if (proposal.has_region()) {

@@ -17,6 +17,7 @@
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
 
@@ -148,11 +149,13 @@ class Screen {
     const auto usual = ledger::json_view(ledger::default_parameters(message_.profile()), all);
     // Genesis has no title terms: rules 2 start with the defaults, and rules 1 have none.
     const auto titles = ledger::json_view(ledger::default_title_terms(), all);
+    const auto terms = ledger::json_view(ledger::default_terms());
     std::set<std::string_view> shown{"holidays", "workdays", "finality_extra"};
     std::string label = tr("Limits");
     for (const ChainParameter& parameter : chain_parameters()) {
       if (is_of_titles(parameter) && !has_feature(message_.rules(), ledger::Feature::kTitles)) continue;
-      const auto& values = is_of_titles(parameter) ? titles : agreed;
+      if (is_in_terms(parameter) && !has_feature(message_.rules(), ledger::Feature::kTerms)) continue;
+      const auto& values = is_of_titles(parameter) ? titles : is_in_terms(parameter) ? terms : agreed;
       boost::json::object limit{{"parameter", parameter.field}};
       if (const std::uint64_t value = number_at(values, parameter.field); value != 0) limit["after"] = value;
       row(label, summary_phrase("limit", limit));

@@ -25,9 +25,9 @@ static_assert(std::size(kOfficialExceptions) == kLastOfficialYear - kFirstOffici
 
 }  // namespace
 
-std::optional<OfficialYear> official_year(std::int32_t year) {
+std::optional<CalendarExceptions> official_year(std::int32_t year) {
   if (year < kFirstOfficialYear || year > kLastOfficialYear) return std::nullopt;
-  OfficialYear days;
+  CalendarExceptions days;
   for (const std::uint32_t date : kOfficialExceptions[year - kFirstOfficialYear]) {
     if (date == 0) break;
     const DayNumber day = day_number({year, date / 100, date % 100});

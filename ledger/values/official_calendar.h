@@ -12,12 +12,13 @@ namespace circula::ledger {
 inline constexpr std::int32_t kFirstOfficialYear = 2022;
 inline constexpr std::int32_t kLastOfficialYear = 2026;
 
-struct OfficialYear {
+struct CalendarExceptions {
   std::set<DayNumber> holidays;  // weekdays only
   std::set<DayNumber> workdays;  // weekend days only
+  friend bool operator==(const CalendarExceptions&, const CalendarExceptions&) = default;
 };
 
 // nullopt for a year that this release does not include.
-[[nodiscard]] std::optional<OfficialYear> official_year(std::int32_t year);
+[[nodiscard]] std::optional<CalendarExceptions> official_year(std::int32_t year);
 
 }  // namespace circula::ledger

@@ -46,7 +46,7 @@ void load_official_calendar(TestChain& chain) {
     return dates;
   };
   for (std::int32_t year = kFirstOfficialYear; year <= kLastOfficialYear; ++year) {
-    const OfficialYear official = official_year(year).value();
+    const CalendarExceptions official = official_year(year).value();
     const proto::WorkingYear after = days(future(official.holidays), future(official.workdays));
     if (after.ByteSizeLong() != 0)
       enact_unanimously(chain, calendar(static_cast<std::uint32_t>(year), {}, after));

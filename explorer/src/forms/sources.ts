@@ -8,6 +8,7 @@ import {
   Parameters,
   recordTypes,
   type Shape,
+  Terms,
   TitleTerms,
 } from "circula";
 import { count } from "../amount.ts";
@@ -59,10 +60,14 @@ export const codes = (list: "purposes" | "categories"): Source => ({
 const adjustable = /^(notice|key_recovery|veto|activation|stop|two_finance)_/;
 
 export const parameters: Source = {
-  list: () =>
-    [...fieldsOf(Parameters).filter(({ path }) => adjustable.test(path)), ...fieldsOf(TitleTerms)].map(
-      (field) => [field.path, fieldLabel("parameter", field)],
-    ),
+  async list() {
+    const terms = (await lookUp("config/terms")) ? fieldsOf(Terms) : [];
+    return [
+      ...fieldsOf(Parameters).filter(({ path }) => adjustable.test(path)),
+      ...fieldsOf(TitleTerms),
+      ...terms.filter(({ path }) => !path.endsWith("_since_s")),
+    ].map((field) => [field.path, fieldLabel("parameter", field)]);
+  },
 };
 
 export const stoppableTypes: Source = {

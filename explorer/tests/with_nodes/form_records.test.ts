@@ -349,6 +349,12 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
       "resolution",
     );
     expect(await lookUp(decision)).toHaveProperty("proposal.parameter.before", "86400000");
+    for (const after of ["1", "0"]) {
+      await send("exchange-a regulator", "Resolution.propose", {
+        parameter: { parameter: "risk_required", after },
+      });
+      expect(await lookUp("config/terms")).toHaveProperty("risk_required", after === "1");
+    }
     for (const holidays of [["2099-10-02", "2099-10-01"], ["2099-10-01"]])
       await send("exchange-a regulator", "Resolution.propose", {
         calendar: { year: "2099", after: { holidays } },

@@ -5,9 +5,12 @@
 #include <boost/json.hpp>
 #include <filesystem>
 
+#include "cli/summaries/chain_parameter.h"
 #include "cli/summaries/decision_view.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
+#include "ledger/format/json_view.h"
+#include "ledger/members/terms.h"
 #include "node/api/api.h"
 #include "node/http/http_server.h"
 #include "tests/cli/command_run.h"
@@ -137,6 +140,10 @@ TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
            {"holidays 2024 2024-02-09/2024-02-16",
             "Set the holidays of 2024: 2024-02-09, 2024-02-12, 2024-02-13, 2024-02-14, 2024-02-15, "
             "2024-02-16 (previously none)\n"},
+           {"holidays 2023 official",
+            "Set the holidays of 2023: 2023-04-05, 2023-05-01, 2023-05-02, 2023-05-03, 2023-06-22, "
+            "2023-06-23, 2023-09-29, 2023-10-02, 2023-10-03, 2023-10-04, 2023-10-05, 2023-10-06; make-up "
+            "working days: 2023-04-23, 2023-05-06, 2023-06-25, 2023-10-07, 2023-10-08 (previously none)\n"},
            {"parameter veto_window 72h", "Regulators' veto window: 72 hours (previously 48 hours)\n"},
            {"parameter notice 7", "Public notice period: 7 working days (previously 5 working days)\n"},
            {"parameter two-finance-above 2000000.00 CNY",
@@ -347,6 +354,10 @@ TEST_F(Deciding, shows_the_way_out_of_a_mistake) {
            {"holidays 2023 2023/5/1", "use dates (2027-10-01)"},
            {"holidays 2023 2023-05-03/2023-05-01", "ends before it begins"},
            {"holidays 2023", "nothing would change; list the holidays of 2023"},
+           {"holidays 2090 official", "but not of 2090; list the dates"},
+           {"holidays 2024 official,2024-03-08", "omit the other dates"},
+           {"parameter risk-required yes", "expected on or off"},
+           {"parameter export-contract 50,000", "without separators"},
            {"parameter veto 3h", "available: notice, veto-window"},
            {"parameter veto-window 72", "a duration such as 90m, 12h or 30d"},
            {"parameter two-finance-above 5 USD", "the currency must be CNY"},
@@ -384,6 +395,45 @@ TEST_F(Deciding, shows_what_was_proposed_about_nodes) {
   lie("/v1/subjects", R"("remove":[3])", R"("remove":[2])");
   const CommandRun agreed = as("exchange-2", {"decide", "agree", id});
   EXPECT_NE(agreed.err.find("Remove node 3"), std::string::npos) << agreed.err;
+}
+
+TEST_F(Deciding, adopts_the_official_calendar_in_place_of_other_future_days) {
+  decide("holidays 2023 2023-08-08", {"exchange", "bank", "regulator"});
+  decide("holidays 2023 official", {"exchange", "bank", "regulator"});
+  EXPECT_EQ(chain_.read<proto::Parameters>(ledger::config_key("parameters"))->holidays_size(), 12);
+  EXPECT_NE(refused("exchange", "decide holidays 2023 official").find("already follows"), std::string::npos);
+}
+
+class DecidingTerms : public Deciding {
+ protected:
+  static ledger::testing::TestChain::Options with_rules_2() {
+    auto options = DecidedChain::options(proto::PROFILE_REHEARSAL);
+    options.rules = 2;
+    return options;
+  }
+  DecidingTerms() : Deciding(with_rules_2()) {}
+};
+
+TEST_F(DecidingTerms, requires_rules_3) {
+  EXPECT_NE(refused("exchange", "decide parameter erasure 10").find("requires rules 3"), std::string::npos);
+}
+
+TEST_F(DecidingTerms, changes_every_parameter_and_shows_its_previous_value) {
+  chain_.upgrade_to(3);
+  for (const ChainParameter& parameter : chain_parameters()) {
+    if (is_in_terms(parameter))
+      decide("parameter " + std::string(parameter.name) + " 1", {"exchange", "bank"});
+  }
+  for (const auto& [field, value] : ledger::json_view(
+           chain_.read<proto::Terms>(ledger::config_key("terms")).value(), {.with_defaults = true}))
+    EXPECT_TRUE(value == 1 || value == true || field.find("_since") != std::string_view::npos) << field;
+  for (const auto& [typed, sentence] :
+       {std::pair("risk-required off", "important data: off (previously on)\n"),
+        {"erasure 10", "erasure: 10 working days (previously 1 working day)\n"},
+        {"valuation-validity 180 days", "valuation: 180 days (previously 1 day)\n"}}) {
+    const std::string text = flat(told("exchange", std::string("decide parameter ") + typed + " --dry-run"));
+    EXPECT_NE(text.find(sentence), std::string::npos) << text;
+  }
 }
 
 class DecidingEarly : public Deciding {

@@ -8,6 +8,7 @@
 #include "crypto/policy.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/genesis_file.h"
+#include "ledger/state/parameters.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/scratch_directory.h"
@@ -104,6 +105,26 @@ TEST_F(Founding, takes_days_as_a_decision_does) {
   };
   EXPECT_EQ(dates(parameters.holidays()), "2026-05-01 2026-10-01 2026-10-02 2026-10-05 ");
   EXPECT_EQ(dates(parameters.workdays()), "2026-10-10 ");
+}
+
+TEST_F(Founding, adds_official_holidays_from_the_founding_year) {
+  init_members();
+  assemble({"--clock", "scripted", "--time", "2025-06-01", "--holidays", "official,2090-01-02"});
+  const auto file = ledger::read_genesis_file(read_text(draft()));
+  const auto calendar =
+      ledger::work_calendar(ledger::Genesis::decode(file.value().genesis).value().message().parameters());
+  for (const auto& [date, is_worked] : {std::pair("2024-10-01", true),
+                                        {"2025-10-08", false},
+                                        {"2026-02-14", true},
+                                        {"2026-02-23", false},
+                                        {"2090-01-02", false}})
+    EXPECT_EQ(calendar.is_working_day(ledger::parse_date(date).value()), is_worked) << date;
+
+  const CommandRun refused =
+      run({"genesis", "assemble", at("a") + "/member.json", "--voters", "a", "--clock", "scripted", "--time",
+           "2021-06-01", "--holidays", "official", "-o", draft()});
+  EXPECT_EQ(refused.exit, 2);
+  EXPECT_NE(refused.err.find("but not of 2021"), std::string::npos) << refused.err;
 }
 
 TEST_F(Founding, needs_every_founder) {

@@ -10,6 +10,7 @@
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/organisation.h"
+#include "ledger/members/terms.h"
 #include "tests/ledger/audit/planted_chain.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/decided_chain.h"
@@ -120,6 +121,26 @@ TEST_F(PlantedDecisions, are_good_when_they_follow_the_rules) {
   decide();
   EXPECT_EQ(chain_.read<proto::Parameters>(config_key("parameters"))->notice_working_days(), 10U);
   EXPECT_EQ(findings(), "");
+}
+
+TEST_F(PlantedDecisions, are_found_if_they_backdate_a_switch) {
+  if (!chain_.ledger().rules().has(Feature::kTerms)) GTEST_SKIP() << "requires rules 3";
+  plant([this](Execution& execution) {
+    proto::ResolutionState state = ten_days(execution);
+    *state.mutable_proposal() = testing::parameter("risk_required", 0, 1);
+    write_alone(execution, state);
+    proto::Terms terms = chain_terms(execution);
+    terms.set_risk_required(true);
+    terms.set_risk_required_since_s(execution.time_s() - 1);
+    write_terms(execution, terms);
+  });
+  EXPECT_EQ(findings(), "differs from the members' decision");
+}
+
+TEST(PlantedTerms, are_found_without_a_decision) {
+  testing::PlantedChain chain(proto::PROFILE_REHEARSAL, 3);
+  chain.plant([](Execution& execution) { write_terms(execution, default_terms()); });
+  EXPECT_EQ(chain.findings(), "I36 * changed without a decision of the members");
 }
 
 TEST_F(PlantedDecisions, are_found_if_they_schedule_another_upgrade) {

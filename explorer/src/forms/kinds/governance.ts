@@ -45,8 +45,10 @@ const replacedValues: Readonly<Record<string, (change: JsonObject) => Promise<ob
     const current = {
       ...(await lookUp<JsonObject>("config/parameters")),
       ...(await lookUp<JsonObject>("config/title_terms")),
+      ...(await lookUp<JsonObject>("config/terms")),
     };
-    return { before: current[String(parameter)] };
+    const before = current[String(parameter)];
+    return { before: typeof before === "boolean" ? Number(before) : before };
   },
   async stop({ type }) {
     const { stops } = (await lookUp<Shape<"Stops">>("config/stops")) ?? {};
