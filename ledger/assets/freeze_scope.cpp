@@ -15,14 +15,18 @@ constexpr std::uint16_t kEffectUnfrozen = 3304;
 
 enum class Reach : std::uint8_t { kItself, kProducts };
 
+// Returns true for a covering order that the search should pass over. Empty: none is passed over.
+using SkipOrder = std::function<bool(const StandingOrder&)>;
+
 std::optional<Veto> freeze_among(Execution& execution,
                                  const google::protobuf::RepeatedPtrField<std::string>& orders, Reach reach,
-                                 const std::string& target) {
+                                 const std::string& target, const SkipOrder& skip) {
   for (const std::string& id : orders) {
     const auto order = execution.read<proto::RegOrderState>(reg_order_key(short_id(id)));
     assert(order && "an order stands on its own subject");
     const bool inherited = reach == Reach::kProducts;
     if (inherited && !order->freeze().with_products()) continue;
+    if (skip && skip({short_id(id), order->regulator()})) continue;
     return Veto{
         frozen_error(target, id, order->regulator(), {}),
         VetoCause{object_text(ObjectKind::kRegOrder, short_id(id)), order->regulator(), target, inherited}};
@@ -31,21 +35,21 @@ std::optional<Veto> freeze_among(Execution& execution,
 }
 
 std::optional<Veto> freeze_of_data(Execution& execution, const std::string& data, Reach reach,
-                                   const std::string& target) {
+                                   const std::string& target, const SkipOrder& skip) {
   if (data.empty()) return std::nullopt;
   const auto state = execution.read<proto::DataState>(data_key(Digest::from(crypto::as_bytes(data))));
-  return state ? freeze_among(execution, state->reg_orders(), reach, target) : std::nullopt;
+  return state ? freeze_among(execution, state->reg_orders(), reach, target, skip) : std::nullopt;
 }
 
-std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach) {
+std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach, const SkipOrder& skip = {}) {
   const auto registered = read_registered(execution, id);
   if (!registered) return std::nullopt;
   const proto::TitleState title = title_of(execution, *registered);
   const std::string target =
       object_text(registered->asset() == nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id);
-  if (auto found = freeze_among(execution, title.reg_orders(), reach, target)) return found;
+  if (auto found = freeze_among(execution, title.reg_orders(), reach, target, skip)) return found;
   for (const std::string& data : {title.data(), title.grouped()}) {
-    if (auto found = freeze_of_data(execution, data, reach, target)) return found;
+    if (auto found = freeze_of_data(execution, data, reach, target, skip)) return found;
   }
   return std::nullopt;
 }
@@ -67,34 +71,25 @@ std::vector<ShortId> with_all_sources(Execution& execution, std::vector<ShortId>
   return upstream;
 }
 
-// The titles from which the target inherits freezes: a version's ancestors, then source assets, breadth first.
-std::vector<ShortId> upstream_titles(Execution& execution, const Target& target) {
-  const bool all_derivatives = execution.rules().has(Feature::kFrozenDerivatives);
-  if (target.kind == Target::Kind::kTitle && !all_derivatives) return {};
-  std::optional<proto::ProductVersionState> made;
-  if (target.kind == Target::Kind::kVersion) {
-    made = execution.read<proto::ProductVersionState>(product_key(target.id, target.version));
-  } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
-    made = execution.read<proto::ProductVersionState>(product_key(target.id, found->product()->versions()));
+std::optional<Veto> first_freeze(Execution& execution, const Target& target, const SkipOrder& skip) {
+  if (target.kind == Target::Kind::kData)
+    return freeze_of_data(execution, target.digest, Reach::kItself, "the data", skip);
+  if (auto found = freeze_of_title(execution, target.id, Reach::kItself, skip)) return found;
+  for (const ShortId& id : upstream_titles(execution, target)) {
+    if (auto found = freeze_of_title(execution, id, Reach::kProducts, skip)) return found;
   }
-  std::vector<ShortId> upstream;
-  if (made) {
-    for (const std::string& ancestor : made->ancestors()) upstream.push_back(short_id(ancestor));
-  }
-  if (!all_derivatives) return upstream;
-  if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))
-    append_sources(asset->description(), upstream);
-  return with_all_sources(execution, std::move(upstream));
+  return std::nullopt;
 }
 
 std::optional<Veto> freeze_guard(Execution& execution, const Target& target) {
-  if (target.kind == Target::Kind::kData)
-    return freeze_of_data(execution, target.digest, Reach::kItself, "the data");
-  if (auto found = freeze_of_title(execution, target.id, Reach::kItself)) return found;
-  for (const ShortId& id : upstream_titles(execution, target)) {
-    if (auto found = freeze_of_title(execution, id, Reach::kProducts)) return found;
-  }
-  return std::nullopt;
+  return first_freeze(execution, target, {});
+}
+
+// A recall may be permanent, so it must not trap the buyers' money.
+std::optional<Veto> unwinding_guard(Execution& execution, const Target& target) {
+  if (!execution.rules().has(Feature::kRecalls)) return freeze_guard(execution, target);
+  return first_freeze(execution, target,
+                      [&](const StandingOrder& order) { return execution.exists(recall_key(order.id)); });
 }
 
 // The digests under which a title is listed: its own and its group's. A product has none.
@@ -150,10 +145,12 @@ std::int64_t last_lifting_of(Execution& execution, const ShortId& id, Reach reac
 constexpr Action kFrozenActions[] = {
     Action::kAdopt,       Action::kCertify, Action::kGroup,     Action::kChange, Action::kTransfer,
     Action::kLicense,     Action::kDerive,  Action::kList,      Action::kSell,   Action::kPlaceHold,
-    Action::kReleaseHold, Action::kDeliver, Action::kTerminate, Action::kSettle};
+    Action::kDeliver, Action::kSettle};
+constexpr Action kUnwindingActions[] = {Action::kReleaseHold, Action::kTerminate};
 constexpr Action kTwinActions[] = {Action::kAdopt, Action::kCertify, Action::kGroup};
 constexpr Action kAccountActions[] = {Action::kSpendHold};
 constexpr Guard kFreezeGuards[] = {{kFrozenActions, freeze_guard},
+{kUnwindingActions, unwinding_guard},
                                    {kTwinActions, frozen_twin_guard},
                                    {kAccountActions, frozen_account_guard}};
 
@@ -193,6 +190,34 @@ std::int64_t last_lifting(Execution& execution, const Target& target) {
   for (const ShortId& id : upstream_titles(execution, target))
     last_s = std::max(last_s, last_lifting_of(execution, id, Reach::kProducts));
   return last_s;
+}
+
+std::vector<ShortId> upstream_titles(Execution& execution, const Target& target) {
+  const bool all_derivatives = execution.rules().has(Feature::kFrozenDerivatives);
+  if (target.kind == Target::Kind::kTitle && !all_derivatives) return {};
+  std::optional<proto::ProductVersionState> made;
+  if (target.kind == Target::Kind::kVersion) {
+    made = execution.read<proto::ProductVersionState>(product_key(target.id, target.version));
+  } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
+    made = execution.read<proto::ProductVersionState>(product_key(target.id, found->product()->versions()));
+  }
+  std::vector<ShortId> upstream;
+  if (made) {
+    for (const std::string& ancestor : made->ancestors()) upstream.push_back(short_id(ancestor));
+  }
+  if (!all_derivatives) return upstream;
+  if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))
+    append_sources(asset->description(), upstream);
+  return with_all_sources(execution, std::move(upstream));
+}
+
+std::vector<StandingOrder> standing_orders(Execution& execution, const Target& target) {
+  std::vector<StandingOrder> orders;
+  first_freeze(execution, target, [&](const StandingOrder& order) {
+    orders.push_back(order);
+    return true;
+  });
+  return orders;
 }
 
 }  // namespace circula::ledger

@@ -22,4 +22,14 @@ void record_lifting(Execution& execution, const proto::RegFreeze& freeze);
 // The latest stored lifting of a freeze that covered the title or version, or 0.
 [[nodiscard]] std::int64_t last_lifting(Execution& execution, const Target& target);
 
+// The titles from which the target inherits freezes: a version's ancestors, then source assets, breadth first.
+[[nodiscard]] std::vector<ShortId> upstream_titles(Execution& execution, const Target& target);
+
+struct StandingOrder {
+  ShortId id;
+  std::string regulator;
+};
+// The freezes and recalls that cover the target, including inherited ones.
+[[nodiscard]] std::vector<StandingOrder> standing_orders(Execution& execution, const Target& target);
+
 }  // namespace circula::ledger

@@ -125,38 +125,12 @@ Result<void> mark(Execution& execution, const proto::RegFreeze& body, const Shor
   }
 }
 
-Result<void> freeze(Execution& execution, const proto::RegFreeze& body) {
-  if (body.reason().empty())
-    return error(Code::E_FORMAT, "a regulatory order requires a reason", "freeze.reason");
-  if (auto good = check_text(body.reason(), kOrderReasonMax, "freeze.reason"); !good) return good;
-  if (auto good = check_data_digest(body.document(), "freeze.document"); !good) return good;
-  const auto place = place_of(execution, body);
-  if (!place) return place.error();
-  if (auto signed_by = require_regulator_of(execution, *place); !signed_by) return signed_by;
-  if (body.has_account()) {
-    const auto bank =
-        settlement_bank(execution, body.account().exchange(), body.account().currency(), "freeze.account");
-    if (!bank) return bank.error();
-  }
-  const ShortId id = execution.new_id();
-  if (execution.exists(reg_order_key(id)))
-    return error(Code::E_DUPLICATE, fmt::format("{} already exists", reg_order_key(id)));
-  if (auto marked = mark(execution, body, id, false); !marked) return marked;
-  proto::RegOrderState state;
-  state.set_regulator(execution.author_oid());
-  *state.mutable_freeze() = body;
-  state.set_from_s(execution.time_s());
-  execution.change(reg_order_key(id), kEffectRegOrder, state, state);
-  return {};
-}
-
 // Whoever ordered it, also when what is frozen has moved elsewhere since; or a regulator of the whole country.
 Result<void> require_lifter(Execution& execution, const proto::RegOrderState& order) {
   const auto author = active_organisation(execution, execution.author_oid(), "author");
   if (!author) return author.error();
-  const bool is_its_own = execution.author_oid() == order.regulator();
-  if (has_kind(*author, proto::ORG_KIND_REGULATOR) && !is_its_own &&
-      !supervises(execution.codes(), *author, {}, {}))
+  if (has_kind(*author, proto::ORG_KIND_REGULATOR) &&
+      !can_lift_freeze(execution, execution.author_oid(), order.regulator()))
     return error(Code::E_SCOPE,
                  fmt::format("only {} or a national regulator can lift this freeze", order.regulator()),
                  "author");
@@ -183,7 +157,7 @@ Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
 Result<void> apply_order(Execution& execution, const proto::RegOrder& body) {
   switch (body.op_case()) {
     case proto::RegOrder::kFreeze:
-      return freeze(execution, body.freeze());
+      return issue_freeze(execution, body.freeze());
     case proto::RegOrder::kUnfreeze:
       return unfreeze(execution, body.unfreeze());
     case proto::RegOrder::OP_NOT_SET:
@@ -213,5 +187,36 @@ const Family kRegOrderFamily = {"regulator's order",
                                 {},
                                 {},
                                 task_rule<proto::RegOrderState, is_unlifted>};
+
+Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
+  if (body.reason().empty())
+    return error(Code::E_FORMAT, "a regulatory order requires a reason", "freeze.reason");
+  if (auto good = check_text(body.reason(), kOrderReasonMax, "freeze.reason"); !good) return good;
+  if (auto good = check_data_digest(body.document(), "freeze.document"); !good) return good;
+  const auto place = place_of(execution, body);
+  if (!place) return place.error();
+  if (auto signed_by = require_regulator_of(execution, *place); !signed_by) return signed_by;
+  if (body.has_account()) {
+    const auto bank =
+        settlement_bank(execution, body.account().exchange(), body.account().currency(), "freeze.account");
+    if (!bank) return bank.error();
+  }
+  const ShortId id = execution.new_id();
+  if (execution.exists(reg_order_key(id)))
+    return error(Code::E_DUPLICATE, fmt::format("{} already exists", reg_order_key(id)));
+  if (auto marked = mark(execution, body, id, false); !marked) return marked;
+  proto::RegOrderState state;
+  state.set_regulator(execution.author_oid());
+  *state.mutable_freeze() = body;
+  state.set_from_s(execution.time_s());
+  execution.change(reg_order_key(id), kEffectRegOrder, state, state);
+  return {};
+}
+
+bool can_lift_freeze(Execution& execution, const std::string& oid, const std::string& issuer) {
+  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
+  return organisation && has_kind(*organisation, proto::ORG_KIND_REGULATOR) &&
+         (oid == issuer || supervises(execution.codes(), *organisation, {}, {}));
+}
 
 }  // namespace circula::ledger

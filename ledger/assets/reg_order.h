@@ -4,7 +4,7 @@
 // Of what is stopped nothing new is ordered, delivered or settled, no right moves, and what is on hold stays there. Each
 // refusal names the order (E_FROZEN).
 //
-// Invariant (I29): between the order and its end nothing of its target moves.
+// Invariant (I29): between the order and its end nothing of its target moves, except as ledger/duties/ permits.
 #pragma once
 
 #include "ledger/assets/reg_order.pb.h"
@@ -16,5 +16,10 @@ namespace circula::ledger {
 extern const Family kRegOrderFamily;
 
 inline constexpr std::uint16_t kEffectRegOrder = 3301;
+
+// The operation `freeze`. The order gets the record's id.
+[[nodiscard]] Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body);
+// True for the issuing regulator and for national regulators.
+[[nodiscard]] bool can_lift_freeze(Execution& execution, const std::string& oid, const std::string& issuer);
 
 }  // namespace circula::ledger

@@ -377,6 +377,22 @@ bool end_holder_requests(Execution& execution, proto::TitleState& title) {
   return title.title_requests_size() != pending.size();
 }
 
+void end_requests_on_seizure(Execution& execution, const Registered& subject, proto::RightKind right,
+                             const std::string& holder) {
+  const auto is_seized = [&](const auto& move) { return move.from() == holder && move.right() == right; };
+  proto::TitleState title = title_of(execution, subject);
+  const auto pending = title.title_requests();
+  for (const std::string& id : pending) {
+    auto asked = execution.read<proto::TitleRequestState>(title_request_key(short_id(id)));
+    if (!asked || (!is_seized(asked->transfer()) && !is_seized(asked->surrender()))) continue;
+    drop(title, id);
+    close(execution, {short_id(id), *std::move(asked)}, proto::TITLE_REQUEST_STATUS_ENDED, {});
+  }
+  end_holder_requests(execution, title);
+  if (title.title_requests_size() != pending.size())
+    write_title(execution, subject.id(), kEffectTitleAnswered, title);
+}
+
 bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title) {
   for (const std::string& request : title.title_requests()) {
     const ShortId asked = short_id(request);

@@ -28,6 +28,9 @@ namespace circula::ledger {
 // Ends pending changes and deregistrations when shares move, because the new holders have not signed them. Returns
 // whether `title` has changed; the caller writes it.
 bool end_holder_requests(Execution& execution, proto::TitleState& title);
+// The same for a seizure, which also ends the holder's pending transfers and surrenders of the right. Writes the title.
+void end_requests_on_seizure(Execution& execution, const Registered& subject, proto::RightKind right,
+                             const std::string& holder);
 
 // At a title's end: a renewal that the registrar has left unanswered for longer than it may counts.
 [[nodiscard]] bool renewed_by_silence(Execution& execution, const ShortId& id, proto::TitleState title);

@@ -98,6 +98,18 @@ Result<void> Postings::take(std::string_view oid, std::int64_t amount_minor, con
   return {};
 }
 
+Result<void> Postings::seize(const std::string& oid, std::int64_t amount_minor, const SubjectKey& counter,
+                             const std::string& field) {
+  std::int64_t taken = take_up_to(AccountKind::kAvailable, oid, amount_minor, counter);
+  taken += take_up_to(AccountKind::kSuspense, oid, amount_minor - taken, counter);
+  if (taken == amount_minor) return {};
+  // The error omits the balance, because the custodian can read it.
+  return error(Code::E_FUNDS,
+               fmt::format("{} has less than {} available and in suspense", oid,
+                           amount_text(amount_minor, venue_.currency)),
+               field);
+}
+
 std::int64_t Postings::take_up_to(AccountKind kind, const std::string& oid, std::int64_t amount_minor,
                                   const SubjectKey& counter) {
   // A guarantee fund is its exchange's money.

@@ -7,6 +7,7 @@
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/product_lineage.h"
+#include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/contract_exchange.h"
@@ -91,6 +92,29 @@ bool all_three_signed(Execution& execution, const proto::ContractState& state) {
   return both_signed(execution, state) && execution.has_signed(exchange_of(execution, state), kExecutive);
 }
 
+std::vector<StandingOrder> recalls_of(Execution& execution, const LiveContract& contract) {
+  if (!execution.rules().has(Feature::kRecalls)) return {};
+  const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
+  auto orders =
+      standing_orders(execution, Target::at_version(short_id(licence->product()), licence->product_version()));
+  std::erase_if(orders, [&](const StandingOrder& order) { return !execution.exists(recall_key(order.id)); });
+  return orders;
+}
+
+// A recall blocks settlement. Its regulator can therefore end an accepted milestone together with one side.
+bool recalling_regulator_signed(Execution& execution, const LiveContract& contract) {
+  for (const StandingOrder& recall : recalls_of(execution, contract)) {
+    for (const Signer& signer : execution.signers()) {
+      if (signer.oid == contract.state.buyer() || !execution.has_signed(signer.oid, kExecutive) ||
+          !can_lift_freeze(execution, signer.oid, recall.regulator))
+        continue;
+      execution.note_signed(signer.oid, kExecutive);
+      return true;
+    }
+  }
+  return false;
+}
+
 Result<void> check_termination(Execution& execution, const LiveContract& contract) {
   const proto::ContractState& state = contract.state;
   if (both_signed(execution, state)) {
@@ -109,7 +133,7 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
   const bool failed = std::ranges::any_of(state.milestones(), [&](const proto::MilestoneState& each) {
     return was_failed(execution, each, contract, author, execution.time_s());
   });
-  if (failed) return {};
+  if (failed || recalling_regulator_signed(execution, contract)) return {};
   return execution.require(author == state.seller() ? state.buyer() : state.seller(), kExecutive,
                            "terminate.contract");
 }
@@ -126,7 +150,7 @@ bool any_accepted(const proto::ContractState& contract) {
 bool can_end(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract) {
   if (is_untouched(milestone) || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return true;
   if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED)
-    return all_three_signed(execution, contract.state);
+    return all_three_signed(execution, contract.state) || recalling_regulator_signed(execution, contract);
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING) return false;
   return both_signed(execution, contract.state) ||
          was_failed(execution, milestone, contract, execution.author_oid(), execution.time_s());
@@ -156,8 +180,10 @@ std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract)
 
 bool was_failed(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract,
                 const std::string& oid, std::int64_t time_s) {
-  return is_overdue_for(milestone, contract.state, oid, time_s) &&
-         time_s >= freeze_cure_end(execution, contract);
+  if (is_overdue_for(milestone, contract.state, oid, time_s) && time_s >= freeze_cure_end(execution, contract))
+    return true;
+  // Recalled data cannot be delivered, so neither side has to wait for the due date.
+  return milestone.status() < proto::CONTRACT_STATUS_DELIVERED && !recalls_of(execution, contract).empty();
 }
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {

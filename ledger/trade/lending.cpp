@@ -6,6 +6,7 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/registered.h"
@@ -199,6 +200,8 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   if (auto added = lend(execution, title, lent, "grant.subject"); !added) return added;
   execution.change(key, kEffectGrant, state, state);
   write_title(execution, lending->subject.id(), kEffectTitleLent, title);
+  const proto::ProductState* product = lending->subject.product();
+  begin_custody(execution, execution.new_id(), body.licensee(), product != nullptr ? product->versions() : 0);
   return {};
 }
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/custody.h"
+#include "ledger/assets/protection.h"
 #include "ledger/market/listing.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/classification_code.h"
@@ -183,8 +185,11 @@ Result<void> permit_on_contract(Execution& execution, Action action, const Short
 
 void activate_licence(Execution& execution, const ShortId& licence) {
   const proto::LicenceState state = licence_of(execution, licence);
-  if (state.status() == proto::LICENCE_STATUS_CONDITIONAL)
-    change(execution, licence, state, proto::LICENCE_STATUS_ACTIVE);
+  if (state.status() != proto::LICENCE_STATUS_CONDITIONAL) return;
+  change(execution, licence, state, proto::LICENCE_STATUS_ACTIVE);
+  if (execution.rules().has(Feature::kDuties) &&
+      !protection_of(execution, short_id(state.product()), state.product_version()).assets().empty())
+    begin_custody(execution, licence, state.licensee());
 }
 
 void terminate_licence(Execution& execution, const ShortId& licence) {
@@ -192,6 +197,8 @@ void terminate_licence(Execution& execution, const ShortId& licence) {
   if (state.status() != proto::LICENCE_STATUS_CONDITIONAL && state.status() != proto::LICENCE_STATUS_ACTIVE)
     return;
   change(execution, licence, state, proto::LICENCE_STATUS_TERMINATED);
+  if (state.status() == proto::LICENCE_STATUS_ACTIVE && state.terms().retention_days() != 0)
+    end_custody(execution, licence, state.licensee());
 }
 
 }  // namespace circula::ledger

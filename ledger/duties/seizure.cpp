@@ -1,0 +1,152 @@
+#include "ledger/duties/seizure.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/assets/custody.h"
+#include "ledger/assets/freeze_scope.h"
+#include "ledger/assets/reg_order.h"
+#include "ledger/assets/rights.h"
+#include "ledger/assets/title_request.h"
+#include "ledger/attestations/parties.h"
+#include "ledger/format/data_digest.h"
+#include "ledger/members/identity.h"
+#include "ledger/money/frozen.h"
+#include "ledger/money/posting.h"
+#include "ledger/pledges/pledge.h"
+
+namespace circula::ledger {
+namespace {
+
+constexpr const char* kSeizedOrderField = "seize.reg_order";
+
+// Otherwise a regional regulator could use its own freeze to remove property from another regulator's.
+Result<void> check_liftable(Execution& execution, const ShortId& order, const std::string& regulator) {
+  if (can_lift_freeze(execution, execution.author_oid(), regulator)) return {};
+  return error(Code::E_SCOPE,
+               fmt::format("regulatory order {} of {} freezes this property; only a regulator that can lift "
+                           "all its freezes can seize it",
+                           object_text(ObjectKind::kRegOrder, order), regulator),
+               "author");
+}
+
+Result<void> require_custodian(Execution& execution, const proto::RegSeize& body) {
+  CIRCULA_TRY(active_organisation(execution, body.to(), "seize.to"));
+  if (is_regulator(execution, body.to()) || are_affiliated(execution, body.to(), execution.author_oid()) ||
+      body.to() == body.from())
+    return error(Code::E_RELATED,
+                 fmt::format("{} cannot be the custodian; choose an organisation other than the owner, a "
+                             "regulator or the author's affiliates",
+                             body.to()),
+                 "seize.to");
+  return execution.require(body.to(), kExecutive, "seize.to");
+}
+
+Result<std::uint32_t> seizable_ppm(Execution& execution, const ShortId& title, const proto::RegSeize& body) {
+  const std::uint32_t held = held_ppm(right_table(execution, title, body.right()), body.from());
+  if (held == 0)
+    return error(Code::E_NO_RIGHT,
+                 fmt::format("{} holds no share of right {}", body.from(), right_letter(body.right())),
+                 "seize.from");
+  if (body.ppm() > held)
+    return error(Code::E_PPM, fmt::format("{} holds only {} ppm, not {}", body.from(), held, body.ppm()),
+                 "seize.ppm");
+  const std::uint32_t unpledged = held - pledged_ppm(execution, title, body.right(), body.from());
+  if (unpledged == 0 || body.ppm() > unpledged)
+    return error(Code::E_ENCUMBERED,
+                 fmt::format("{} has only {} unpledged ppm; the lender, or a regulator with a court's order, "
+                             "must release the pledge first",
+                             body.from(), unpledged),
+                 "seize.ppm");
+  return body.ppm() == 0 ? unpledged : body.ppm();
+}
+
+// Sets the ppm that moved.
+Result<void> seize_shares(Execution& execution, const proto::RegFreeze& freeze, proto::RegSeize& body) {
+  if (body.right() == proto::RIGHT_KIND_UNSPECIFIED || body.amount_minor() != 0 || !body.exchange().empty() ||
+      !body.currency().empty())
+    return error(Code::E_FORMAT, "the order freezes a title; specify a right, and no amount or account",
+                 "seize.right");
+  CIRCULA_TRY(const auto title, find_certified(execution, freeze.subject(), kSeizedOrderField));
+  for (const StandingOrder& order : standing_orders(execution, Target::title(title.id()))) {
+    CIRCULA_TRY(check_liftable(execution, order.id, order.regulator));
+  }
+  CIRCULA_TRY(const std::uint32_t ppm, seizable_ppm(execution, title.id(), body));
+  if (body.right() == proto::RIGHT_KIND_USE &&
+      held_ppm(right_table(execution, title.id(), body.right()), body.to()) == 0) {
+    CIRCULA_TRY(execution.permit(Action::kAcquireUse, Target::title(title.id()).by(body.to()), "seize.to"));
+  }
+  body.set_ppm(ppm);
+  proto::RightSeized effect;
+  effect.set_from(body.from());
+  effect.add_to()->set_oid(body.to());
+  effect.mutable_to(0)->set_ppm(ppm);
+  effect.set_ppm(ppm);
+  effect.set_reg_order(body.reg_order());
+  end_requests_on_seizure(execution, title, body.right(), body.from());
+  return write_seized_shares(execution, title.id(), body.right(), effect);
+}
+
+Result<void> seize_money(Execution& execution, const proto::RegSeize& body) {
+  if (body.right() != proto::RIGHT_KIND_UNSPECIFIED || body.ppm() != 0)
+    return error(Code::E_FORMAT, "the order freezes money; specify an amount, and no right or share",
+                 "seize.right");
+  CIRCULA_TRY(check_amount(body.amount_minor(), "seize.amount_minor"));
+  CIRCULA_TRY(settlement_bank(execution, body.exchange(), body.currency(), "seize.exchange"));
+  const Venue venue{body.exchange(), body.currency()};
+  const auto frozen = execution.read<proto::FrozenState>(frozen_key(body.from())).value_or(proto::FrozenState());
+  bool is_named = false;
+  for (const proto::FrozenAccounts& accounts : frozen.accounts()) {
+    if (!covers(accounts, venue)) continue;
+    CIRCULA_TRY(check_liftable(execution, short_id(accounts.reg_order()), accounts.regulator()));
+    is_named |= accounts.reg_order() == body.reg_order();
+  }
+  if (!is_named)
+    return error(Code::E_REF, fmt::format("the order does not freeze this account of {}", body.from()),
+                 "seize.from");
+  CIRCULA_TRY(require_account(execution, body.to(), body.exchange(), "seize.to"));
+  const SubjectKey seizure = seizure_key(execution.new_id());
+  Postings postings(execution, venue, proto::MONEY_CAUSE_UNSPECIFIED, execution.new_id());
+  if (postings.balance(AccountKind::kOwed, body.to()) > 0)
+    return error(Code::E_CLAWBACK,
+                 fmt::format("the money would repay debts of {}; choose another custodian", body.to()),
+                 "seize.to");
+  CIRCULA_TRY(postings.seize(body.from(), body.amount_minor(), seizure, "seize.amount_minor"));
+  postings.credit(body.to(), body.amount_minor(), seizure);
+  return postings.commit();
+}
+
+}  // namespace
+
+Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
+  CIRCULA_TRY(check_data_digest(body.document(), "seize.document"));
+  CIRCULA_TRY(const auto order, execution.find_object<proto::RegOrderState>(body.reg_order(), kSeizedOrderField));
+  const std::string& author = execution.author_oid();
+  if (!is_regulator(execution, author))
+    return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");
+  if (order.lifted_at_s() != 0)
+    return error(Code::E_STATE, "the freeze has already been lifted", kSeizedOrderField);
+  CIRCULA_TRY(check_liftable(execution, short_id(body.reg_order()), order.regulator()));
+  CIRCULA_TRY(execution.require(author, kOfficer, "author"));
+  CIRCULA_TRY(execution.require(author, kCdo, "author"));
+  if (order.freeze().has_data())
+    return error(Code::E_REF, "the order freezes all titles to the data; freeze the title itself to seize it",
+                 kSeizedOrderField);
+  if (!execution.exists(org_key(body.from())))
+    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.from()), "seize.from");
+  CIRCULA_TRY(require_custodian(execution, body));
+  const SubjectKey key = seizure_key(execution.new_id());
+  if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+
+  proto::SeizureState state;
+  state.set_regulator(author);
+  *state.mutable_seize() = body;
+  state.set_seized_at_s(execution.time_s());
+  CIRCULA_TRY(order.freeze().has_subject() ? seize_shares(execution, order.freeze(), *state.mutable_seize())
+                                           : seize_money(execution, body));
+  execution.change(key, kEffectSeized, state, state);
+  return {};
+}
+
+}  // namespace circula::ledger
