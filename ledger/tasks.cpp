@@ -24,7 +24,7 @@ bool can_be_open(const SubjectKindRow& kind) {
 
 Openness openness_of(const SubjectKey& key, const std::string& fields) {
   const TaskList list = run_task_rules(rule_book().newest(), key, fields, nullptr, {});
-  return {list.is_open, list.can_have_tasks};
+  return {list.is_open, list.can_have_tasks, list.obligor};
 }
 
 Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectReader read,
@@ -38,7 +38,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
     if (!subject) return error(Code::E_NOT_FOUND, fmt::format("{} does not exist", key));
     Execution execution(state, chain, {.time_ms = time_ms});
     TaskList list = run_task_rules(chain.rules, key, subject->fields, &execution, candidate);
-    found.push_back({*subject, std::move(list.tasks)});
+    found.push_back({*subject, std::move(list.tasks), std::move(list.duties)});
     found.back().subject.fields = std::move(list.fields);
   }
   return found;

@@ -10,6 +10,7 @@ namespace circula::ledger {
 struct Openness {
   bool is_open = false;
   bool can_have_tasks = false;
+  Obligor obligor = {};
 };
 [[nodiscard]] Openness openness_of(const SubjectKey& key, const std::string& fields);
 // Whether any family has a task rule for this kind.
@@ -18,6 +19,7 @@ struct Openness {
 struct SubjectTasks {
   Subject subject;  // with its fields as of the requested time
   std::vector<Task> tasks;
+  std::vector<Duty> duties;
 };
 
 // One result for each key. `candidate` is described in TaskList, and may be empty. E_NOT_FOUND.

@@ -187,6 +187,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
     if (is_deposit && (one.amount_minor() < 0) != sheet.is_debt()) words.what = "deposit corrected";
     // Before rules 2 a deposit was no object.
     if (is_deposit && one.counter().starts_with("deposit/")) words.reference = ObjectKind::kDeposit;
+    if (one.counter().starts_with("seizure/")) words = {"seizure", "seizures", ObjectKind::kSeizure};
     SheetLine line;
     line.entry = entry.log_index;
     line.posted_ms = entry.time_ms;

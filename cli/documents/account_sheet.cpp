@@ -26,9 +26,10 @@ std::optional<AccountKey> account_in(std::string_view subject) {
 }
 
 // What is owed grows when a deposit is taken back; money becomes less.
-std::string cause_name(const AccountKey& account, proto::MoneyCause cause, std::int64_t amount_minor) {
+std::string cause_name(const AccountKey& account, proto::MoneyCause cause, const proto::PostingLine& line) {
+  if (line.counter().starts_with("seizure/")) return "seizure";
   const bool is_debt = account.kind == "claw" || account.kind == "due";
-  const bool is_taken_back = cause == proto::MONEY_CAUSE_FUNDS_IN && (amount_minor < 0) != is_debt;
+  const bool is_taken_back = cause == proto::MONEY_CAUSE_FUNDS_IN && (line.amount_minor() < 0) != is_debt;
   return is_taken_back ? "funds_back" : enum_name(cause, proto::MoneyCause_descriptor());
 }
 
@@ -48,7 +49,7 @@ Result<json::object> account_values(const ledger::BundleVerdict& verdict, const 
     for (const proto::PostingLine& line : entry.booked.lines()) {
       (line.amount_minor() < 0 ? out_minor : in_minor) += line.amount_minor();
       balance_minor += line.amount_minor();
-      const std::string cause = cause_name(account, entry.booked.cause(), line.amount_minor());
+      const std::string cause = cause_name(account, entry.booked.cause(), line);
       json::object values{{"what", word(beside.language, "money", cause)},
                           {"entry", std::to_string(entry.log_index)},
                           {"amount", figure(line.amount_minor(), currency)},

@@ -13,6 +13,7 @@
 #include "cli/read/find_command.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/history.h"
+#include "cli/read/overdue_command.h"
 #include "cli/read/page_command.h"
 #include "cli/read/tasks_command.h"
 #include "cli/read/title_restriction.h"
@@ -193,7 +194,12 @@ constexpr Option kShowOptions[] = {
 constexpr Option kTasksOptions[] = {
     {"OBJECT", "", "List the tasks of all parties on this object"},
     {"--for", "ORG", "List this organisation's tasks instead of your own"},
-    {"--all", "", "List all tasks that you can access", Take::kFlag},
+    {"--all", "", "List all tasks that you can access; for duties, see `circula overdue`", Take::kFlag},
+};
+constexpr Option kOverdueOptions[] = {
+    {"OBJECT", "", "List all recipients of this title or recall (as-…, pd-…, ro-…) with their duties"},
+    {"--for", "ORG", "List only this organisation's duties"},
+    {"--all", "", "Include duties that are fulfilled or not yet due", Take::kFlag},
 };
 constexpr Option kFindOptions[] = {
     {"WORDS", "", "All or part of a name or id, a certificate number or a national registration number",
@@ -248,6 +254,7 @@ const Command kQueryCommands[] = {
      "-o FILE.html writes a printable document that contains its proof. To print a certificate, use its "
      "number as the ID."},
     {"tasks", "List pending actions and their deadlines", kTasksOptions, &show_tasks, "ct-7k2m4q"},
+    {"overdue", "List overdue duties, or the erasures for a title or recall", kOverdueOptions, &show_overdue, "ro-4h8z2t"},
     {"find", "Search for titles, organisations and certificates", kFindOptions, &find, "weather 2023"},
     {"history", "Show an object's history or a chain of title", kHistoryOptions, &history,
      "as-7k2m4q --right O --as-of 2023-05-01",

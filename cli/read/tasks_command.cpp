@@ -23,6 +23,7 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   };
   std::string action = label("task_actions", "action");
   if (task.contains("milestone")) action = tr("{} (milestone {})", action, number_at(task, "milestone"));
+  if (task.contains("occasion")) action = with_remark(action, code_text(short_id(text_at(task, "occasion"))));
   if (flag_at(task, "optional")) action = tr("{} (optional)", action);
   std::vector<std::string> actors;
   for (const boost::json::value& oid : array_at(task, "actors")) {

@@ -75,6 +75,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup certificate_kinds();
 [[nodiscard]] KindGroup registrar_kinds();
 [[nodiscard]] KindGroup regulation_kinds();
+[[nodiscard]] KindGroup recall_kinds();
 [[nodiscard]] KindGroup attest_kinds();
 [[nodiscard]] KindGroup licence_kinds();
 [[nodiscard]] KindGroup purchased_licence_kinds();

@@ -2,6 +2,7 @@
 // only the file that writes such an effect knows them, and the audit is not to ask it.
 #pragma once
 
+#include <algorithm>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -44,6 +45,11 @@ void each_effect(const AuditedEntry& entry, std::initializer_list<std::string_vi
       break;
     }
   }
+}
+
+[[nodiscard]] inline bool changes_subject(const AuditedEntry& entry, std::string_view prefix) {
+  return std::ranges::any_of(entry.effects,
+                             [&](const AppliedEffect& effect) { return effect.subject.starts_with(prefix); });
 }
 
 template <class Fields>

@@ -20,7 +20,7 @@ class FrozenMoney final : public AuditRule {
     each_effect(entry, {"reg_order/"}, [&](const SubjectKey& key, const Effect& effect) {
       follow_order(key, read_effect<proto::RegOrderState>(effect));
     });
-    if (orders_.empty()) return;
+    if (orders_.empty() || changes_subject(entry, "seizure/")) return;  // I30 checks its postings
     each_effect(entry, {"account/avail/", "account/susp/"}, [&](const SubjectKey& key, const Effect& effect) {
       const SubjectKey order = order_on_account(key);
       if (order.empty()) return;

@@ -56,17 +56,26 @@ bool moves_a_sale(const Effect& effect) {
   }
 }
 
+bool unwinds_a_sale(const Effect& effect) {
+  return effect.type == kEffectContractTerminated || effect.type == kEffectMilestoneReleased ||
+         effect.type == effect_number::kDeliveryTerminated;
+}
+
 // While a regulator's order stands on a title, or on all titles to its data, no right to it moves, it gets no certificate,
 // and nothing of it is listed, ordered, delivered or settled. When the order says so, nor is what is made of it.
+// A recall lets sales be unwound. Seizures are checked by I30.
 class FrozenTitles final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     const auto each = [&](const auto& visit) {
       each_effect(entry,
-                  {"reg_order/", "asset/", "title/", "product/", "licence/", "listing/", "order/",
+                  {"asset/", "title/", "product/", "licence/", "listing/", "order/",
                    "contract/", "reported_version/", "certificate/", "right/"},
                   visit);
     };
+    each_effect(entry, {"reg_order/"}, [&](const SubjectKey& key, const Effect& effect) {
+      follow_order(entry, key, read_effect<proto::RegOrderState>(effect));
+    });
     each([&](const SubjectKey& key, const Effect& effect) { follow(key, effect); });
     if (orders_.empty()) return;
     each([&](const SubjectKey& key, const Effect& effect) {
@@ -76,7 +85,7 @@ class FrozenTitles final : public AuditRule {
       } else if (effect.type == effect_number::kCertificateIssued) {
         order = order_on(id_in_field(read_effect<proto::CertificateIssued>(effect).asset()));
       } else if (moves_a_sale(effect)) {
-        order = order_on_sale(sold_[key]);
+        order = order_on_sale(sold_[key], unwinds_a_sale(effect));
       }
       if (!order.empty())
         findings.add("I29", entry.height, fmt::format("{} changed while frozen by {}", key, order),
@@ -88,9 +97,7 @@ class FrozenTitles final : public AuditRule {
 
  private:
   void follow(const SubjectKey& key, const Effect& effect) {
-    if (effect.type == kEffectRegOrder) {
-      follow_order(key, read_effect<proto::RegOrderState>(effect));
-    } else if (effect.type == kEffectAssetRegistered) {
+    if (effect.type == kEffectAssetRegistered) {
       const auto registered = read_effect<proto::AssetRegistered>(effect);
       data_[id_in_key(key)].own = id_in_field(registered.description().content().digest());
     } else if (key.starts_with("title/")) {
@@ -104,12 +111,19 @@ class FrozenTitles final : public AuditRule {
     }
   }
 
-  void follow_order(const SubjectKey& key, const proto::RegOrderState& order) {
+  // A recall is remembered under the key recall/<id>.
+  void follow_order(const AuditedEntry& entry, const SubjectKey& key, const proto::RegOrderState& order) {
     const proto::RegFreeze& freeze = order.freeze();
     if (!freeze.has_subject() && !freeze.has_data()) return;
     const std::string target = id_in_field(freeze.has_subject() ? freeze.subject() : freeze.data());
     auto& standing = orders_[target];
-    order.lifted_at_s() == 0 ? (void)(standing[key] = freeze.with_products()) : (void)standing.erase(key);
+    const SubjectKey recall = recall_key(id_in_key(key));
+    if (order.lifted_at_s() == 0) {
+      standing[changes_subject(entry, recall) ? recall : key] = freeze.with_products();
+    } else {
+      standing.erase(key);
+      standing.erase(recall);
+    }
     if (standing.empty()) orders_.erase(target);
   }
 
@@ -133,26 +147,27 @@ class FrozenTitles final : public AuditRule {
   }
 
   // What stops the version of a product, or an asset; empty: nothing.
-  [[nodiscard]] SubjectKey order_on_sale(const SoldVersion& sold) const {
-    SubjectKey order = order_on(sold.product);
+  [[nodiscard]] SubjectKey order_on_sale(const SoldVersion& sold, bool unwinds) const {
+    SubjectKey order = order_on(sold.product, false, unwinds);
     const auto made = made_of_.find(sold.product);
     if (!order.empty() || made == made_of_.end() || sold.version > made->second.size()) return order;
     for (const std::string& input :
          sold.version == 0 ? made->second.back() : made->second[sold.version - 1]) {
-      order = order_on(input, true);
+      order = order_on(input, true, unwinds);
       if (!order.empty()) break;
     }
     return order;
   }
 
   // On the title or on all to its data. Of an input only those that reach what is made of it.
-  [[nodiscard]] SubjectKey order_on(const std::string& id, bool is_input = false) const {
+  [[nodiscard]] SubjectKey order_on(const std::string& id, bool is_input = false, bool unwinds = false) const {
     const auto found = data_.find(id);
     const DataOfTitle data = found == data_.end() ? DataOfTitle() : found->second;
     for (const std::string& target : {id, data.own, data.grouped}) {
       const auto standing = orders_.find(target);
       if (standing == orders_.end()) continue;
       for (const auto& [order, reaches_products] : standing->second) {
+        if (unwinds && order.starts_with("recall/")) continue;
         if (reaches_products || !is_input) return order;
       }
     }

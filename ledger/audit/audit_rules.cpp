@@ -10,9 +10,11 @@
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
 #include "ledger/audit/audit_controls.h"
+#include "ledger/audit/audit_duties.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/audit_seizures.h"
 
 namespace circula::ledger {
 namespace {
@@ -157,6 +159,8 @@ AuditRules audit_rules() {
   rules.push_back(std::make_unique<ApprovalAudit>());
   rules.push_back(make_assessors_rule());
   rules.push_back(make_controls_rule());
+  rules.push_back(make_seizures_rule());
+  rules.push_back(make_overdue_duties_rule());
   return rules;
 }
 

@@ -41,7 +41,7 @@ void FreezesCheck::check(const CheckedEntry& entry, const GuaranteeFacts& facts,
                                            derived_[facts.title(id).digest][id] = entry.is_legacy();
                                        });
   if (orders_.empty()) return;
-  check_money(entry, sink);
+  if (!changes_subject(entry.audited(), "seizure/")) check_money(entry, sink);  // I30 checks its postings
   check_titles(entry, facts, sink);
 }
 

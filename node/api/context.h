@@ -70,6 +70,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes related_routes(const ContextPtr& context);
 [[nodiscard]] Routes restriction_routes(const ContextPtr& context);
 [[nodiscard]] Routes task_routes(const ContextPtr& context);
+[[nodiscard]] Routes duty_routes(const ContextPtr& context);
 [[nodiscard]] Routes market_routes(const ContextPtr& context);
 [[nodiscard]] Routes report_routes(const ContextPtr& context);
 [[nodiscard]] Routes search_routes(const ContextPtr& context);

@@ -1,22 +1,19 @@
 // GET /v1/tasks: pending actions (docs/reference/api.md, "Subjects"). The index of open subjects supplies the
 // candidates. Their tasks are computed for each request, because they depend on ledger time.
-#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <boost/url/encode.hpp>
-#include <boost/url/rfc/unreserved_chars.hpp>
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
 #include "ledger/tasks.h"
-#include "ledger/values/organisation_code.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/health_view.h"
 #include "node/api/parameters.h"
 #include "node/api/registrars_work.h"
 #include "node/api/subject_view.h"
+#include "node/api/task_query.h"
 #include "node/api/views.h"
 #include "node/views/related_lists.h"
 
@@ -24,46 +21,8 @@ namespace circula::node::api {
 namespace {
 
 using ledger::Code;
-using ledger::error;
 using ledger::SubjectKey;
 using ledger::SubjectKind;
-
-struct TaskQuery {
-  std::string actor;
-  SubjectKey object;
-  views::Name object_name;
-  std::vector<SubjectKind> kinds;
-  std::size_t limit = 0;
-  std::optional<views::RelatedPlace> after;
-};
-
-ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller& caller,
-                                           const Request& request) {
-  TaskQuery query;
-  CIRCULA_TRY(query.limit, limit_parameter(request));
-  CIRCULA_TRY(query.kinds, wanted_kinds(request.query_value("kind").value_or("")));
-  if (const auto actor = request.query_value("for")) {
-    if (!ledger::check_oid(*actor))
-      return error(Code::E_REQUEST, "\"for\" must be an organisation code", "for");
-    query.actor = *actor;
-  }
-  if (const auto typed = request.query_value("of")) {
-    if (const std::size_t slash = typed->find('/'); slash != std::string::npos && ledger::find_kind(*typed)) {
-      CIRCULA_TRY(query.object,
-                  subject_key_in_path(backend, typed->substr(0, slash), typed->substr(slash + 1),
-                                      [&](const SubjectKey& key) { return caller.may_read_subject(key); }));
-      query.object_name = views::name_in_key(query.object.substr(query.object.find('/') + 1));
-    }
-    if (query.object_name.empty())
-      return error(Code::E_REQUEST, "\"of\" must be the key of an object, such as contract/ct-…", "of");
-  }
-  if (const auto cursor = request.query_value("cursor")) {
-    const auto entry = crypto::u64_from_decimal(*cursor);
-    if (!entry) return error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
-    query.after = views::RelatedPlace{~*entry, {}};
-  }
-  return query;
-}
 
 bool is_of_kind(const Backend& backend, const std::string& oid, ledger::proto::OrgKind kind) {
   const auto organisation = read<ledger::proto::OrgState>(backend, ledger::org_key(oid));
@@ -90,8 +49,7 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
                                  SubjectKind kind) {
   namespace proto = ledger::proto;
   const bool is_public = visibility_of(kind) == Visibility::public_;
-  // A member's pages must not reveal how many private subjects other members have.
-  if (!is_public && !caller.reads_everything() && !caller.is_exchange() && !caller.is_regulator_in_part())
+  if (!is_public && !supervises_members(caller))
     return caller.oid().empty() ? std::set<views::Name>() : private_lists(backend, caller.oid(), kind);
   if (!query.object.empty()) return {query.object_name};
   if (query.actor.empty()) return {views::Name(views::kWithTasks)};
@@ -105,42 +63,45 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
 struct TaskCandidates {
   std::vector<SubjectKey> keys;
   std::optional<std::uint64_t> cursor;
+  bool is_object_open = false;
 };
 
-// The cursor is a log index, because a key could identify a subject that the caller cannot read. A page therefore
-// ends between log entries.
-ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Caller& caller,
+// Every licence can have duties, so these are listed only for one organisation or one object.
+ledger::Result<std::vector<views::RelatedList>> candidate_lists(const Backend& backend, const Caller& caller,
                                                const TaskQuery& query, const ledger::WriteBehind& rows) {
-  const std::size_t rows_max = query.limit + ledger::rule_book().newest().limits().subjects_per_entry;
-  std::set<views::RelatedPlace> places;
+  std::vector<views::RelatedList> lists;
   for (const SubjectKind kind : query.kinds) {
     CIRCULA_TRY(const auto any,
                 views::related_places(rows, {views::Name(views::kWithTasks), kind, true}, {}, 1));
     if (any.empty()) continue;
-    for (const views::Name& name : task_lists(backend, caller, query, kind)) {
-      CIRCULA_TRY(const auto listed, views::related_places(rows, {name, kind, true}, query.after, rows_max));
-      places.insert(listed.begin(), listed.end());
-    }
+    for (const views::Name& name : task_lists(backend, caller, query, kind)) lists.push_back({name, kind, true});
   }
+  if (query.actor.empty() || !caller.may_read({query.actor})) return lists;
+  CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
+  for (const SubjectKind kind : kinds)
+    lists.insert(lists.end(), {{views::owed_by(query.actor), kind}, {views::owed_by({}), kind}});
+  return lists;
+}
+
+ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Caller& caller,
+                                               const TaskQuery& query, const ledger::WriteBehind& rows) {
+  CIRCULA_TRY(const auto lists, candidate_lists(backend, caller, query, rows));
+  CIRCULA_TRY(const auto listed, read_task_page(rows, lists, query));
   const bool is_scoped = caller.is_regulator_in_part() && query.actor.empty() && query.object.empty();
-  TaskCandidates page;
+  TaskCandidates page{{}, listed.cursor};
   // The object itself bypasses the index, which lacks changes that are not final yet.
   if (!query.object.empty() && !query.after && caller.may_read_subject(query.object) &&
       std::ranges::count(query.kinds, ledger::kind_of(query.object)) != 0) {
     CIRCULA_TRY(const auto subject, backend.subject(query.object));
-    if (subject && ledger::openness_of(query.object, subject->fields).is_open)
+    const auto openness = subject ? ledger::openness_of(query.object, subject->fields) : ledger::Openness();
+    page.is_object_open = openness.is_open;
+    if (openness.is_open || openness.obligor)
       page.keys.push_back(query.object);
   }
-  std::uint64_t examined = 0, previous = 0;
-  for (const views::RelatedPlace& place : places) {
-    if (examined++ >= query.limit && place.before_end != previous) {
-      page.cursor = ~place.before_end;
-      break;
-    }
-    previous = place.before_end;
+  for (const views::RelatedPlace& place : listed.places) {
     const SubjectKind kind = ledger::kind_of(place.key);
     if (!query.object.empty()) {
-      CIRCULA_TRY(const bool matches, views::is_listed(rows, {query.object_name, kind, true}, place));
+      CIRCULA_TRY(const bool matches, views::is_listed(rows, {query.object_name, kind}, place));
       if (!matches || place.key == query.object) continue;
     }
     if (is_scoped && views::is_for_registrars(kind) && !looks_after(backend, caller)(place.key)) continue;
@@ -162,6 +123,22 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
     view["blocked"] = boost::json::object{{"code", ledger::name(task.permitted.error().code)},
                                           {"detail", task.permitted.error().detail}};
   return view;
+}
+
+void add_open_duties(const Caller& caller, const TaskQuery& query, const std::vector<ledger::Duty>& duties,
+                     std::uint64_t now_ms, boost::json::array& tasks) {
+  for (const ledger::Duty& duty : duties) {
+    if (duty.done_s != 0 || (!query.actor.empty() && duty.owed_by != query.actor) || !may_read_duty(caller, duty))
+      continue;
+    boost::json::object view = task_view({.action = duty.action,
+                                          .actors = {duty.owed_by},
+                                          .due_ms = ledger::ledger_ms(duty.due_s),
+                                          .otherwise = "reported_overdue",
+                                          .permitted = duty.permitted},
+                                         now_ms);
+    if (!duty.occasion.empty()) view["occasion"] = duty.occasion;
+    tasks.push_back(std::move(view));
+  }
 }
 
 // The state does not mark recovery keys, so these tasks come from the node's health findings.
@@ -211,21 +188,16 @@ Answer list_tasks(const Backend& backend, const Request& request, const ledger::
       if (query.actor.empty() || std::ranges::count(task.actors, query.actor) != 0)
         tasks.push_back(task_view(task, now_ms));
     }
-    if (tasks.empty() && page.keys[at] != query.object) continue;
+    const bool is_object = page.keys[at] == query.object;
+    if (is_object || !query.actor.empty()) add_open_duties(caller, query, found[at].duties, now_ms, tasks);
+    if (tasks.empty() && !(is_object && page.is_object_open)) continue;
     boost::json::object view = subject_reference(backend, page.keys[at]);
     put_fields(view, backend, page.keys[at], found[at].subject);
     view["tasks"] = std::move(tasks);
     subjects.push_back(std::move(view));
   }
   answer["subjects"] = std::move(subjects);
-  if (page.cursor) {
-    std::string next = fmt::format("/v1/tasks?cursor={}", *page.cursor);
-    for (const char* name : {"for", "of", "kind", "limit"}) {
-      if (const auto value = request.query_value(name))
-        next += fmt::format("&{}={}", name, boost::urls::encode(*value, boost::urls::unreserved_chars));
-    }
-    answer["next"] = next;
-  }
+  if (page.cursor) answer["next"] = next_task_page("/v1/tasks", request, *page.cursor);
   return json_answer(answer);
 }
 

@@ -28,6 +28,9 @@ using Name = std::string;
 
 // The name under which all subjects that can have tasks are listed. No code or id has this length.
 inline constexpr std::string_view kWithTasks = "tasks";
+// The same for duties, and for those of one obligor (ledger/state/task.h).
+inline constexpr std::string_view kWithDuties = "duties";
+[[nodiscard]] inline Name owed_by(const std::string& obligor) { return "duties/" + obligor; }
 
 [[nodiscard]] constexpr bool is_for_registrars(ledger::SubjectKind kind) {
   using enum ledger::SubjectKind;

@@ -40,7 +40,7 @@ std::vector<RelatedList> concerned_by(const Change& change) {
 const std::vector<SubjectKind>& RelatedView::kinds() {
   using enum SubjectKind;
   static const auto kinds = [] {
-    std::vector all{kAccount, kAgreement, kCertificate, kGrant, kKey, kLicence, kRight, kTerms, kVoucher};
+    std::vector all{kAccount, kAgreement, kCertificate, kGrant, kKey, kLicence, kRight, kSeizure, kTerms, kVoucher};
     for (const ledger::SubjectKindRow& row : ledger::subject_kinds()) {
       if (ledger::can_be_open(row) && std::ranges::count(all, row.kind) == 0) all.push_back(row.kind);
     }
@@ -82,6 +82,7 @@ ledger::Result<void> RelatedView::put(const SubjectKey& key, const ledger::Subje
   const ledger::Openness openness = ledger::openness_of(key, subject.fields);
   RelatedSubject now{subject.newest_entry, openness.is_open, seams_.names(key, subject)};
   if (openness.can_have_tasks) now.names.emplace(kWithTasks);
+  if (openness.obligor) now.names.insert({Name(kWithDuties), owed_by(*openness.obligor)});
   if (!is_new) return put_related(rows, key, now);
   put_new_related(rows, key, now);
   return {};

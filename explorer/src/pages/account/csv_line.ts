@@ -17,6 +17,7 @@ const englishCauses = {
   payout: "payout ordered",
   payout_paid: "payout paid",
   payout_returned: "payout returned",
+  seizure: "seizure",
   other: "other",
 };
 
@@ -29,6 +30,7 @@ const kinds: Readonly<Record<string, readonly [string, ObjectKind?]>> = {
   hold_expired: ["reservations expired", "contract"],
   settle: ["sales", "event"],
   refund: ["refunds"],
+  seizure: ["seizures", "seizure"],
   period_close: ["guarantees"],
   payout: ["payouts ordered", "payout"],
   payout_paid: ["payouts paid", "payout"],

@@ -22,7 +22,7 @@ export interface AccountId {
 export interface Movement {
   readonly entry: bigint;
   readonly timeMs: string;
-  /** The ledger's cause, "deposit_corrected" or "other". */
+  /** The ledger's cause, "deposit_corrected", "seizure" or "other". */
   readonly cause: string;
   /** In hex: the payout, contract, event or close that it is about. */
   readonly reference: string;
@@ -76,7 +76,8 @@ export function movementsOf(
   { index, time_ms, fields }: HistoryRow<Posted>,
   kind: AccountId["kind"],
 ): Movement[] {
-  const { cause = "other", reference = "", lines = [], balance_minor = "0" } = fields;
+  const { reference = "", lines = [], balance_minor = "0" } = fields;
+  const cause = fields.cause ?? (lines[0]?.counter?.startsWith("seizure/") ? "seizure" : "other");
   const isDebt = kind === "claw" || kind === "due";
   let balanceMinor = lines.reduce(
     (rest, { amount_minor = "0" }) => rest - BigInt(amount_minor),

@@ -23,7 +23,7 @@ export function accountValues(
       const other = /^account\/[^/]*\/([^@]*)@/.exec(counter)?.[1];
       const postedMs = beside.timesMs.get(entry);
       lines.push({
-        what: word(language, "money", causeName(account, booked.cause, amount_minor)),
+        what: word(language, "money", causeName(account, booked.cause, amount_minor, counter)),
         entry: String(entry),
         amount: figure(amount_minor, currency),
         balance: figure(balanceMinor, currency),
@@ -50,7 +50,8 @@ export function accountValues(
 }
 
 /** What is owed grows when a deposit is taken back; money becomes less. */
-function causeName(account: string, cause: MoneyCause, amountMinor: bigint): string {
+function causeName(account: string, cause: MoneyCause, amountMinor: bigint, counter: string): string {
+  if (counter.startsWith("seizure/")) return "seizure";
   const isDebt = account === "claw" || account === "due";
   return cause === "funds_in" && amountMinor < 0n !== isDebt ? "funds_back" : cause;
 }

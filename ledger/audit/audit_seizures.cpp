@@ -1,0 +1,113 @@
+#include "ledger/audit/audit_seizures.h"
+
+#include "ledger/assets/reg_order.pb.h"
+#include "ledger/assets/rights.h"
+#include "ledger/audit/audit_effects.h"
+#include "ledger/audit/guarantee_facts.h"
+#include "ledger/duties/recall.pb.h"
+#include "ledger/members/identity.pb.h"
+#include "ledger/money/account.pb.h"
+
+namespace circula::ledger {
+namespace {
+
+// The change in each owner's property, by right or venue.
+using SeizedProperty = std::map<std::pair<std::string, std::string>, std::int64_t>;
+
+// Reads freezes and keys from the ledger, because they can predate this rule in a resumed audit.
+class SeizureAudit final : public AuditRule {
+ public:
+  void entry(const AuditedEntry& entry, AuditFindings& findings) override {
+    const auto report = [&](std::string text) { findings.add("I30", entry.height, std::move(text), entry.index); };
+    each_effect(entry, {"seizure/", "right/"}, [&](const SubjectKey& key, const Effect& effect) {
+      if (effect.type == kEffectRightSeized && !changes_subject(entry, "seizure/"))
+        report(fmt::format("{} was seized without a recorded seizure", key));
+      if (!key.starts_with("seizure/")) return;
+      const auto seizure = read_effect<proto::SeizureState>(effect);
+      const proto::RegSeize& seize = seizure.seize();
+      const std::string place = frozen_place(entry, seizure);
+      const std::int64_t amount = seize.amount_minor() + seize.ppm();
+      if (place.empty()) {
+        report(fmt::format("{} has no standing freeze that its regulator could lift", key));
+      } else if (moved(entry) != SeizedProperty{{{place, seize.from()}, -amount}, {{place, seize.to()}, amount}}) {
+        report(fmt::format("{} does not match the shares or money that moved", key));
+      }
+      if (seize.to() == seizure.regulator() || (signed_usages(entry, seizure.regulator()) & kExecutive) != kExecutive ||
+          (signed_usages(entry, seize.to()) & kExecutive) == 0)
+        report(fmt::format("{} lacks a signature of the regulator's officer, its CDO or a separate custodian", key));
+    });
+  }
+  void finish(const Ledger&, AuditFindings&) override {}
+  void remember(AuditMemory&) override {}
+  [[nodiscard]] std::string memory_name() const override { return "seizures"; }
+
+ private:
+  template <class Fields>
+  struct Stored {
+    Stored(const AuditedEntry& entry, const SubjectKey& key) {
+      const auto subject = entry.ledger->subject(key);
+      if (subject && *subject && fields.ParseFromString((*subject)->fields))
+        changed_later = (*subject)->newest_entry > entry.index;
+    }
+    Fields fields;
+    bool changed_later = false;  // in the same block
+  };
+
+  static bool was_national_regulator(const AuditedEntry& entry, const std::string& oid) {
+    const Stored<proto::OrgState> organisation(entry, org_key(oid));
+    const proto::OrgProfile& profile = organisation.fields.profile();
+    return organisation.changed_later || (std::ranges::count(profile.kinds(), proto::ORG_KIND_REGULATOR) != 0 &&
+                                          profile.region().empty() && profile.industry().empty());
+  }
+
+  // The right or venue from which the seizure may take. Empty if there is none.
+  static std::string frozen_place(const AuditedEntry& entry, const proto::SeizureState& seizure) {
+    const proto::RegSeize& seize = seizure.seize();
+    const Stored<proto::RegOrderState> order(entry, reg_order_key(id_in_field(seize.reg_order())));
+    if (order.fields.lifted_at_s() != 0 && !order.changed_later) return {};
+    if (order.fields.regulator() != seizure.regulator() && !was_national_regulator(entry, seizure.regulator()))
+      return {};
+    const proto::RegFreeze& freeze = order.fields.freeze();
+    if (freeze.has_subject() && seize.right() != proto::RIGHT_KIND_UNSPECIFIED)
+      return right_key(id_in_field(freeze.subject()), right_letter(seize.right()));
+    const proto::FrozenAccountRef& account = freeze.account();
+    const bool is_frozen = freeze.organisation() == seize.from() ||
+                           (account.oid() == seize.from() && account.exchange() == seize.exchange() &&
+                            account.currency() == seize.currency());
+    return is_frozen ? seize.exchange() + "/" + seize.currency() : std::string();
+  }
+
+  static SeizedProperty moved(const AuditedEntry& entry) {
+    SeizedProperty changes;
+    each_effect(entry, {"right/"}, [&](const SubjectKey& key, const Effect& effect) {
+      const auto move = read_effect<proto::RightSeized>(effect);
+      changes[{key, move.from()}] -= move.ppm();
+      for (const proto::Holder& holder : move.to()) changes[{key, holder.oid()}] += holder.ppm();
+    });
+    each_effect(entry, {"account/"}, [&](const SubjectKey& key, const Effect& effect) {
+      const AuditedAccount account(key);
+      const bool is_seizable = account.kind == "avail" || account.kind == "susp";
+      const auto posted = read_effect<proto::Posted>(effect);
+      for (const proto::PostingLine& line : posted.lines())
+        changes[{is_seizable ? account.venue : key, account.oid}] += line.amount_minor();
+    });
+    return changes;
+  }
+
+  static Usages signed_usages(const AuditedEntry& entry, const std::string& oid) {
+    if (entry.record == nullptr) return 0;
+    const auto usage_of = [&](const std::string& key) {
+      const Stored<proto::KeyState> state(entry, key_key(id_in_field(key)));
+      return state.fields.oid() == oid ? usage(state.fields.usage()) : 0;
+    };
+    Usages usages = usage_of(entry.record->fields.author());
+    for (const std::string& signer : entry.record->fields.signers()) usages |= usage_of(signer);
+    return usages;
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<AuditRule> make_seizures_rule() { return std::make_unique<SeizureAudit>(); }
+
+}  // namespace circula::ledger

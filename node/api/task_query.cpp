@@ -1,0 +1,97 @@
+#include "node/api/task_query.h"
+
+#include <fmt/core.h>
+#include <boost/url/encode.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
+
+#include "crypto/try.h"
+#include "ledger/families.h"
+#include "ledger/format/membership.h"
+#include "ledger/values/organisation_code.h"
+#include "node/api/parameters.h"
+
+namespace circula::node::api {
+
+using ledger::Code;
+using ledger::error;
+using ledger::SubjectKey;
+
+ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller& caller,
+                                           const Request& request) {
+  TaskQuery query;
+  CIRCULA_TRY(query.limit, limit_parameter(request));
+  CIRCULA_TRY(query.kinds, wanted_kinds(request.query_value("kind").value_or("")));
+  if (const auto actor = request.query_value("for")) {
+    if (!ledger::check_oid(*actor))
+      return error(Code::E_REQUEST, "\"for\" must be an organisation code", "for");
+    query.actor = *actor;
+  }
+  if (const auto typed = request.query_value("of")) {
+    if (const std::size_t slash = typed->find('/'); slash != std::string::npos && ledger::find_kind(*typed)) {
+      CIRCULA_TRY(query.object,
+                  subject_key_in_path(backend, typed->substr(0, slash), typed->substr(slash + 1),
+                                      [&](const SubjectKey& key) { return caller.may_read_subject(key); }));
+      query.object_name = views::name_in_key(query.object.substr(query.object.find('/') + 1));
+    }
+    if (query.object_name.empty())
+      return error(Code::E_REQUEST, "\"of\" must be the key of an object, such as contract/ct-…", "of");
+  }
+  if (const auto cursor = request.query_value("cursor")) {
+    const auto entry = crypto::u64_from_decimal(*cursor);
+    if (!entry) return error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
+    query.after = views::RelatedPlace{~*entry, {}};
+  }
+  return query;
+}
+
+ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows, std::span<const views::RelatedList> lists,
+                                        const TaskQuery& query) {
+  const std::size_t rows_max = query.limit + ledger::rule_book().newest().limits().subjects_per_entry;
+  std::set<views::RelatedPlace> places;
+  for (const views::RelatedList& list : lists) {
+    CIRCULA_TRY(const auto listed, views::related_places(rows, list, query.after, rows_max));
+    places.insert(listed.begin(), listed.end());
+    while (places.size() > rows_max) places.erase(std::prev(places.end()));
+  }
+  TaskPage page;
+  for (const views::RelatedPlace& place : places) {
+    if (page.places.size() >= query.limit && place.before_end != page.places.back().before_end) {
+      page.cursor = ~place.before_end;
+      break;
+    }
+    page.places.push_back(place);
+  }
+  return page;
+}
+
+std::string next_task_page(std::string_view path, const Request& request, std::uint64_t cursor) {
+  std::string next = fmt::format("{}?cursor={}", path, cursor);
+  for (const char* name : {"for", "of", "kind", "status", "limit"}) {
+    if (const auto value = request.query_value(name))
+      next += fmt::format("&{}={}", name, boost::urls::encode(*value, boost::urls::unreserved_chars));
+  }
+  return next;
+}
+
+bool supervises_members(const Caller& caller) {
+  return caller.reads_everything() || caller.is_exchange() || caller.is_regulator_in_part();
+}
+
+ledger::Result<std::vector<ledger::SubjectKind>> kinds_with_duties(const Backend& backend,
+    const ledger::WriteBehind& rows, const TaskQuery& query) {
+  std::vector<ledger::SubjectKind> kinds;
+  const auto voters = read<ledger::proto::Configuration>(backend, ledger::config_key("voters"));
+  if (!voters || !has_feature(ledger::rules_of(*voters), ledger::Feature::kDuties)) return kinds;
+  for (const ledger::SubjectKind kind : query.kinds) {
+    CIRCULA_TRY(const auto any, views::related_places(rows, {views::Name(views::kWithDuties), kind}, {}, 1));
+    if (!any.empty()) kinds.push_back(kind);
+  }
+  return kinds;
+}
+
+bool may_read_duty(const Caller& caller, const ledger::Duty& duty) {
+  if (caller.is_regulator_in_part() && caller.oid() == duty.ordered_by) return true;
+  return caller.may_read(duty.owed_to.empty() ? Oids{duty.owed_by} : Oids{duty.owed_by, duty.owed_to});
+}
+
+}  // namespace circula::node::api
