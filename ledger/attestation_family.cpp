@@ -2,12 +2,14 @@
 
 #include "ledger/attestations/assessments.h"
 #include "ledger/attestations/renewal.h"
+#include "ledger/duties/erasure.h"
 
 namespace circula::ledger {
 namespace {
 
 constexpr const AttestationRule* kAttestationRules[] = {
-    &kCredentialRule, &kCdoRule, &kConformityRule, &kQualityRule, &kComplianceRule, &kValuationRule,
+    &kCredentialRule, &kCdoRule,       &kConformityRule, &kQualityRule,
+    &kComplianceRule, &kValuationRule, &kErasureRule,
 };
 
 Result<void> attest_any_kind(Execution& execution, const proto::Attest& body) {

@@ -11,6 +11,7 @@
 #include "ledger/approvals/approval.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/objection.h"
 #include "ledger/assets/product.h"
@@ -19,10 +20,14 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
+#include "ledger/assets/withdrawal.h"
 #include "ledger/attestation_family.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/decisions/resolution.h"
+#include "ledger/duties/erasure.h"
+#include "ledger/duties/recall.h"
+#include "ledger/duties/yearly_risk.h"
 #include "ledger/format/genesis.h"
 #include "ledger/market/listing.h"
 #include "ledger/market/listing_details.h"
@@ -88,6 +93,11 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kProtectionFamily, Feature::kSecurityGates},
     {&kPolicyFamily, Feature::kApprovalPolicies},
     {&kMandateFamily, Feature::kMandates},
+    {&kRecallFamily, Feature::kRecalls},
+    {&kCustodyFamily, Feature::kDuties},
+    {&kWithdrawalFamily, Feature::kDuties},
+    {&kErasureFamily, Feature::kDuties},
+    {&kYearlyRiskFamily, Feature::kDuties},
 };
 
 template <std::uint16_t version>

@@ -7,7 +7,9 @@
 namespace circula::ledger {
 
 Result<std::map<SubjectKey, DataRecipient>> find_recipients(const Genesis& genesis, SubjectReader read,
-    std::uint64_t time_ms, std::span<const SubjectKey> keys, const TracedTitle& title) try {
+                                                            std::uint64_t time_ms,
+                                                            std::span<const SubjectKey> keys,
+                                                            const TracedTitle& title) try {
   BlockState state(std::move(read));
   CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
   std::map<SubjectKey, DataRecipient> found;

@@ -18,6 +18,9 @@ struct DataRecipient {
 
 // Omits the keys under which nobody has received the title's data.
 [[nodiscard]] Result<std::map<SubjectKey, DataRecipient>> find_recipients(const Genesis& genesis,
-    SubjectReader read, std::uint64_t time_ms, std::span<const SubjectKey> keys, const TracedTitle& title);
+                                                                          SubjectReader read,
+                                                                          std::uint64_t time_ms,
+                                                                          std::span<const SubjectKey> keys,
+                                                                          const TracedTitle& title);
 
 }  // namespace circula::ledger

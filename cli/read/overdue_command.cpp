@@ -37,12 +37,14 @@ std::string duty_rows(const boost::json::object& duty) {
   return text;
 }
 
-std::string duties_text(Names& names, const boost::json::array& duties, const boost::json::array& recipients) {
+std::string duties_text(Names& names, const boost::json::array& duties,
+                        const boost::json::array& recipients) {
   std::map<std::string, std::string> by_heading;
   const auto rows_of = [&](const boost::json::object& row, std::string_view party) -> std::string& {
     const std::string id = text_at(row, "id"), title = text_at(row, "title");
     return by_heading["  " + names.described(code_text(text_at(row, party))) + "  " +
-                      (id == title ? "" : code_text(short_id(id)) + "  ") + names.titled(code_text(title)) + "\n"];
+                      (id == title ? "" : code_text(short_id(id)) + "  ") + names.titled(code_text(title)) +
+                      "\n"];
   };
   for (const boost::json::value& recipient : recipients) rows_of(object_in(recipient), "recipient");
   std::map<std::string, std::size_t> counts;

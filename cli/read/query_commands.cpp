@@ -254,7 +254,8 @@ const Command kQueryCommands[] = {
      "-o FILE.html writes a printable document that contains its proof. To print a certificate, use its "
      "number as the ID."},
     {"tasks", "List pending actions and their deadlines", kTasksOptions, &show_tasks, "ct-7k2m4q"},
-    {"overdue", "List overdue duties, or the erasures for a title or recall", kOverdueOptions, &show_overdue, "ro-4h8z2t"},
+    {"overdue", "List overdue duties, or the erasures for a title or recall", kOverdueOptions, &show_overdue,
+     "ro-4h8z2t"},
     {"find", "Search for titles, organisations and certificates", kFindOptions, &find, "weather 2023"},
     {"history", "Show an object's history or a chain of title", kHistoryOptions, &history,
      "as-7k2m4q --right O --as-of 2023-05-01",

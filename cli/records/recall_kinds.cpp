@@ -9,10 +9,7 @@ namespace circula::cli {
 namespace {
 
 Result<void> complete_seizure(Making& making) {
-  const bool is_money = making.body.contains("amount_minor");
-  if (is_money == making.arguments.has("right"))
-    return error(Code::E_USAGE, "specify either --right to seize shares, or --amount to seize money");
-  if (!is_money) return {};
+  if (!making.body.contains("amount_minor")) return {};
   CIRCULA_TRY(const auto exchange,
               making.names.exchange_of(making.arguments.text("exchange"), text_at(making.body, "from")));
   making.body["exchange"] = exchange;
@@ -29,14 +26,15 @@ Result<void> complete_erasure(Making& making) {
   } else if (kind == "licence" || kind == "contract") {
     scope["licence"] = "lc" + licence.substr(licence.find('-'));  // a contract's licence has the same id
   } else {
-    return error(Code::E_USAGE, fmt::format("{} is not a licence or contract (lc-…, gr-…, ct-…)", short_id(licence)));
+    return error(Code::E_USAGE,
+                 fmt::format("{} is not a licence or contract (lc-…, gr-…, ct-…)", short_id(licence)));
   }
   if (making.arguments.has("after")) {
     CIRCULA_TRY(const auto cause, making.names.object(making.arguments.text("after")));
     CIRCULA_TRY(const auto field, subject_kind(cause));
     if (field != "reg_order" && field != "asset")
-      return error(Code::E_USAGE,
-                   fmt::format("--after requires a recall (ro-…) or an asset (as-…), not {}", short_id(cause)));
+      return error(Code::E_USAGE, fmt::format("--after requires a recall (ro-…) or an asset (as-…), not {}",
+                                              short_id(cause)));
     scope[field] = cause;
   }
   making.record.body["scope"] = std::move(scope);
@@ -44,7 +42,8 @@ Result<void> complete_erasure(Making& making) {
 }
 
 constexpr Field kWrittenOrder = {
-    "--document", "FILE", "Written order; the ledger stores only its digest", "document", Form::kFile, kNeeded};
+    "--document", "FILE",      "Written order; the ledger stores only its digest",
+    "document",   Form::kFile, kNeeded};
 constexpr Field kRecallFields[] = {
     {"TITLE", "", "Asset or product (as-…, pd-…)", "subject", Form::kAnyObject, kNeeded},
     {"--with-products", "", "Also recall products made from the data", "with_products", Form::kFlag},
@@ -63,8 +62,10 @@ constexpr Field kSeizeFields[] = {
     kWrittenOrder,
 };
 constexpr Field kErasureFields[] = {
-    {"LICENCE", "", "Licence or contract that provided the data (lc-…, gr-…, ct-…)", "", Form::kText, kNeeded},
-    {"--after", "ID", "Recall (ro-…), or asset whose consent was withdrawn (as-…) (default: the licence's end)"},
+    {"LICENCE", "", "Licence or contract that provided the data (lc-…, gr-…, ct-…)", "", Form::kText,
+     kNeeded},
+    {"--after", "ID",
+     "Recall (ro-…), or asset whose consent was withdrawn (as-…) (default: the licence's end)"},
     derived("/scope.licence", Form::kObject),
     derived("/scope.grant", Form::kObject),
     derived("/scope.reg_order", Form::kObject),
@@ -79,7 +80,8 @@ constexpr RecordKind kRecallKinds[] = {
     {"recall", "Freeze a title and order its erasure (regulator)", kRegOrderV2, "recall", kOfficerFirst,
      kRecallFields, "as-7k2m4q --with-products --reason \"unlawful source\" --document order.pdf"},
     {"seize", "Move frozen shares or money to a custodian (regulator)", kRegOrderV2, "seize", kOfficerFirst,
-     kSeizeFields, "ro-4h8z2t --right O --from @vendor-b --to @bank --document judgment.pdf", &complete_seizure},
+     kSeizeFields, "ro-4h8z2t --right O --from @vendor-b --to @bank --document judgment.pdf",
+     &complete_seizure},
     {"attest erasure", "Attest that you have erased licensed data", 10, "erasure", kCdoFirst, kErasureFields,
      "lc-7k2m4q --after ro-4h8z2t --document certificate.pdf", &complete_erasure},
 };

@@ -120,7 +120,8 @@ std::span<const KindGroup> record_kinds() {
                                   income_kinds(),
                                   member_kinds(),
                                   control_kinds(),
-                                  regulation_kinds(), recall_kinds(),
+                                  regulation_kinds(),
+                                  recall_kinds(),
                                   govern_kinds(),
                                   other_kinds()};
   return kGroups;

@@ -50,7 +50,9 @@ std::span<const HelpTopic> help_topics() {
   static const HelpTopic topics[] = {
       {"Try Circula", {"demo", "up", "page"}, {"down", "clock"}},
       {"Register and trade data", {"submit", "draft", "sign"}, {"approval", "tasks", "digest", "revenue"}},
-      {"Read the ledger", {"find", "title", "statement"}, {"show", "history", "market", "overdue", "tax-report"}},
+      {"Read the ledger",
+       {"find", "title", "statement"},
+       {"show", "history", "market", "overdue", "tax-report"}},
       {"Check without trusting a node", {"verify", "audit"}, {"proof", "reconcile", "export", "policy"}},
       {"Manage keys and homes", {}, {"org", "key", "context"}},
       {"Govern a consortium", {}, {"genesis", "decide", "voter", "rules"}},

@@ -1,7 +1,7 @@
 #include "ledger/assets/custody.h"
 
 #include "ledger/assets/title.h"
-#include "ledger/state/terms.h"
+#include "ledger/members/terms.h"
 
 namespace circula::ledger {
 namespace {
@@ -37,7 +37,7 @@ void end_custody(Execution& execution, const ShortId& source, const std::string&
 }
 
 std::int64_t erasure_deadline(Execution& execution) {
-  return working_days_later(execution, execution.time_s(), market_terms(execution).erasure_working_days());
+  return working_days_later(execution, execution.time_s(), chain_terms(execution).erasure_working_days());
 }
 
 }  // namespace circula::ledger

@@ -41,7 +41,8 @@ std::optional<Veto> freeze_of_data(Execution& execution, const std::string& data
   return state ? freeze_among(execution, state->reg_orders(), reach, target, skip) : std::nullopt;
 }
 
-std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach, const SkipOrder& skip = {}) {
+std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Reach reach,
+                                    const SkipOrder& skip = {}) {
   const auto registered = read_registered(execution, id);
   if (!registered) return std::nullopt;
   const proto::TitleState title = title_of(execution, *registered);
@@ -142,15 +143,15 @@ std::int64_t last_lifting_of(Execution& execution, const ShortId& id, Reach reac
   return last_s;
 }
 
-constexpr Action kFrozenActions[] = {
-    Action::kAdopt,       Action::kCertify, Action::kGroup,     Action::kChange, Action::kTransfer,
-    Action::kLicense,     Action::kDerive,  Action::kList,      Action::kSell,   Action::kPlaceHold,
-    Action::kDeliver, Action::kSettle};
+constexpr Action kFrozenActions[] = {Action::kAdopt,     Action::kCertify,  Action::kGroup,
+                                     Action::kChange,    Action::kTransfer, Action::kLicense,
+                                     Action::kDerive,    Action::kList,     Action::kSell,
+                                     Action::kPlaceHold, Action::kDeliver,  Action::kSettle};
 constexpr Action kUnwindingActions[] = {Action::kReleaseHold, Action::kTerminate};
 constexpr Action kTwinActions[] = {Action::kAdopt, Action::kCertify, Action::kGroup};
 constexpr Action kAccountActions[] = {Action::kSpendHold};
 constexpr Guard kFreezeGuards[] = {{kFrozenActions, freeze_guard},
-{kUnwindingActions, unwinding_guard},
+                                   {kUnwindingActions, unwinding_guard},
                                    {kTwinActions, frozen_twin_guard},
                                    {kAccountActions, frozen_account_guard}};
 

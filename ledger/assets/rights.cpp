@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/members/identity.h"
@@ -110,11 +111,20 @@ Result<void> check_shares(const proto::RightState& table, const Move& move) {
   return {};
 }
 
+// A new holder of important data owes no risk assessment for earlier years.
+void note_new_holders(Execution& execution, const Move& move, const proto::RightState& before) {
+  if (!execution.rules().has(Feature::kDuties) || move.right != proto::RIGHT_KIND_HOLDING) return;
+  const auto title = read_registered(execution, short_id(move.subject));
+  if (!title || title->grade() < kGradeImportant) return;
+  for (const proto::Holder& part : move.to) {
+    if (held_ppm(before, part.oid()) == 0) begin_custody(execution, title->id(), part.oid());
+  }
+}
+
 // Takes, gives and writes the table. REQUIRES: check_shares().
-template <class Effect>
-Result<void> write_move(Execution& execution, const Move& move, std::uint16_t effect_type) {
+Result<void> move_shares(Execution& execution, const Move& move, std::uint16_t effect_type,
+                         const google::protobuf::Message& effect) {
   const ShortId subject = short_id(move.subject);
-  CIRCULA_TRY(permit_recipients(execution, subject, move.right, move.from, move.to, move.field + ".to"));
   std::map<std::string, std::uint32_t> shares;
   std::map<std::string, int> open_items;
   const proto::RightState before = right_table(execution, subject, move.right);
@@ -140,13 +150,21 @@ Result<void> write_move(Execution& execution, const Move& move, std::uint16_t ef
     holder.set_ppm(ppm);
   }
   assert(is_whole(table.holders()));
+  execution.change(right_key(subject, right_letter(move.right)), effect_type, effect, table);
+  note_new_holders(execution, move, before);
+  adjust_open_items(execution, open_items);
+  return {};
+}
+
+template <class Effect>
+Result<void> write_move(Execution& execution, const Move& move, std::uint16_t effect_type) {
+  CIRCULA_TRY(permit_recipients(execution, short_id(move.subject), move.right, move.from, move.to,
+                                move.field + ".to"));
   Effect effect;
   effect.set_from(move.from);
   *effect.mutable_to() = move.to;
   effect.set_ppm(move.ppm);
-  execution.change(right_key(subject, right_letter(move.right)), effect_type, effect, table);
-  adjust_open_items(execution, open_items);
-  return {};
+  return move_shares(execution, move, effect_type, effect);
 }
 
 Result<void> check_price(const CodeBook& codes, const proto::RightsTransfer& body) {
@@ -305,6 +323,13 @@ Result<void> count_surrender(Execution& execution, const Registered& subject,
   if (auto good = check_again(execution, subject, move, table); !good) return good;
   if (auto good = check_co_holders(table, move); !good) return good;
   return write_move<proto::RightSurrendered>(execution, move, kEffectRightSurrendered);
+}
+
+Result<void> write_seized_shares(Execution& execution, const ShortId& subject, proto::RightKind right,
+                                 const proto::RightSeized& effect) {
+  const std::string id(subject.text());
+  return move_shares(execution, {id, right, effect.from(), effect.to(), effect.ppm(), "seize"},
+                     kEffectRightSeized, effect);
 }
 
 Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,

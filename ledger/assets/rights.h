@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 
+#include "ledger/assets/custody.pb.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/state/registry.h"
@@ -27,6 +28,7 @@ inline constexpr int kHoldersMax = 64;  // keeps a table's row small and a chang
 inline constexpr std::uint16_t kEffectRightOpened = 808;
 inline constexpr std::uint16_t kEffectRightTransferred = 1101;
 inline constexpr std::uint16_t kEffectRightSurrendered = 1102;
+inline constexpr std::uint16_t kEffectRightSeized = 3307;
 
 inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE,
                                                    proto::RIGHT_KIND_OPERATION};
@@ -57,6 +59,10 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
                                           const proto::RightsTransfer& body, const std::string& field);
 [[nodiscard]] Result<void> count_surrender(Execution& execution, const Registered& subject,
                                            const proto::RightsSurrender& body, const std::string& field);
+
+// Runs no guard. E_LIMIT. REQUIRES: the owner holds the shares.
+[[nodiscard]] Result<void> write_seized_shares(Execution& execution, const ShortId& subject,
+                                               proto::RightKind right, const proto::RightSeized& effect);
 
 // Opens the table of a right. REQUIRES: none is there; the holders are checked and are the whole.
 void open_right(Execution& execution, const ShortId& subject, proto::RightKind right,

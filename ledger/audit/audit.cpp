@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/audit/audit_about.h"
 #include "ledger/audit/audit_ahead.h"
 #include "ledger/audit/audit_checkpoint.h"
@@ -344,6 +345,7 @@ class ChainAudit {
     const Position& here = ledger_->position();
     checkpoints_->finish(here);
     stored_->finish(*ledger_);
+    CIRCULA_TRY(ledger_->flush());  // a rule may scan the stored state
     for (const auto& rule : rules_) rule->finish(*ledger_, report_.findings);
     report_.height = here.height;
     report_.time_ms = here.time_ms;

@@ -38,10 +38,11 @@ Result<void> observe_overdue(const Ledger& ledger, AuditFindings& findings) {
     for (std::size_t at = 0; at < keys.size(); ++at) {
       for (const Duty& duty : found[at].duties) {
         if (!duty.is_overdue(position.time_ms)) continue;
-        const std::string name = std::string(duty.action) + (duty.occasion.empty() ? "" : "/" + duty.occasion);
+        const std::string name =
+            std::string(duty.action) + (duty.occasion.empty() ? "" : "/" + duty.occasion);
         findings.observe("overdue", position.height,
-                         fmt::format("{} has not fulfilled the duty {} on {}, which was due by {}", duty.owed_by,
-                                     name, shown_key(keys[at]), day_key(duty.due_s - 1)),
+                         fmt::format("{} has not fulfilled the duty {} on {}, which was due by {}",
+                                     duty.owed_by, name, shown_key(keys[at]), day_key(duty.due_s - 1)),
                          position.log.size() - 1);
       }
     }

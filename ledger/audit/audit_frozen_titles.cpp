@@ -69,8 +69,8 @@ class FrozenTitles final : public AuditRule {
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     const auto each = [&](const auto& visit) {
       each_effect(entry,
-                  {"asset/", "title/", "product/", "licence/", "listing/", "order/",
-                   "contract/", "reported_version/", "certificate/", "right/"},
+                  {"asset/", "title/", "product/", "licence/", "listing/", "order/", "contract/",
+                   "reported_version/", "certificate/", "right/"},
                   visit);
     };
     each_effect(entry, {"reg_order/"}, [&](const SubjectKey& key, const Effect& effect) {
@@ -160,7 +160,8 @@ class FrozenTitles final : public AuditRule {
   }
 
   // On the title or on all to its data. Of an input only those that reach what is made of it.
-  [[nodiscard]] SubjectKey order_on(const std::string& id, bool is_input = false, bool unwinds = false) const {
+  [[nodiscard]] SubjectKey order_on(const std::string& id, bool is_input = false,
+                                    bool unwinds = false) const {
     const auto found = data_.find(id);
     const DataOfTitle data = found == data_.end() ? DataOfTitle() : found->second;
     for (const std::string& target : {id, data.own, data.grouped}) {

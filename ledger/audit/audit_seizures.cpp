@@ -18,7 +18,9 @@ using SeizedProperty = std::map<std::pair<std::string, std::string>, std::int64_
 class SeizureAudit final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
-    const auto report = [&](std::string text) { findings.add("I30", entry.height, std::move(text), entry.index); };
+    const auto report = [&](std::string text) {
+      findings.add("I30", entry.height, std::move(text), entry.index);
+    };
     each_effect(entry, {"seizure/", "right/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.type == kEffectRightSeized && !changes_subject(entry, "seizure/"))
         report(fmt::format("{} was seized without a recorded seizure", key));
@@ -29,12 +31,15 @@ class SeizureAudit final : public AuditRule {
       const std::int64_t amount = seize.amount_minor() + seize.ppm();
       if (place.empty()) {
         report(fmt::format("{} has no standing freeze that its regulator could lift", key));
-      } else if (moved(entry) != SeizedProperty{{{place, seize.from()}, -amount}, {{place, seize.to()}, amount}}) {
+      } else if (moved(entry) !=
+                 SeizedProperty{{{place, seize.from()}, -amount}, {{place, seize.to()}, amount}}) {
         report(fmt::format("{} does not match the shares or money that moved", key));
       }
-      if (seize.to() == seizure.regulator() || (signed_usages(entry, seizure.regulator()) & kExecutive) != kExecutive ||
+      if (seize.to() == seizure.regulator() ||
+          (signed_usages(entry, seizure.regulator()) & kExecutive) != kExecutive ||
           (signed_usages(entry, seize.to()) & kExecutive) == 0)
-        report(fmt::format("{} lacks a signature of the regulator's officer, its CDO or a separate custodian", key));
+        report(fmt::format("{} lacks a signature of the regulator's officer, its CDO or a separate custodian",
+                           key));
     });
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -56,8 +61,9 @@ class SeizureAudit final : public AuditRule {
   static bool was_national_regulator(const AuditedEntry& entry, const std::string& oid) {
     const Stored<proto::OrgState> organisation(entry, org_key(oid));
     const proto::OrgProfile& profile = organisation.fields.profile();
-    return organisation.changed_later || (std::ranges::count(profile.kinds(), proto::ORG_KIND_REGULATOR) != 0 &&
-                                          profile.region().empty() && profile.industry().empty());
+    return organisation.changed_later ||
+           (std::ranges::count(organisation.fields.kinds(), proto::ORG_KIND_REGULATOR) != 0 &&
+            profile.region().empty() && profile.industry().empty());
   }
 
   // The right or venue from which the seizure may take. Empty if there is none.
@@ -65,7 +71,8 @@ class SeizureAudit final : public AuditRule {
     const proto::RegSeize& seize = seizure.seize();
     const Stored<proto::RegOrderState> order(entry, reg_order_key(id_in_field(seize.reg_order())));
     if (order.fields.lifted_at_s() != 0 && !order.changed_later) return {};
-    if (order.fields.regulator() != seizure.regulator() && !was_national_regulator(entry, seizure.regulator()))
+    if (order.fields.regulator() != seizure.regulator() &&
+        !was_national_regulator(entry, seizure.regulator()))
       return {};
     const proto::RegFreeze& freeze = order.fields.freeze();
     if (freeze.has_subject() && seize.right() != proto::RIGHT_KIND_UNSPECIFIED)

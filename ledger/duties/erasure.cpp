@@ -9,8 +9,8 @@
 #include "ledger/duties/recall.h"
 #include "ledger/duties/received_data.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/terms.h"
 #include "ledger/state/task.h"
-#include "ledger/state/terms.h"
 #include "ledger/trade/lending.pb.h"
 
 namespace circula::ledger {
@@ -27,7 +27,7 @@ SubjectKey erasure_key(const proto::AttestationScope& scope) {
 
 std::optional<ErasurePeriod> period_after_licence(Execution& execution, const ReceivedData& data) {
   if (data.retention_days == 0 || data.ends_s == 0 || execution.time_s() < data.ends_s ||
-      data.ends_s < market_terms(execution).rules_from_s())
+      data.ends_s < chain_terms(execution).in_force_since_s())
     return std::nullopt;
   const Seconds due_s = start_of_day(day_of(data.ends_s - 1) + 1) + data.retention_days * kSecondsPerDay;
   return ErasurePeriod{data.ends_s, std::min(due_s, kTimeMax)};
@@ -62,8 +62,9 @@ std::optional<ErasurePeriod> open_period(Execution& execution, const ReceivedDat
                                          const std::optional<proto::AttestationState>& filing) {
   const bool is_filed = filing && filing->revoked_at_s() == 0;
   if (!scope.asset().empty()) {
-    if (filing && !is_filed) return ErasurePeriod{filing->issued_at_s(), filing->due_s()};
-    return period_after_withdrawal(execution, data, short_id(scope.asset()), filing ? filing->withdrawals() : 0);
+    if (filing && !is_filed) return ErasurePeriod{filing->issued_at_s(), filing->erase_by_s()};
+    return period_after_withdrawal(execution, data, short_id(scope.asset()),
+                                   filing ? filing->withdrawals() : 0);
   }
   if (is_filed) return std::nullopt;
   return scope.reg_order().empty() ? period_after_licence(execution, data)
@@ -82,7 +83,7 @@ std::vector<Duty> erasures_in_scope(Execution& execution, const ReceivedData& da
     duty.evidence = erasure_key(evidence->scope());
   };
   const auto filing = execution.read<proto::AttestationState>(erasure_key(scope));
-  if (filing && filing->revoked_at_s() == 0) add(filing->due_s(), filing);
+  if (filing && filing->revoked_at_s() == 0) add(filing->erase_by_s(), filing);
   const auto period = open_period(execution, data, scope, filing);
   if (!period) return duties;
   scope.clear_reg_order();
@@ -106,10 +107,11 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
   const auto data = data_in_scope(execution, state.scope());
   // One refusal for both cases, because contracts are private.
   if (!data || data->recipient != state.issuer())
-    return error(Code::E_ROLE,
-                 fmt::format("{} has received no data under this licence; only its licensee can attest an erasure",
-                             state.issuer()),
-                 "author");
+    return error(
+        Code::E_ROLE,
+        fmt::format("{} has received no data under this licence; only its licensee can attest an erasure",
+                    state.issuer()),
+        "author");
   const std::vector<Duty> duties = erasures_in_scope(execution, *data, state.scope(), {});
   if (duties.empty())
     return error(Code::E_STATE,
@@ -117,8 +119,9 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
                  "scope");
   if (duties.back().done_s != 0)
     return error(Code::E_DUPLICATE,
-                 fmt::format("the erasure was already attested at {}", format_time(duties.back().done_s)), "scope");
-  state.set_due_s(duties.back().due_s);
+                 fmt::format("the erasure was already attested at {}", format_time(duties.back().done_s)),
+                 "scope");
+  state.set_erase_by_s(duties.back().due_s);
   if (!state.scope().asset().empty())
     state.set_withdrawals(count_withdrawals(execution, short_id(state.scope().asset())));
   state.add_readers(data->provider);
@@ -145,7 +148,8 @@ void add_erasure_duties(Execution& execution, const google::protobuf::Message& /
   const auto data = received_under(execution, list.key);
   if (!data) return;
   proto::AttestationScope scope;
-  *(kind_of(list.key) == SubjectKind::kGrant ? scope.mutable_grant() : scope.mutable_licence()) = list.id().text();
+  *(kind_of(list.key) == SubjectKind::kGrant ? scope.mutable_grant() : scope.mutable_licence()) =
+      list.id().text();
   const auto add = [&](std::string_view action, const std::string& occasion, const std::string& regulator) {
     const Duty model{action, data->recipient, data->provider, regulator, {}, occasion};
     for (Duty& duty : erasures_in_scope(execution, *data, scope, model)) {

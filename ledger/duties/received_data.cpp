@@ -28,7 +28,8 @@ std::optional<ReceivedData> received_by_purchase(Execution& execution, const Sho
       .title = short_id(licence->product()),
       .version = licence->product_version(),
       .received_s = std::max({custody.received_at_s(), contract->signed_at_s(), licence->terms().from_s()}),
-      .ends_s = licence->status() == proto::LICENCE_STATUS_TERMINATED ? std::min(custody.ended_at_s(), to_s) : to_s,
+      .ends_s =
+          licence->status() == proto::LICENCE_STATUS_TERMINATED ? std::min(custody.ended_at_s(), to_s) : to_s,
       .retention_days = licence->terms().retention_days()};
 }
 
@@ -48,7 +49,8 @@ std::optional<ReceivedData> received_by_grant(Execution& execution, const ShortI
   const auto grant = execution.read<proto::GrantState>(grant_key(id));
   if (!grant) return std::nullopt;
   const proto::LicenceTerms& terms = grant->terms();
-  const Seconds ends_s = grant->ended_at_s() != 0 ? std::min(grant->ended_at_s(), terms.to_s()) : terms.to_s();
+  const Seconds ends_s =
+      grant->ended_at_s() != 0 ? std::min(grant->ended_at_s(), terms.to_s()) : terms.to_s();
   if (std::min(ends_s, execution.time_s()) < terms.from_s()) return std::nullopt;
   const proto::CustodyState custody = custody_of(execution, id, grant->licensee());
   return ReceivedData{.subject = grant_key(id),

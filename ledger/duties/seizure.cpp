@@ -95,7 +95,8 @@ Result<void> seize_money(Execution& execution, const proto::RegSeize& body) {
   CIRCULA_TRY(check_amount(body.amount_minor(), "seize.amount_minor"));
   CIRCULA_TRY(settlement_bank(execution, body.exchange(), body.currency(), "seize.exchange"));
   const Venue venue{body.exchange(), body.currency()};
-  const auto frozen = execution.read<proto::FrozenState>(frozen_key(body.from())).value_or(proto::FrozenState());
+  const auto frozen =
+      execution.read<proto::FrozenState>(frozen_key(body.from())).value_or(proto::FrozenState());
   bool is_named = false;
   for (const proto::FrozenAccounts& accounts : frozen.accounts()) {
     if (!covers(accounts, venue)) continue;
@@ -121,7 +122,8 @@ Result<void> seize_money(Execution& execution, const proto::RegSeize& body) {
 
 Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
   CIRCULA_TRY(check_data_digest(body.document(), "seize.document"));
-  CIRCULA_TRY(const auto order, execution.find_object<proto::RegOrderState>(body.reg_order(), kSeizedOrderField));
+  CIRCULA_TRY(const auto order,
+              execution.find_object<proto::RegOrderState>(body.reg_order(), kSeizedOrderField));
   const std::string& author = execution.author_oid();
   if (!is_regulator(execution, author))
     return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");

@@ -7,8 +7,8 @@
 #include "ledger/assets/custody.h"
 #include "ledger/assets/rights.h"
 #include "ledger/attestations/attestation.h"
+#include "ledger/members/terms.h"
 #include "ledger/state/task.h"
-#include "ledger/state/terms.h"
 
 namespace circula::ledger {
 namespace {
@@ -23,7 +23,8 @@ Duty yearly_risk_duty(Execution& execution, const SubjectKey& title, const std::
   const SubjectKey key = attested_key(proto::ATTESTATION_KIND_YEARLY_RISK,
                                       organisation_scope(holder, static_cast<std::uint32_t>(year)));
   // An expired filing still fulfils its year.
-  if (const auto filing = execution.read<proto::AttestationState>(key); filing && filing->revoked_at_s() == 0) {
+  if (const auto filing = execution.read<proto::AttestationState>(key);
+      filing && filing->revoked_at_s() == 0) {
     duty.done_s = filing->issued_at_s();
     duty.evidence = key;
   }
@@ -32,14 +33,14 @@ Duty yearly_risk_duty(Execution& execution, const SubjectKey& title, const std::
 
 template <class State>
 void add_yearly_risk_duties(Execution& execution, const State& title, TaskList& list) {
-  const auto terms = market_terms(execution);
+  const auto terms = chain_terms(execution);
   if (!terms.risk_required()) return;
   const auto certificate = execution.read<proto::CertificateState>(certificate_key(title.certificate()));
   if (!certificate) return;
   const Seconds last_s = std::min(execution.time_s(), title.valid_to_s() - 1);
   const proto::RightState table = right_table(execution, list.id(), proto::RIGHT_KIND_HOLDING);
   for (const proto::Holder& holder : table.holders()) {
-    const Seconds first_s = std::max({terms.risk_required_from_s(), certificate->issued_at_s(),
+    const Seconds first_s = std::max({terms.risk_required_since_s(), certificate->issued_at_s(),
                                       custody_of(execution, list.id(), holder.oid()).received_at_s()});
     if (first_s > last_s) continue;
     for (auto year = civil_date(day_of(first_s)).year; year <= civil_date(day_of(last_s)).year; ++year)

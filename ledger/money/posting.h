@@ -49,8 +49,8 @@ class Postings {
   [[nodiscard]] Result<void> take(std::string_view oid, std::int64_t amount_minor, const SubjectKey& counter,
                                   const std::string& field, AccountKind from = AccountKind::kAvailable);
   // Debits a frozen organisation's available money, then its suspense, ahead of its debts: E_FUNDS.
-  [[nodiscard]] Result<void> seize(const std::string& oid, std::int64_t amount_minor, const SubjectKey& counter,
-                                   const std::string& field);
+  [[nodiscard]] Result<void> seize(const std::string& oid, std::int64_t amount_minor,
+                                   const SubjectKey& counter, const std::string& field);
   // Applies the organisation's balance to its debts: E_FROZEN, E_STATE.
   [[nodiscard]] Result<void> repay(const std::string& oid, const std::string& field);
   // To the organisation: what it owes, then what is available to it.

@@ -48,6 +48,8 @@ Result<void> describe(const Effect& effect, TitleLine& line) {
       return describe_opening(effect, line);
     case kEffectRightTransferred:
       return describe_move<proto::RightTransferred>(effect, TitleStep::kTransferred, line);
+    case kEffectRightSeized:
+      return describe_move<proto::RightSeized>(effect, TitleStep::kSeized, line);
     default:
       return describe_move<proto::RightSurrendered>(effect, TitleStep::kSurrendered, line);
   }
@@ -61,6 +63,8 @@ std::string_view to_string(TitleStep step) {
       return "opened";
     case TitleStep::kTransferred:
       return "transferred";
+    case TitleStep::kSeized:
+      return "seized";
     default:
       return "surrendered";
   }

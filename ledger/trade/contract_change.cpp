@@ -95,8 +95,8 @@ bool all_three_signed(Execution& execution, const proto::ContractState& state) {
 std::vector<StandingOrder> recalls_of(Execution& execution, const LiveContract& contract) {
   if (!execution.rules().has(Feature::kRecalls)) return {};
   const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
-  auto orders =
-      standing_orders(execution, Target::at_version(short_id(licence->product()), licence->product_version()));
+  auto orders = standing_orders(execution,
+                                Target::at_version(short_id(licence->product()), licence->product_version()));
   std::erase_if(orders, [&](const StandingOrder& order) { return !execution.exists(recall_key(order.id)); });
   return orders;
 }
@@ -180,7 +180,8 @@ std::int64_t freeze_cure_end(Execution& execution, const LiveContract& contract)
 
 bool was_failed(Execution& execution, const proto::MilestoneState& milestone, const LiveContract& contract,
                 const std::string& oid, std::int64_t time_s) {
-  if (is_overdue_for(milestone, contract.state, oid, time_s) && time_s >= freeze_cure_end(execution, contract))
+  if (is_overdue_for(milestone, contract.state, oid, time_s) &&
+      time_s >= freeze_cure_end(execution, contract))
     return true;
   // Recalled data cannot be delivered, so neither side has to wait for the due date.
   return milestone.status() < proto::CONTRACT_STATUS_DELIVERED && !recalls_of(execution, contract).empty();

@@ -21,7 +21,6 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"payout_bank", ObjectKind::kPayout},
     {"recall", ObjectKind::kRegOrder},
     {"withdrawal", ObjectKind::kAsset},
-    {"custody", ObjectKind::kContract},
     {"pins", ObjectKind::kAgreement},
     {"right", ObjectKind::kAsset},
     {"pledged", ObjectKind::kAsset},

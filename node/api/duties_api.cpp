@@ -41,14 +41,17 @@ ledger::Result<DutyFilter> parse_duty_filter(const Backend& backend, const Reque
     const bool is_title = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
     CIRCULA_TRY(const auto found, backend.subject(is_title ? query.object : ledger::recall_key(id)));
     if (found && is_title) filter.title = {id};
-    if (const auto order = read<ledger::proto::RegOrderState>(backend, ledger::reg_order_key(id)); found && order) {
+    if (const auto order = read<ledger::proto::RegOrderState>(backend, ledger::reg_order_key(id));
+        found && order) {
       filter.title = {ledger::short_id(order->freeze().subject()), order->freeze().with_products()};
       filter.occasion = ledger::shown_key(ledger::reg_order_key(id));
     }
   }
   if (filter.title) return filter;
-  return error(Code::E_REQUEST,
-               fmt::format("{} is not an asset, product or recall on this ledger", ledger::shown_key(query.object)), "of");
+  return error(
+      Code::E_REQUEST,
+      fmt::format("{} is not an asset, product or recall on this ledger", ledger::shown_key(query.object)),
+      "of");
 }
 
 // The title and those derived from it. If they are too many to merge their lists, the list of all duties.
@@ -135,8 +138,11 @@ struct DutyAnswer {
     if (!caller.may_read({data.recipient, data.provider}) &&
         std::ranges::none_of(all, [this](const ledger::Duty& duty) { return may_read_duty(caller, duty); }))
       return;
-    boost::json::object view{{"subject", data.subject}, {"id", ledger::shown_key(data.subject)},
-                             {"recipient", data.recipient}, {"provider", data.provider}, {"title", recipient.title}};
+    boost::json::object view{{"subject", data.subject},
+                             {"id", ledger::shown_key(data.subject)},
+                             {"recipient", data.recipient},
+                             {"provider", data.provider},
+                             {"title", recipient.title}};
     put_time(view, "received", ledger::ledger_ms(data.received_s));
     recipients.push_back(std::move(view));
   }
@@ -154,7 +160,8 @@ Answer list_duties(const Backend& backend, const Request& request, const ledger:
   std::map<SubjectKey, ledger::DataRecipient> recipients;
   if (filter.title) {
     CIRCULA_TRY(recipients, ledger::find_recipients(backend.genesis(), reader, now_ms, keys, *filter.title));
-    std::erase_if(keys, [&](const SubjectKey& key) { return key != query.object && !recipients.contains(key); });
+    std::erase_if(keys,
+                  [&](const SubjectKey& key) { return key != query.object && !recipients.contains(key); });
   }
   CIRCULA_TRY(const auto found, ledger::find_tasks(backend.genesis(), reader, now_ms, keys, {}));
   DutyAnswer shown{caller, query, filter, now_ms};

@@ -44,8 +44,8 @@ ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller&
   return query;
 }
 
-ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows, std::span<const views::RelatedList> lists,
-                                        const TaskQuery& query) {
+ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows,
+                                        std::span<const views::RelatedList> lists, const TaskQuery& query) {
   const std::size_t rows_max = query.limit + ledger::rule_book().newest().limits().subjects_per_entry;
   std::set<views::RelatedPlace> places;
   for (const views::RelatedList& list : lists) {
@@ -78,7 +78,8 @@ bool supervises_members(const Caller& caller) {
 }
 
 ledger::Result<std::vector<ledger::SubjectKind>> kinds_with_duties(const Backend& backend,
-    const ledger::WriteBehind& rows, const TaskQuery& query) {
+                                                                   const ledger::WriteBehind& rows,
+                                                                   const TaskQuery& query) {
   std::vector<ledger::SubjectKind> kinds;
   const auto voters = read<ledger::proto::Configuration>(backend, ledger::config_key("voters"));
   if (!voters || !has_feature(ledger::rules_of(*voters), ledger::Feature::kDuties)) return kinds;

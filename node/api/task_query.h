@@ -26,15 +26,16 @@ struct TaskPage {
   std::optional<std::uint64_t> cursor;
 };
 [[nodiscard]] ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows,
-    std::span<const views::RelatedList> lists, const TaskQuery& query);
+                                                      std::span<const views::RelatedList> lists,
+                                                      const TaskQuery& query);
 [[nodiscard]] std::string next_task_page(std::string_view path, const Request& request, std::uint64_t cursor);
 
 // Other callers page only through their own lists, which do not reveal how many private subjects others have.
 [[nodiscard]] bool supervises_members(const Caller& caller);
 
 // Those of the query's kinds that have subjects with possible duties. Empty before the rules have duties.
-[[nodiscard]] ledger::Result<std::vector<ledger::SubjectKind>> kinds_with_duties(const Backend& backend,
-    const ledger::WriteBehind& rows, const TaskQuery& query);
+[[nodiscard]] ledger::Result<std::vector<ledger::SubjectKind>> kinds_with_duties(
+    const Backend& backend, const ledger::WriteBehind& rows, const TaskQuery& query);
 [[nodiscard]] bool may_read_duty(const Caller& caller, const ledger::Duty& duty);
 
 }  // namespace circula::node::api

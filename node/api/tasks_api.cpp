@@ -68,13 +68,15 @@ struct TaskCandidates {
 
 // Every licence can have duties, so these are listed only for one organisation or one object.
 ledger::Result<std::vector<views::RelatedList>> candidate_lists(const Backend& backend, const Caller& caller,
-                                               const TaskQuery& query, const ledger::WriteBehind& rows) {
+                                                                const TaskQuery& query,
+                                                                const ledger::WriteBehind& rows) {
   std::vector<views::RelatedList> lists;
   for (const SubjectKind kind : query.kinds) {
     CIRCULA_TRY(const auto any,
                 views::related_places(rows, {views::Name(views::kWithTasks), kind, true}, {}, 1));
     if (any.empty()) continue;
-    for (const views::Name& name : task_lists(backend, caller, query, kind)) lists.push_back({name, kind, true});
+    for (const views::Name& name : task_lists(backend, caller, query, kind))
+      lists.push_back({name, kind, true});
   }
   if (query.actor.empty() || !caller.may_read({query.actor})) return lists;
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
@@ -95,8 +97,7 @@ ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Cal
     CIRCULA_TRY(const auto subject, backend.subject(query.object));
     const auto openness = subject ? ledger::openness_of(query.object, subject->fields) : ledger::Openness();
     page.is_object_open = openness.is_open;
-    if (openness.is_open || openness.obligor)
-      page.keys.push_back(query.object);
+    if (openness.is_open || openness.obligor) page.keys.push_back(query.object);
   }
   for (const views::RelatedPlace& place : listed.places) {
     const SubjectKind kind = ledger::kind_of(place.key);
@@ -128,7 +129,8 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
 void add_open_duties(const Caller& caller, const TaskQuery& query, const std::vector<ledger::Duty>& duties,
                      std::uint64_t now_ms, boost::json::array& tasks) {
   for (const ledger::Duty& duty : duties) {
-    if (duty.done_s != 0 || (!query.actor.empty() && duty.owed_by != query.actor) || !may_read_duty(caller, duty))
+    if (duty.done_s != 0 || (!query.actor.empty() && duty.owed_by != query.actor) ||
+        !may_read_duty(caller, duty))
       continue;
     boost::json::object view = task_view({.action = duty.action,
                                           .actors = {duty.owed_by},

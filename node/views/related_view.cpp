@@ -40,7 +40,8 @@ std::vector<RelatedList> concerned_by(const Change& change) {
 const std::vector<SubjectKind>& RelatedView::kinds() {
   using enum SubjectKind;
   static const auto kinds = [] {
-    std::vector all{kAccount, kAgreement, kCertificate, kGrant, kKey, kLicence, kRight, kSeizure, kTerms, kVoucher};
+    std::vector all{kAccount, kAgreement, kCertificate, kGrant, kKey,
+                    kLicence, kRight,     kSeizure,     kTerms, kVoucher};
     for (const ledger::SubjectKindRow& row : ledger::subject_kinds()) {
       if (ledger::can_be_open(row) && std::ranges::count(all, row.kind) == 0) all.push_back(row.kind);
     }

@@ -39,6 +39,7 @@ const std::vector<Workflow> kWorkflows{
     Workflow{"PRODUCT version"} + kReportedDeal,
     {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},
     {"PAYOUT order", "PAYOUT paid"},
+    {"LICENCE grant", "REG_ORDER recall", "ATTEST erasure", "REG_ORDER seize", "REG_ORDER unfreeze"},
     {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
 };
 

@@ -22,7 +22,8 @@ inline constexpr std::uint16_t kRegulatoryOrder = 33;
 }
 
 // `target` is the id of a title, or an organisation's code.
-[[nodiscard]] inline RecordSpec plain_freeze_spec(const std::string& target, const std::string& by = "regulator") {
+[[nodiscard]] inline RecordSpec plain_freeze_spec(const std::string& target,
+                                                  const std::string& by = "regulator") {
   proto::RegOrder body;
   proto::RegFreeze& freeze = *body.mutable_freeze();
   *(target.size() == ShortId::kSize ? freeze.mutable_subject() : freeze.mutable_organisation()) = target;
@@ -56,20 +57,23 @@ inline constexpr std::uint16_t kRegulatoryOrder = 33;
   return body;
 }
 
-[[nodiscard]] inline RecordSpec seizure_spec(const proto::RegSeize& seize, const std::string& by = "regulator") {
+[[nodiscard]] inline RecordSpec seizure_spec(const proto::RegSeize& seize,
+                                             const std::string& by = "regulator") {
   proto::RegEnforcement body;
   *body.mutable_seize() = seize;
   return title_spec(by, kRegulatoryOrder, 2, body, {by + ".cdo", "broker"});
 }
 
 // `cause` is the key of a regulatory order or an asset, or empty for the licence's end.
-[[nodiscard]] inline proto::AttestationScope erasure_scope(const SubjectKey& licence, const SubjectKey& cause = {}) {
+[[nodiscard]] inline proto::AttestationScope erasure_scope(const SubjectKey& licence,
+                                                           const SubjectKey& cause = {}) {
   const auto id = [](const SubjectKey& key) {
     return id_text(crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)).value());
   };
   proto::AttestationScope scope;
   *(licence.starts_with("grant/") ? scope.mutable_grant() : scope.mutable_licence()) = id(licence);
-  if (!cause.empty()) *(cause.starts_with("asset/") ? scope.mutable_asset() : scope.mutable_reg_order()) = id(cause);
+  if (!cause.empty())
+    *(cause.starts_with("asset/") ? scope.mutable_asset() : scope.mutable_reg_order()) = id(cause);
   return scope;
 }
 
@@ -113,15 +117,19 @@ inline constexpr std::uint16_t kRegulatoryOrder = 33;
   chain.must(consent_spec(asset, 0));
   certify(chain, asset, "provider");
   auto product =
-      parse_canonical<proto::Product>(chain.product_spec("provider", asset, "profiles").body, Code::E_FORMAT).value();
-  product.mutable_register_()->mutable_description()->set_personal_information(proto::PERSONAL_INFORMATION_PERSONAL);
+      parse_canonical<proto::Product>(chain.product_spec("provider", asset, "profiles").body, Code::E_FORMAT)
+          .value();
+  product.mutable_register_()->mutable_description()->set_personal_information(
+      proto::PERSONAL_INFORMATION_PERSONAL);
   OnSale sale{chain.made_by(spec("provider.cdo", kProduct, product))};
   chain.certify(sale.product, "provider");
-  sale.agreement = chain.made_by(chain.agreement_spec("provider", sale.product, all_to(chain.oid("provider"))));
+  sale.agreement =
+      chain.made_by(chain.agreement_spec("provider", sale.product, all_to(chain.oid("provider"))));
   sale.listing = chain.made_by(chain.listing_spec("provider", sale, 1'000));
   for (const char* recipient : {"buyer", "merchant"})
-    chain.must(spec("provider", kRecordAttest, attest_body(proto::ATTESTATION_KIND_RISK,
-        client_scope(sale.product, chain.oid("provider"), chain.oid(recipient)))));
+    chain.must(spec("provider", kRecordAttest,
+                    attest_body(proto::ATTESTATION_KIND_RISK,
+                                client_scope(sale.product, chain.oid("provider"), chain.oid(recipient)))));
   return sale;
 }
 

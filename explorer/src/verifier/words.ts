@@ -134,6 +134,7 @@ export const words = inBothLanguages(
     opened: "Certified",
     transferred: "Transferred",
     surrendered: "Surrendered",
+    seized: "Seized",
 
     audit: "Only the audit's checkpoint is proven",
     auditHow: "The findings are reported by the auditor, unverified.",
@@ -327,6 +328,7 @@ export const words = inBothLanguages(
     opened: "登记",
     transferred: "转让",
     surrendered: "放弃",
+    seized: "强制划转",
 
     audit: "仅审计所依据的检查点得到证明",
     auditHow: "审计结论由审计机构提供，未经验证。",

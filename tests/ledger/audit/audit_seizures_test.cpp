@@ -22,7 +22,8 @@ class PlantedSeizure : public ::testing::Test {
     return findings_in(chain);
   }
   // The seizure states 10 fen.
-  std::string seize(std::int64_t moved_minor, std::vector<std::string> signers = {"regulator.cdo", "broker"}) {
+  std::string seize(std::int64_t moved_minor,
+                    std::vector<std::string> signers = {"regulator.cdo", "broker"}) {
     proto::SeizureState state;
     state.set_regulator(chain.oid("regulator"));
     *state.mutable_seize() = seizure_body(chain, order, 10);

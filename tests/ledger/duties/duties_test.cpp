@@ -1,6 +1,6 @@
 // Duties to erase data and assess risks. Unless a test sets a calendar, only weekends are days off.
+#include "tests/ledger/chain_terms.h"
 #include "tests/ledger/duties/duty_market.h"
-#include "tests/ledger/proposals.h"
 #include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
@@ -16,7 +16,7 @@ class Duties : public DutyMarket {
 };
 
 TEST_F(Duties, recall_of_28_april_is_due_on_21_may) {
-  OFFICIAL
+  load_official_calendar(chain);
   const SubjectKey prompt = licence_key(started_delivery(chain, sale, "buyer"));
   const SubjectKey slow = licence_key(started_delivery(chain, sale, "merchant"));
   go_to("2026-04-28T15:00:00+08:00");
@@ -104,7 +104,8 @@ TEST_F(Duties, erasure_after_the_licence_covers_earlier_and_later_recalls) {
   chain.must(erasure_spec("buyer", licence));
   go_to("2026-07-02");
   recall(asset);
-  EXPECT_EQ(duties(licence), "buyer erase_after_licence 2026-07-30 done; buyer erase_after_recall 2026-06-22 late");
+  EXPECT_EQ(duties(licence),
+            "buyer erase_after_licence 2026-07-30 done; buyer erase_after_recall 2026-06-22 late");
 }
 
 TEST_F(Duties, rejected_erasure_reopens_and_needs_the_regulator) {
@@ -141,7 +142,8 @@ TEST_F(Duties, survive_suspension_and_exit) {
 TEST_F(Duties, later_withdrawals_reset_no_deadline) {
   const OnSale personal = consented_sale(chain);
   const ShortId source = only_input(chain, personal);
-  const SubjectKey licence = licence_key(started_delivery(chain, personal, "buyer")), cause = asset_key(source);
+  const SubjectKey licence = licence_key(started_delivery(chain, personal, "buyer")),
+                   cause = asset_key(source);
   const SubjectKey unrelated = grant_key(grant(asset, "buyer"));
   EXPECT_EQ(submit(erasure_spec("buyer", licence, cause)), "E_STATE") << "filed in advance";
   for (const char* day : {"2026-06-01", "2026-07-01"}) {
@@ -156,7 +158,8 @@ TEST_F(Duties, later_withdrawals_reset_no_deadline) {
   chain.must(erasure_spec("buyer", licence, cause));
   EXPECT_EQ(duties(licence), "buyer erase_after_withdrawal 2026-06-22 late");
   // In the same second as the erasure.
-  chain.must(spec("provider", kRecordAttest, attest_revoke_body(proto::ATTESTATION_KIND_BASIS, title_scope(source))));
+  chain.must(spec("provider", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_BASIS, title_scope(source))));
   EXPECT_EQ(duties(licence),
             "buyer erase_after_withdrawal 2026-06-22 late; buyer erase_after_withdrawal 2026-07-22 open");
 }
@@ -177,7 +180,8 @@ TEST_F(Duties, withdrawals_before_the_first_delivery_do_not_apply) {
     chain.must(consent_spec(only_input(chain, personal), 1));
   }
   for (std::size_t day = 0; day < contracts.size(); ++day)
-    EXPECT_EQ(duties(licence_key(contracts[day])), fmt::format("buyer erase_after_withdrawal 2026-06-{} open", day + 22));
+    EXPECT_EQ(duties(licence_key(contracts[day])),
+              fmt::format("buyer erase_after_withdrawal 2026-06-{} open", day + 22));
 }
 
 TEST_F(Duties, holders_of_important_data_assess_each_year) {
@@ -185,20 +189,24 @@ TEST_F(Duties, holders_of_important_data_assess_each_year) {
   body.mutable_description()->set_grade(5);
   const ShortId grid = certified(chain, "provider", body);
   EXPECT_EQ(duties(asset_key(grid)), "");
-  require_ok(chain.decide(parameter("risk_required", 0, 1)));
+  turn_on(chain, "risk_required");
   EXPECT_EQ(duties(asset_key(grid)), "provider assess_risk 2026-12-31 open");
   EXPECT_EQ(duties(asset_key(asset)), "");
   go_to("2027-01-01");
-  EXPECT_EQ(duties(asset_key(grid)), "provider assess_risk 2026-12-31 overdue; provider assess_risk 2027-12-31 open");
+  EXPECT_EQ(duties(asset_key(grid)),
+            "provider assess_risk 2026-12-31 overdue; provider assess_risk 2027-12-31 open");
   for (const std::uint32_t year : {2026U, 2027U})
-    chain.must(spec("provider", kRecordAttest,
-                    attest_body(proto::ATTESTATION_KIND_YEARLY_RISK, organisation_scope(chain.oid("provider"), year))));
-  EXPECT_EQ(duties(asset_key(grid)), "provider assess_risk 2026-12-31 late; provider assess_risk 2027-12-31 done");
+    chain.must(spec(
+        "provider", kRecordAttest,
+        attest_body(proto::ATTESTATION_KIND_YEARLY_RISK, organisation_scope(chain.oid("provider"), year))));
+  EXPECT_EQ(duties(asset_key(grid)),
+            "provider assess_risk 2026-12-31 late; provider assess_risk 2027-12-31 done");
 
   proto::RegSeize all = seizure_body(chain, chain.made_by(plain_freeze_spec(id_text(grid))));
   all.set_right(proto::RIGHT_KIND_HOLDING);
   chain.must(seizure_spec(all));
-  EXPECT_EQ(duties(asset_key(grid)), "broker assess_risk 2027-12-31 open") << "not the years before it held a share";
+  EXPECT_EQ(duties(asset_key(grid)), "broker assess_risk 2027-12-31 open")
+      << "not the years before it held a share";
 }
 
 class DutiesAfterUpgrade : public DutyMarket {
@@ -209,8 +217,9 @@ class DutiesAfterUpgrade : public DutyMarket {
 TEST_F(DutiesAfterUpgrade, start_no_earlier_clock_but_reach_earlier_recipients) {
   const ShortId terminated = started_delivery(chain, sale, "buyer", 1), revoked = grant(asset, "buyer", 1);
   const SubjectKey running = grant_key(grant(asset, "merchant", 1));
-  const std::vector keys{licence_key(terminated), grant_key(revoked),
-                         contract_key(chain.contract("provider", "buyer", sale.product, sale.agreement, {5}))};
+  const std::vector keys{
+      licence_key(terminated), grant_key(revoked),
+      contract_key(chain.contract("provider", "buyer", sale.product, sale.agreement, {5}))};
   chain.must(chain.terminate_spec({"provider", "buyer"}, terminated));
   chain.must(spec("provider", kLicence, taken_back_body(revoked)));
   EXPECT_EQ(submit(recall_spec(asset)), "E_TYPE");

@@ -54,8 +54,9 @@ TEST_F(Recalls, let_their_regulator_end_an_accepted_milestone) {
 }
 
 TEST_F(Seizures, move_shares_and_end_the_transfers_that_reserved_them) {
-  const ShortId request = chain.made_by(spec("provider.cdo", kRights,
-      transfer_body(chain, asset, "provider", {{"vendor-b", 1'000'000}}, 1'000'000), {"vendor-b.cdo"}));
+  const ShortId request = chain.made_by(
+      spec("provider.cdo", kRights,
+           transfer_body(chain, asset, "provider", {{"vendor-b", 1'000'000}}, 1'000'000), {"vendor-b.cdo"}));
   proto::RegSeize body = seizure_body(chain, chain.made_by(recall_spec(asset)));
   body.set_ppm(1'000'001);
   EXPECT_EQ(submit(seizure_spec(body)), "E_PPM");
@@ -68,7 +69,8 @@ TEST_F(Seizures, move_shares_and_end_the_transfers_that_reserved_them) {
   EXPECT_EQ(chain.read<proto::SeizureState>(seizure_key(rest))->seize().ppm(), 600'000U);
   EXPECT_EQ(submit(seizure_spec(body)), "E_NO_RIGHT");
   EXPECT_EQ(chain.open_items("broker"), 1U);
-  const auto lines = chain_of_title(chain.ledger().index().history(right_key(asset, 'O'), 0, 3).value()).value();
+  const auto lines =
+      chain_of_title(chain.ledger().index().history(right_key(asset, 'O'), 0, 3).value()).value();
   EXPECT_EQ(to_string(lines.at(2).step), "seized");
   EXPECT_EQ(lines.at(2).after, (HolderShares{{chain.oid("broker"), 1'000'000}}));
 }
@@ -76,8 +78,8 @@ TEST_F(Seizures, move_shares_and_end_the_transfers_that_reserved_them) {
 TEST_F(Seizures, require_a_standing_freeze_three_signatures_and_a_separate_custodian) {
   const ShortId order = chain.made_by(plain_freeze_spec(id_text(asset)));
   const proto::RegSeize body = seizure_body(chain, order);
-  for (const auto& [author, signer] : {
-           std::pair("regulator", "broker"), {"regulator.cdo", "broker"}, {"regulator", "regulator.cdo"}}) {
+  for (const auto& [author, signer] :
+       {std::pair("regulator", "broker"), {"regulator.cdo", "broker"}, {"regulator", "regulator.cdo"}}) {
     RecordSpec record = seizure_spec(body, author);
     record.signers = {signer};
     EXPECT_EQ(submit(record), "E_POLICY");
@@ -99,7 +101,8 @@ TEST_F(Seizures, cannot_defeat_another_regulators_freeze) {
   chain.fund("provider", 1);
   for (const bool is_money : {false, true}) {
     const std::string target = is_money ? chain.oid("provider") : id_text(sale.product);
-    const auto body = seizure_body(chain, chain.made_by(plain_freeze_spec(target, "fujian")), is_money ? 1 : 0);
+    const auto body =
+        seizure_body(chain, chain.made_by(plain_freeze_spec(target, "fujian")), is_money ? 1 : 0);
     const ShortId national = chain.made_by(is_money ? plain_freeze_spec(target) : recall_spec(asset));
     EXPECT_EQ(submit(seizure_spec(body, "fujian")), "E_SCOPE");
     chain.must(lifting_spec(national));
@@ -126,8 +129,8 @@ TEST_F(Seizures, take_available_money_and_then_suspense) {
 
 TEST_F(Seizures, rank_before_the_owners_debts_and_repay_none_of_the_custodians) {
   chain.fund("buyer", 1'001);
-  const ShortId event =
-      chain.settle_whole("provider", "buyer", chain.signed_contract(sale, "provider", "buyer", {1'000}), 1, 1'000);
+  const ShortId event = chain.settle_whole(
+      "provider", "buyer", chain.signed_contract(sale, "provider", "buyer", {1'000}), 1, 1'000);
   const ShortId order = chain.made_by(plain_freeze_spec(chain.oid("provider")));
   chain.must(chain.exchange_refund_spec("provider", event, 1'000));
   chain.must(seizure_spec(seizure_body(chain, order, 1'000)));

@@ -24,7 +24,8 @@ class DutiesApi : public testing::ApiServer {
   std::string listed(const std::string& query, const std::string& as = "auditor") {
     backend.finalise();
     std::string all;
-    for (auto page = get("/v1/duties?" + query, as).json();; page = get(testing::text(page, "next"), as).json()) {
+    for (auto page = get("/v1/duties?" + query, as).json();;
+         page = get(testing::text(page, "next"), as).json()) {
       for (const auto& one : page.at("recipients").as_array())
         all += "+" + chain.name_of(testing::text(one, "recipient")) + " ";
       for (const auto& one : page.at("duties").as_array())
@@ -91,7 +92,8 @@ TEST_F(DutiesApi, show_a_regulator_the_duties_of_its_own_recall_outside_its_scop
 }
 
 TEST_F(DutiesApi, reject_invalid_parameters) {
-  const auto freeze = ledger::reg_order_key(chain.made_by(fixtures::plain_freeze_spec(chain.oid("provider"))));
+  const auto freeze =
+      ledger::reg_order_key(chain.made_by(fixtures::plain_freeze_spec(chain.oid("provider"))));
   backend.finalise();
   for (const std::string& query : {std::string("status=x"), "of=" + freeze, "of=org/" + chain.oid("buyer"),
                                    "of=" + ledger::asset_key(ledger::ShortId{})})

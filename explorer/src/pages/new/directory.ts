@@ -41,7 +41,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "RegOrder",
     "Resolution",
   ],
-  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery"],
+  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery", "RegEnforcement"],
 };
 
 const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);

@@ -88,6 +88,7 @@ function columns({ id, names, rights }: Register, isSignedIn: boolean): Column<R
 function Basis({ row: { change, record }, isSignedIn }: { row: Row; isSignedIn: boolean }) {
   if (change.certificate) return <CertificateLink number={change.certificate} />;
   if (!record) return "—";
+  if (change.step === "seized") return <a href={addressOf("record", record)}>{words().seizure}</a>;
   return (
     <>
       <a href={addressOf("record", record)}>

@@ -7,6 +7,7 @@ import {
   type JsonObject,
   LedgerError,
   RightOpened,
+  RightSeized,
   RightSurrendered,
   RightTransferred,
   type TitleChange,
@@ -131,7 +132,7 @@ function changesIn(history: History): TitleChange[] {
   }
 }
 
-const effects = { 808: RightOpened, 1101: RightTransferred, 1102: RightSurrendered } as const;
+const effects = { 808: RightOpened, 1101: RightTransferred, 1102: RightSurrendered, 3307: RightSeized } as const;
 
 function eventOf({ seq, index, type, time_ms, fields }: HistoryRow): HistoryEvent {
   const message = effects[type as keyof typeof effects];

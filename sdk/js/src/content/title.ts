@@ -1,5 +1,5 @@
 // The chain of title of a right, out of its proven history: who gave what to whom, and who held how much after that.
-import { type Holder, RightOpened, RightSurrendered, RightTransferred } from "../generated/messages.ts";
+import { type Holder, RightOpened, RightSeized, RightSurrendered, RightTransferred } from "../generated/messages.ts";
 import type { HistoryEvent } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -7,7 +7,7 @@ import { LedgerError } from "../values/problem.ts";
 const wholePpm = 1_000_000;
 
 export interface TitleChange {
-  readonly step: "opened" | "transferred" | "surrendered";
+  readonly step: "opened" | "transferred" | "surrendered" | "seized";
   /** Index of its entry in the log. */
   readonly entry: bigint;
   readonly timeMs?: bigint;
@@ -63,6 +63,8 @@ function changeIn(event: HistoryEvent): Change {
   if (transferred) return { step: "transferred", ...transferred };
   const surrendered = contentAs(RightSurrendered, event.content);
   if (surrendered) return { step: "surrendered", ...surrendered };
+  const seized = contentAs(RightSeized, event.content);
+  if (seized) return { step: "seized", ...seized };
   throw contradiction(event, "is not one of a right's history");
 }
 

@@ -212,6 +212,10 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "key add": { args: "officer", values: { ...newKey, usage: "officer" } },
       "key rotate": { args: "officer", values: newKey },
       freeze: { args: asset, values: { subject: asset } },
+      "attest erasure": {
+        args: `${id("contract")} --after ${id("reg_order", 1)}`,
+        values: { "/scope.licence": id("licence"), "/scope.reg_order": id("reg_order", 1) },
+      },
       "node add": { args: "invite.json", values: { add: [{ ...member, role: "learner" }] } },
       "node replace": {
         args: "4 invite.json",
