@@ -3,13 +3,17 @@
 #include "ledger/attestations/assessments.h"
 #include "ledger/attestations/renewal.h"
 #include "ledger/duties/erasure.h"
+#include "ledger/security/exports.h"
+#include "ledger/security/personal_data.h"
+#include "ledger/security/risk.h"
 
 namespace circula::ledger {
 namespace {
 
 constexpr const AttestationRule* kAttestationRules[] = {
-    &kCredentialRule, &kCdoRule,       &kConformityRule, &kQualityRule,
-    &kComplianceRule, &kValuationRule, &kErasureRule,
+    &kCredentialRule, &kCdoRule,        &kConformityRule,       &kQualityRule,
+    &kComplianceRule, &kValuationRule,  &kDeidentificationRule, &kBasisRule,
+    &kRiskRule,       &kYearlyRiskRule, &kExportRule,           &kErasureRule,
 };
 
 Result<void> attest_any_kind(Execution& execution, const proto::Attest& body) {

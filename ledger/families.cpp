@@ -43,6 +43,7 @@
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_recovery.h"
 #include "ledger/money/payout_request.h"
+#include "ledger/security/security.h"
 #include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/contract.h"
@@ -98,6 +99,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kWithdrawalFamily, Feature::kDuties},
     {&kErasureFamily, Feature::kDuties},
     {&kYearlyRiskFamily, Feature::kDuties},
+    {&kSecurityFamily, Feature::kSecurityGates},
 };
 
 template <std::uint16_t version>

@@ -17,6 +17,21 @@
 namespace circula::cli {
 namespace {
 
+// The start of the command that issues the attestation of a task `attest_KIND`.
+std::string attest_command_row(const Shell& shell, const boost::json::object& task) {
+  const boost::json::object& scope = object_at(task, "scope");
+  if (scope.empty()) return {};
+  const std::string action = code_text(text_at(task, "action"));
+  std::vector<std::string> words{"submit", "attest", action.substr(action.find('_') + 1),
+                                 code_text(text_at(scope, "subject"))};
+  if (scope.contains("version"))
+    return "    " + tr("Engage an accredited assessor for version {} of {}.\n", number_at(scope, "version"),
+                       words.back());
+  if (scope.contains("recipient"))
+    words.insert(words.end(), {"--recipient", code_text(text_at(scope, "recipient"))});
+  return "  " + tr("  Next: {}\n", shell.next_command(std::move(words)) + " …");
+}
+
 std::string task_rows(Names& names, const std::string& id, const boost::json::object& task) {
   const auto label = [&](std::string_view list, std::string_view field) {
     return word_or(output_language(), list, text_at(task, field), code_text(text_at(task, field)));
@@ -41,7 +56,7 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
     text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
                         quoted_text(translated(text_at(blocked, "detail"))));
-  return text;
+  return text + attest_command_row(names.client().shell(), task);
 }
 
 std::string awaited_draft_rows(Names& names, const boost::json::object& subject) {

@@ -11,6 +11,9 @@ inline constexpr Field kClaimedStandards = {"--standards", "CODES",
                                             "Claim conformity to standards, such as \"GB/T 36344-2018\"",
                                             "standards", Form::kCodes};
 
+// A salted digest uses the salt in PATH.salt, which is created if missing.
+[[nodiscard]] Result<boost::json::object> digest_data_file(Making& making, const std::string& path,
+                                                           bool salted);
 // Adds to the body the digest and size of --content, and the sources.
 [[nodiscard]] Result<void> describe_data(Making& making);
 // The same below a name in the body.

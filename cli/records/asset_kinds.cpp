@@ -15,20 +15,6 @@
 namespace circula::cli {
 namespace {
 
-// Salted unless the data hold no personal information: whoever guesses them must not recognise the digest.
-Result<boost::json::object> content_digest(Making& making, const std::string& path) {
-  const std::string personal = making.arguments.text("personal");
-  const bool salted = personal != "none" && personal != "anonymised";
-  const std::string salt = path + ".salt";
-  CIRCULA_TRY(const auto digest, !salted        ? plain_digest(path)
-                                 : exists(salt) ? salted_digest(path, salt)
-                                                : make_salted_digest(path, salt));
-  if (salted)
-    making.shell.terminal().note(
-        tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt));
-  return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest.view())}};
-}
-
 // Of "derived:as-…" or "collected".
 Result<boost::json::array> sources(Making& making) {
   boost::json::array list;
@@ -46,11 +32,23 @@ Result<boost::json::array> sources(Making& making) {
 
 }  // namespace
 
+Result<boost::json::object> digest_data_file(Making& making, const std::string& path, bool salted) {
+  const std::string salt = path + ".salt";
+  CIRCULA_TRY(const auto digest, !salted        ? plain_digest(path)
+                                 : exists(salt) ? salted_digest(path, salt)
+                                                : make_salted_digest(path, salt));
+  if (salted)
+    making.shell.terminal().note(
+        tr("The digest's salt is in {}. Keep this file: the ledger does not store it.", salt));
+  return boost::json::object{{"suite", 1}, {"salted", salted}, {"digest", crypto::to_hex(digest.view())}};
+}
+
 Result<void> describe_data(Making& making) {
   if (!making.arguments.has("title") || !making.arguments.has("content"))
     return error(Code::E_USAGE, "an asset requires --title and --content, or --from-file with all fields");
   const std::string path = making.arguments.text("content");
-  CIRCULA_TRY(auto content, content_digest(making, path));
+  const std::string personal = making.arguments.text("personal");
+  CIRCULA_TRY(auto content, digest_data_file(making, path, personal != "none" && personal != "anonymised"));
   CIRCULA_TRY(auto from, sources(making));
   CIRCULA_TRY(const auto size_bytes, file_bytes(path));
   making.body["content"] = std::move(content);
@@ -151,8 +149,7 @@ constexpr Field kAssetFields[] = {
     {"--grade", "N", "Security grade: 1 to 4 for general data, 5 for important data (default: 1)", "grade",
      Form::kNumber, "1"},
     {"--personal", "KIND",
-     "Personal information, such as none (default), anonymised or deidentified. The digest is salted except "
-     "for none and anonymised",
+     "Personal information: none (default), anonymised or, from rules 3, deidentified, personal or sensitive",
      "personal_information", Form::kText, "none"},
     {"--persons", "N", "Approximate number of people in the data: 100, 1000, 10000, 100000 or 1000000",
      "data_subjects_bucket", Form::kNumber},

@@ -4,6 +4,7 @@
 #include <array>
 #include <boost/json.hpp>
 #include <limits>
+#include <set>
 
 #include "cli/records/record_kind.h"
 #include "cli/shell/shell.h"
@@ -84,6 +85,30 @@ Result<boost::json::array> inputs_of(Names& names, const std::string& own,
   return list;
 }
 
+// A default below the inputs would register a version that cannot be used without an assessor.
+Result<void> inherit_classification(Making& making, const boost::json::array& inputs) {
+  std::uint64_t grade = 1;
+  std::set<std::string> levels;
+  for (const boost::json::value& input : inputs) {
+    const std::string id = text_at(object_in(input), "subject");
+    const std::uint64_t version = number_at(object_in(input), "version");
+    const auto fields =
+        making.names.fields(version == 0 ? "asset/" + id : fmt::format("product/{}/{}", id, version));
+    if (!fields && fields.error().code == Code::E_NOT_FOUND)
+      continue;  // the ledger's refusal names the input
+    if (!fields) return fields.error();
+    const boost::json::object& described = object_at(*fields, "description");
+    grade = std::max(grade, number_at(described, "grade"));
+    levels.insert(text_at(described, "personal_information"));
+  }
+  boost::json::object& description = making.body["description"].as_object();
+  if (!making.typed.has("grade")) description["grade"] = grade;
+  for (const char* level : {"deidentified", "personal", "sensitive"}) {
+    if (levels.contains(level) && !making.typed.has("personal")) description["personal_information"] = level;
+  }
+  return {};
+}
+
 Result<void> describe_product(Making& making) {
   const Arguments& arguments = making.arguments;
   for (const char* needed : {"title", "kind", "input", "process"}) {
@@ -92,6 +117,7 @@ Result<void> describe_product(Making& making) {
   }
   CIRCULA_TRY(const auto home, making.shell.home());
   CIRCULA_TRY(auto inputs, inputs_of(making.names, home.settings.oid, arguments.list("input")));
+  CIRCULA_TRY(inherit_classification(making, inputs));
   making.body["description"].as_object()["inputs"] = std::move(inputs);
   return {};
 }
@@ -172,9 +198,13 @@ constexpr Field kProductFields[] = {
     {"--process", "FILE", "Description of the processing; the ledger stores only its digest",
      "description.process", Form::kFile, kChecked},
     {"--schema", "FILE", "Data schema; the ledger stores only its digest", "description.schema", Form::kFile},
-    {"--grade", "N", "Security grade, 1 to 5 and no lower than any input's (default: 1)", "description.grade",
-     Form::kNumber, "1"},
-    {"--personal", "KIND", "Personal information: none (default) or anonymised",
+    {"--grade", "N",
+     "Security grade, 1 to 5 (default: the highest of the inputs). A lower classification than an input's "
+     "requires rules 3 and `attest deidentification`",
+     "description.grade", Form::kNumber, "1"},
+    {"--personal", "KIND",
+     "Personal information: none, anonymised, deidentified, personal or sensitive (default: that of the most "
+     "personal input, or none)",
      "description.personal_information", Form::kText, "none"},
     {"--unit", "UNIT", "Pricing unit: file (default), call, row, mb, seat or month", "description.unit",
      Form::kText, "file"},

@@ -106,24 +106,12 @@ Result<void> fill_body(const RecordKind& kind, Names& names, const Arguments& ar
 }  // namespace
 
 std::span<const KindGroup> record_kinds() {
-  static const std::array kGroups{asset_kinds(),
-                                  title_kinds(),
-                                  certificate_kinds(),
-                                  registrar_kinds(),
-                                  attest_kinds(),
-                                  licence_kinds(),
-                                  purchased_licence_kinds(),
-                                  market_kinds(),
-                                  order_kinds(),
-                                  trade_kinds(),
-                                  money_kinds(),
-                                  income_kinds(),
-                                  member_kinds(),
-                                  control_kinds(),
-                                  regulation_kinds(),
-                                  recall_kinds(),
-                                  govern_kinds(),
-                                  other_kinds()};
+  static const std::array kGroups{
+      asset_kinds(),  title_kinds(),    certificate_kinds(), registrar_kinds(),
+      attest_kinds(), security_kinds(), licence_kinds(),     purchased_licence_kinds(),
+      market_kinds(), order_kinds(),    trade_kinds(),       money_kinds(),
+      income_kinds(), member_kinds(),   control_kinds(),     regulation_kinds(),
+      recall_kinds(), govern_kinds(),   other_kinds()};
   return kGroups;
 }
 
@@ -170,7 +158,7 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   CIRCULA_TRY(const auto home, shell.home());
   const Arguments arguments = with_defaults(kind, given, home.settings.oid);
   CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
-  Making making{shell, names, arguments, record, object_below(record.body, kind.operation)};
+  Making making{shell, names, arguments, record, object_below(record.body, kind.operation), given};
   if (kind.complete == nullptr) return record;
   CIRCULA_TRY(kind.complete(making));
   return record;

@@ -40,7 +40,8 @@ struct Making {
   Names& names;
   const Arguments& arguments;  // with defaults
   RecordInput& record;
-  boost::json::object& body;  // the operation's object in it
+  boost::json::object& body;           // the operation's object in it
+  const Arguments& typed = arguments;  // without defaults
 };
 
 // 8, or {8, 2} for version 2.
@@ -77,6 +78,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup regulation_kinds();
 [[nodiscard]] KindGroup recall_kinds();
 [[nodiscard]] KindGroup attest_kinds();
+[[nodiscard]] KindGroup security_kinds();
 [[nodiscard]] KindGroup licence_kinds();
 [[nodiscard]] KindGroup purchased_licence_kinds();
 [[nodiscard]] KindGroup market_kinds();

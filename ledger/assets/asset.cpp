@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/freeze_scope.h"
+#include "ledger/assets/protection.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -168,6 +169,12 @@ Result<void> check_sources(Execution& execution, const proto::AssetDescription& 
       return error(Code::E_GRADE_LOWERED,
                    fmt::format("the grade must be at least {}, the grade of a source", found->grade()),
                    "description.grade");
+    if (is_less_personal(description.personal_information(),
+                         found->asset()->description().personal_information()))
+      return error(Code::E_GRADE_LOWERED,
+                   "an asset cannot be less personal than its source; register de-identified or anonymised "
+                   "data as a product",
+                   "description.personal_information");
     sources.insert(source.asset());
   }
   return check_freezes_reach(execution, sources, "description.sources");
@@ -259,10 +266,11 @@ Result<void> apply_for(Execution& execution, const proto::AssetDescription& desc
   const SubjectKey key = asset_key(execution.new_id());
   if (read_registered(execution, execution.new_id()))
     return error(Code::E_DUPLICATE, fmt::format("{} or a product with the same id already exists", key));
-  if (auto good = check_registrable(description); !good) return good;
+  CIRCULA_TRY(check_registrable(execution, description));
   auto taken = execution.rules().has(Feature::kTitles) ? list_title(execution, description, title)
                                                        : take_content(execution, description, key);
   if (!taken) return taken;
+  protect_asset(execution, description);
 
   proto::AssetRegistered effect;
   effect.set_applicant(applicant);
@@ -281,10 +289,11 @@ bool has_published_source(const proto::AssetDescription& description) {
   });
 }
 
-Result<void> check_registrable(const proto::AssetDescription& description) {
+Result<void> check_registrable(const Execution& execution, const proto::AssetDescription& description) {
   if (description.grade() == kGradeCore)
     return error(Code::E_CORE_DATA, "core data (grade 6) cannot be registered", "description.grade");
-  if (is_impersonal(description.personal_information())) return {};
+  if (is_impersonal(description.personal_information()) || execution.rules().has(Feature::kSecurityGates))
+    return {};
   return error(Code::E_NO_BASIS, "no lawful basis is recorded for the personal information",
                "description.personal_information");
 }

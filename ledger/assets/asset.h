@@ -3,7 +3,7 @@
 // applied -> notice -> certified -> revoked, or refused before it is certified; record 8 makes these steps
 // (certificate.h). Each right that an organisation holds is an open item, until the certificate is revoked.
 //
-// Invariants: 1. no core data, and no personal data without a lawful basis; 2. an unsalted content digest
+// Invariants: 1. no core data, and no certified personal data without a lawful basis; 2. an unsalted content digest
 // belongs to one asset that is neither refused nor revoked, but for derived assets; 3. each source that is
 // an asset was certified and in force, and open to the applicant, when it was named.
 #pragma once
@@ -33,9 +33,10 @@ inline constexpr std::uint32_t kGradeCore = 6;
                                             const proto::AssetDescription& description);
 // Whether any of it was published by others.
 [[nodiscard]] bool has_published_source(const proto::AssetDescription& description);
-// Core data is not registered, nor is personal data without a lawful basis: E_CORE_DATA, E_NO_BASIS.
-[[nodiscard]] Result<void> check_registrable(const proto::AssetDescription& description);
-// Each source is in force and open to the applicant, and of no higher grade: E_SOURCE, E_GRADE_LOWERED.
+// Refuses core data and, before rules 3, personal data: E_CORE_DATA, E_NO_BASIS.
+[[nodiscard]] Result<void> check_registrable(const Execution& execution,
+                                             const proto::AssetDescription& description);
+// Each source is in force and open to the applicant, and not classified higher: E_SOURCE, E_GRADE_LOWERED.
 [[nodiscard]] Result<void> check_sources(Execution& execution, const proto::AssetDescription& description,
                                          const std::string& applicant);
 // The author applies for what is described. `title`: what the application says beside it, since rules 2.

@@ -245,6 +245,22 @@ Result<void> check_title(Execution& execution, const Registered& subject, const 
       "issue.subject");
 }
 
+// A first holder that did not apply receives the data from the applicant.
+Result<void> permit_first_holders(Execution& execution, const Registered& subject,
+                                  const std::vector<Table>& tables) {
+  const proto::TitleState title = title_of(execution, subject);
+  std::set<std::string> permitted(title.applicants().begin(), title.applicants().end());
+  for (const Table& table : tables) {
+    for (const proto::Holder& holder : table.holders) {
+      if (!permitted.insert(holder.oid()).second) continue;
+      CIRCULA_TRY(execution.permit(Action::kProvide,
+                                   Target::title(subject.id()).provided(subject.applicant(), holder.oid()),
+                                   table.field));
+    }
+  }
+  return {};
+}
+
 void write_issued_title(Execution& execution, const Registered& subject, const Issue& issue) {
   proto::TitleState title = title_of(execution, subject);
   title.set_ends_s(issue.valid_to_s);
@@ -294,6 +310,7 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
     if (!of_title) return of_title.error();
     tables.swap(*of_title);
     if (auto good = check_title(execution, *subject, issue); !good) return good;
+    CIRCULA_TRY(permit_first_holders(execution, *subject, tables));
   }
   for (const Table& table : tables) {
     if (auto good = check_whole(table); !good) return good;

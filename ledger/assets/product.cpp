@@ -8,6 +8,7 @@
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/product_lineage.h"
+#include "ledger/assets/protection.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
@@ -54,10 +55,11 @@ Result<void> check_description(std::uint32_t rules, const proto::ProductDescript
 }
 
 // What is asked of every version once its inputs are known.
-Result<void> check_grade(const proto::ProductDescription& description, const Lineage& lineage,
-                         const std::string& field) {
+Result<void> check_grade(const Execution& execution, const proto::ProductDescription& description,
+                         const Lineage& lineage, const std::string& field) {
   if (description.grade() == kGradeCore)
     return error(Code::E_CORE_DATA, "core data (grade 6) cannot be registered", field + ".grade");
+  if (execution.rules().has(Feature::kSecurityGates)) return {};
   if (!is_impersonal(description.personal_information()))
     return error(Code::E_NO_BASIS, "no lawful basis is recorded for the personal information",
                  field + ".personal_information");
@@ -106,7 +108,8 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
   if (read_registered(execution, id))
     return error(Code::E_DUPLICATE,
                  fmt::format("{} or an asset with the same id already exists", product_key(id)));
-  if (auto good = check_grade(description, *lineage, field); !good) return good;
+  CIRCULA_TRY(check_grade(execution, description, *lineage, field));
+  CIRCULA_TRY(protect_version(execution, id, 1, description, *lineage, field));
   CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));
   proto::ProductState state;
   state.set_maker(maker);
@@ -160,7 +163,10 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
     return error(Code::E_VERSION,
                  fmt::format("the next version must be {}, not {}", state->versions() + 1, body.version()),
                  "version.version");
-  if (auto good = check_grade(description, *lineage, field); !good) return good;
+  CIRCULA_TRY(check_grade(execution, description, *lineage, field));
+  CIRCULA_TRY(protect_version(execution, id, body.version(), description, *lineage, field));
+  CIRCULA_TRY(
+      execution.permit(Action::kAddVersion, Target::at_version(id, body.version()), field + ".inputs"));
   CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));
   if (!lineage->licensed.empty()) {
     proto::TitleState title = title_of(execution, Registered(id, *state));

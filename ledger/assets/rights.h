@@ -49,7 +49,7 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
 // The ppm sum to 1,000,000.
 [[nodiscard]] bool is_whole(const google::protobuf::RepeatedPtrField<proto::Holder>& holders);
 
-// Runs the guards for each recipient that would become a holder of right U.
+// Runs the guards for each recipient that would become a holder of the right.
 [[nodiscard]] Result<void> permit_recipients(
     Execution& execution, const ShortId& subject, proto::RightKind right, const std::string& from,
     const google::protobuf::RepeatedPtrField<proto::Holder>& recipients, const std::string& field);

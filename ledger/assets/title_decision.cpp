@@ -152,7 +152,12 @@ Result<void> adopt(Execution& execution, const proto::TitleAdoption& body) {
       !good)
     return good;
   if (auto signed_by = require_adopter(execution, body); !signed_by) return signed_by;
-  if (auto good = check_registrable(body.description()); !good) return good;
+  CIRCULA_TRY(check_registrable(execution, body.description()));
+  if (!is_impersonal(body.description().personal_information()))
+    return error(Code::E_NO_BASIS,
+                 "personal data cannot be adopted; apply with `circula submit title apply`, then file its "
+                 "lawful basis",
+                 "description.personal_information");
   if (auto good = check_sources(execution, body.description(), body.applicant()); !good) return good;
   proto::TitleState title;
   title.add_applicants(body.applicant());

@@ -73,6 +73,8 @@ std::set<std::string> title_owners(Execution& execution, const ShortId& title) {
 Result<std::set<std::string>> find_clients(Execution& execution, const proto::AttestationScope& scope) {
   if (scope.subject().empty()) return std::set{scope.organisation()};
   CIRCULA_TRY(const auto title, find_registered(execution, scope.subject(), "scope.subject"));
+  // Such a filing serves only its own client, which may be a lender, or a seller that has since transferred its share.
+  if (!scope.recipient().empty()) return std::set{scope.client()};
   if (const std::string& client = scope.client(); !client.empty()) {
     if (title_owners(execution, title.id()).contains(client) || is_current_licensee(execution, title, client))
       return std::set{client};

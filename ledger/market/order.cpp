@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
@@ -175,6 +176,8 @@ Result<void> accept(Execution& execution, const proto::OrderAccept& body) {
     return active.error();
   if (auto good = check_saleable(execution, *listing, "accept.order"); !good) return good;
   if (auto good = check_seller(execution, *order, *listing); !good) return good;
+  CIRCULA_TRY(
+      execution.permit(Action::kProvide, ordered_from(*order, execution.author_oid()), "accept.order"));
   order->set_seller(execution.author_oid());
   order->set_status(proto::ORDER_STATUS_ACCEPTED);
   proto::OrderAccepted effect;
@@ -278,6 +281,11 @@ const Family kOrderFamily = {"order",
                              kOrderDueRules,
                              {},
                              task_rule<proto::OrderState, waits, order_tasks>};
+
+Target ordered_from(const proto::OrderState& order, const std::string& seller) {
+  return Target::at_version(short_id(order.product()), order.product_version())
+      .provided(seller, order.buyer(), {order.purpose()});
+}
 
 bool can_be_contracted(const proto::OrderState& order, std::int64_t time_s) {
   return order.status() == proto::ORDER_STATUS_ACCEPTED && time_s < order.open_until_s();

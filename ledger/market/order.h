@@ -29,4 +29,7 @@ inline constexpr std::uint16_t kDueOrderOver = 1601;
 void mark_contracted(Execution& execution, const ShortId& order, proto::OrderState state,
                      const ShortId& contract);
 
+// The target of Action::kProvide when this seller accepts the order.
+[[nodiscard]] Target ordered_from(const proto::OrderState& order, const std::string& seller);
+
 }  // namespace circula::ledger

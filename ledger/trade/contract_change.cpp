@@ -67,6 +67,7 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
   const auto licence = execution.read<proto::LicenceState>(licence_key(live.id));
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(contract.product()),
                               licence->product_version(), "amend.contract"));
+  CIRCULA_TRY(permit_licensed_sale(execution, *licence, "amend.contract"));
   const LedgerAgreements agreements(execution);
   for (int item = 0; item < contract.agreements_size(); ++item) {
     const proto::AgreementState* agreement =

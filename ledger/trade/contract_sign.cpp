@@ -184,6 +184,7 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
   pin_versions(execution, id, {state.agreements(), state.versions()});
   mark_contracted(execution, short_id(body.order()), *order, id);
   const proto::LicenceState licence = licence_of(id, body, *order);
+  CIRCULA_TRY(permit_licensed_sale(execution, licence, "sign.licence"));
   grant_licence(execution, id, licence);
   index_purchase(execution, licence);
   proto::ContractSigned effect;

@@ -189,6 +189,12 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   state.set_licensee(body.licensee());
   *state.mutable_terms() = body.terms();
   state.set_royalty_ppm(body.royalty_ppm());
+  const auto& purposes = body.terms().purposes();
+  CIRCULA_TRY(
+      execution.permit(Action::kProvide,
+                       Target::title(lending->subject.id())
+                           .provided(state.licensor(), body.licensee(), {purposes.begin(), purposes.end()}),
+                       "grant.licensee"));
   proto::LentRight lent;
   lent.set_grant(std::string(execution.new_id().text()));
   lent.set_below(body.grant());

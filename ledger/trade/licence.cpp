@@ -179,8 +179,18 @@ Result<void> permit_on_contract(Execution& execution, Action action, const Short
   // Earlier rules have no guards, and their read sets must not gain the licence.
   if (!execution.rules().has(Feature::kFreezes)) return {};
   const proto::LicenceState state = licence_of(execution, contract);
-  return execution.permit(action, Target::at_version(short_id(state.product()), state.product_version()),
-                          field);
+  return execution.permit(
+      action, Target::at_version(short_id(state.product()), state.product_version()).under(contract), field);
+}
+
+Result<void> permit_licensed_sale(Execution& execution, const proto::LicenceState& licence,
+                                  const std::string& field) {
+  const auto& purposes = licence.terms().purposes();
+  return execution.permit(
+      Action::kProvide,
+      Target::at_version(short_id(licence.product()), licence.product_version())
+          .provided(licence.licensor(), licence.licensee(), {purposes.begin(), purposes.end()}),
+      field);
 }
 
 void activate_licence(Execution& execution, const ShortId& licence) {

@@ -42,4 +42,8 @@ void activate_licence(Execution& execution, const ShortId& licence);
 // Nothing will be delivered. A licence that was active runs on until its end.
 void terminate_licence(Execution& execution, const ShortId& licence);
 
+// Runs the guards of Action::kProvide for a contract's licence.
+[[nodiscard]] Result<void> permit_licensed_sale(Execution& execution, const proto::LicenceState& licence,
+                                                const std::string& field);
+
 }  // namespace circula::ledger

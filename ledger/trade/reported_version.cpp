@@ -21,6 +21,10 @@ Result<void> pin_reported_version(Execution& execution, const proto::ContractRep
   if (!execution.rules().has(Feature::kCheckedReports)) return {};
   const ShortId id = short_id(report.product());
   const auto product = execution.read<proto::ProductState>(product_key(id));
+  CIRCULA_TRY(execution.permit(
+      Action::kProvide,
+      Target::at_version(id, product ? product->versions() : 0).provided(report.seller(), report.buyer()),
+      "report.product"));
   if (!product) return {};
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, id, product->versions(), "report.product"));
   CIRCULA_TRY(

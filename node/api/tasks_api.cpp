@@ -120,6 +120,10 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
   if (task.milestone != 0) view["milestone"] = task.milestone;
   if (task.due_ms != 0) put_time(view, "due", task.due_ms);
   if (!task.otherwise.empty()) view["otherwise"] = task.otherwise;
+  if (!task.scope.empty()) {
+    boost::json::object& scope = view["scope"].emplace_object();
+    for (const auto& [field, value] : task.scope) scope[field] = value;
+  }
   if (!task.permitted)
     view["blocked"] = boost::json::object{{"code", ledger::name(task.permitted.error().code)},
                                           {"detail", task.permitted.error().detail}};

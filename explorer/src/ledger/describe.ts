@@ -31,7 +31,8 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 // docs/reference/records/common.md, "Subject visibility"
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
-  attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant royalties`.split(
+  attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant
+  protection royalties`.split(
     /\s+/,
   );
 
