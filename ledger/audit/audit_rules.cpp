@@ -11,6 +11,7 @@
 #include "ledger/audit/audit_assessors.h"
 #include "ledger/audit/audit_controls.h"
 #include "ledger/audit/audit_duties.h"
+#include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
@@ -157,6 +158,7 @@ AuditRules audit_rules() {
   rules.push_back(make_key_recoveries_rule());
   rules.push_back(make_trade_patterns());
   rules.push_back(std::make_unique<ApprovalAudit>());
+  rules.push_back(make_gates_rule());
   rules.push_back(make_assessors_rule());
   rules.push_back(make_controls_rule());
   rules.push_back(make_seizures_rule());

@@ -10,7 +10,8 @@ CheckedChain::CheckedChain(std::uint32_t rules, proto::Profile profile)
                  .profile = profile,
                  .rules = rules,
                  .voters = 3,
-                 .owners = {"exchange", "exchange-2", "bank"}}) {
+                 .owners = {"exchange", "exchange-2", "bank"},
+                 .scopes = {{"buyer", {"81", ""}}}}) {  // abroad
   keep();
   run_only({});
 }

@@ -21,7 +21,7 @@ void org_register(Turn& t, proto::Org& body) {
 void org_update(Turn& t, proto::OrgUpdate& op) {
   op.set_oid(t.signer(t.anybody()));
   *op.mutable_profile() = t.read<proto::OrgState>(org_key(op.oid())).profile();
-  op.mutable_profile()->set_region(t.one_of({"35", "44"}));
+  op.mutable_profile()->set_region(t.one_of({"35", "44", "81"}));
   if (t.cheats()) op.mutable_profile()->set_parent(t.anybody());
 }
 

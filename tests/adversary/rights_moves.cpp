@@ -1,4 +1,5 @@
 // RIGHTS, LICENCE, PRODUCT and REG_ORDER.
+#include "ledger/assets/protection.pb.h"
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/trade/lending.pb.h"
 #include "ledger/trade/purchased_licence.pb.h"
@@ -73,6 +74,9 @@ proto::ProductDescription made_of(Turn& t, const std::string& title) {
     proto::ProductInput& input = *made.add_inputs();
     input.set_subject(id);
     input.set_weight_ppm(1'000);
+    if (const auto protection = t.read<proto::ProtectionState>("protection", id);
+        !protection.assets().empty() && !t.one_in(3))
+      made.set_personal_information(protection.personal_information());
     if (const std::uint32_t versions = t.registration(id).versions(); versions != 0)
       input.set_version(static_cast<std::uint32_t>(t.world.draw.between(1, versions)));
     const bool holds = std::ranges::count(t.holders(id, 'U'), t.attempt.signers.front()) != 0;

@@ -110,13 +110,27 @@ class Player {
   }
 
   void pursue(Task task) {
-    while (play(versions_of(task.rest.front()), task.focus)) {
+    while (play_through_gates(task.rest.front(), task.focus)) {
       task.rest.pop_front();
       if (task.rest.empty()) return;
       if (draw_.one_in(5)) interfere(task);
       if (draw_.one_in(16)) return paused_.push_back(std::move(task));
     }
     if (!task.focus.empty() && draw_.one_in(3)) paused_.push_back(std::move(task));
+  }
+
+  // Supplies the attestation that a refusal asks for, and tries again.
+  bool play_through_gates(const std::string& operation, Focus& focus, int retries = 2) {
+    static const std::map<Code, std::string> remedies{{Code::E_NO_BASIS, "ATTEST basis"},
+                                                      {Code::E_GRADE_LOWERED, "ATTEST deidentification"},
+                                                      {Code::E_ASSESS_MISSING, "ATTEST risk"},
+                                                      {Code::E_EXPORT, "ATTEST export"},
+                                                      {Code::E_CRED, "ATTEST credential"}};
+    if (play(versions_of(operation), focus)) return true;
+    const auto remedy = remedies.find(last_outcome_);
+    return retries > 0 && remedy != remedies.end() &&
+           play_through_gates(remedy->second, focus, retries - 1) &&
+           play_through_gates(operation, focus, retries - 1);
   }
 
   // A regulator steps in, or a member does something else with the object of the workflow's next move.

@@ -17,6 +17,11 @@ proto::AssetDescription some_data(Turn& t) {
     data.mutable_sources(0)->set_asset(t.world.pick("asset"));
     t.honest_if(t.read<proto::TitleState>("title", data.sources(0).asset()).lent().empty());
   }
+  if (t.world.chain.ledger().rules().has(Feature::kSecurityGates) && t.one_in(5)) {
+    data.set_personal_information(
+        t.one_of({proto::PERSONAL_INFORMATION_PERSONAL, proto::PERSONAL_INFORMATION_SENSITIVE}));
+    data.mutable_content()->set_salted(true);
+  }
   return data;
 }
 

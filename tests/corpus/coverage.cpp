@@ -21,9 +21,10 @@ struct CodeVersions {
 };
 constexpr CodeVersions kCodeVersions[] = {
     // Only a scenario file can give two events one id. On the ledger an event has the id of its record.
-    {Code::E_DUP_EVENT, 0, 0}, {Code::E_FROZEN, 2},        {Code::E_OBJECTION_OPEN, 2},
-    {Code::E_RIGHT_SOURCE, 2}, {Code::E_ROYALTY_BELOW, 2}, {Code::E_STANDING, 2},
-    {Code::E_STOPPED, 2},      {Code::E_CRED, 3},          {Code::E_ASSESS_MISSING, 3},
+    {Code::E_DUP_EVENT, 0, 0},      {Code::E_FROZEN, 2},        {Code::E_OBJECTION_OPEN, 2},
+    {Code::E_RIGHT_SOURCE, 2},      {Code::E_ROYALTY_BELOW, 2}, {Code::E_STANDING, 2},
+    {Code::E_STOPPED, 2},           {Code::E_EXPORT, 3},        {Code::E_ROUTE, 3},
+    {Code::E_ASSESSOR_ROTATION, 3}, {Code::E_CRED, 3},          {Code::E_ASSESS_MISSING, 3},
 };
 
 constexpr const char* kConfigurationCase = "block configuration";

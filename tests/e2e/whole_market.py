@@ -56,6 +56,7 @@ class Market:
         self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
         self.assess(asset)
+        self.sell_personal_data()
         self.dispute(asset)
         self.close_month(agreement)
 
@@ -93,11 +94,7 @@ class Market:
                               "--forum", "@arbitrator", "--text", self.file("contract"))
         self.submit("bank", "funds-in", "@buyer", "--exchange", "@exchange-a", "--amount", "20000.00", "--reference",
                     "T-1", "--value-date", "2020-01-01")
-        self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
-        self.submit("provider", "delivery", "start", contract, "--provider-process", "out", "--consumer-process", "in")
-        self.submit("provider", "delivery", "complete", contract, "--content", self.file("index"))
-        self.submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980_000)
-        self.submit("exchange-a", "settle", contract, "--amount", "10000.00", "--invoice", self.file("invoice"))
+        self.perform(contract, "10000.00")
         now = re.sub(r"\.\d+", "", self.run("provider", "clock")["ledger_time"])
         reported = self.agree(["provider", "buyer"], "contract", self.file({"report": {
             "seller": "@provider", "buyer": "@buyer", "product": product, "signed_at": now, "currency": "CNY",
@@ -112,6 +109,48 @@ class Market:
         self.submit("vendor-b", "payout", "order", "--exchange", "@exchange-a", "--amount", "1.00", "--account",
                     "ICBC 4711")
         return asset, agreement
+
+    def perform(self, contract, amount):
+        self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
+        self.submit("provider", "delivery", "start", contract, "--provider-process", "out", "--consumer-process", "in")
+        self.submit("provider", "delivery", "complete", contract, "--content", self.file("index"))
+        self.submit("buyer", "acceptance", "accept", contract, "--score-ppm", 980_000)
+        self.submit("exchange-a", "settle", contract, "--amount", amount, "--invoice", self.file("invoice"))
+
+    def sell_personal_data(self):
+        """From a personal asset to a settled sale abroad, following the tasks that the gates create."""
+        def attestations_for(what):
+            tasks = [task for subject in self.run("provider", "tasks", what)["subjects"] for task in subject["tasks"]]
+            return [(task["action"], task["scope"]["subject"]) for task in tasks if "scope" in task]
+
+        asset = self.submit("provider", "title", "apply", "--title", "Loans", "--personal", "personal", "--grade", 3,
+                            "--content", self.file("loans"))
+        assert attestations_for(asset) == [("attest_basis", asset)]
+        self.submit("provider", "attest", "basis", asset, "--ground", "consent", "--persons", 60_000, "--purposes",
+                    "credit", "--document", self.file("consents"))
+        self.certify(asset)
+        # The product inherits the grade and the level of personal information.
+        product = self.submit("provider", "product", "--title", "Credit scores", "--kind", "dataset", "--input", asset,
+                              "--process", self.file("scoring"))
+        self.certify(product)
+        steps = [{"split": {"payees": [{"party": "@provider", "share_ppm": 1_000_000}]}}]
+        agreement = self.submit("provider", "agreement", self.file({"register": {
+            "version": 1, "product": product, "currency": "CNY",
+            "terms": {"rounding": "largest_remainder", "steps": steps}}}))
+        listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
+                             "--agreement", agreement, "--price", "100.00", "--offer", self.file("offer"))
+        self.agree(["buyer", "exchange-a"], "org", "update", "--region", "81")
+        order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--open-until", "2030-01-01")
+        assert attestations_for(order) == [("attest_risk", product), ("attest_export", product)]
+        self.submit("provider", "attest", "risk", product, "--recipient", "@buyer", "--document", self.file("risk"))
+        self.submit("provider", "attest", "export", product, "--recipient", "@buyer", "--route", "exempt", "--persons",
+                    60_000, "--document", self.file("filing"))
+        self.submit("provider", "order", "accept", order)
+        # The buyer can draft and sign although it cannot read the basis.
+        contract = self.agree(["buyer", "provider", "exchange-a"], "contract", "sign", order, "--acts", "query",
+                              "--to", "2030-01-01", "--milestone", "100.00@2029-01-01", "--acceptance-days", 5,
+                              "--forum", "@arbitrator", "--text", self.file("contract"))
+        self.perform(contract, "100.00")
 
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""

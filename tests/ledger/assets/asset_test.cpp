@@ -48,25 +48,27 @@ TEST(AssetRegister, important_data_needs_an_officer_too_and_core_data_stays_out)
   EXPECT_EQ(outcome(chain, spec("provider.cdo", kAssetRegister, body, {"provider"})), "E_FORMAT");
 }
 
-TEST(AssetRegister, personal_data_has_no_basis_here_and_its_digest_is_salted) {
+TEST(AssetRegister, personal_data_needs_rules_3_and_a_salted_digest) {
+  const std::string applied =
+      has_feature(TestChain::usual_rules(), Feature::kSecurityGates) ? "E_OK" : "E_NO_BASIS";
   using D = proto::AssetDescription;
   EXPECT_EQ(altered([](D& d) {
               d.set_personal_information(proto::PERSONAL_INFORMATION_PERSONAL);
               d.mutable_content()->set_salted(true);
             }),
-            "E_NO_BASIS");
+            applied);
   EXPECT_EQ(altered([](D& d) {
               d.set_personal_information(proto::PERSONAL_INFORMATION_SENSITIVE);
               d.mutable_content()->set_salted(true);
             }),
-            "E_NO_BASIS");
+            applied);
   EXPECT_EQ(altered([](D& d) { d.set_personal_information(proto::PERSONAL_INFORMATION_DEIDENTIFIED); }),
             "E_PI_FIELD");
   EXPECT_EQ(altered([](D& d) {
               d.set_personal_information(proto::PERSONAL_INFORMATION_DEIDENTIFIED);
               d.mutable_content()->set_salted(true);
             }),
-            "E_NO_BASIS")
+            applied)
       << "de-identified data is personal information still";
   EXPECT_EQ(altered([](D& d) { d.set_asset_class(proto::ASSET_CLASS_PERSONAL); }), "E_FORMAT");
   EXPECT_EQ(altered([](D& d) {

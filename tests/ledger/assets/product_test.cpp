@@ -235,7 +235,9 @@ TEST_F(Products, have_at_least_the_grade_of_their_inputs) {
   const ShortId graded = certified(chain_, "provider", important);
   proto::ProductDescription what = description("Mix", {of_asset(asset_), of_asset(graded)});
   what.set_grade(3);
-  EXPECT_EQ(make("provider", what), "E_GRADE_LOWERED");
+  // Rules 3 refuse its certification instead (security/gates_test.cpp).
+  EXPECT_EQ(make("provider", what),
+            chain_.ledger().rules().has(Feature::kSecurityGates) ? "E_OK" : "E_GRADE_LOWERED");
   what.set_grade(4);
   EXPECT_EQ(make("provider", what), "E_OK");
   what.set_grade(5);

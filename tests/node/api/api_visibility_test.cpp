@@ -75,6 +75,7 @@ class ApiVisibility : public testing::ApiServer {
         {"payout_bank", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"pins", {hex + "/1", proof ? kEverybody : kNotThere}},
         {"payout_sums", {member + "/CNY", proof ? kParty : kPartyNotThere}},
+        {"exports", {member + "/2026", proof ? kParty : kPartyNotThere}},
         {"account",
          {"avail/" + member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
         {"bank", {chain.oid("exchange") + "/CNY", kEverybody}},

@@ -4,6 +4,7 @@
 #include "tests/ledger/attest_records.h"
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/security_records.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
 #include "tests/node/codes.h"
@@ -155,6 +156,43 @@ TEST_F(Codes, E_NO_BASIS) {
   product.set_personal_information(bodies::PERSONAL_INFORMATION_SENSITIVE);
   refuses(spec("provider.cdo", kProduct, product_body(product)),
           "body.register.description.personal_information");
+}
+
+// Certified personal data that provider has assessed for a buyer abroad.
+bodies::AttestationScope assessed_for_export(TestChain& chain) {
+  chain.upgrade_to(3);
+  relocate(chain, "buyer", "81");
+  const ledger::ShortId asset = registered(chain, "provider", personal_asset_body("a"));
+  require_ok(chain.submit(spec("provider", ledger::kRecordAttest, lawful_basis_body(asset))));
+  certify(chain, asset, "provider");
+  auto scope = ledger::client_scope(asset, chain.oid("provider"), chain.oid("buyer"));
+  require_ok(chain.submit(
+      spec("provider", ledger::kRecordAttest, attest_body(bodies::ATTESTATION_KIND_RISK, scope))));
+  return scope;
+}
+
+TEST_F(Codes, E_EXPORT) {
+  const ShortId asset = ledger::short_id(assessed_for_export(chain).subject());
+  const auto transfer = transfer_body(chain, asset, "provider", {{"buyer", 1}}, 1);
+  refuses(spec("provider.cdo", kRights, transfer, {"buyer.cdo", "registrar"}), "body.transfer.to");
+}
+
+TEST_F(Codes, E_ROUTE) {
+  const auto filing = export_body(assessed_for_export(chain), bodies::EXPORT_ROUTE_EXEMPT, 100'000);
+  refuses(spec("provider", ledger::kRecordAttest, filing), "body.export.route");
+}
+
+TEST_F(Codes, E_ASSESSOR_ROTATION) {
+  chain.upgrade_to(3);
+  accredit(chain, "broker");
+  const auto assessment = [&](std::uint32_t year) {
+    return spec("broker", ledger::kRecordAttest,
+                attest_body(bodies::ATTESTATION_KIND_YEARLY_RISK,
+                            ledger::organisation_scope(chain.oid("provider"), year)),
+                {"provider"});
+  };
+  for (const std::uint32_t year : {2020U, 2021U, 2022U}) require_ok(chain.submit(assessment(year)));
+  refuses(assessment(2023), "author");
 }
 
 TEST_F(Codes, E_NOTICE) {
