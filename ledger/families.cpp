@@ -43,6 +43,8 @@
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_recovery.h"
 #include "ledger/money/payout_request.h"
+#include "ledger/pledges/encumbrance.h"
+#include "ledger/pledges/pledge.h"
 #include "ledger/security/security.h"
 #include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
@@ -100,6 +102,8 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kErasureFamily, Feature::kDuties},
     {&kYearlyRiskFamily, Feature::kDuties},
     {&kSecurityFamily, Feature::kSecurityGates},
+    {&kPledgeFamily, Feature::kPledges},
+    {&kEncumbranceFamily, Feature::kPledges},
 };
 
 template <std::uint16_t version>

@@ -20,6 +20,8 @@ std::string change_text(const ledger::TitleLine& line, const NameOf& name_of) {
     return tr("registered to {} under certificate {}", to, line.certificate);
   const std::string from = name_of(line.from), share = share_text(line.ppm);
   const std::string recipients = line.to.size() == 1 ? name_of(line.to.begin()->first) : to;
+  if (line.step == ledger::TitleStep::kEnforced)
+    return tr("a lender sold {} pledged by {} to {}", share, from, recipients);
   if (line.step == ledger::TitleStep::kSeized)
     return tr("a regulator seized {} from {} for the custodian {}", share, from, recipients);
   return line.step == ledger::TitleStep::kSurrendered

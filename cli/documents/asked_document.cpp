@@ -3,11 +3,13 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "cli/client/chain_feature.h"
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/documents/document.h"
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -65,7 +67,13 @@ class Proofs {
       if (auto added = add("right/" + object + "/" + letter, question); !added) return added;
       if (!is_there_) texts_.pop_back();
     }
-    return {};
+    return add_pledges(object, question);
+  }
+  // Also proves that there are none.
+  [[nodiscard]] Result<void> add_pledges(const std::string& object, const ledger::BundleQuestion& question) {
+    CIRCULA_TRY(const bool possible, chain_has(names_, ledger::Feature::kPledges));
+    // An application has no rights to pledge.
+    return possible && !texts_.empty() ? add("pledged/" + object, question) : Result<void>();
   }
   [[nodiscard]] std::vector<std::string> take() { return std::move(texts_); }
 
@@ -100,6 +108,9 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
       return added.error();
   }
   if (auto added = proofs.add_existing(path, *question); !added) return added.error();
+  if (constexpr std::string_view kRight = "right/"; path.starts_with(kRight)) {
+    CIRCULA_TRY(proofs.add_pledges(path.substr(kRight.size(), path.rfind('/') - kRight.size()), *question));
+  }
   return print_document(shell, client, proofs.take());
 }
 

@@ -125,6 +125,9 @@ Result<Sheet> sheet_for(const ledger::BundleVerdict& verdict, const Beside& besi
         return as("right", right_values(verdict, beside));
       if (bundle.value && beside.version > 1) return as("extract", right_values(verdict, beside));
       break;
+    case SubjectKind::kPledged:
+      if (beside.version > 1) return as("pledges", pledges_values(verdict, beside));
+      break;
     case SubjectKind::kCertificate:
       if (bundle.value && is_state) return as("certificate", certificate_values(verdict, beside));
       break;

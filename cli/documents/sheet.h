@@ -49,6 +49,8 @@ inline constexpr std::uint64_t kInPeriod = 1;
                                                          const Beside& beside);
 [[nodiscard]] Result<boost::json::object> right_values(const ledger::BundleVerdict& verdict,
                                                        const Beside& beside);
+[[nodiscard]] Result<boost::json::object> pledges_values(const ledger::BundleVerdict& verdict,
+                                                         const Beside& beside);
 [[nodiscard]] boost::json::object certificate_values(const ledger::BundleVerdict& verdict,
                                                      const Beside& beside);
 [[nodiscard]] boost::json::object subject_values(const ledger::BundleVerdict& verdict, const Beside& beside);

@@ -3,7 +3,10 @@
 #include "cli/display/subject_words.h"
 #include "cli/documents/sheet.h"
 #include "cli/proofs/dated_proof.h"
+#include "cli/proofs/proven_pledges.h"
 #include "cli/shell/end_text.h"
+#include "crypto/try.h"
+#include "ledger/assets/rights.h"
 #include "ledger/proof/title.h"
 #include "ledger/values/object_id.h"
 
@@ -53,6 +56,15 @@ json::array change_list(const std::vector<ledger::TitleLine>& changes, const Bes
   return list;
 }
 
+void add_cutoff(json::object& values, const ledger::Bundle& bundle) {
+  const Cutoff cutoff = cutoff_of(bundle);
+  if (cutoff.height)
+    values["block"] = std::to_string(*cutoff.height);
+  else
+    values["time"] =
+        cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : minute_text(bundle.block.entry.time_ms);
+}
+
 }  // namespace
 
 Result<json::object> right_values(const ledger::BundleVerdict& verdict, const Beside& beside) {
@@ -64,11 +76,7 @@ Result<json::object> right_values(const ledger::BundleVerdict& verdict, const Be
   if (!proven) return proven.error();
   json::array changes = change_list(proven->changes, beside);
   const Cutoff cutoff = cutoff_of(*verdict.bundle);
-  if (cutoff.height)
-    values["block"] = std::to_string(*cutoff.height);
-  else
-    values["time"] =
-        cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : minute_text(verdict.bundle->block.entry.time_ms);
+  add_cutoff(values, *verdict.bundle);
   values["unproven"] = !proven->holders;
   values["held"] = proven->holders && !proven->holders->empty();
   const Certificate* certificate = beside.details.certificate_of(object);
@@ -77,6 +85,25 @@ Result<json::object> right_values(const ledger::BundleVerdict& verdict, const Be
   values["holders"] = holder_list(proven->holders.value_or(ledger::HolderShares()), beside.details.names);
   values["has_changes"] = !changes.empty();
   values["changes"] = std::move(changes);
+  return values;
+}
+
+Result<json::object> pledges_values(const ledger::BundleVerdict& verdict, const Beside& beside) {
+  CIRCULA_TRY(const auto listed, proven_pledges(*verdict.facts));
+  const KnownNames& names = beside.details.names;
+  json::array pledges;
+  for (const ledger::proto::PledgedShare& share : listed.pledges()) {
+    pledges.push_back(json::object{
+        {"pledge", ledger::object_text(ledger::ObjectKind::kPledge, ledger::short_id(share.pledge()))},
+        {"right", word(beside.language, "rights", std::string(1, ledger::right_letter(share.right())))},
+        {"holder", named(share.holder(), names)},
+        {"lender", named(share.lender(), names)},
+        {"share", share_text(share.ppm())}});
+  }
+  json::object values{{"object", named(object_in(verdict.bundle->subject), names)},
+                      {"pledged", !pledges.empty()}};
+  values["pledges"] = std::move(pledges);
+  add_cutoff(values, *verdict.bundle);
   return values;
 }
 

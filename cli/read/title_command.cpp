@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/client/chain_feature.h"
 #include "cli/client/date_text.h"
 #include "cli/client/proven_answer.h"
 #include "cli/client/subject_path.h"
 #include "cli/display/reported_status.h"
 #include "cli/display/subject_words.h"
 #include "cli/display/terms.h"
+#include "cli/proofs/proven_pledges.h"
 #include "cli/read/asked_events.h"
 #include "cli/read/held_rights.h"
 #include "cli/read/tasks_command.h"
@@ -23,6 +25,7 @@
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/message_view.h"
 
@@ -235,6 +238,33 @@ std::string open_words(const Asked& asked, const ledger::proto::TitleState& titl
   return text;
 }
 
+Result<ledger::proto::PledgedState> title_pledges(const Asked& asked) {
+  const auto events =
+      asked_events(asked.client, asked.names, "pledged/" + asked.id, asked.arguments, asked.policy);
+  if (!events && events.error().code == Code::E_NOT_FOUND) return ledger::proto::PledgedState();
+  if (!events) return events.error();
+  if (!events->checked) return events->checked.error();
+  CIRCULA_TRY(const auto history, events->history());
+  if (history.empty()) return ledger::proto::PledgedState();
+  return pledges_after(history.back());
+}
+
+Result<std::string> pledges_words(const Asked& asked, boost::json::object& answer) {
+  CIRCULA_TRY(const bool possible, chain_has(asked.names, ledger::Feature::kPledges));
+  if (!possible) return std::string();
+  CIRCULA_TRY(const auto listed, title_pledges(asked));
+  std::string text = listed.pledges().empty() ? tr("No shares are pledged.\n") : "";
+  boost::json::array& pledges = answer["pledges"].emplace_array();
+  for (const ledger::proto::PledgedShare& share : listed.pledges()) {
+    pledges.push_back(ledger::json_view(share));
+    text += tr("  {}  PLEDGED: {} of right {}, by {} to {}\n",
+               ledger::object_text(ObjectKind::kPledge, ledger::short_id(share.pledge())),
+               share_text(share.ppm()), std::string(1, ledger::right_letter(share.right())),
+               asked.names.described(share.holder()), asked.names.described(share.lender()));
+  }
+  return text;
+}
+
 // The title is still shown if the node cannot list tasks, for example while it builds its index.
 std::string registration_tasks(const Asked& asked, const std::string& path) {
   if (asked.arguments.has("as-of") || asked.shell.json()) return {};
@@ -286,6 +316,10 @@ Result<int> show_title(const Asked& asked) {
     earlier.set_data(std::string(crypto::as_text(*data)));
     CIRCULA_TRY(auto others, others_words(asked, subject, earlier, answer));
     text += others;
+  }
+  if (certificate) {
+    CIRCULA_TRY(const auto pledges, pledges_words(asked, answer));
+    text += pledges;
   }
   if (!asked.arguments.has("as-of")) text += add_attestations(asked.names, path, subject, asked.at, answer);
   text += registration_tasks(asked, path);

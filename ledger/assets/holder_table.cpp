@@ -51,6 +51,8 @@ Result<void> HolderTable::apply(ByteView effect) {
       return open(decoded->fields);
     case kEffectRightTransferred:
       return move<proto::RightTransferred>(decoded->fields);
+    case kEffectRightEnforced:
+      return move<proto::RightEnforced>(decoded->fields);
     case kEffectRightSeized:
       return move<proto::RightSeized>(decoded->fields);
     case kEffectRightSurrendered:

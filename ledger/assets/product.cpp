@@ -192,6 +192,7 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
     if (!held) return held;
   }
   CIRCULA_TRY(permit_product_change(execution, body.product(), "retire.product"));
+  CIRCULA_TRY(execution.permit(Action::kRetire, Target::title(short_id(body.product())), "retire.product"));
   if (state->retired()) return error(Code::E_STATE, "the product is retired", "retire.product");
   if (state->live_listings() > 0)
     return error(

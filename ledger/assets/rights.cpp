@@ -69,8 +69,7 @@ Result<void> require_parties(Execution& execution, const Move& move, const Regis
   for (const auto& [oid, field] : parties) {
     if (auto signed_by = require_for_grade(execution, oid, grade, field); !signed_by) return signed_by;
   }
-  if (grade < kGradeImportant) return {};
-  return require_regulator(execution, supervised_place(execution, subject));
+  return require_grade_approval(execution, subject);
 }
 
 Result<void> check_references(const Move& move) {
@@ -123,19 +122,19 @@ void note_new_holders(Execution& execution, const Move& move, const proto::Right
 
 // Takes, gives and writes the table. REQUIRES: check_shares().
 Result<void> move_shares(Execution& execution, const Move& move, std::uint16_t effect_type,
-                         const google::protobuf::Message& effect) {
+                         const google::protobuf::Message& effect,
+                         std::map<std::string, int> open_items = {}) {
   const ShortId subject = short_id(move.subject);
   std::map<std::string, std::uint32_t> shares;
-  std::map<std::string, int> open_items;
   const proto::RightState before = right_table(execution, subject, move.right);
   for (const proto::Holder& holder : before.holders()) shares[holder.oid()] = holder.ppm();
   if ((shares[move.from] -= move.ppm) == 0) {
     shares.erase(move.from);
-    open_items[move.from] = -1;
+    --open_items[move.from];
   }
   for (const proto::Holder& part : move.to) {
     std::uint32_t& share = shares[part.oid()];
-    if (share == 0) open_items[part.oid()] = 1;
+    if (share == 0) ++open_items[part.oid()];
     share += part.ppm();
   }
   if (shares.size() > static_cast<std::size_t>(kHoldersMax)) {
@@ -184,10 +183,18 @@ Result<void> check_gainers(Execution& execution, const Registered& subject, cons
   return {};
 }
 
+Result<void> permit_disposal(Execution& execution, const Move& move, std::uint64_t ppm,
+                             const std::string& field) {
+  return execution.permit(Action::kDispose,
+                          Target::shares(short_id(move.subject), right_letter(move.right), move.from, ppm),
+                          field);
+}
+
 // The error omits the reserved amount, because pending transfers are private.
 Result<void> check_unreserved(Execution& execution, const Registered& subject, const Move& move) {
   const std::uint32_t held = held_ppm(right_table(execution, subject.id(), move.right), move.from);
-  if (move.ppm + reserved_ppm(execution, subject, move.right, move.from) <= held) return {};
+  const std::uint64_t committed = move.ppm + reserved_ppm(execution, subject, move.right, move.from);
+  if (committed <= held) return permit_disposal(execution, move, committed, move.field + ".ppm");
   return error(
       Code::E_PPM,
       fmt::format(
@@ -303,7 +310,8 @@ Result<void> check_again(Execution& execution, const Registered& subject, const 
     if (auto active = active_organisation(execution, part.oid(), move.field); !active) return active.error();
   }
   if (auto good = check_gainers(execution, subject, move); !good) return good;
-  return check_shares(table, move);
+  CIRCULA_TRY(check_shares(table, move));
+  return permit_disposal(execution, move, move.ppm, move.field);
 }
 
 }  // namespace
@@ -330,6 +338,19 @@ Result<void> write_seized_shares(Execution& execution, const ShortId& subject, p
   const std::string id(subject.text());
   return move_shares(execution, {id, right, effect.from(), effect.to(), effect.ppm(), "seize"},
                      kEffectRightSeized, effect);
+}
+
+Result<void> write_enforced_shares(Execution& execution, const ShortId& subject, proto::RightKind right,
+                                   const proto::RightEnforced& effect,
+                                   std::map<std::string, int> open_items) {
+  const std::string id(subject.text());
+  return move_shares(execution, {id, right, effect.from(), effect.to(), effect.ppm(), "enforce"},
+                     kEffectRightEnforced, effect, std::move(open_items));
+}
+
+Result<void> require_grade_approval(Execution& execution, const Registered& subject) {
+  if (subject.grade() < kGradeImportant) return {};
+  return require_regulator(execution, supervised_place(execution, subject));
 }
 
 Result<void> permit_recipients(Execution& execution, const ShortId& subject, proto::RightKind right,

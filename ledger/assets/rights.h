@@ -16,6 +16,7 @@
 
 #include "ledger/assets/custody.pb.h"
 #include "ledger/assets/registered.h"
+#include "ledger/assets/right_enforced.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/state/registry.h"
 
@@ -28,6 +29,7 @@ inline constexpr int kHoldersMax = 64;  // keeps a table's row small and a chang
 inline constexpr std::uint16_t kEffectRightOpened = 808;
 inline constexpr std::uint16_t kEffectRightTransferred = 1101;
 inline constexpr std::uint16_t kEffectRightSurrendered = 1102;
+inline constexpr std::uint16_t kEffectRightEnforced = 1303;
 inline constexpr std::uint16_t kEffectRightSeized = 3307;
 
 inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE,
@@ -63,6 +65,13 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
 // Runs no guard. E_LIMIT. REQUIRES: the owner holds the shares.
 [[nodiscard]] Result<void> write_seized_shares(Execution& execution, const ShortId& subject,
                                                proto::RightKind right, const proto::RightSeized& effect);
+// The same. `open_items` has the record's other changes, because a count can change only once per record.
+[[nodiscard]] Result<void> write_enforced_shares(Execution& execution, const ShortId& subject,
+                                                 proto::RightKind right, const proto::RightEnforced& effect,
+                                                 std::map<std::string, int> open_items);
+
+// Shares of important data move only with the signature of a regulator in scope: E_GRADE_APPROVAL.
+[[nodiscard]] Result<void> require_grade_approval(Execution& execution, const Registered& subject);
 
 // Opens the table of a right. REQUIRES: none is there; the holders are checked and are the whole.
 void open_right(Execution& execution, const ShortId& subject, proto::RightKind right,

@@ -147,6 +147,7 @@ Result<void> ask_deregistration(Execution& execution, const proto::TitleDeregist
   if (auto signed_by = require_title_holders(execution, *subject, Speaks::kAll, "deregister.subject");
       !signed_by)
     return signed_by;
+  CIRCULA_TRY(execution.permit(Action::kDeregister, Target::title(subject->id()), "deregister.subject"));
   if (auto good = check_unused(*subject, "deregister.subject"); !good) return good;
   proto::TitleRequestState asked;
   *asked.mutable_deregister() = body;
@@ -344,6 +345,9 @@ Result<void> permit_approval(Execution& execution, const Registered& subject,
   const bool moves = asked.has_transfer() || asked.has_surrender();
   CIRCULA_TRY(
       execution.permit(moves ? Action::kTransfer : Action::kChange, Target::title(subject.id()), field));
+  if (asked.has_deregister()) {
+    CIRCULA_TRY(execution.permit(Action::kDeregister, Target::title(subject.id()), field));
+  }
   if (!execution.rules().has(Feature::kStrictRequests)) return {};
   if (!moves) return check_requesters(execution, subject, asked, field);
   CIRCULA_TRY(active_organisation(execution, giver_of(asked), field));

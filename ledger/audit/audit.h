@@ -10,7 +10,7 @@
 //   I36       configurations: by decision, or by officers after a majority was lost (also an observation);
 //             decisions themselves (audit_rule.h)
 //   I37       final checkpoints
-//   G1 to G6  economic guarantees (audit_guarantees.h)
+//   G1 to G7  economic guarantees (audit_guarantees.h)
 // Beside findings there are observations: what breaks no rule and a regulator looks at all the same.
 //
 // An audit can go on from where an earlier one has ended: what it checks is the same, from there on.

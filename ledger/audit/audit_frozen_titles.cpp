@@ -80,7 +80,8 @@ class FrozenTitles final : public AuditRule {
     if (orders_.empty()) return;
     each([&](const SubjectKey& key, const Effect& effect) {
       SubjectKey order;
-      if (effect.type == kEffectRightTransferred || effect.type == kEffectRightSurrendered) {
+      if (effect.type == kEffectRightTransferred || effect.type == kEffectRightSurrendered ||
+          effect.type == kEffectRightEnforced) {
         order = order_on(id_in_key(key));
       } else if (effect.type == effect_number::kCertificateIssued) {
         order = order_on(id_in_field(read_effect<proto::CertificateIssued>(effect).asset()));

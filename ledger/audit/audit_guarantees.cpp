@@ -7,7 +7,7 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint64_t kGuaranteeMemoryVersion = 1;
+constexpr std::uint64_t kGuaranteeMemoryVersion = 2;
 
 }  // namespace
 

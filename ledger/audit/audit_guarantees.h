@@ -1,4 +1,4 @@
-// Runs the guarantee checks in an audit. Violations are findings G1 to G6; legacy violations are listed separately.
+// Runs the guarantee checks in an audit. Violations are findings G1 to G7; legacy violations are listed separately.
 #pragma once
 
 #include "ledger/audit/guarantee_checker.h"

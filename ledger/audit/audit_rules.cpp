@@ -14,6 +14,7 @@
 #include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/audit/audit_seizures.h"
 
@@ -163,6 +164,7 @@ AuditRules audit_rules() {
   rules.push_back(make_controls_rule());
   rules.push_back(make_seizures_rule());
   rules.push_back(make_overdue_duties_rule());
+  rules.push_back(make_pledges_rule());
   return rules;
 }
 

@@ -50,6 +50,10 @@ class TitleMoves final : public AuditRule {
             requests[key] = read_effect<proto::TitleRequestState>(effect);
           } else if (effect.type == kEffectRightTransferred || effect.type == kEffectRightSurrendered) {
             moves[key] = effect.fields;
+          } else if (effect.type == kEffectRightEnforced && !registrar_has_signed(entry, id_in_key(key))) {
+            findings.add("I19", entry.height,
+                         fmt::format("{} was transferred without the signature of {}", key, "its registrar"),
+                         entry.index);
           } else {
             follow(key, effect);
           }

@@ -9,7 +9,8 @@ namespace circula::ledger {
 struct GuaranteeChecker::Checks {
   GuaranteeFacts facts;
   // In the order of kGuaranteeNames.
-  std::tuple<RoyaltiesCheck, FreezesCheck, ExclusivityCheck, MinimumIncomeCheck, ControlCheck, PayoutsCheck>
+  std::tuple<RoyaltiesCheck, FreezesCheck, ExclusivityCheck, MinimumIncomeCheck, ControlCheck, PayoutsCheck,
+             PledgesCheck>
       all;
 };
 

@@ -13,9 +13,9 @@
 
 namespace circula::ledger {
 
-// G1 to G6.
-inline constexpr std::array<std::string_view, 6> kGuaranteeNames = {
-    "royalties", "freezes", "exclusivity", "minimum_income", "control", "payouts"};
+// G1 to G7.
+inline constexpr std::array<std::string_view, 7> kGuaranteeNames = {
+    "royalties", "freezes", "exclusivity", "minimum_income", "control", "payouts", "pledges"};
 
 struct Violation {
   std::string guarantee;    // one of kGuaranteeNames

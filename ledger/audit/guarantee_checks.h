@@ -5,6 +5,7 @@
 #include "ledger/agreements/agreement_v2.pb.h"
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/audit/guarantee_facts.h"
+#include "ledger/pledges/pledge.pb.h"
 
 namespace circula::ledger {
 
@@ -123,6 +124,15 @@ class PayoutsCheck {
   std::set<std::string> exited_, suspended_;
   std::map<std::string, std::set<SubjectKey>> funded_;  // accounts with a balance, by owner
   std::map<std::string, Pending> pending_;              // by payout id
+};
+
+class PledgesCheck {
+ public:
+  void check(const CheckedEntry& entry, const GuaranteeFacts& facts, const ViolationSink& sink);
+  void remember(AuditMemory& memory) { memory(listed_); }
+
+ private:
+  std::map<std::string, proto::PledgedState> listed_;  // by title, while it has open pledges
 };
 
 }  // namespace circula::ledger

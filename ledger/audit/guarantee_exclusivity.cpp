@@ -52,6 +52,8 @@ void ExclusivityCheck::follow(const CheckedEntry& entry, const GuaranteeFacts& f
       kEffectRightOpened, [&](const auto& key, const auto& opened) { acquire(key, opened.holders()); });
   entry.each<proto::RightTransferred>(kEffectRightTransferred,
                                       [&](const auto& key, const auto& moved) { acquire(key, moved.to()); });
+  entry.each<proto::RightEnforced>(kEffectRightEnforced,
+                                   [&](const auto& key, const auto& moved) { acquire(key, moved.to()); });
   entry.each<proto::RightSeized>(kEffectRightSeized,
                                  [&](const auto& key, const auto& moved) { acquire(key, moved.to()); });
   entry.each<proto::GrantState>(effect_number::kGrant, [&](const auto&, const auto& grant) {

@@ -71,7 +71,8 @@ void FreezesCheck::check_titles(const CheckedEntry& entry, const GuaranteeFacts&
     if (const SubjectKey order = order_on(version, facts); !order.empty())
       sink.add(cause, fmt::format("{} changed while frozen by {}", key, order), inherited);
   };
-  for (const SubjectKey& key : entry.subjects({kEffectRightTransferred, kEffectRightSurrendered}))
+  for (const SubjectKey& key :
+       entry.subjects({kEffectRightTransferred, kEffectRightSurrendered, kEffectRightEnforced}))
     changed("title_moved", key, newest(id_in_key(key)));
   entry.each<proto::GrantState>(effect_number::kGrant, [&](const auto&, const auto& grant) {
     const std::string id = id_in_field(grant.subject());

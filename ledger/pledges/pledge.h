@@ -20,7 +20,9 @@ inline constexpr std::uint16_t kEffectPledge = 1301;
 inline constexpr std::uint16_t kEffectPledgesListed = 1302;
 
 // The start of the day after the due date.
-[[nodiscard]] inline Seconds enforceable_from(Seconds due_s) { return start_of_day(day_of(due_s) + 1); }
+[[nodiscard]] inline Seconds enforceable_from(Seconds maturity_s) {
+  return start_of_day(day_of(maturity_s) + 1);
+}
 
 // Reads nothing before rules 3.
 [[nodiscard]] proto::PledgedState open_pledges(Execution& execution, const ShortId& title);

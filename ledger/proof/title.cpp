@@ -48,6 +48,8 @@ Result<void> describe(const Effect& effect, TitleLine& line) {
       return describe_opening(effect, line);
     case kEffectRightTransferred:
       return describe_move<proto::RightTransferred>(effect, TitleStep::kTransferred, line);
+    case kEffectRightEnforced:
+      return describe_move<proto::RightEnforced>(effect, TitleStep::kEnforced, line);
     case kEffectRightSeized:
       return describe_move<proto::RightSeized>(effect, TitleStep::kSeized, line);
     default:
@@ -63,6 +65,8 @@ std::string_view to_string(TitleStep step) {
       return "opened";
     case TitleStep::kTransferred:
       return "transferred";
+    case TitleStep::kEnforced:
+      return "enforced";
     case TitleStep::kSeized:
       return "seized";
     default:

@@ -17,7 +17,7 @@
 
 namespace circula::ledger {
 
-enum class TitleStep : std::uint8_t { kOpened, kTransferred, kSurrendered, kSeized };
+enum class TitleStep : std::uint8_t { kOpened, kTransferred, kSurrendered, kSeized, kEnforced };
 [[nodiscard]] std::string_view to_string(TitleStep step);
 
 using HolderShares = std::map<std::string, std::uint64_t>;  // ppm by oid; sums to 1,000,000 once opened

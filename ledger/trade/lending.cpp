@@ -13,6 +13,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/identity.h"
+#include "ledger/pledges/pledge.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/apportion.h"
@@ -129,11 +130,17 @@ Result<void> check_signers(Execution& execution, const proto::LicenceGrant& body
   const bool is_exclusive = body.terms().exclusivity() != proto::EXCLUSIVITY_NONE;
   if (auto signed_by = require_lender(execution, lending, is_exclusive, "grant.subject"); !signed_by)
     return signed_by;
+  if (is_exclusive && !lending.above) {
+    CIRCULA_TRY(require_pledge_lenders(execution, lending.subject.id(), proto::RIGHT_KIND_OPERATION,
+                                       "grant.terms.exclusivity"));
+  }
   // Such a licence also restricts right U, whose holders may differ from those of right O.
   if (execution.rules().has(Feature::kStrictExclusivity) && is_exclusive && !lending.above &&
       has_act(body.terms(), proto::LICENCE_ACT_DERIVE) && has_right(title, proto::RIGHT_KIND_USE)) {
     CIRCULA_TRY(require_holders(execution, lending.subject.id(), proto::RIGHT_KIND_USE,
                                 lending.subject.grade(), kExecutive, "grant.subject", kWholePpm));
+    CIRCULA_TRY(require_pledge_lenders(execution, lending.subject.id(), proto::RIGHT_KIND_USE,
+                                       "grant.terms.exclusivity"));
   }
   return lending.subject.grade() < kGradeImportant
              ? execution.require(body.licensee(), kExecutive, "grant.licensee")

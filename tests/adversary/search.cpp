@@ -25,6 +25,7 @@ const Workflow kReportedDeal{"CONTRACT report", "SETTLE"};
 const Workflow kMilestone{"HOLD place", "DELIVERY start", "DELIVERY complete", "ACCEPTANCE accept", "SETTLE"};
 const Workflow kPurchase = Workflow{"ORDER place", "ORDER accept", "CONTRACT sign", "FUNDS_IN"} + kMilestone;
 const Workflow kSale = Workflow{"LISTING list"} + kPurchase;
+const Workflow kPledging{"ATTEST credential", "ATTEST valuation", "PLEDGE open"};
 const std::vector<Workflow> kWorkflows{
     kNewAsset,
     kNewProduct + kReportedDeal,
@@ -39,6 +40,8 @@ const std::vector<Workflow> kWorkflows{
     Workflow{"PRODUCT version"} + kReportedDeal,
     {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},
     {"PAYOUT order", "PAYOUT paid"},
+    kPledging + Workflow{"RIGHTS transfer", "LICENCE grant", "PLEDGE release"},
+    kPledging + Workflow{"PLEDGE enforce"},
     {"LICENCE grant", "REG_ORDER recall", "ATTEST erasure", "REG_ORDER seize", "REG_ORDER unfreeze"},
     {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
 };

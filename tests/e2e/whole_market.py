@@ -65,6 +65,9 @@ class Market:
         self.submit("regulator", "attest", "credential", "@assessor", "--for", "valuation", *report)
         self.agree(["assessor", "provider"], "attest", "valuation", asset, "--client", "@provider", "--value",
                    "3000000.00", "--methods", "cost,income", *report)
+        pledge = self.agree(["provider", "bank", "registrar"], "pledge", "open", asset, "--right", "O", "--ppm", "1000",
+                            "--lender", "@bank", "--secures", "1000.00", "--due", "2030-12-01")
+        self.submit("bank", "pledge", "release", pledge)
 
     def trade(self):
         """From an asset to the money in the bank."""

@@ -135,6 +135,7 @@ export const words = inBothLanguages(
     transferred: "Transferred",
     surrendered: "Surrendered",
     seized: "Seized",
+    enforced: "Sold under a pledge",
 
     audit: "Only the audit's checkpoint is proven",
     auditHow: "The findings are reported by the auditor, unverified.",
@@ -329,6 +330,7 @@ export const words = inBothLanguages(
     transferred: "转让",
     surrendered: "放弃",
     seized: "强制划转",
+    enforced: "实现质权",
 
     audit: "仅审计所依据的检查点得到证明",
     auditHow: "审计结论由审计机构提供，未经验证。",

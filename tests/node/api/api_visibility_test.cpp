@@ -89,6 +89,7 @@ class ApiVisibility : public testing::ApiServer {
         {"approval_quota", {member, proof ? kParty : kPartyNotThere}},
         {"frozen", {member, proof ? kEverybody : kNotThere}},
         {"seizure", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"pledge", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"withdrawal", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"custody", {hex + "/" + member, proof ? kParty : kPartyNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},

@@ -4,6 +4,7 @@
 #include "tests/ledger/attest_records.h"
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/pledge_records.h"
 #include "tests/ledger/security_records.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
@@ -78,6 +79,18 @@ TEST_F(Codes, E_RIGHT_SOURCE) {
       title_spec("provider.cdo", kAssetRegister, 2,
                  application_body(chain, "a", {"provider"}, bodies::TITLE_BASIS_ENTRUSTED));
   refuses(application, "body.basis");
+}
+
+TEST_F(Codes, E_ENCUMBERED) {
+  chain.upgrade_to(3);
+  const ShortId asset = certified(chain, "provider", asset_body("a"));
+  accredit(chain, "broker");
+  chain.must(
+      spec("broker", ledger::kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}));
+  const auto body = pledge_open_body(asset, 600'000, chain.oid("bank"),
+                                     static_cast<std::int64_t>(chain.time_ms() / 1000) + kDay_s);
+  chain.must(spec("provider.cdo", ledger::kRecordPledge, body, {"bank", "registrar"}));
+  refuses(spec("provider.cdo", ledger::kRecordPledge, body, {"bank", "registrar"}), "open.ppm");
 }
 
 TEST_F(Codes, E_CRED) {

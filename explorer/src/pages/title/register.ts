@@ -6,6 +6,7 @@ import {
   type HistoryEvent,
   type JsonObject,
   LedgerError,
+  RightEnforced,
   RightOpened,
   RightSeized,
   RightSurrendered,
@@ -132,7 +133,7 @@ function changesIn(history: History): TitleChange[] {
   }
 }
 
-const effects = { 808: RightOpened, 1101: RightTransferred, 1102: RightSurrendered, 3307: RightSeized } as const;
+const effects = { 808: RightOpened, 1101: RightTransferred, 1102: RightSurrendered, 1303: RightEnforced, 3307: RightSeized } as const;
 
 function eventOf({ seq, index, type, time_ms, fields }: HistoryRow): HistoryEvent {
   const message = effects[type as keyof typeof effects];

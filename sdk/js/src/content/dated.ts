@@ -1,7 +1,8 @@
 // The point in time that a verified bundle proves, and a right's holders at that point. A bundle always contains the
 // state at its own block, which is not the answer to a question about an earlier date.
-import { type CertificateState, type Holder, RightState } from "../generated/messages.ts";
+import { type CertificateState, type Holder, type PledgedShare, PledgedState, RightState } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
+import { LedgerError } from "../values/problem.ts";
 import { contentAs } from "../proof/subject.ts";
 import { chainOfTitle, type TitleChange } from "./title.ts";
 
@@ -50,4 +51,13 @@ export function provenHolders({ value, before, events, after }: BundleFacts): Pr
   }
   // The state counts only if nothing changed between the cutoff and the bundle's block.
   return { holders: after ? undefined : value && contentAs(RightState, value.content)?.holders, changes: [] };
+}
+
+/** The open pledges of pledged/… at the bundle's cutoff. A subject that is absent has never existed. */
+export function provenPledges({ value, before, events, after }: BundleFacts): readonly PledgedShare[] {
+  const last = after ? (events.at(-1) ?? before) : value;
+  if (!last) return [];
+  const listed = contentAs(PledgedState, last.content);
+  if (!listed) throw new LedgerError("E_PROOF", "malformed list of pledges");
+  return listed.pledges;
 }

@@ -1,5 +1,5 @@
 // The chain of title of a right, out of its proven history: who gave what to whom, and who held how much after that.
-import { type Holder, RightOpened, RightSeized, RightSurrendered, RightTransferred } from "../generated/messages.ts";
+import { type Holder, RightEnforced, RightOpened, RightSeized, RightSurrendered, RightTransferred } from "../generated/messages.ts";
 import type { HistoryEvent } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -7,7 +7,7 @@ import { LedgerError } from "../values/problem.ts";
 const wholePpm = 1_000_000;
 
 export interface TitleChange {
-  readonly step: "opened" | "transferred" | "surrendered" | "seized";
+  readonly step: "opened" | "transferred" | "surrendered" | "seized" | "enforced";
   /** Index of its entry in the log. */
   readonly entry: bigint;
   readonly timeMs?: bigint;
@@ -65,6 +65,8 @@ function changeIn(event: HistoryEvent): Change {
   if (surrendered) return { step: "surrendered", ...surrendered };
   const seized = contentAs(RightSeized, event.content);
   if (seized) return { step: "seized", ...seized };
+  const enforced = contentAs(RightEnforced, event.content);
+  if (enforced) return { step: "enforced", ...enforced };
   throw contradiction(event, "is not one of a right's history");
 }
 

@@ -16,7 +16,7 @@ import type { DocumentParts, DocumentVersion } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { subjectValues } from "./subject_sheet.ts";
 import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
-import { certificateValues, rightValues } from "./title_sheets.ts";
+import { certificateValues, pledgesValues, rightValues } from "./title_sheets.ts";
 
 /** What one of its proofs shows; that of an audit shows the checkpoint alone. */
 export type DocumentProof = BundleFacts | ReceiptFacts | CheckpointFacts;
@@ -115,6 +115,7 @@ function templateOf(facts: BundleFacts, beside: Beside, language: DocumentLangua
   const isWhole = question.ask === "value" || question.ask === "history";
   if (subject.startsWith("right/") && value && (isWhole || beside.version > 1))
     return [isWhole ? "right" : "extract", rightValues(facts, beside, language)];
+  if (subject.startsWith("pledged/") && beside.version > 1) return ["pledges", pledgesValues(facts, beside, language)];
   const certificate =
     subject.startsWith("certificate/") && question.ask === "value" && certificateValues(facts, beside);
   return certificate ? ["certificate", certificate] : ["subject", subjectValues(facts, beside, language)];

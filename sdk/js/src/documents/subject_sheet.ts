@@ -72,6 +72,16 @@ const belonging: Readonly<Record<string, ObjectKind>> = {
   period: "agreement",
   terms: "agreement",
   hold: "contract",
+  listing_details: "listing",
+  payout_bank: "payout",
+  recall: "reg_order",
+  withdrawal: "asset",
+  pins: "agreement",
+  pledged: "asset",
+  unfrozen: "asset",
+  protection: "asset",
+  reported_version: "contract",
+  royalties: "product",
 };
 
 /** The object that a key begins with, as "as-…"; "" without one. */

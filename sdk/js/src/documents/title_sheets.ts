@@ -1,5 +1,5 @@
 // Who holds a right, and whether a certificate stands.
-import { cutoffOf, hasEndedBy, provenHolders } from "../content/dated.ts";
+import { cutoffOf, hasEndedBy, provenHolders, provenPledges } from "../content/dated.ts";
 import type { TitleChange } from "../content/title.ts";
 import { CertificateState, type Holder } from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
@@ -12,24 +12,40 @@ import { objectOf } from "./subject_sheet.ts";
 import { cutoffText, dayOfSeconds, dayText, minuteText, shareText, type Values } from "./texts.ts";
 
 export function rightValues(facts: BundleFacts, beside: Beside, language: DocumentLanguage): Values {
-  const { subject, block } = facts;
+  const { subject } = facts;
   const object = objectOf(subject);
   const { holders, changes } = provenHolders(facts);
   const cutoff = cutoffOf(facts);
-  const time = cutoff.beforeMs === undefined ? minuteText(block.time_ms) : cutoffText(cutoff.beforeMs);
   const certificate = beside.certificateOf(object);
   return {
     object: beside.named(object),
     right: word(language, "rights", subject.slice(-1)),
     holders: holderList(holders ?? [], beside),
     over: certificate !== undefined && hasEndedBy(certificate, certificate.atS * 1000n, cutoff),
-    ...(cutoff.height === undefined ? { time } : { block: String(cutoff.height) }),
+    ...cutoffValues(facts),
     unproven: !holders,
     held: holders !== undefined && holders.length > 0,
     ...(certificate && { certificate: standing(certificate, beside) }),
     has_changes: changes.length > 0,
     changes: changes.map((change) => changeValues(change, beside, language)),
   };
+}
+
+export function pledgesValues(facts: BundleFacts, beside: Beside, language: DocumentLanguage): Values {
+  const pledges = provenPledges(facts).map(({ pledge, right, holder, lender, ppm }) => ({
+    pledge: objectText("pledge", pledge),
+    right: word(language, "rights", right.charAt(0).toUpperCase()),
+    holder: beside.named(holder),
+    lender: beside.named(lender),
+    share: shareText(ppm),
+  }));
+  return { object: beside.named(objectOf(facts.subject)), pledged: pledges.length > 0, pledges, ...cutoffValues(facts) };
+}
+
+function cutoffValues(facts: BundleFacts): Values {
+  const { beforeMs, height } = cutoffOf(facts);
+  if (height !== undefined) return { block: String(height) };
+  return { time: beforeMs === undefined ? minuteText(facts.block.time_ms) : cutoffText(beforeMs) };
 }
 
 export function certificateValues(

@@ -65,6 +65,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       order: { currency, purpose: "research" },
       contract: { currency, milestones: [{ amount_minor: "500" }] },
       event: { currency },
+      pledge: { subject: id("asset"), right: "use", ppm: 7 },
       deposit: { currency, oid: low, amount_minor: "500" },
       org: { admitted_by: low, profile: { name: "Old", level: 2 } },
       "config/voters": { rules: { number: 2 } },
@@ -169,6 +170,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "attest compliance": { defaults: latest },
       "attest valuation": { defaults: { "/scope.client": low } },
       "attest revoke": { args: low, values: { "/scope.organisation": low } },
+      "pledge enforce": { values: { subject: asset, right: "use" }, defaults: { ppm: "7" } },
       "licence grant": {
         args: asset,
         values: { subject: asset },
