@@ -41,8 +41,8 @@ constexpr Field kPledgeEnforceFields[] = {
      Form::kNumber},
     {"--regulator", "@ORG", "Regulator that signs instead of the holder, under a court order", "regulator",
      Form::kOrganisation},
-    derived("subject", Form::kAnyObject, kNeeded),
-    derived("right", Form::kRight, kNeeded),
+    derived("subject", Form::kAnyObject),
+    derived("right", Form::kRight),
 };
 
 constexpr RecordKind kPledgeKinds[] = {

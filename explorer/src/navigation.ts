@@ -16,6 +16,7 @@ import {
   History,
   House,
   KeyRound,
+  Landmark,
   ListTodo,
   Package,
   ScrollText,
@@ -49,6 +50,7 @@ export const linkIcons = {
   settlements: Handshake,
   deposits: ArrowDownToLine,
   payouts: ArrowUpFromLine,
+  pledges: Landmark,
   organisations: Building2,
   titles: ScrollText,
   "regulatory-orders": ShieldAlert,
@@ -66,13 +68,13 @@ export type Link = keyof typeof linkIcons;
 export const publicLinks: readonly Link[] = ["catalogue", "certificate", "market", "activity", "nodes"];
 
 const payee: Link[] = ["income", "statements", "balance", "payouts"];
-const seller: Link[] = [...payee, "data", "products", "listings", "orders", "licences"];
+const seller: Link[] = [...payee, "data", "products", "listings", "orders", "licences", "pledges"];
 const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders"];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   exchange: ["month", "members", "listings", "settlements", "deposits", "payouts", "income"],
-  registrar: ["titles", "records"],
-  bank: ["deposits", "payouts", "records"],
+  registrar: ["titles", "pledges", "records"],
+  bank: ["deposits", "payouts", "pledges", "records"],
   regulator: supervisor,
   auditor: supervisor,
   arbitrator: ["records"],
@@ -112,6 +114,7 @@ const sections: Readonly<Record<string, Link>> = {
   listing: "catalogue",
   organisation: "organisations",
   payout: "payouts",
+  pledge: "pledges",
   record: "activity",
   title: "titles",
 };

@@ -149,7 +149,7 @@ describePages("tasks", (pages) => {
     await page.getByRole("radio", { name: "Reject the objection" }).waitFor();
   });
 
-  test.each(["pledge/pl-1", "payout/po-1"])(
+  test.each(["loan/ln-1", "payout/po-1"])(
     "an unknown action on %s leads to the object and all forms",
     async (key) => {
       const more = { otherwise: "lender_may_enforce", blocked: { code: "E_FROZEN", detail: "" } };

@@ -5,7 +5,6 @@
 #include <tuple>
 
 #include "ledger/assets/rights.h"
-#include "ledger/attestations/attestation.h"
 #include "ledger/audit/audit_effects.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/pledges/pledge.h"
@@ -17,8 +16,7 @@ class PledgeAudit final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     Faults faults;
-    each_effect(entry, {"filing/", "right/"}, [&](const SubjectKey& key, const Effect& effect) {
-      if (key.starts_with("filing/")) follow_valuation(read_effect<proto::AttestationState>(effect));
+    each_effect(entry, {"right/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.type == kEffectRightEnforced &&
           !is_maturity_sale(entry, key, read_effect<proto::RightEnforced>(effect)))
         faults.push_back(fmt::format("{} was sold without ending a matching, overdue pledge", key));
@@ -27,7 +25,9 @@ class PledgeAudit final : public AuditRule {
     each_effect(entry, {"pledge/", "pledged/", "right/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.type == kEffectPledge) {
         const auto pledge = read_effect<proto::PledgeState>(effect);
-        follow_pledge(entry, key, pledge, faults);
+        auto& open = titles_[id_in_field(pledge.subject())].open;
+        open.erase(id_in_key(key));
+        if (pledge.status() == proto::PLEDGE_STATUS_OPEN) open[id_in_key(key)] = pledge;
         titles.insert(id_in_field(pledge.subject()));
       } else if (effect.type == kEffectPledgesListed) {
         titles_[id_in_key(key)].listed = read_effect<proto::PledgedState>(effect);
@@ -43,7 +43,7 @@ class PledgeAudit final : public AuditRule {
     for (std::string& text : faults) findings.add("I20", entry.height, std::move(text), entry.index);
   }
   void finish(const Ledger&, AuditFindings&) override {}
-  void remember(AuditMemory& memory) override { memory(valuation_ends_, titles_); }
+  void remember(AuditMemory& memory) override { memory(titles_); }
   [[nodiscard]] std::string memory_name() const override { return "pledges"; }
 
  private:
@@ -64,7 +64,6 @@ class PledgeAudit final : public AuditRule {
     }
   };
 
-  void follow_valuation(const proto::AttestationState& state) {
     if (!state.has_valuation()) return;
     valuation_ends_[{state.scope().subject(), state.scope().client()}] =
         state.revoked_at_s() == 0 ? state.to_s() : 0;
@@ -111,7 +110,6 @@ class PledgeAudit final : public AuditRule {
     }
   }
 
-  std::map<std::pair<std::string, std::string>, std::int64_t> valuation_ends_;  // by title and client
   std::map<std::string, Title> titles_;                                         // with open pledges
 };
 

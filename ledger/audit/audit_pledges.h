@@ -1,4 +1,4 @@
-// I20: a pledge rests on a valuation and on shares that its holder has, is listed while it is open, and its shares move
+// I20: a pledge covers only shares that its holder has, is listed while it is open, and its shares move
 // only by enforcement after the due date.
 //
 // Tables of holders can predate the rule's memory, so they come from the re-executed state. A table that changes

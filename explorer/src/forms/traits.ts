@@ -36,6 +36,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   "rules.approvals": { hidden: true },
   ...each("Org.register.oid admit.oid", { source: undefined }),
   forum: organisation("arbitrator"),
+  "enforce.regulator": { ...organisation("regulator"), prominent: true },
 
   ...each("region territory within", {
     ...format(/^(\d\d){1,3}$|^(\d{3}){3,4}$/, "350200"),

@@ -5,7 +5,7 @@ import { nameOf } from "./names.ts";
 import { subjectKey } from "./subject_address.ts";
 import { choiceWord } from "./words.ts";
 
-const parties = ["buyer", "seller", "licensee", "payee", "objector", "oid", "proposed_by", "by"] as const;
+const parties = ["buyer", "seller", "licensee", "payee", "objector", "oid", "proposed_by", "by", "holder", "lender"] as const;
 type TextField =
   | (typeof parties)[number]
   | "title"
@@ -15,7 +15,7 @@ type TextField =
   | "status"
   | "currency"
   | "proposed_at_ms"
-  | `${"total" | "amount" | "gross" | "price"}_minor`;
+  | `${"total" | "amount" | "gross" | "price" | "secured"}_minor`;
 
 export type SubjectFields = { readonly [Name in TextField]?: string } & {
   readonly profile?: { readonly name?: string };
@@ -32,7 +32,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
   attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant
-  protection royalties`.split(
+  pledged protection royalties`.split(
     /\s+/,
   );
 
@@ -58,9 +58,10 @@ export function subjectAmount({
   amount_minor,
   gross_minor,
   price_minor,
+  secured_minor,
   currency,
 }: SubjectFields): string {
-  const minor = total_minor ?? amount_minor ?? gross_minor ?? price_minor;
+  const minor = total_minor ?? amount_minor ?? gross_minor ?? price_minor ?? secured_minor;
   return minor && currency ? money(minor, currency) : "";
 }
 

@@ -10,6 +10,7 @@ const customPages = new Map([
   ["contract", "deal"],
   ["event", "sale"],
   ["approval", "inbox"],
+  ["pledge", "pledge"],
   ["certificate", "certificate"],
   ["trade_certificate", "certificate"],
 ]);

@@ -376,13 +376,13 @@ class PlantedPledge : public Pledges {
   proto::PledgeState pledge = state(id);
 };
 
-TEST_F(PlantedPledge, violates_I20) {
+TEST_F(PlantedPledge, violates_I20_or_I41) {
   expect_found("I20[^\n]*holds less", [this](Execution& execution) {
     write_planted_transfer(execution, title, chain.oid("provider"), chain.oid("buyer"), 300'001);
   });
   expect_found("I20[^\n]*differs", writing(pledged_key(title), kEffectPledgesListed, proto::PledgedState()));
   pledge.set_holder(chain.oid("vendor-b"));
-  expect_found("I20[^\n]*without a valuation", writing(pledge_key(id), kEffectPledge, pledge));
+  expect_found("I41", writing(pledge_key(title), kEffectPledge, pledge));
 }
 
 TEST_F(PlantedPledge, is_enforced_early_and_without_signatures) {

@@ -115,4 +115,11 @@ export const titleAdapters: Adapters = {
     },
   },
   "product retire": { inputs: () => ({ product: { source: objects("product") } }) },
+  "pledge enforce": {
+    inputs: () => ({ subject: computed, right: computed }),
+    async complete(body) {
+      const pledge = await body.state<Shape<"PledgeState">>("pledge");
+      for (const name of ["subject", "right", "ppm"] as const) await body.fill(name, () => pledge[name]);
+    },
+  },
 };

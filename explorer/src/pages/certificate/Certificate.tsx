@@ -10,6 +10,9 @@ import { UserText } from "../../components/UserText.tsx";
 import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
+import { type PledgeHistory, pledgeHistory, pledgesAt } from "../../ledger/pledged.ts";
+import { PledgeLine } from "../title/PledgeLine.tsx";
+import { historyProof } from "../title/proofs.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { ifFound } from "../../ledger/subject_fields.ts";
@@ -40,6 +43,7 @@ interface Shown {
   /** Chains that still run by rules 1 have none. */
   readonly title: Subject<TitleFields> | undefined;
   readonly held: readonly HeldRight[];
+  readonly pledges: PledgeHistory | undefined;
   readonly restriction: Restriction | undefined;
   readonly nowMs: string;
 }
@@ -70,12 +74,14 @@ async function load(number: string, signal: AbortSignal): Promise<Shown> {
       return right ? [{ kind, right }] : [];
     }),
   ]);
-  return { certificate, named, title, held: held.flat(), restriction, nowMs: String(nowMs) };
+  const pledges = await pledgeHistory(named.subject, signal);
+  return { certificate, named, title, held: held.flat(), pledges, restriction, nowMs: String(nowMs) };
 }
 
 function TitleCertificate(shown: Shown) {
   const say = words();
-  const { certificate, named, title, restriction, nowMs } = shown;
+  const { certificate, named, title, pledges, restriction, nowMs } = shown;
+  const pledged = pledgesAt(pledges).map((one) => <PledgeLine of={one} />);
   const { asset, registrar, issued_at_s, valid_to_s } = certificate.fields;
   const { rights = [], national_no, remarks = [] } = title?.fields ?? {};
   const verdict = verdictOf(shown);
@@ -87,6 +93,7 @@ function TitleCertificate(shown: Shown) {
       number={certificate.id}
       verdict={verdict}
       subjects={[certificate, named, ...(title ? [title] : []), ...held.map(({ right }) => right)]}
+otherProofs={pledges ? [historyProof(pledges)] : []}
       at={nowMs}
     >
       <Section>
@@ -97,6 +104,7 @@ function TitleCertificate(shown: Shown) {
             [say.registrar, <Organisation oid={registrar} />],
             [say.issued, dayOf(issued_at_s)],
             [say.until, !certificate.fields.revoked && lastValid(valid_to_s)],
+[say.pledges, pledges && (pledged.length > 0 ? pledged : say.noPledges)],
             [say.nationalNumber, national_no && <UserText text={national_no} />],
             [
               say.remarks,

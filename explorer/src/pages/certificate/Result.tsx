@@ -7,7 +7,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import type { Tone } from "../../components/tone.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { agreesWith } from "../../proof/same.ts";
-import { useProofs } from "../../proof/use_proofs.ts";
+import { type Checkable, useProofs } from "../../proof/use_proofs.ts";
 import { words } from "./words.ts";
 
 export type Verdict = readonly [tone: Tone, headline: string, explanation: string];
@@ -17,6 +17,7 @@ interface Props {
   readonly number: string;
   readonly verdict: Verdict;
   readonly subjects: readonly Subject<object>[];
+  readonly otherProofs?: readonly Checkable[];
   readonly at?: string;
   readonly children: ComponentChildren;
 }
@@ -27,18 +28,20 @@ export function Result({
   number,
   verdict: [tone, headline, explanation],
   subjects,
+  otherProofs = [],
   at,
   children,
 }: Props) {
   const say = words();
-  const found = useProofs(subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })));
+  const proofs = [...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })), ...otherProofs];
+  const found = useProofs(proofs);
   return (
     <div class="stack narrow">
       <PageHeader
         context={kind}
         title={number}
         at={at}
-        proof={<ProofsNote found={found} wanted={subjects.length} covers={say.covers} />}
+        proof={<ProofsNote found={found} wanted={proofs.length} covers={say.covers} />}
       />
       {found.every(({ state }) => state !== "differs") && (
         <Banner tone={tone} title={<span class="key-value">{headline}</span>}>

@@ -38,6 +38,8 @@ export const words = inBothLanguages(
     issued: "Issued",
     until: "Valid until",
     nationalNumber: "National number",
+pledges: "Pledges",
+noPledges: "None",
     remarks: "Remarks",
     viewTitle: "View title and charges",
 
@@ -84,6 +86,8 @@ export const words = inBothLanguages(
     issued: "发证日期",
     until: "有效期至",
     nationalNumber: "国家统一编号",
+pledges: "质押",
+noPledges: "无",
     remarks: "备注",
     viewTitle: "查看产权登记与权利负担",
 

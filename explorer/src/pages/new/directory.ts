@@ -14,7 +14,7 @@ export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
 }
 
 const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
-  data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE"],
+  data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE", "PLEDGE"],
   products: ["PRODUCT", "LISTING"],
   trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
@@ -41,7 +41,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "RegOrder",
     "Resolution",
   ],
-  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery", "RegEnforcement"],
+  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery", "Pledge", "RegEnforcement"],
 };
 
 const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);

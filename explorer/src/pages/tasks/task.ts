@@ -41,7 +41,7 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     next,
     title: titleOf(subject),
     party: counterparty(subject, reader),
-    amountMinor: priced?.amount_minor ?? fields.total_minor,
+    amountMinor: priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
     currency: fields.currency ?? "",
   };
 }
@@ -51,7 +51,7 @@ export const addressOf = ({ id, next }: Task) => taskAddress(id, next.action, ne
 export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
 
 export const detailsAddress = (task: Task) =>
-  isDeal(task) ? to("deal", task.id) : to("object", task.kind, task.id);
+  isDeal(task) ? to("deal", task.id) : task.kind === "pledge" ? to("pledge", task.id) : to("object", task.kind, task.id);
 
 /** Identifies a task among those with the same action. */
 export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);

@@ -89,6 +89,7 @@ function Basis({ row: { change, record }, isSignedIn }: { row: Row; isSignedIn: 
   if (change.certificate) return <CertificateLink number={change.certificate} />;
   if (!record) return "—";
   if (change.step === "seized") return <a href={addressOf("record", record)}>{words().seizure}</a>;
+  if (change.step === "enforced") return <a href={addressOf("record", record)}>{words().enforcement}</a>;
   return (
     <>
       <a href={addressOf("record", record)}>

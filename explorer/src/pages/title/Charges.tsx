@@ -1,6 +1,5 @@
 import type { Shape } from "circula";
 import type { ComponentChildren } from "preact";
-import { to } from "../../address.ts";
 import { share } from "../../amount.ts";
 import { ask } from "../../api.ts";
 import type { Subject, Who } from "../../api_types.ts";
@@ -9,8 +8,11 @@ import { Badge } from "../../components/Badge.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
-import { ifReadable } from "../../ledger/access.ts";
+import { ifReadable, isSupervisor } from "../../ledger/access.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import type { PledgedShare } from "../../ledger/pledged.ts";
+import { subjectAddress } from "../../ledger/subject_address.ts";
+import { PledgeLine } from "./PledgeLine.tsx";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionCause } from "../../ledger/restriction/Restriction.tsx";
 import { choiceWord } from "../../ledger/words.ts";
@@ -28,13 +30,14 @@ interface Charge {
 
 interface Props {
   readonly entries: TitleEntries;
+  readonly pledges: readonly PledgedShare[];
   readonly inherited: Restriction | undefined;
   /** Undefined on a past date, for which no action is offered. */
   readonly reader: Who | undefined;
 }
 
 /** The entries that restrict a title or bind its next holder. */
-export function Charges({ entries, inherited, reader }: Props) {
+export function Charges({ entries, pledges, inherited, reader }: Props) {
   const loaded = useLoaded(
     (signal) => loadCharges(entries, reader, signal),
     [JSON.stringify(entries), reader?.oid],
@@ -43,11 +46,15 @@ export function Charges({ entries, inherited, reader }: Props) {
   const fromSource: Charge[] = inherited
     ? [{ kind: "inherited", text: <RestrictionCause of={inherited} /> }]
     : [];
+  const pledged = pledges.map((one): Charge => {
+    const isReadable = reader?.oid === one.holder || reader?.oid === one.lender || isSupervisor(reader);
+    return { kind: "pledge", ...(isReadable && { id: one.pledge }), text: <PledgeLine of={one} /> };
+  });
   const columns: Column<Charge>[] = [
     {
       title: say.type,
       show: ({ kind, id }) =>
-        id ? <a href={to("object", kind, id)}>{say.chargeKinds[kind]}</a> : say.chargeKinds[kind],
+        id ? <a href={subjectAddress(`${kind}/${id}`)}>{say.chargeKinds[kind]}</a> : say.chargeKinds[kind],
     },
     { title: say.particulars, show: ({ text }) => text },
   ];
@@ -57,7 +64,7 @@ export function Charges({ entries, inherited, reader }: Props) {
         <Table
           caption={say.charges}
           columns={columns}
-          rows={[...fromSource, ...found, ...notesOf(entries)]}
+          rows={[...fromSource, ...pledged, ...found, ...notesOf(entries)]}
           empty={say.noCharges}
         />
       )}

@@ -8,6 +8,7 @@ import { Columns } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { pledgesAt } from "../../ledger/pledged.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
@@ -54,6 +55,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   const ms = dateMs ?? nowMs;
   const isToday = ms === nowMs;
   const standing = standingAt(register, ms);
+  const pledges = pledgesAt(register.pledges, isToday ? undefined : ms);
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
   const address = (change: Record<string, string>) =>
     to("title", id, { ...Object.fromEntries(query), ...change });
@@ -83,7 +85,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       <PageHeader
         context={<a href={to("titles")}>{say.register}</a>}
         title={<UserText text={titleName(register)} />}
-        status={<TitleBadges standing={standing} inherited={isToday ? inherited : undefined} />}
+        status={<TitleBadges isPledged={pledges.length > 0} standing={standing} inherited={isToday ? inherited : undefined} />}
         actions={actions}
         proof={<AllProofs of={titleProofs(register, isToday ? undefined : date)} covers={say.covers} />}
         at={String(ms)}
@@ -110,6 +112,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           <Holders id={id} standing={standing} names={register.names} />
           <Charges
             entries={standing.entries}
+pledges={pledges}
             inherited={isToday ? inherited : undefined}
             reader={isToday ? who : undefined}
           />

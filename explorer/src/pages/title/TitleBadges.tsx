@@ -21,10 +21,11 @@ const tones: Readonly<Record<State, Tone>> = {
 interface Props {
   readonly standing: Standing;
   readonly inherited: Restriction | undefined;
+  readonly isPledged?: boolean;
 }
 
 /** A frozen or blocked title is never shown in green, although its certificate remains valid. */
-export function TitleBadges({ standing: { state, entries }, inherited }: Props) {
+export function TitleBadges({ standing: { state, entries }, inherited, isPledged }: Props) {
   const say = words();
   const isFrozen = entries.reg_orders.length > 0 || inherited?.freeze !== undefined;
   const isRestricted = isFrozen || inherited !== undefined;
@@ -32,6 +33,7 @@ export function TitleBadges({ standing: { state, entries }, inherited }: Props) 
     <>
       {!(isRestricted && state === "in_force") && <Badge tone={tones[state]}>{say.states[state]}</Badge>}{" "}
       {isRestricted && <RestrictionBadge isFrozen={isFrozen} />}{" "}
+{isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
       {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
     </>
   );

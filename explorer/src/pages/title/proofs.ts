@@ -5,10 +5,13 @@ import type { Checkable } from "../../proof/use_proofs.ts";
 import { dayAfter, startOf } from "./day.ts";
 import type { Register } from "./register.ts";
 
-export function historiesOf({ registration, rights, certificate, title, lists }: Register): History[] {
-  const all = [registration, ...rights.map(({ history }) => history), certificate, title, ...lists];
+export function historiesOf({ registration, rights, certificate, title, pledges, lists }: Register): History[] {
+  const all = [registration, ...rights.map(({ history }) => history), certificate, title, pledges, ...lists];
   return all.filter((history) => history !== undefined);
 }
+
+/** The histories that a dated extract covers. */
+export const holdingHistories = ({ rights, pledges }: Register): History[] => [...rights.map(({ history }) => history), ...(pledges ? [pledges] : [])];
 
 export const historyProof = (history: History): Checkable => ({
   href: `/v1/proofs/${history.subject}?history=1`,
@@ -23,7 +26,7 @@ export const datedProofPath = ({ subject }: History, day: string) =>
 export function titleProofs(register: Register, pastDay: string | undefined): Checkable[] {
   const complete = historiesOf(register).map(historyProof);
   if (!pastDay) return complete;
-  const dated = register.rights.map(({ history }): Checkable => {
+  const dated = holdingHistories(register).map((history): Checkable => {
     const last = until(history, startOf(dayAfter(pastDay)) - 1).at(-1);
     return {
       href: datedProofPath(history, pastDay),

@@ -18,6 +18,7 @@ import type { Subject } from "../../api_types.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import { type History, type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
+import { type PledgeHistory, pledgeHistory } from "../../ledger/pledged.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import type { CertificateEvent, DataEvent, RegistrationEvent, TitleEvent } from "./events.ts";
 import { listsOf, type OtherTitle, othersOn } from "./others.ts";
@@ -57,6 +58,7 @@ export interface Register {
   readonly title: History<TitleEvent> | undefined;
   readonly certificate: History<CertificateEvent> | undefined;
   readonly rights: readonly Right[];
+  readonly pledges: PledgeHistory | undefined;
   /** Of all titles to the same data. */
   readonly lists: readonly History<DataEvent>[];
   readonly others: readonly OtherTitle[];
@@ -95,9 +97,10 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     isDerived(registered) ? restrictionOf(titleSubject(id)) : undefined,
   ]);
   const opened = rights.filter((right) => right !== undefined);
-  const [lists, names] = await Promise.all([
+  const [lists, names, pledges] = await Promise.all([
     listsOf(fields.description?.content?.digest, title?.rows.at(-1)?.fields, signal),
     namesOf(opened),
+    opened.length > 0 ? pledgeHistory(registered.subject, signal) : undefined,
   ]);
   return {
     id,
@@ -106,6 +109,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     title,
     certificate,
     rights: opened,
+    pledges,
     lists,
     others: await othersOn(lists, id, nowMs, signal),
     names,

@@ -58,6 +58,8 @@ function licenceDefaults({ details, ordered }: Item): Values {
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
 const amount = ({ amountMinor = "0", currency }: Item) => plainAmount(BigInt(amountMinor), currency);
 
+const releasePledge: Responder = ({ id }) => [{ name: "releasePledge", kind: "pledge release", fixed: { "release.pledge": id } }];
+
 const signContract: Responder = (item) => {
   const order = stateOf(item, "order");
   const months = item.ordered?.unit === "month" ? order?.quantity : undefined;
@@ -264,6 +266,19 @@ const responders: Readonly<Record<string, Responder>> = {
       each: ["reply.note"],
       more: ["reply.evidence"],
     },
+  ],
+
+  release_pledge: releasePledge,
+  review_pledge: (item) => releasePledge(item).map((response) => ({ ...response, name: "releaseEarly" })),
+  enforce_pledge: (item) => [
+    {
+      name: "enforcePledge",
+      kind: "pledge enforce",
+      fixed: { "enforce.pledge": item.id },
+      each: ["enforce.to", "enforce.document"],
+      more: ["enforce.regulator", "enforce.ppm"],
+    },
+    ...releasePledge(item),
   ],
 
   review_recovery: ({ id }) => [

@@ -108,6 +108,9 @@ export const words = inBothLanguages(
       replies: "Replies",
     },
     responses: {
+enforcePledge: "Enforce the pledge",
+releasePledge: "Release the pledge",
+releaseEarly: "Release the pledge early",
       acceptOrder: "Accept the order",
       rejectOrder: "Reject the order",
       sign: "Contract terms",
@@ -136,6 +139,8 @@ export const words = inBothLanguages(
       issue: "Issue the certificate",
     },
     notes: {
+enforcePledge: "The purchaser, the registrar and the holder must also sign. With a court order, name a regulator under More options to sign instead of the holder.",
+releaseEarly: "The pledge cannot be enforced once the title expires, so ask the holder to renew it. Release the pledge only if the debt is repaid or otherwise secured.",
       acceptOrder: "Next, you agree a contract with the buyer.",
       sign: "Only one party fills in this form, usually the seller. The other party and the exchange then sign from their inboxes.",
       hold: "The seller is paid only after the delivery is accepted.",
@@ -246,6 +251,9 @@ export const words = inBothLanguages(
       replies: "答复",
     },
     responses: {
+enforcePledge: "实现质权",
+releasePledge: "解除质押",
+releaseEarly: "提前解除质押",
       acceptOrder: "接受订单",
       rejectOrder: "拒绝订单",
       sign: "合同条款",
@@ -274,6 +282,8 @@ export const words = inBothLanguages(
       issue: "核发登记凭证",
     },
     notes: {
+enforcePledge: "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
+releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",
       acceptOrder: "接受后，需与买方签署合同。",
       sign: "本表只需一方填写，通常为卖方；另一方和数据交易机构随后在会签箱中签署。",
       hold: "验收通过后，款项才会支付给卖方。",

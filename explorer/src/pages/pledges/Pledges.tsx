@@ -1,0 +1,82 @@
+import { to } from "../../address.ts";
+import { share } from "../../amount.ts";
+import type { RelatedSubject } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
+import { amountColumn, dayColumn, linkedColumn, organisationColumn, textColumn, titleColumn } from "../../ledger/columns.tsx";
+import { optionLabel } from "../../ledger/labels/labels.ts";
+import { supportsPledges } from "../../ledger/pledged.ts";
+import { relatedTo } from "../../ledger/related.ts";
+import { useLoaded } from "../../loaded.ts";
+import { type PledgeFields, stageOf, stageTones } from "./stage.ts";
+import { words } from "./words.ts";
+
+type Row = RelatedSubject<PledgeFields>;
+
+export default membersOnly(Pledges);
+
+/** The pledges of a lender, holder or registrar. */
+function Pledges({ who }: MemberPageProps) {
+  const loaded = useLoaded((signal) => load(who.oid, signal), [who.oid]);
+  const say = words();
+  const canOpen = loaded.value?.isSupported && !who.kinds.every((kind) => kind === "bank" || kind === "registrar");
+  return (
+    <>
+      <PageHeader title={say.title} actions={canOpen && <Button kind="primary" href={to("new", "pledge open")}>{say.open}</Button>}>
+        {say.summary}
+      </PageHeader>
+      <Answer of={loaded} isPart>
+        {({ isSupported, open, ended, nowMs }) => (
+          <>
+            <Table
+              caption={say.openPledges}
+              columns={columns(nowMs)}
+              rows={open}
+              file="open-pledges"
+              empty={
+                <EmptyState title={say.none} action={<Button href={to("titles")}>{say.browse}</Button>}>
+                  {isSupported ? say.howToOpen : say.needsUpgrade}
+                </EmptyState>
+              }
+            />
+            {ended.length > 0 && <Table caption={say.endedPledges} columns={columns(nowMs)} rows={ended} file="ended-pledges" />}
+          </>
+        )}
+      </Answer>
+    </>
+  );
+}
+
+async function load(oid: string, signal: AbortSignal) {
+  const [isSupported, nowMs] = await Promise.all([supportsPledges(signal), ledgerTime(signal)]);
+  const all = isSupported ? await relatedTo<PledgeFields>(`org/${oid}`, ["pledge"], signal) : [];
+  const open = all.filter(({ fields }) => fields.status === "open").sort((a, b) => Number(a.fields.maturity_s) - Number(b.fields.maturity_s));
+  return { isSupported, nowMs, open, ended: all.filter(({ fields }) => fields.status !== "open") };
+}
+
+function columns(nowMs: number): Column<Row>[] {
+  const say = words();
+  const stage = ({ fields }: Row) => stageOf(fields, nowMs);
+  return [
+    linkedColumn<Row>(
+      textColumn(say.pledge, ({ fields }) => `${optionLabel("right", fields.right)} · ${share(fields.ppm)}`),
+      ({ id }) => to("pledge", id),
+    ),
+    titleColumn(say.data, ({ fields }) => fields.subject),
+    organisationColumn(say.holder, ({ fields }) => fields.holder),
+    organisationColumn(say.lender, ({ fields }) => fields.lender),
+    amountColumn(say.debt, ({ fields }) => fields.secured_minor, ({ fields }) => fields.currency),
+    dayColumn(say.due, ({ fields }) => `${fields.maturity_s}000`),
+    {
+      title: say.status,
+      show: (row) => <Badge tone={stageTones[stage(row)]}>{say.stages[stage(row)]}</Badge>,
+      csv: (row) => say.stages[stage(row)],
+    },
+  ];
+}
