@@ -18,7 +18,7 @@ class PledgeAudit final : public AuditRule {
     Faults faults;
     each_effect(entry, {"right/"}, [&](const SubjectKey& key, const Effect& effect) {
       if (effect.type == kEffectRightEnforced &&
-          !is_maturity_sale(entry, key, read_effect<proto::RightEnforced>(effect)))
+          !is_due_sale(entry, key, read_effect<proto::RightEnforced>(effect)))
         faults.push_back(fmt::format("{} was sold without ending a matching, overdue pledge", key));
     });
     std::set<std::string> titles;
@@ -64,23 +64,8 @@ class PledgeAudit final : public AuditRule {
     }
   };
 
-    if (!state.has_valuation()) return;
-    valuation_ends_[{state.scope().subject(), state.scope().client()}] =
-        state.revoked_at_s() == 0 ? state.to_s() : 0;
-  }
-
-  void follow_pledge(const AuditedEntry& entry, const SubjectKey& key, const proto::PledgeState& pledge,
-                     Faults& faults) {
-    auto& open = titles_[id_in_field(pledge.subject())].open;
-    open.erase(id_in_key(key));
-    if (pledge.status() != proto::PLEDGE_STATUS_OPEN) return;
-    open[id_in_key(key)] = pledge;
-    if (valuation_ends_[{pledge.subject(), pledge.holder()}] <= seconds_of(entry))
-      faults.push_back(fmt::format("{} was opened without a valuation in force", key));
-  }
-
-  [[nodiscard]] bool is_maturity_sale(const AuditedEntry& entry, const SubjectKey& table,
-                                      const proto::RightEnforced& sale) const {
+  [[nodiscard]] bool is_due_sale(const AuditedEntry& entry, const SubjectKey& table,
+                                 const proto::RightEnforced& sale) const {
     const std::string id = id_in_field(sale.pledge());
     const auto title = titles_.find(id_in_key(table));
     if (title == titles_.end() || !title->second.open.contains(id)) return false;
@@ -110,7 +95,7 @@ class PledgeAudit final : public AuditRule {
     }
   }
 
-  std::map<std::string, Title> titles_;                                         // with open pledges
+  std::map<std::string, Title> titles_;  // with open pledges
 };
 
 }  // namespace

@@ -1,0 +1,134 @@
+// Pledges in the web UI, and in the documents of both renderers.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { verify } from "circula";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
+import { newPerson } from "./people.ts";
+import { confirm } from "./signing.ts";
+
+describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
+  let market: Rehearsal;
+  let browser: Browser;
+  let asset: string;
+  let certificate: string;
+  let pledge: string;
+  const errors: string[] = [];
+  const signIn = (member: string) => newPerson(browser, market, member, (error) => errors.push(error));
+  const run = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
+  const json = (member: string, line: string) => JSON.parse(run(member, `${line} --json`));
+  const read = (name: string) => readFileSync(join(market.directory, name), "utf8");
+  const eventually = (get: () => string) => expect.poll(get, { timeout: waitMs });
+
+  /** Signs the draft in the members' inboxes, and returns the id of the object that it creates. */
+  async function approve(first: string, ...others: string[]): Promise<string> {
+    await eventually(() => run(first, "tasks --json")).toContain("sign_draft");
+    const [id] = /ap-\w{26}/.exec(run(first, "tasks --json")) ?? [];
+    return [first, ...others].map((member) => json(member, `approval give ${id} --yes`).id).at(-1);
+  }
+
+  let files = 0;
+  /** The text of a document that the binary writes and the SDK verifies. */
+  function documentText(command: string): string {
+    const name = `${++files}.html`;
+    run("buyer", `${command} -o ${name}`);
+    expect(verify(read(name), read("policy.txt")).verified, command).toBe(true);
+    return read(name).replace(/<[^>]*>/g, "");
+  }
+
+  beforeAll(async () => {
+    market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
+    browser = await startBrowser();
+    asset = json("provider", "submit asset --title Buses --content policy.txt").id;
+    run("registrar", `submit certify notice ${asset}`);
+    run("registrar", `submit certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
+    certificate = json("buyer", `title ${asset}`).certificate.number;
+    run("regulator", "submit attest credential @assessor --for valuation --document policy.txt --yes");
+    run("assessor", `draft attest valuation ${asset} --value 3000000.00 --methods cost,income --document policy.txt -o value.json`);
+    run("assessor", "approval ask value.json --yes");
+    await approve("provider");
+    run("exchange-a", "clock advance --by 1d");
+  }, slowMachineMs);
+  afterAll(async () => {
+    await browser?.close();
+    market?.end();
+    expect(errors).toEqual([]);
+  }, slowMachineMs);
+
+  test("a holder pledges a share, and the certificate proves it", async () => {
+    expect(documentText(`show ${certificate}`)).toContain("no shares of Buses were pledged");
+    const { page, go, press } = await signIn("provider");
+    await go(`#/certificate/${certificate}`);
+    await page.locator(".facts", { hasText: /Pledges\s*None/ }).waitFor();
+    await page.locator(".proof-matches").waitFor();
+
+    await go(`#/title/${asset}`);
+    await page.getByRole("link", { name: "Pledge", exact: true }).waitFor();
+    await go(`#/new/pledge open?open.subject=${asset}&open.right=operation&open.lender=${market.oid("bank")}`);
+    await page.getByLabel(/^Share/).fill("40");
+    await page.getByLabel("Secured debt").fill("1,000,000");
+    await page.getByLabel("Due date").fill("2026-06-05");
+    await press("Review");
+    await confirm(page);
+    pledge = await approve("bank", "registrar");
+
+    await go(`#/certificate/${certificate}`);
+    await page.getByText("has pledged 40% of the right to operate").waitFor();
+    await page.locator(".proof-matches").waitFor();
+    expect(documentText(`show ${certificate}`)).toMatch(new RegExp(`${pledge}.*${market.oid("bank")}40%`));
+    expect(documentText(`show ${certificate} --lang zh`)).toContain("存在质押");
+    await page.context().close();
+  });
+
+  test("the lender releases one pledge and enforces another", async () => {
+    run("provider", `draft pledge open ${asset} --right U --ppm 100000 --lender @bank --secures 5.00 --due 2027-01-01 -o second.json`);
+    run("provider", "approval ask second.json --yes");
+    const second = await approve("bank", "registrar");
+    run("exchange-a", "clock advance --by 4d");
+    await eventually(() => run("bank", "tasks --json")).toContain("enforce_pledge");
+
+    const { page, go, press } = await signIn("bank");
+    await go("#/pledges");
+    await page.locator("tr", { hasText: /40%.*1,000,000\.00.*Past due date/ }).waitFor();
+    await page.locator(`a[href='#/pledge/${second}']`).click();
+    await page.getByText("3,000,000.00").waitFor();
+    await page.locator(".proof-matches").waitFor();
+    expect(await page.getByRole("link", { name: "Enforce" }).count()).toBe(0);
+    await page.getByRole("link", { name: "Release", exact: true }).click();
+    await press("Review");
+    await confirm(page);
+
+    await go(`#/new/pledge enforce?enforce.pledge=${pledge}&enforce.to=${market.oid("vendor-b")}&enforce.regulator=${market.oid("regulator")}`);
+    await page.locator("main input[type=file]").setInputFiles(join(market.directory, "policy.txt"));
+    await press("Review");
+    await confirm(page);
+    await approve("vendor-b", "regulator", "registrar");
+    expect(json("buyer", `title ${asset}`).pledges).toEqual([]);
+
+    await go(`#/title/${asset}?tab=history`);
+    await page.getByRole("link", { name: "Pledge enforced" }).waitFor();
+    await go(`#/title/${asset}?at=2026-06-03`);
+    await page.getByText("has pledged 10% of the right to use").waitFor();
+    await page.locator(".proof-matches").waitFor();
+    const [download] = await Promise.all([page.waitForEvent("download"), press("Download extract")]);
+    await download.saveAs(join(market.directory, "extract.html"));
+    run("buyer", "verify extract.html");
+    expect(read("extract.html")).toContain(second);
+    await page.context().close();
+  });
+
+  test("extracts show the pledges of their date", () => {
+    const history = `history ${asset} --right O`;
+    expect(documentText(`${history} --as-of 2026-06-01`)).toContain("no shares of");
+    expect(documentText(`${history} --as-of 2026-06-03`)).toContain(pledge);
+    expect(documentText(history)).toMatch(/sold under a pledge.*no shares of/s);
+    expect(json("buyer", `title ${asset} --as-of 2026-06-03`).pledges).toHaveLength(2);
+  });
+
+  test("the assessor and the purchaser cannot read the debt", () => {
+    expect(run("registrar", `show ${pledge}`)).toContain("1,000,000.00");
+    for (const member of ["assessor", "vendor-b"]) expect(() => run(member, `show ${pledge}`)).toThrow(/E_NOT_PARTY/);
+  });
+});
