@@ -116,7 +116,7 @@ describePages("tasks", (pages) => {
     await page.locator(".key-figures", { hasText: /Open tasks\s*4\s*Overdue\s*1\s*Due/ }).waitFor();
     const rows = await page.getByRole("table").first().getByRole("row").allInnerTexts();
     const [late, next] = rows.slice(1).map((row) => row.replaceAll(/\s+/g, " ").trim());
-    expect(late).toMatch(/^Put the money on hold Overdue .* 26 April 2026 .* either party may terminate/);
+    expect(late).toMatch(/^Fund the contract Overdue .* 26 April 2026 .* either party may terminate/);
     expect(next).toMatch(
       /^Accept or reject the delivery .* 6 May 2026, 12:00 .* the delivery is deemed accepted$/,
     );

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { fileDigest } from "../file_digest.ts";
 import { useLoaded } from "../loaded.ts";
 import { Banner } from "./Banner.tsx";
@@ -14,16 +14,18 @@ interface Props {
   /** The message for each expected SHA-256 digest, in hex. */
   readonly matches: ReadonlyMap<string, string>;
   readonly mismatch: string;
+  readonly onChecked?: (matches: boolean) => void;
 }
 
 /** Compares a local file with digests from the ledger. */
-export function FileCheck({ label, hint, matches, mismatch }: Props) {
+export function FileCheck({ label, hint, matches, mismatch, onChecked }: Props) {
   const [file, setFile] = useState<File>();
   const { value: result } = useLoaded(
     async (signal) => file && { file, digest: await fileDigest(file, { signal }).catch(() => undefined) },
     [file],
   );
   const match = result?.digest && matches.get(result.digest);
+  useEffect(() => result && onChecked?.(Boolean(match)), [result]);
   return (
     <>
       <div class="row">

@@ -43,7 +43,7 @@ export const words = inBothLanguages(
     unlock: "Unlock key",
     unlockOrSend:
       "Unlock the key if you have it. Otherwise sign now, and a colleague can add that signature.",
-    unlockToSign: "Unlock the key to sign, or ask the colleague who has it.",
+    unlockToSign: "If a colleague has this key, ask them to sign.",
     noKeysHere: "Choose your key again in this tab. Keys are not shared between tabs or kept after a reload.",
     usualKeyFile: (files: Part): Part => ["Usual file name: ", files],
     otherKeyFile: (file: string) => `${file} is already unlocked. Choose another key file of the same type.`,
@@ -134,7 +134,7 @@ export const words = inBothLanguages(
     home: "Go to home page",
     remedies: {
       E_STATE: "Check the item's current status. Another party may have acted, or may need to act first.",
-      E_FUNDS: "Deposit more money, or reduce the amount.",
+      E_FUNDS: "Add funds at this exchange, then check again.",
       E_FROZEN: "Contact the regulator that issued the freeze.",
       E_NOT_FOUND:
         "Check the ID. If another request creates this item, that request must be completed first.",
@@ -167,7 +167,7 @@ export const words = inBothLanguages(
     keyNeeded: (keys) => ["需要本机构的", keys],
     unlock: "解锁密钥",
     unlockOrSend: "如您持有该密钥，请解锁；也可先行签署，再由同事会签。",
-    unlockToSign: "请解锁该密钥后签署，或交由持有密钥的同事办理。",
+    unlockToSign: "如密钥由同事持有，请交由同事签署。",
     noKeysHere: "请在本标签页重新选择密钥。密钥不在标签页之间共享，刷新后也不保留。",
     usualKeyFile: (files) => ["文件名通常为 ", files],
     otherKeyFile: (file) => `${file} 已解锁，请选择同类的另一个密钥文件。`,
@@ -241,7 +241,7 @@ export const words = inBothLanguages(
     home: "返回首页",
     remedies: {
       E_STATE: "请查看该事项的当前状态：其他当事方可能已经办理，或须先行办理。",
-      E_FUNDS: "请先入金，或减少金额。",
+      E_FUNDS: "请先在该交易机构入金，再重新检查。",
       E_FROZEN: "请联系作出冻结的监管机构。",
       E_NOT_FOUND: "请核对编号。如该对象由另一请求创建，须先完成该请求。",
       E_REPLAY: "此草稿已提交。重新创建会导致重复办理。",

@@ -89,7 +89,10 @@ export const traits: Readonly<Record<string, Traits>> = {
   ...each("milestones.n report.milestones.due_s size_bytes model", { hidden: true, required: false }),
   ...each("seize.right seize.amount_minor", { prominent: true }),
   "seize.ppm": { prominent: true, when: ({ right }) => Boolean(right) },
-  ...each("seize.exchange seize.currency", { required: true, when: ({ amount_minor }) => Boolean(amount_minor) }),
+  ...each("seize.exchange seize.currency", {
+    required: true,
+    when: ({ amount_minor }) => Boolean(amount_minor),
+  }),
   "sources.asset": { when: ({ how }) => how === "derived" },
   ...each("milestone quantity weight_ppm upto_minor upheld refused confidential", {
     prominent: true,

@@ -22,5 +22,7 @@ export const revocationAddress = (attestation: AttestationFields) =>
 export function renewalAddress(attestation: AttestationFields): string | undefined {
   const { kind } = attestation;
   if (kind === "cdo") return to("new", "attest cdo");
-  return ["basis", "risk", "export"].includes(kind) ? to("new", `attest ${kind}`, scopeValues(attestation)) : undefined;
+  return ["basis", "risk", "export"].includes(kind)
+    ? to("new", `attest ${kind}`, scopeValues(attestation))
+    : undefined;
 }

@@ -5,7 +5,18 @@ import { nameOf } from "./names.ts";
 import { subjectKey } from "./subject_address.ts";
 import { choiceWord } from "./words.ts";
 
-const parties = ["buyer", "seller", "licensee", "payee", "objector", "oid", "proposed_by", "by", "holder", "lender"] as const;
+const parties = [
+  "buyer",
+  "seller",
+  "licensee",
+  "payee",
+  "objector",
+  "oid",
+  "proposed_by",
+  "by",
+  "holder",
+  "lender",
+] as const;
 type TextField =
   | (typeof parties)[number]
   | "title"
@@ -32,9 +43,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
   attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant
-  pledged protection royalties`.split(
-    /\s+/,
-  );
+  pledged protection royalties`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 

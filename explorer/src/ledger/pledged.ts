@@ -11,7 +11,10 @@ export const supportsPledges = async (signal: AbortSignal) =>
   (await ask<Status>("/v1/status", { signal })).rules?.in_force >= 3;
 
 /** Takes the key of an asset or product. Undefined before rules 3; an empty history can be proven too. */
-export async function pledgeHistory(titleKey: string, signal: AbortSignal): Promise<PledgeHistory | undefined> {
+export async function pledgeHistory(
+  titleKey: string,
+  signal: AbortSignal,
+): Promise<PledgeHistory | undefined> {
   if (!(await supportsPledges(signal))) return undefined;
   const subject = `pledged/${titleKey.split("/")[1]}`;
   const history: PledgeHistory | undefined = await historyOf(subject, signal);

@@ -30,7 +30,10 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
     asset = JSON.parse(
       run("provider", "submit asset --title Buses --content scores.csv --json --standards", "ISO/IEC 25012"),
     ).id;
-    run("regulator", "submit attest credential @assessor --for quality,conformity,valuation --document policy.txt --yes");
+    run(
+      "regulator",
+      "submit attest credential @assessor --for quality,conformity,valuation --document policy.txt --yes",
+    );
     run("provider", `submit attest cdo --document policy.txt --to ${soon} --yes`);
     assess("quality", "--figures", "scores.csv", "--to", soon);
     assess("conformity", "--standard", "GB/T 36344-2018");
@@ -41,7 +44,9 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
   test("a title shows its standards and scores to all, and a valuation only to its parties", async () => {
     await eventually(() => title("provider")).toContain("3,000,000.00");
     const text = title("buyer");
-    expect(text).toMatch(/claimed by the applicant: "ISO\/IEC 25012"\nAttested standards.*\n {2}"GB\/T 36344-2018"\n/);
+    expect(text).toMatch(
+      /claimed by the applicant: "ISO\/IEC 25012"\nAttested standards.*\n {2}"GB\/T 36344-2018"\n/,
+    );
     expect(text).toContain("accuracy 97.5%");
     expect(text).not.toContain("Valuation");
     const filing = `show filing/${asset}/valuation/@provider`;
@@ -56,7 +61,8 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
     await eventually(() => run("provider", "tasks")).toContain(`${asset}/quality`);
     const browser = await startBrowser();
     const errors: string[] = [];
-    const signIn = (member: string) => newPerson(browser, market, member, (error) => errors.push(error), { locale: "en-GB" });
+    const signIn = (member: string) =>
+      newPerson(browser, market, member, (error) => errors.push(error), { locale: "en-GB" });
     try {
       const client = await signIn("provider");
       await client.go(`#/tasks/${asset}%2Fquality/renew_attestation`);

@@ -124,10 +124,16 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
     const product = await send(
       "provider",
       "product",
-      { "description.title": "Taxi index", "description.kind": "index", "description.inputs": [{ subject: asset, weight_ppm: "100" }], "description.process": file },
+      {
+        "description.title": "Taxi index",
+        "description.kind": "index",
+        "description.inputs": [{ subject: asset, weight_ppm: "100" }],
+        "description.process": file,
+      },
       "product",
     );
-    const assess = (kind: FormKind, values: Values) => send("assessor provider", kind, { document, ...values });
+    const assess = (kind: FormKind, values: Values) =>
+      send("assessor provider", kind, { document, ...values });
     const assessor = { "scope.organisation": oid("assessor") };
     const activities = ["valuation", "quality", "conformity", "compliance"];
     await send("regulator", "attest credential", { ...assessor, activities, document });
@@ -140,7 +146,11 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
     const scores = Object.fromEntries(QualityClaim.fields.map(({ name }, at) => [name, String(at * 19.5)]));
     await assess("attest quality", { "scope.subject": product, ...scores });
     expect(await lookUp(`attestation/${product}/quality/1`)).toHaveProperty("quality.accuracy_ppm", 390_000);
-    await assess("attest valuation", { "scope.subject": asset, value_minor: "3,000,000", methods: ["income", "cost"] });
+    await assess("attest valuation", {
+      "scope.subject": asset,
+      value_minor: "3,000,000",
+      methods: ["income", "cost"],
+    });
     for (const target of [
       { kind: "quality", "scope.subject": product },
       { kind: "valuation", "scope.subject": asset },

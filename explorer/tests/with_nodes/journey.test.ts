@@ -71,6 +71,11 @@ test.skipIf(!program || !chromiumPath).each([
     await picture(partner, "review");
     await confirm(partner);
     await signFromInbox(exchange);
+    await openPage(provider, "#/tasks");
+    await provider
+      .getByRole("table", { name: /not yet listed|尚未挂牌/ })
+      .getByText(name)
+      .waitFor();
     await listProduct(provider, product, "10000", data);
     await openFromInbox(exchange);
     await exchange.getByText(/^(One unit is|计价单位：) ?1 /).waitFor();

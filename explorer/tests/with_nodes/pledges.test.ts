@@ -46,7 +46,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     run("registrar", `submit certify issue ${asset} --valid-to 2029-01-01 --holders @provider=1000000 --yes`);
     certificate = json("buyer", `title ${asset}`).certificate.number;
     run("regulator", "submit attest credential @assessor --for valuation --document policy.txt --yes");
-    run("assessor", `draft attest valuation ${asset} --value 3000000.00 --methods cost,income --document policy.txt -o value.json`);
+    run(
+      "assessor",
+      `draft attest valuation ${asset} --value 3000000.00 --methods cost,income --document policy.txt -o value.json`,
+    );
     run("assessor", "approval ask value.json --yes");
     await approve("provider");
     run("exchange-a", "clock advance --by 1d");
@@ -66,7 +69,9 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
 
     await go(`#/title/${asset}`);
     await page.getByRole("link", { name: "Pledge", exact: true }).waitFor();
-    await go(`#/new/pledge open?open.subject=${asset}&open.right=operation&open.lender=${market.oid("bank")}`);
+    await go(
+      `#/new/pledge open?open.subject=${asset}&open.right=operation&open.lender=${market.oid("bank")}`,
+    );
     await page.getByLabel(/^Share/).fill("40");
     await page.getByLabel("Secured debt").fill("1,000,000");
     await page.getByLabel("Due date").fill("2026-06-05");
@@ -83,7 +88,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
   });
 
   test("the lender releases one pledge and enforces another", async () => {
-    run("provider", `draft pledge open ${asset} --right U --ppm 100000 --lender @bank --secures 5.00 --due 2027-01-01 -o second.json`);
+    run(
+      "provider",
+      `draft pledge open ${asset} --right U --ppm 100000 --lender @bank --secures 5.00 --due 2027-01-01 -o second.json`,
+    );
     run("provider", "approval ask second.json --yes");
     const second = await approve("bank", "registrar");
     run("exchange-a", "clock advance --by 4d");
@@ -100,7 +108,9 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     await press("Review");
     await confirm(page);
 
-    await go(`#/new/pledge enforce?enforce.pledge=${pledge}&enforce.to=${market.oid("vendor-b")}&enforce.regulator=${market.oid("regulator")}`);
+    await go(
+      `#/new/pledge enforce?enforce.pledge=${pledge}&enforce.to=${market.oid("vendor-b")}&enforce.regulator=${market.oid("regulator")}`,
+    );
     await page.locator("main input[type=file]").setInputFiles(join(market.directory, "policy.txt"));
     await press("Review");
     await confirm(page);
@@ -129,6 +139,7 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
 
   test("the assessor and the purchaser cannot read the debt", () => {
     expect(run("registrar", `show ${pledge}`)).toContain("1,000,000.00");
-    for (const member of ["assessor", "vendor-b"]) expect(() => run(member, `show ${pledge}`)).toThrow(/E_NOT_PARTY/);
+    for (const member of ["assessor", "vendor-b"])
+      expect(() => run(member, `show ${pledge}`)).toThrow(/E_NOT_PARTY/);
   });
 });

@@ -284,6 +284,7 @@ describeChain(
       await bank.getByRole("button", { name: "Bureau 7" }).click();
       expect(await member.inputValue()).toBe("B7");
       await filter.fill(oid.toLowerCase());
+      await expect.poll(() => member.inputValue()).toBe(oid);
       await filter.press("Enter");
       await selector.selectOption(`${market.oid("exchange-a")}-CNY`);
       await bureau.waitFor({ state: "detached" });
@@ -295,7 +296,7 @@ describeChain(
       await bank.unrouteAll({ behavior: "wait" });
       await confirm(bank);
       await openTask(buyer, "hold");
-      await buyer.getByText(/Your balance is 49\.50\sCNY too low/).waitFor();
+      await buyer.getByText(/Your balance at this exchange is 49\.50\sCNY too low/).waitFor();
       await buyer.getByText(/available at .*exchange-a/i).waitFor();
       await buyer.getByRole("link", { name: "Add funds" }).click();
       await buyer.getByText("Transfer at least 49.50 CNY").waitFor();
@@ -336,6 +337,9 @@ describeChain(
       const received = buyer.getByLabel("Check the received file");
       await received.setInputFiles(join(market.directory, file("other.csv")));
       await buyer.getByText("This file differs").waitFor();
+      await review(buyer);
+      await buyer.getByText(/This file differs.* Acceptance is final/).waitFor();
+      await buyer.getByRole("button", { name: "Back", exact: true }).click();
       await received.setInputFiles(join(market.directory, file("delivery.csv")));
       await buyer.getByText("This file matches").waitFor();
       await completeTask(buyer, "accept", respond("Reject", {}, "defects.txt"));

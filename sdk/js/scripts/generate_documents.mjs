@@ -10,7 +10,18 @@ const generated = join(root, "js/src/generated");
 /** @param {string} name */
 const read = (name) => readFileSync(join(root, "documents", name), "utf8");
 
-const kinds = ["page", "income", "account", "right", "extract", "pledges", "certificate", "subject", "record", "audit"];
+const kinds = [
+  "page",
+  "income",
+  "account",
+  "right",
+  "extract",
+  "pledges",
+  "certificate",
+  "subject",
+  "record",
+  "audit",
+];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`${kind}.html`)]));
 
 /** @type {{ coded: string[], ends: string[], en: Record<string, object>, zh: Record<string, object> }} */

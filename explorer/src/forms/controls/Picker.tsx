@@ -52,9 +52,9 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
   const [filter, setFilter] = useState("");
   const list = useLoaded(async () => source.list(by, dependencies), [by, ...dependencies]);
   const choices = list.value ?? [];
-  const filtered = choices.filter(([id, text]) =>
-    [id, text].some((part) => folded(part).includes(folded(filter))),
-  );
+  const matching = (typed: string) =>
+    choices.filter(([id, text]) => [id, text].some((part) => folded(part).includes(folded(typed))));
+  const filtered = matching(filter);
   const shown = choices.filter((choice) => choice[0] === value || filtered.includes(choice));
   const unlisted = isTyping || choices.some(([listed]) => listed === value) ? "" : value;
   const name = useLoaded(async () => unlisted && source.describe?.(unlisted), [unlisted]).value;
@@ -69,6 +69,12 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
   const failed = [list, matches].find(({ problem }) => problem);
   const prompt = source.other && say[source.other];
   const suggestions = filter.trim() ? filtered : matches.value;
+  const type = (typed: string) => {
+    setFilter(typed);
+    const [sole, ...others] = matching(typed);
+    // Typing on must not leave an earlier match selected.
+    if (typed.trim()) onChange(sole && others.length === 0 ? sole[0] : "");
+  };
   const pickSoleMatch = (event: KeyboardEvent) => {
     if (event.key !== "Enter" || event.isComposing) return;
     event.preventDefault();
@@ -84,7 +90,7 @@ export function Picker({ source, by, dependencies = [], optional, value, onChang
           placeholder={say[source.filter]}
           maxLength={200}
           value={filter}
-          onInput={(event) => setFilter(event.currentTarget.value)}
+          onInput={(event) => type(event.currentTarget.value)}
           onKeyDown={pickSoleMatch}
         />
       )}

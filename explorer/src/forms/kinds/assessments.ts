@@ -35,13 +35,18 @@ const client = () => ({ prominent: true, hint: words().client });
 
 async function fillVersion(body: Completion): Promise<void> {
   if (!body.text("/scope.subject").startsWith("pd-")) return;
-  await body.fill("/scope.version", async () => (await body.state<Shape<"ProductState">>("/scope.subject")).versions);
+  await body.fill(
+    "/scope.version",
+    async () => (await body.state<Shape<"ProductState">>("/scope.subject")).versions,
+  );
 }
 
 const fillClient = (body: Completion) =>
   body.fill("/scope.client", async () => {
     const tables = await Promise.all(
-      ["H", "U", "O"].map((right) => lookUp<Shape<"RightState">>(`right/${body.text("/scope.subject")}/${right}`)),
+      ["H", "U", "O"].map((right) =>
+        lookUp<Shape<"RightState">>(`right/${body.text("/scope.subject")}/${right}`),
+      ),
     );
     const [only, ...others] = new Set(tables.flatMap((table) => table?.holders ?? []).map(({ oid }) => oid));
     return only && others.length === 0 ? only : body.refuse("/scope.client", words().chooseClient);
@@ -72,14 +77,20 @@ const revocation: Adapter = {
   inputs: () => ({
     "/scope.subject": unless("scope.organisation", [...versioned, ...withClient, "basis"]),
     "/scope.organisation": unless("scope.subject", ["credential", "cdo", "yearly_risk"]),
-    "/scope.version": { ...version(), when: (values) => isProduct(values) && forKinds(versioned).when(values) },
+    "/scope.version": {
+      ...version(),
+      when: (values) => isProduct(values) && forKinds(versioned).when(values),
+    },
     "/scope.activity": forKinds(["credential"]),
     "/scope.standard": forKinds(["conformity"]),
     "/scope.year": forKinds(["yearly_risk"]),
     "/scope.client": { ...forKinds(withClient, false), ...client() },
     "/scope.recipient": forKinds(["risk", "export"]),
     ...Object.fromEntries(
-      ["licence", "grant", "reg_order", "asset"].map((name) => [`/scope.${name}`, forKinds(["erasure"], false)]),
+      ["licence", "grant", "reg_order", "asset"].map((name) => [
+        `/scope.${name}`,
+        forKinds(["erasure"], false),
+      ]),
     ),
   }),
   complete: (body) => (withClient.includes(body.text("kind")) ? fillClient(body) : fillVersion(body)),
@@ -91,7 +102,10 @@ export const assessmentAdapters: Adapters = {
   "attest conformity": issuing(() => ({
     "/scope.subject": { oneof: "target" },
     "/scope.organisation": { oneof: "target" },
-    "/scope.version": { ...version(), when: (values) => isProduct(values) && values["?target"] !== "scope.organisation" },
+    "/scope.version": {
+      ...version(),
+      when: (values) => isProduct(values) && values["?target"] !== "scope.organisation",
+    },
     "/scope.standard": { hint: words().standard },
     level: { range: [1, 10], ...prominent },
   })),

@@ -25,13 +25,20 @@ const partyFields = [
   "proposed_by",
   "requester",
   "issuer",
-"holder", "lender",
+  "holder",
+  "lender",
 ] as const;
 
 /** Fields with the same meaning in every kind of subject. */
 export type CommonFields = Partial<
   Record<
-    (typeof partyFields)[number] | "product" | "subject" | "amount_minor" | "total_minor" | "secured_minor" | "currency",
+    | (typeof partyFields)[number]
+    | "product"
+    | "subject"
+    | "amount_minor"
+    | "total_minor"
+    | "secured_minor"
+    | "currency",
     string
   >
 > & { readonly scope?: { readonly subject?: string } };

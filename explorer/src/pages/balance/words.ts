@@ -16,7 +16,7 @@ export const words = inBothLanguages(
       due: "Receivable",
     },
     hints: {
-      avail: "For purchases and payouts",
+      avail: "Usable only at the exchange that holds it",
       held: "Reserved for your purchases",
       transit: "Payouts awaiting the bank",
       susp: "These funds arrived during a freeze, or after your organisation left the market.",
@@ -30,8 +30,8 @@ export const words = inBothLanguages(
     toTransfer: (amount: string) => `Transfer at least ${amount}`,
     byTransfer: "Pay by bank transfer",
     steps: {
-      ask: "Get the bank account details from your exchange, shown below.",
-      transfer: (oid: string) => `Make the transfer, and quote your organisation code: ${oid}.`,
+      ask: "Ask the exchange named below for its bank account number, which the ledger does not store.",
+      transfer: (oid: string) => `Make the transfer, and quote your credit code: ${oid}.`,
       wait: "The funds become available at that exchange when its settlement bank records the deposit.",
     },
     banks: "Settlement banks",
@@ -52,7 +52,7 @@ export const words = inBothLanguages(
       due: "应收款",
     },
     hints: {
-      avail: "可用于采购和出金",
+      avail: "仅限在资金所在的交易机构使用",
       held: "已为采购合同预留",
       transit: "待银行处理的出金",
       susp: "这些资金在冻结期间或本机构退出市场后到账。",
@@ -66,7 +66,7 @@ export const words = inBothLanguages(
     toTransfer: (amount) => `至少需转入 ${amount}`,
     byTransfer: "通过银行转账入金",
     steps: {
-      ask: "向下表中您的开户交易机构索取其银行账户信息。",
+      ask: "请向下列交易机构索取收款账号，账本不保存该信息。",
       transfer: (oid) => `办理转账，并在附言中注明本机构的统一社会信用代码：${oid}。`,
       wait: "结算银行记录入金后，资金即可在该交易机构使用。",
     },

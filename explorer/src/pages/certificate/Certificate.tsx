@@ -11,8 +11,6 @@ import { ledgerTime } from "../../ledger/clock.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { type PledgeHistory, pledgeHistory, pledgesAt } from "../../ledger/pledged.ts";
-import { PledgeLine } from "../title/PledgeLine.tsx";
-import { historyProof } from "../title/proofs.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { ifFound } from "../../ledger/subject_fields.ts";
@@ -21,6 +19,8 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
 import { Shares } from "../title/Holders.tsx";
+import { PledgeLine } from "../title/PledgeLine.tsx";
+import { historyProof } from "../title/proofs.ts";
 import { type RightKind, rightKinds } from "../title/register.ts";
 import { rightName } from "../title/words.ts";
 import { Check } from "./Check.tsx";
@@ -93,7 +93,7 @@ function TitleCertificate(shown: Shown) {
       number={certificate.id}
       verdict={verdict}
       subjects={[certificate, named, ...(title ? [title] : []), ...held.map(({ right }) => right)]}
-otherProofs={pledges ? [historyProof(pledges)] : []}
+      otherProofs={pledges ? [historyProof(pledges)] : []}
       at={nowMs}
     >
       <Section>
@@ -104,7 +104,7 @@ otherProofs={pledges ? [historyProof(pledges)] : []}
             [say.registrar, <Organisation oid={registrar} />],
             [say.issued, dayOf(issued_at_s)],
             [say.until, !certificate.fields.revoked && lastValid(valid_to_s)],
-[say.pledges, pledges && (pledged.length > 0 ? pledged : say.noPledges)],
+            [say.pledges, pledges && (pledged.length > 0 ? pledged : say.noPledges)],
             [say.nationalNumber, national_no && <UserText text={national_no} />],
             [
               say.remarks,

@@ -33,7 +33,10 @@ export function Result({
   children,
 }: Props) {
   const say = words();
-  const proofs = [...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })), ...otherProofs];
+  const proofs = [
+    ...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })),
+    ...otherProofs,
+  ];
   const found = useProofs(proofs);
   return (
     <div class="stack narrow">

@@ -93,8 +93,8 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
       <Columns side={<History deal={deal} />}>
         <Summary deal={deal} />
-        {contract && <Milestones deal={deal} reader={reader} />}
         {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}
+        {contract && <Milestones deal={deal} reader={reader} />}
       </Columns>
     </>
   );

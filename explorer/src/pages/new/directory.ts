@@ -41,7 +41,15 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "RegOrder",
     "Resolution",
   ],
-  3: ["Attest", "DetailedListing", "PurchasedLicence", "AgreementV2", "PayoutRecovery", "Pledge", "RegEnforcement"],
+  3: [
+    "Attest",
+    "DetailedListing",
+    "PurchasedLicence",
+    "AgreementV2",
+    "PayoutRecovery",
+    "Pledge",
+    "RegEnforcement",
+  ],
 };
 
 const typeOf = (kind: FormKind) => recordTypes.find(({ body }) => body === forms.get(kind)?.body);

@@ -63,7 +63,8 @@ export default function ObjectPage({ path, who }: PageProps) {
         const label = subjectLabel(kind, id);
         const attestation = attestationIn(subject);
         const isRevoked = Boolean(attestation?.revoked_by);
-        const canRevoke = attestation && !isRevoked && (who?.oid === attestation.issuer || who?.kinds.includes("regulator"));
+        const canRevoke =
+          attestation && !isRevoked && (who?.oid === attestation.issuer || who?.kinds.includes("regulator"));
         const hasHistory = kind !== "replay";
         return (
           <>
@@ -72,7 +73,13 @@ export default function ObjectPage({ path, who }: PageProps) {
               context={name && label}
               status={<Status of={isRevoked ? "revoked" : status} />}
               actions={
-                canRevoke ? <Button kind="danger" href={revocationAddress(attestation)}>{say.revoke}</Button> : mainPage !== objectAddress(subject.subject) && <Button href={mainPage}>{say.open}</Button>
+                canRevoke ? (
+                  <Button kind="danger" href={revocationAddress(attestation)}>
+                    {say.revoke}
+                  </Button>
+                ) : (
+                  mainPage !== objectAddress(subject.subject) && <Button href={mainPage}>{say.open}</Button>
+                )
               }
               proof={<SubjectProof of={subject} covers={say.covers} />}
             />

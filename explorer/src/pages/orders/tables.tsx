@@ -62,6 +62,7 @@ interface OrderProps extends Props<OrderRow> {
 export function OrderTable({ isSeller = false, reader, held, ...table }: OrderProps) {
   const say = dealWords();
   const party = isSeller ? "buyer" : "seller";
+  const counterparty = organisationColumn<OrderRow>(say[party], (row) => row[party] || soleActor(row));
   const product = productColumn<OrderRow>(({ id }) => to("deal", id));
   const columns: Column<OrderRow>[] = [
     {
@@ -74,7 +75,7 @@ export function OrderTable({ isSeller = false, reader, held, ...table }: OrderPr
       ),
       text: async (row) => `${await product.text?.(row)} ${row.number}`,
     },
-    { ...organisationColumn(say[party], (row) => row[party] || soleActor(row)), isMinor: !isSeller },
+    { ...counterparty, show: (row) => counterparty.show(row) || words().notAccepted, isMinor: !isSeller },
     statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },

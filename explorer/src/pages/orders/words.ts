@@ -4,7 +4,8 @@ export const words = inBothLanguages(
   {
     orders: "Orders",
     licences: "Licences",
-    licencesSummary: "Select a licence to see its full terms.",
+    notAccepted: "None has accepted",
+    licencesSummary: "Select a licence to see its terms and the order that it came from.",
     views: "Views",
     sides: {
       purchases: "Purchases",
@@ -31,7 +32,8 @@ export const words = inBothLanguages(
   {
     orders: "订单",
     licences: "许可",
-    licencesSummary: "选择一项许可，查看完整条款。",
+    notAccepted: "无卖方接单",
+    licencesSummary: "选择许可，可查看其条款及对应订单。",
     views: "视图",
     sides: {
       purchases: "采购订单",

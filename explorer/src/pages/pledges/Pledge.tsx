@@ -32,7 +32,9 @@ function Pledge({ path: [id = ""], who }: MemberPageProps) {
 }
 
 async function load(id: string, signal: AbortSignal) {
-  const pledge = await ask<Subject<PledgeFields>>(`/v1/subjects/pledge/${encodeURIComponent(id)}`, { signal });
+  const pledge = await ask<Subject<PledgeFields>>(`/v1/subjects/pledge/${encodeURIComponent(id)}`, {
+    signal,
+  });
   const key = titleSubject(pledge.fields.subject);
   const [title, restriction, nowMs] = await Promise.all([
     ask<Subject<{ status: string; valid_to_s: string }>>(`/v1/subjects/${key}`, { signal }),
@@ -62,7 +64,11 @@ function Details(props: Props) {
       >
         {isOpen && isInForce && (stage === "overdue" ? say.canBeEnforced : say.locked)}
       </PageHeader>
-      {isOpen && !isInForce && <Banner tone="down" title={say.titleEnded}>{say.onlyRelease}</Banner>}
+      {isOpen && !isInForce && (
+        <Banner tone="down" title={say.titleEnded}>
+          {say.onlyRelease}
+        </Banner>
+      )}
       {isOpen && isInForce && restriction && <RestrictionNotice of={restriction} />}
       <Columns side={<Valuation of={fields} />}>
         <Section title={say.terms}>
@@ -75,9 +81,21 @@ function Details(props: Props) {
               [say.debt, money(fields.secured_minor, fields.currency)],
               [say.due, day(`${fields.maturity_s}000`)],
               [say.titleUntil, isOpen && isInForce && lastValid(title.fields.valid_to_s)],
-              [say.registered, [day(`${fields.opened_at_s}000`), " · ", <Organisation oid={fields.registrar} />]],
-              [say.stages[stage], !isOpen && [day(`${fields.ended_at_s}000`), " · ", <Organisation oid={fields.ended_by} />]],
-              [say.purchaser, fields.purchaser && [<Organisation oid={fields.purchaser} />, ` · ${share(fields.purchased_ppm)}`]],
+              [
+                say.registered,
+                [day(`${fields.opened_at_s}000`), " · ", <Organisation oid={fields.registrar} />],
+              ],
+              [
+                say.stages[stage],
+                !isOpen && [day(`${fields.ended_at_s}000`), " · ", <Organisation oid={fields.ended_by} />],
+              ],
+              [
+                say.purchaser,
+                fields.purchaser && [
+                  <Organisation oid={fields.purchaser} />,
+                  ` · ${share(fields.purchased_ppm)}`,
+                ],
+              ],
             ]}
           />
         </Section>
@@ -95,7 +113,9 @@ function Actions({ pledge: { id, fields }, isInForce, stage, who }: Props) {
         <Button href={to("new", "pledge release", { "release.pledge": id })}>{say.release}</Button>
       )}
       {isLender && isInForce && stage === "overdue" && (
-        <Button kind="primary" href={to("new", "pledge enforce", { "enforce.pledge": id })}>{say.enforce}</Button>
+        <Button kind="primary" href={to("new", "pledge enforce", { "enforce.pledge": id })}>
+          {say.enforce}
+        </Button>
       )}
     </>
   );

@@ -9,7 +9,14 @@ import { type MemberPageProps, membersOnly } from "../../components/members_only
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { ledgerTime } from "../../ledger/clock.ts";
-import { amountColumn, dayColumn, linkedColumn, organisationColumn, textColumn, titleColumn } from "../../ledger/columns.tsx";
+import {
+  amountColumn,
+  dayColumn,
+  linkedColumn,
+  organisationColumn,
+  textColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
 import { optionLabel } from "../../ledger/labels/labels.ts";
 import { supportsPledges } from "../../ledger/pledged.ts";
 import { relatedTo } from "../../ledger/related.ts";
@@ -25,10 +32,20 @@ export default membersOnly(Pledges);
 function Pledges({ who }: MemberPageProps) {
   const loaded = useLoaded((signal) => load(who.oid, signal), [who.oid]);
   const say = words();
-  const canOpen = loaded.value?.isSupported && !who.kinds.every((kind) => kind === "bank" || kind === "registrar");
+  const canOpen =
+    loaded.value?.isSupported && !who.kinds.every((kind) => kind === "bank" || kind === "registrar");
   return (
     <>
-      <PageHeader title={say.title} actions={canOpen && <Button kind="primary" href={to("new", "pledge open")}>{say.open}</Button>}>
+      <PageHeader
+        title={say.title}
+        actions={
+          canOpen && (
+            <Button kind="primary" href={to("new", "pledge open")}>
+              {say.open}
+            </Button>
+          )
+        }
+      >
         {say.summary}
       </PageHeader>
       <Answer of={loaded} isPart>
@@ -45,7 +62,9 @@ function Pledges({ who }: MemberPageProps) {
                 </EmptyState>
               }
             />
-            {ended.length > 0 && <Table caption={say.endedPledges} columns={columns(nowMs)} rows={ended} file="ended-pledges" />}
+            {ended.length > 0 && (
+              <Table caption={say.endedPledges} columns={columns(nowMs)} rows={ended} file="ended-pledges" />
+            )}
           </>
         )}
       </Answer>
@@ -56,7 +75,9 @@ function Pledges({ who }: MemberPageProps) {
 async function load(oid: string, signal: AbortSignal) {
   const [isSupported, nowMs] = await Promise.all([supportsPledges(signal), ledgerTime(signal)]);
   const all = isSupported ? await relatedTo<PledgeFields>(`org/${oid}`, ["pledge"], signal) : [];
-  const open = all.filter(({ fields }) => fields.status === "open").sort((a, b) => Number(a.fields.maturity_s) - Number(b.fields.maturity_s));
+  const open = all
+    .filter(({ fields }) => fields.status === "open")
+    .sort((a, b) => Number(a.fields.maturity_s) - Number(b.fields.maturity_s));
   return { isSupported, nowMs, open, ended: all.filter(({ fields }) => fields.status !== "open") };
 }
 
@@ -71,7 +92,11 @@ function columns(nowMs: number): Column<Row>[] {
     titleColumn(say.data, ({ fields }) => fields.subject),
     organisationColumn(say.holder, ({ fields }) => fields.holder),
     organisationColumn(say.lender, ({ fields }) => fields.lender),
-    amountColumn(say.debt, ({ fields }) => fields.secured_minor, ({ fields }) => fields.currency),
+    amountColumn(
+      say.debt,
+      ({ fields }) => fields.secured_minor,
+      ({ fields }) => fields.currency,
+    ),
     dayColumn(say.due, ({ fields }) => `${fields.maturity_s}000`),
     {
       title: say.status,

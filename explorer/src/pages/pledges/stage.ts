@@ -4,7 +4,12 @@ import { isoDay } from "../../time.ts";
 
 export type PledgeFields = Required<Shape<"PledgeState">>;
 
-export const stageTones = { open: "valid", overdue: "overdue", released: "inactive", enforced: "inactive" } satisfies Record<string, Tone>;
+export const stageTones = {
+  open: "valid",
+  overdue: "overdue",
+  released: "inactive",
+  enforced: "inactive",
+} satisfies Record<string, Tone>;
 
 /** A pledge is overdue, and can be enforced, from the day after its due date. */
 export function stageOf({ status, maturity_s }: PledgeFields, nowMs: number): keyof typeof stageTones {

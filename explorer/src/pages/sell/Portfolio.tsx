@@ -1,4 +1,5 @@
 // The lists of a seller's data and products, at #/data and #/products.
+
 import { Plus } from "lucide-preact";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -8,32 +9,14 @@ import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { dateColumn, nameColumn } from "../../ledger/columns.tsx";
-import { isProduct, loadApplications, loadRights, loadTitles, titleIds } from "../../ledger/holdings.ts";
 import { titleSubject } from "../../ledger/names.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadProgress, loadSeller, type Progress, type Seller } from "./progress.ts";
+import { loadPortfolio } from "./load_portfolio.ts";
+import type { Progress, Seller } from "./progress.ts";
 import { NextParty } from "./Waiting.tsx";
 import { words } from "./words.ts";
-
-/** The organisation's applications, and the titles in which it holds a share. */
-async function loadPortfolio(oid: string, kind: "asset" | "product", signal: AbortSignal) {
-  const [seller, applied, rights] = await Promise.all([
-    loadSeller(oid, signal),
-    loadApplications(oid, kind, signal),
-    loadRights(oid, signal),
-  ]);
-  const held = new Set(titleIds(rights).filter((id) => isProduct(id) === (kind === "product")));
-  const own = applied.filter(({ id, certificate }) => !certificate || held.has(id));
-  for (const { id } of own) held.delete(id);
-  const titles = [...own, ...(await loadTitles([...held], signal))];
-  return {
-    seller,
-    rows: await loadProgress(seller, titles, `org/${oid}`, signal),
-    usable: new Set(titleIds(rights, kind === "asset" ? "U" : "O")),
-  };
-}
 
 export default membersOnly(function Portfolio({ who, page }) {
   const isData = page === "data";

@@ -8,7 +8,8 @@ export const words = inBothLanguages(
     registerAnother: "Register more data",
     secondRegistration: "Needs its own registration",
     alreadyRegistered: "Use registered data",
-    viewTitle: "View title",
+    unlisted: "Products not yet listed",
+    viewTitle: "View ownership",
     stages: {
       data: "Register data",
       product: "Make a product",
@@ -102,6 +103,7 @@ export const words = inBothLanguages(
     registerAnother: "继续登记数据",
     secondRegistration: "须另行登记",
     alreadyRegistered: "使用已登记的数据",
+    unlisted: "尚未挂牌的产品",
     viewTitle: "查看产权登记",
     stages: {
       data: "登记数据",

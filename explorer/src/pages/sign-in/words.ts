@@ -12,7 +12,7 @@ export const words = inBothLanguages(
       "Any key signs you in. Choose all of yours at once, so that you are not asked again when you sign.",
     keyUses: {
       cdo: "Chief Data Officer (CDO): data, products, listings, orders and contracts",
-      finance: "Finance: payments, deposits and payouts",
+      finance: "Finance: funding contracts, deposits and payouts",
       officer: "Officer: keys, membership and governance",
     },
     checkNode: "Check the node address",

@@ -2,6 +2,8 @@ import { Answer } from "../../components/Answer.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { memberLinks } from "../../navigation.ts";
+import { Unlisted } from "../sell/Unlisted.tsx";
 import { InNotice } from "./InNotice.tsx";
 import { loadQueue, refresh } from "./queue.ts";
 import { TaskList } from "./TaskList.tsx";
@@ -23,6 +25,7 @@ function Tasks(props: MemberPageProps) {
         path.length === 0 ? (
           <>
             <TaskList queue={value} filter={query.get("action") ?? ""} />
+            {memberLinks(who).includes("products") && <Unlisted oid={who.oid} />}
             {who.kinds.includes("registrar") && <InNotice registrar={who.oid} nowMs={value.nowMs} />}
           </>
         ) : (

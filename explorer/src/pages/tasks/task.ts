@@ -51,7 +51,11 @@ export const addressOf = ({ id, next }: Task) => taskAddress(id, next.action, ne
 export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
 
 export const detailsAddress = (task: Task) =>
-  isDeal(task) ? to("deal", task.id) : task.kind === "pledge" ? to("pledge", task.id) : to("object", task.kind, task.id);
+  isDeal(task)
+    ? to("deal", task.id)
+    : task.kind === "pledge"
+      ? to("pledge", task.id)
+      : to("object", task.kind, task.id);
 
 /** Identifies a task among those with the same action. */
 export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);

@@ -35,7 +35,7 @@ export function Actions({ register, standing: { state, rights, entries }, who }:
       )}
       {isOwn && isTradable && form(say.transfer, "transfer", "transfer.subject")}
       {operates && form(say.license, "licence grant", "grant.subject")}
-{isOwn && isTradable && register.pledges && form(say.pledge, "pledge open", "open.subject")}
+      {isOwn && isTradable && register.pledges && form(say.pledge, "pledge open", "open.subject")}
       {isOwn && state === "in_force" && form(say.renew, "title renew", "renew.subject")}
       {isSupervisor(who) ? (
         <Button href={to("case", id)}>{say.openCase}</Button>

@@ -11,15 +11,15 @@ import { UserText } from "../../components/UserText.tsx";
 import { ifReadable, isSupervisor } from "../../ledger/access.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { PledgedShare } from "../../ledger/pledged.ts";
-import { subjectAddress } from "../../ledger/subject_address.ts";
-import { PledgeLine } from "./PledgeLine.tsx";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionCause } from "../../ledger/restriction/Restriction.tsx";
+import { subjectAddress } from "../../ledger/subject_address.ts";
 import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
 import { LiftButton } from "../regulatory-orders/buttons.tsx";
 import type { TitleEntries } from "./events.ts";
+import { PledgeLine } from "./PledgeLine.tsx";
 import { words } from "./words.ts";
 
 interface Charge {

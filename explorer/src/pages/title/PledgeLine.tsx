@@ -7,7 +7,12 @@ import { words } from "./words.ts";
 export function PledgeLine({ of: { holder, ppm, right, lender } }: { of: PledgedShare }) {
   return (
     <div>
-      {words().pledgedTo(<Organisation oid={holder} />, share(ppm), wordFor(ledgerWords().rights, right), <Organisation oid={lender} />)}
+      {words().pledgedTo(
+        <Organisation oid={holder} />,
+        share(ppm),
+        wordFor(ledgerWords().rights, right),
+        <Organisation oid={lender} />,
+      )}
     </div>
   );
 }

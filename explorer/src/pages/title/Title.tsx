@@ -85,7 +85,13 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       <PageHeader
         context={<a href={to("titles")}>{say.register}</a>}
         title={<UserText text={titleName(register)} />}
-        status={<TitleBadges isPledged={pledges.length > 0} standing={standing} inherited={isToday ? inherited : undefined} />}
+        status={
+          <TitleBadges
+            isPledged={pledges.length > 0}
+            standing={standing}
+            inherited={isToday ? inherited : undefined}
+          />
+        }
         actions={actions}
         proof={<AllProofs of={titleProofs(register, isToday ? undefined : date)} covers={say.covers} />}
         at={String(ms)}
@@ -112,7 +118,7 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           <Holders id={id} standing={standing} names={register.names} />
           <Charges
             entries={standing.entries}
-pledges={pledges}
+            pledges={pledges}
             inherited={isToday ? inherited : undefined}
             reader={isToday ? who : undefined}
           />

@@ -33,7 +33,7 @@ export function TitleBadges({ standing: { state, entries }, inherited, isPledged
     <>
       {!(isRestricted && state === "in_force") && <Badge tone={tones[state]}>{say.states[state]}</Badge>}{" "}
       {isRestricted && <RestrictionBadge isFrozen={isFrozen} />}{" "}
-{isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
+      {isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
       {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
     </>
   );

@@ -16,22 +16,22 @@ const detailsMax = 300;
 /** Today's extract is as of the newest final block. */
 export async function extractOf(id: string, date: string): Promise<string> {
   // A download continues if the user leaves the page.
-  const register = await readRegister(
-    id,
-    new AbortController().signal,
-  );
+  const register = await readRegister(id, new AbortController().signal);
   const { registered, certificate, pledges, names, nowMs } = register;
   const day = date === isoDay(nowMs) ? undefined : date;
   const lastMs = day ? startOf(dayAfter(day)) - 1 : Number.POSITIVE_INFINITY;
-  const histories = holdingHistories(register).map((history) => ({ ...history, rows: until(history, lastMs) }));
+  const histories = holdingHistories(register).map((history) => ({
+    ...history,
+    rows: until(history, lastMs),
+  }));
   const proofs = await Promise.all(
     histories.map((history) =>
       askForText(day ? datedProofPath(history, day) : `/v1/proofs/${history.subject}?history=1`),
     ),
   );
   const lenders = pledgesAt(pledges, lastMs).map(({ lender }) => lender);
-  const organisations = [...new Set([registered.fields.registrar, ...names.keys(), ...lenders])].flatMap((oid) =>
-    oid ? `org/${oid}` : [],
+  const organisations = [...new Set([registered.fields.registrar, ...names.keys(), ...lenders])].flatMap(
+    (oid) => (oid ? `org/${oid}` : []),
   );
   const subjects = [registered.subject, ...(certificate ? [certificate.subject] : []), ...organisations];
   const paths = [...subjects.map((subject) => `/v1/proofs/${subject}`), ...momentsOf(histories)];

@@ -5,13 +5,23 @@ import type { Checkable } from "../../proof/use_proofs.ts";
 import { dayAfter, startOf } from "./day.ts";
 import type { Register } from "./register.ts";
 
-export function historiesOf({ registration, rights, certificate, title, pledges, lists }: Register): History[] {
+export function historiesOf({
+  registration,
+  rights,
+  certificate,
+  title,
+  pledges,
+  lists,
+}: Register): History[] {
   const all = [registration, ...rights.map(({ history }) => history), certificate, title, pledges, ...lists];
   return all.filter((history) => history !== undefined);
 }
 
 /** The histories that a dated extract covers. */
-export const holdingHistories = ({ rights, pledges }: Register): History[] => [...rights.map(({ history }) => history), ...(pledges ? [pledges] : [])];
+export const holdingHistories = ({ rights, pledges }: Register): History[] => [
+  ...rights.map(({ history }) => history),
+  ...(pledges ? [pledges] : []),
+];
 
 export const historyProof = (history: History): Checkable => ({
   href: `/v1/proofs/${history.subject}?history=1`,

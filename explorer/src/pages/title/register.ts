@@ -137,7 +137,13 @@ function changesIn(history: History): TitleChange[] {
   }
 }
 
-const effects = { 808: RightOpened, 1101: RightTransferred, 1102: RightSurrendered, 1303: RightEnforced, 3307: RightSeized } as const;
+const effects = {
+  808: RightOpened,
+  1101: RightTransferred,
+  1102: RightSurrendered,
+  1303: RightEnforced,
+  3307: RightSeized,
+} as const;
 
 function eventOf({ seq, index, type, time_ms, fields }: HistoryRow): HistoryEvent {
   const message = effects[type as keyof typeof effects];

@@ -1,9 +1,15 @@
 // The point in time that a verified bundle proves, and a right's holders at that point. A bundle always contains the
 // state at its own block, which is not the answer to a question about an earlier date.
-import { type CertificateState, type Holder, type PledgedShare, PledgedState, RightState } from "../generated/messages.ts";
+import {
+  type CertificateState,
+  type Holder,
+  type PledgedShare,
+  PledgedState,
+  RightState,
+} from "../generated/messages.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
-import { LedgerError } from "../values/problem.ts";
 import { contentAs } from "../proof/subject.ts";
+import { LedgerError } from "../values/problem.ts";
 import { chainOfTitle, type TitleChange } from "./title.ts";
 
 /** At most one bound is set. With neither, the bundle is as of its own block. */

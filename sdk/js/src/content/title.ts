@@ -1,5 +1,12 @@
 // The chain of title of a right, out of its proven history: who gave what to whom, and who held how much after that.
-import { type Holder, RightEnforced, RightOpened, RightSeized, RightSurrendered, RightTransferred } from "../generated/messages.ts";
+import {
+  type Holder,
+  RightEnforced,
+  RightOpened,
+  RightSeized,
+  RightSurrendered,
+  RightTransferred,
+} from "../generated/messages.ts";
 import type { HistoryEvent } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { LedgerError } from "../values/problem.ts";

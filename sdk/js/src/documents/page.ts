@@ -115,7 +115,8 @@ function templateOf(facts: BundleFacts, beside: Beside, language: DocumentLangua
   const isWhole = question.ask === "value" || question.ask === "history";
   if (subject.startsWith("right/") && value && (isWhole || beside.version > 1))
     return [isWhole ? "right" : "extract", rightValues(facts, beside, language)];
-  if (subject.startsWith("pledged/") && beside.version > 1) return ["pledges", pledgesValues(facts, beside, language)];
+  if (subject.startsWith("pledged/") && beside.version > 1)
+    return ["pledges", pledgesValues(facts, beside, language)];
   const certificate =
     subject.startsWith("certificate/") && question.ask === "value" && certificateValues(facts, beside);
   return certificate ? ["certificate", certificate] : ["subject", subjectValues(facts, beside, language)];

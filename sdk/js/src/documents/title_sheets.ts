@@ -39,7 +39,12 @@ export function pledgesValues(facts: BundleFacts, beside: Beside, language: Docu
     lender: beside.named(lender),
     share: shareText(ppm),
   }));
-  return { object: beside.named(objectOf(facts.subject)), pledged: pledges.length > 0, pledges, ...cutoffValues(facts) };
+  return {
+    object: beside.named(objectOf(facts.subject)),
+    pledged: pledges.length > 0,
+    pledges,
+    ...cutoffValues(facts),
+  };
 }
 
 function cutoffValues(facts: BundleFacts): Values {

@@ -157,7 +157,10 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       transfer: { defaults: { ppm: "3" } },
       surrender: { defaults: { ppm: "3" } },
       "title apply": application,
-      "title change": { args: "--title New --standards B,A", values: { description: { title: "New", grade: "2", standards: ["A", "B"] } } },
+      "title change": {
+        args: "--title New --standards B,A",
+        values: { description: { title: "New", grade: "2", standards: ["A", "B"] } },
+      },
       "certify issue": {
         args: `--holders ${low}=1000000`,
         defaults: { holding: holders, use: holders, operation: holders },

@@ -10,7 +10,7 @@ import { FormFields } from "../../../forms/FormFields.tsx";
 import { customInput } from "../../../forms/inputs.ts";
 import type { Input, InputSet, Values } from "../../../forms/model.ts";
 import type { readForm } from "../../../forms/read_form.ts";
-import { remainingErrors } from "../../../forms/values.ts";
+import { remainingErrors, typedReferences } from "../../../forms/values.ts";
 import { words as formWords } from "../../../forms/words.ts";
 import type { Stage } from "../progress.ts";
 import { words as flowWords } from "../words.ts";
@@ -61,14 +61,18 @@ export function GuidedForm({
   const [isBusy, setBusy] = useState(false);
   if (record) {
     return (
-      <DraftToSign
-        by={spec.by}
-        records={[record]}
-        signers={signers}
-        onBack={() => setReading({ errors: {} })}
-        onAccepted={([created]) => created && onSigned(created)}
-        onRequested={([request]) => request && onSigned(objectId("approval", request))}
-      />
+      <>
+        {stage === "data" && feedback?.(values)}
+        <DraftToSign
+          entered={[typedReferences(spec.inputs, values)]}
+          by={spec.by}
+          records={[record]}
+          signers={signers}
+          onBack={() => setReading({ errors: {} })}
+          onAccepted={([created]) => created && onSigned(created)}
+          onRequested={([request]) => request && onSigned(objectId("approval", request))}
+        />
+      </>
     );
   }
   const change = (next: Values) => {

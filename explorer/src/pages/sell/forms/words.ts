@@ -21,7 +21,7 @@ export const words = inBothLanguages(
     dataFile: "Data file",
     origin: "Origin of the data",
     origins: {
-      own: "Produced or collected by us",
+      own: "Produced or collected by the applicant",
       agreement: "Obtained under an agreement",
       derived: "Derived from other data",
       published: "Collected automatically from public sources",
@@ -61,7 +61,8 @@ export const words = inBothLanguages(
     splitRoyalties: "Set up royalty income",
 
     fee: "Exchange fee",
-    feeHint: "The share of the price agreed with the exchange. Enter 0 for no fee.",
+    feeHint:
+      "Ask the exchange for its fee; it must also sign these terms. 2% is only a suggestion, and 0 means no fee.",
     royalty: (source: string) => `Royalty for ${source}`,
     royaltyHint: (rate: string) => `The licence requires at least ${rate} of the price.`,
     royaltyTooLow: (rate: string) => `Enter at least ${rate}.`,
@@ -73,7 +74,7 @@ export const words = inBothLanguages(
     organisation: "Organisation",
     share: "Share",
     confidential: "Keep the terms confidential",
-    publicTerms: "Anyone will be able to read these terms.",
+    publicTerms: "Unless they are confidential, anyone can read these terms.",
     confidentialTerms:
       "These terms are confidential. Payees, holders, their supervisors and node operators can read them; buyers cannot.",
     advanced: "Advanced terms",
@@ -167,7 +168,7 @@ export const words = inBothLanguages(
     splitRoyalties: "设置许可使用费的分配",
 
     fee: "交易手续费",
-    feeHint: "与数据交易机构约定的比例，按价格计算。不收取则填 0。",
+    feeHint: "请向交易机构确认费率，条款须经其签署。2% 仅为参考值，不收费请填 0。",
     royalty: (source) => `许可使用费：${source}`,
     royaltyHint: (rate) => `许可要求不低于价格的 ${rate}。`,
     royaltyTooLow: (rate) => `请输入不低于 ${rate} 的比例。`,
@@ -178,7 +179,7 @@ export const words = inBothLanguages(
     organisation: "机构",
     share: "比例",
     confidential: "对分配条款保密",
-    publicTerms: "分配条款将向所有人公开。",
+    publicTerms: "未设为保密的条款对所有人公开。",
     confidentialTerms: "分配条款保密：收款方、权利人及其监管方和节点运维方可查看，买方不可查看。",
     advanced: "高级条款",
     replacesTerms:

@@ -7,12 +7,14 @@ import { Field } from "../../../components/Field.tsx";
 import { FileCheck } from "../../../components/FileCheck.tsx";
 import { words } from "./words.ts";
 
+interface Props {
+  readonly of: Shape<"DeliveryComplete">;
+  /** Called after each check, with an empty text for a match. */
+  readonly onWarning: (text: string) => void;
+}
+
 /** The ledger stores only a delivery's digest, so the buyer compares it with the file or address received. */
-export function Delivered({
-  of: { content, endpoint, size_bytes, rows },
-}: {
-  of: Shape<"DeliveryComplete">;
-}) {
+export function Delivered({ of: { content, endpoint, size_bytes, rows }, onWarning }: Props) {
   const say = words().delivery;
   return (
     <>
@@ -31,9 +33,12 @@ export function Delivered({
           hint={say.checkFileHint}
           matches={new Map([[content.digest, say.fileMatches]])}
           mismatch={say.fileDiffers}
+          onChecked={(matches) => onWarning(matches ? "" : say.fileDiffers)}
         />
       )}
-      {endpoint?.digest && !endpoint.salted && <AddressCheck digest={endpoint.digest} />}
+      {endpoint?.digest && !endpoint.salted && (
+        <AddressCheck digest={endpoint.digest} onWarning={onWarning} />
+      )}
     </>
   );
 }
@@ -47,14 +52,18 @@ function hasDigest(address: string, digest: string): boolean {
   }
 }
 
-function AddressCheck({ digest }: { digest: string }) {
+function AddressCheck({ digest, onWarning }: { digest: string } & Pick<Props, "onWarning">) {
   const say = words().delivery;
   const [address, setAddress] = useState("");
+  const check = (typed: string) => {
+    setAddress(typed);
+    onWarning(!typed || hasDigest(typed, digest) ? "" : say.addressDiffers);
+  };
   const matches = hasDigest(address, digest);
   return (
     <>
       <Field label={say.checkAddress}>
-        <input maxLength={2000} value={address} onInput={(event) => setAddress(event.currentTarget.value)} />
+        <input maxLength={2000} value={address} onInput={(event) => check(event.currentTarget.value)} />
       </Field>
       {address && (
         <Banner tone={matches ? "valid" : "warning"}>

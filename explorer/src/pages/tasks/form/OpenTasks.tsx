@@ -37,7 +37,8 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
     [keys.join()],
   );
   useEffect(() => {
-    if (id.startsWith("ap-")) location.replace(to("inbox", id));
+    const request = id.startsWith("ap-") ? id : tasks[0]?.needsSignature && tasks[0].approval;
+    if (request) location.replace(to("inbox", request));
   }, []);
   const [first] = tasks;
   const context = <a href={to("tasks")}>{listWords().title}</a>;

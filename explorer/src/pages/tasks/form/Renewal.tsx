@@ -10,12 +10,20 @@ const words = inBothLanguages(
   {
     renew: "Renew",
     askRegulator: (issuer: ComponentChildren) => ["Ask ", issuer, " to renew the credential."],
-    askAssessor: (issuer: ComponentChildren) => ["Ask ", issuer, " or another accredited assessor for a new report. It will arrive in your inbox for signature."],
+    askAssessor: (issuer: ComponentChildren) => [
+      "Ask ",
+      issuer,
+      " or another accredited assessor for a new report. It will arrive in your inbox for signature.",
+    ],
   },
   {
     renew: "续办",
     askRegulator: (issuer) => ["请向", issuer, "申请续期资质。"],
-    askAssessor: (issuer) => ["请委托", issuer, "或其他具备资质的评估机构出具新报告。报告将发至会签箱供您签署。"],
+    askAssessor: (issuer) => [
+      "请委托",
+      issuer,
+      "或其他具备资质的评估机构出具新报告。报告将发至会签箱供您签署。",
+    ],
   },
 );
 
@@ -26,7 +34,15 @@ export function Renewal({ of }: { of: AttestationFields }) {
   const ask = of.kind === "credential" ? say.askRegulator : say.askAssessor;
   return (
     <Section title={optionLabel("kind", of.kind)}>
-      <p>{address ? <Button kind="primary" href={address}>{say.renew}</Button> : ask(<Organisation oid={of.issuer} />)}</p>
+      <p>
+        {address ? (
+          <Button kind="primary" href={address}>
+            {say.renew}
+          </Button>
+        ) : (
+          ask(<Organisation oid={of.issuer} />)
+        )}
+      </p>
     </Section>
   );
 }

@@ -15,6 +15,7 @@ import { industryName, regionName } from "../../../ledger/places.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { moment } from "../../../time.ts";
+import { words as sellWords } from "../../sell/forms/words.ts";
 import { Deadline, milestoneOf } from "../columns.tsx";
 import { isDeal } from "../task.ts";
 import { words as listWords } from "../words.ts";
@@ -108,7 +109,7 @@ function applicationRows(item: Item): Row[] {
   ];
   return [
     [say.description, text(asset?.summary)],
-    [say.type, choice("form", asset?.form ?? product?.kind)],
+    [product ? say.productType : say.type, choice("form", asset?.form ?? product?.kind)],
     [say.dataClass, choice("asset_class", asset?.asset_class)],
     [say.grade, description.grade],
     [say.personal, choice("personal_information", description.personal_information)],
@@ -120,7 +121,7 @@ function applicationRows(item: Item): Row[] {
       rights.length > 0 &&
         rights.map((right) => <div>{capitalised(wordFor(ledgerWords().rights, right))}</div>),
     ],
-    [say.basis, choice("basis", basis)],
+    [say.basis, Object.entries(sellWords().origins).find(([name]) => name === basis)?.[1]],
     [say.restrictions, text(restrictions)],
   ];
 }

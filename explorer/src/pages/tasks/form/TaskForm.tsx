@@ -12,8 +12,6 @@ import { useBatch } from "../../../forms/use_batch.tsx";
 import { attestationIn } from "../../../ledger/attestation_forms.ts";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
-import { AccountCheck, accountDiffers } from "./AccountCheck.tsx";
-import { Delivered } from "./Delivered.tsx";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
 import { Onward } from "./Onward.tsx";
@@ -21,6 +19,7 @@ import { Proposed } from "./Proposed.tsx";
 import { Renewal } from "./Renewal.tsx";
 import { Shortfall } from "./Shortfall.tsx";
 import { TaskFacts } from "./TaskFacts.tsx";
+import { useChecks } from "./use_checks.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -40,14 +39,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
     say.sameReference,
   );
   const [isDone, setDone] = useState(false);
-  const [accounts, setAccounts] = useState<Readonly<Record<string, string>>>({});
-  const accountCheck = (item: Item) => (
-    <AccountCheck
-      item={item}
-      text={accounts[item.id] ?? ""}
-      onText={(text) => setAccounts({ ...accounts, [item.id]: text })}
-    />
-  );
+  const checks = useChecks();
   const { entries } = batch;
   if (batch.draft) {
     const onward = (
@@ -57,12 +49,9 @@ export function TaskForm({ items, entries: all, by }: Props) {
       </>
     );
     const warning = ({ item }: Entry, index: number) =>
-      accountDiffers(item, accounts[item.id]) && (
-        <Banner
-          tone="warning"
-          title={`${say.accountCheck.label}${entries.length > 1 ? ` · ${say.item(index + 1)}` : ""}`}
-        >
-          {say.accountCheck.differs}
+      checks.warning(item) && (
+        <Banner tone="warning" title={entries.length > 1 && say.item(index + 1)}>
+          {checks.warning(item)} {name === "accept" && say.notes.accept}
         </Banner>
       );
     return (
@@ -82,7 +71,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
 
   const [first] = entries;
   const single = items.length === 1 ? items[0] : undefined;
-  if (single?.approval) return <Background item={single}>{accountCheck(single)}</Background>;
+  if (single?.approval) return <Background item={single}>{checks.fields(single)}</Background>;
   const expiring = single?.next.action === "renew_attestation" && attestationIn(single);
   const notes: Partial<Record<string, string>> = say.notes;
   const decision = name && (
@@ -110,8 +99,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
         )}
       </div>
       <TaskFacts item={entry.item} isBrief />
-      {accountCheck(entry.item)}
-      {entry.item.delivery && <Delivered of={entry.item.delivery} />}
+      {checks.fields(entry.item)}
       {batch.fields(entry, entry.response.each ?? [])}
     </fieldset>
   );
@@ -137,7 +125,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
       <Shortfall items={entries.map(({ item }) => item)} />
       {single ? (
         <div class="columns halves">
-          <Background item={single}>{accountCheck(single)}</Background>
+          <Background item={single}>{checks.fields(single)}</Background>
           {expiring ? <Renewal of={expiring} /> : form}
         </div>
       ) : (
@@ -157,7 +145,6 @@ function Background({ item, children }: { item: Item; children: ComponentChildre
     <Section title={words().summary}>
       <TaskFacts item={item} />
       {children}
-      {item.delivery && <Delivered of={item.delivery} />}
       {item.next.action === "sign_contract" && (
         <p>
           <a href={to("listing", stateOf(item, "order")?.listing ?? "")}>{words().listedTerms}</a>

@@ -25,6 +25,9 @@ function specOf(
     "sign.licence.to_s": ordered?.unit === "month" ? say.orderedTerm : say.defaultTerm,
     "accept.score_ppm": say.score,
     "reject.score_ppm": say.score,
+    "sign.licence.purposes": say.purposes,
+    "sign.licence.acts": say.acts,
+    "sign.forum": say.forum,
     invoice: say.invoice,
   };
   const spec = formSpec(kind, { by, currency, fixed, required, hints, only: [...required, ...more] });

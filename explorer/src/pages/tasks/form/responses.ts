@@ -58,7 +58,9 @@ function licenceDefaults({ details, ordered }: Item): Values {
 const milestone = ({ id, next }: Item) => ({ contract: id, milestone: String(next.milestone) });
 const amount = ({ amountMinor = "0", currency }: Item) => plainAmount(BigInt(amountMinor), currency);
 
-const releasePledge: Responder = ({ id }) => [{ name: "releasePledge", kind: "pledge release", fixed: { "release.pledge": id } }];
+const releasePledge: Responder = ({ id }) => [
+  { name: "releasePledge", kind: "pledge release", fixed: { "release.pledge": id } },
+];
 
 const signContract: Responder = (item) => {
   const order = stateOf(item, "order");

@@ -1,0 +1,31 @@
+import { useState } from "preact/hooks";
+import { itemKey } from "../task.ts";
+import { AccountCheck, accountDiffers } from "./AccountCheck.tsx";
+import { Delivered } from "./Delivered.tsx";
+import type { Item } from "./items.ts";
+import { words } from "./words.ts";
+
+/** Optional comparisons with the user's own records. They outlive the form, so that the review can repeat a mismatch. */
+export function useChecks() {
+  const [accounts, setAccounts] = useState<Readonly<Record<string, string>>>({});
+  const [warnings, setWarnings] = useState<Readonly<Record<string, string>>>({});
+  return {
+    fields: (item: Item) => (
+      <>
+        <AccountCheck
+          item={item}
+          text={accounts[item.id] ?? ""}
+          onText={(text) => setAccounts({ ...accounts, [item.id]: text })}
+        />
+        {item.delivery && (
+          <Delivered
+            of={item.delivery}
+            onWarning={(text) => setWarnings((all) => ({ ...all, [itemKey(item)]: text }))}
+          />
+        )}
+      </>
+    ),
+    warning: (item: Item) =>
+      accountDiffers(item, accounts[item.id]) ? words().accountCheck.differs : warnings[itemKey(item)],
+  };
+}
