@@ -85,7 +85,8 @@ std::optional<std::string> find_in_outbox(const Home& home, const Bytes& envelop
   if (!decoded) return std::nullopt;
   const auto says_the_same = [](const ledger::SignedRecord& one, const ledger::SignedRecord& other) {
     return one.id != other.id && one.fields.author() == other.fields.author() &&
-           one.fields.type() == other.fields.type() && one.fields.body() == other.fields.body();
+           one.fields.on_behalf() == other.fields.on_behalf() && one.fields.type() == other.fields.type() &&
+           one.fields.body() == other.fields.body();
   };
   for (const OutboxEntry& entry : read_outbox(home, chain_id).entries) {
     if (entry.envelope->id() == (*decoded)->id() || entry.path.ends_with(kToldSuffix)) continue;

@@ -31,7 +31,8 @@ std::optional<SentRecord> find_sent_today(const Home& home, const ledger::proto:
     if (!read || read->receipt.outcome != 0) continue;
     ledger::proto::Record sent;
     if (!sent.ParseFromString(std::string(crypto::as_text(read->receipt.record)))) continue;
-    if (sent.author() != record.author() || sent.type() != record.type() || sent.body() != record.body() ||
+    if (sent.author() != record.author() || sent.on_behalf() != record.on_behalf() ||
+        sent.type() != record.type() || sent.body() != record.body() ||
         sent.SerializeAsString() == record.SerializeAsString())
       continue;
     return SentRecord{crypto::to_hex(crypto::leaf_hash(read->receipt.record).view()), sent.created_at_ms()};

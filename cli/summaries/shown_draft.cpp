@@ -85,7 +85,11 @@ std::string Informant::signer(const DraftFile& draft, const PublicKey& key) cons
     owner = hint->second;
   if (!ledger::check_oid(owner)) return tr("key {}", hex);
   const std::string text = tr("{}, with the key {}…", telling_.organisation(owner), hex.substr(0, 16));
-  return state.unverified ? tr("{} (owner unverified)", text) : text;
+  if (state.unverified) return tr("{} (owner unverified)", text);
+  // The usage distinguishes the people of one organisation.
+  const auto is_owners = [&](const auto& hint) { return hint.second == owner; };
+  if (std::ranges::count_if(draft.oid_hints, is_owners) < 2 || !state.fields.contains("usage")) return text;
+  return text + " (" + summary_phrase("term", state.fields.at("usage")) + ")";
 }
 
 std::string signer_text(const DraftFile& draft, const PublicKey& key, const Telling& telling) {
