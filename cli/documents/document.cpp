@@ -4,11 +4,14 @@
 #include <algorithm>
 
 #include "cli/display/document_text.h"
+#include "cli/documents/asset_sheet.h"
 #include "cli/documents/audit_sheet.h"
 #include "cli/documents/sheet.h"
+#include "cli/proofs/asset_report_content.h"
 #include "cli/proofs/dated_proof.h"
 #include "cli/proofs/judged_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/proof/bundle_file.h"
 
 namespace circula::cli {
@@ -123,22 +126,51 @@ bool fits_version_1(const ProofVerdict& proof) {
   return is_statement(bundle) && (bundle.value || !cutoff_of(bundle).unreached);
 }
 
+Result<json::array> proof_sheets(const VerifiedParts& verified, const Beside& beside) {
+  json::array sheets;
+  if (beside.version == kAssetReportVersion) {
+    CIRCULA_TRY(const auto report, asset_report_in(verified));
+    const auto& first = std::get<ledger::BundleVerdict>(verified.proofs.front());
+    json::object sheet = part_values(asset_sheet(report, beside.language), ledger::ledger_ms(report.moment()),
+                                     first.facts->checkpoint.checkpoint, beside.language);
+    sheet["as_of"] = asset_report_date(report);
+    sheets.push_back(std::move(sheet));
+    return sheets;
+  }
+  const auto render = [&beside](const auto& proof) { return part_of(proof, beside); };
+  for (const ProofVerdict& verdict : verified.proofs) {
+    CIRCULA_TRY(auto sheet, std::visit(render, verdict));
+    sheets.push_back(std::move(sheet));
+  }
+  return sheets;
+}
+
 }  // namespace
+
+Result<AssetReport> asset_report_in(const VerifiedParts& verified) {
+  std::vector<const ledger::BundleVerdict*> bundles;
+  for (const ProofVerdict& proof : verified.proofs) {
+    bundles.push_back(std::get_if<ledger::BundleVerdict>(&proof));
+    if (bundles.back() == nullptr) return error(Code::E_PROOF, "an asset report cannot contain a receipt");
+  }
+  return asset_report_from(bundles);
+}
 
 bool has_known_document_version(std::string_view head) {
   return head.find("circula-document-1") != std::string_view::npos ||
-         head.find("circula-document-2") != std::string_view::npos;
+         head.find("circula-document-2") != std::string_view::npos ||
+         head.find("circula-document-3") != std::string_view::npos;
 }
 
 std::optional<DocumentParts> read_document(std::string_view page) {
   const auto begin = page.rfind(kPartsBegin);
   if (begin == std::string_view::npos) return std::nullopt;
   std::string_view rest = page.substr(begin + kPartsBegin.size());
-  if (!rest.starts_with("1 ") && !rest.starts_with("2 ")) return std::nullopt;
+  if (!rest.starts_with("1 ") && !rest.starts_with("2 ") && !rest.starts_with("3 ")) return std::nullopt;
   DocumentParts parts;
-  parts.version = rest.front() == '1' ? 1U : 2U;
+  parts.version = static_cast<unsigned>(rest.front() - '0');
   parts.language = take_line(rest).substr(2) == "zh" ? Language::kChinese : Language::kEnglish;
-  while (parts.proofs.size() < kProofsMax) {
+  while (parts.proofs.size() < (parts.version == kAssetReportVersion ? kAssetReportProofsMax : kProofsMax)) {
     auto proof = take_part(rest, kProof);
     if (!proof) break;
     parts.proofs.push_back(std::move(*proof));
@@ -184,15 +216,11 @@ VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& polic
 }
 
 Result<std::string> document_page(const DocumentParts& parts, const VerifiedParts& verified) {
-  json::array sheets, proofs;
+  json::array proofs;
   const unsigned version =
       parts.version.value_or(std::ranges::all_of(verified.proofs, fits_version_1) ? 1U : 2U);
   const Beside beside{verified.details, parts.language, version};
-  for (const ProofVerdict& verdict : verified.proofs) {
-    auto sheet = std::visit([&beside](const auto& proof) { return part_of(proof, beside); }, verdict);
-    if (!sheet) return sheet.error();
-    sheets.push_back(std::move(*sheet));
-  }
+  CIRCULA_TRY(auto sheets, proof_sheets(verified, beside));
   if (verified.checkpoint)
     sheets.push_back(part_values(audit_sheet(read_audit_report(parts.report).value()),
                                  final_ms(*verified.checkpoint), verified.checkpoint->checkpoint,

@@ -52,7 +52,7 @@ std::span<const HelpTopic> help_topics() {
       {"Register and trade data", {"submit", "draft", "sign"}, {"approval", "tasks", "digest", "revenue"}},
       {"Read the ledger",
        {"find", "title", "statement"},
-       {"show", "history", "market", "overdue", "tax-report"}},
+       {"show", "history", "market", "overdue", "report", "tax-report"}},
       {"Check without trusting a node", {"verify", "audit"}, {"proof", "reconcile", "export", "policy"}},
       {"Manage keys and homes", {}, {"org", "key", "context"}},
       {"Govern a consortium", {}, {"genesis", "decide", "voter", "rules"}},

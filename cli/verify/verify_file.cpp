@@ -4,9 +4,11 @@
 #include <boost/json.hpp>
 
 #include "cli/client/date_text.h"
+#include "cli/display/document_text.h"
 #include "cli/display/terms.h"
 #include "cli/documents/asked_document.h"
 #include "cli/documents/document.h"
+#include "cli/proofs/asset_report_content.h"
 #include "cli/proofs/judged_file.h"
 #include "cli/proofs/known_genesis.h"
 #include "cli/proofs/proven_content.h"
@@ -18,6 +20,7 @@
 #include "cli/verify/given_file.h"
 #include "crypto/encoding.h"
 #include "crypto/tlog_proof.h"
+#include "crypto/try.h"
 #include "ledger/proof/proof_json.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/chain/evidence_file.h"
@@ -288,6 +291,32 @@ std::string restored_page(std::string_view page) {
   return restored;
 }
 
+Result<void> add_document_content(Shell& shell, const DocumentParts& parts, const VerifiedParts& verified,
+                                  Finding& finding) {
+  if (parts.version == kAssetReportVersion) {
+    CIRCULA_TRY(const auto report, asset_report_in(verified));
+    const Language language = shell.json() ? Language::kEnglish : shell.language();
+    finding.content = proven_content(report);
+    finding.shows = word(language, "asset_notes", "proven");
+    finding.does_not_show = word(language, "asset_notes", "unproven");
+    return {};
+  }
+  for (const ProofVerdict& proof : verified.proofs) {
+    std::visit(
+        [&](const auto& one) {
+          ProvenContent content = proven_content(one, verified.details, shell.terminal().width());
+          finding.content.text += (finding.content.text.empty() ? "" : "\n") + content.text;
+          finding.content.csv += content.csv;
+          if (!finding.content.json.empty()) return;
+          finding.content.json = std::move(content.json);
+          finding.shows = file_of(one).shows();
+          finding.does_not_show = file_of(one).does_not_show();
+        },
+        proof);
+  }
+  return {};
+}
+
 // A page with its proofs inside, which is made again from them.
 Result<int> verify_document(Shell& shell, const Arguments& arguments, const std::string& page) {
   auto newest = chosen_policy(shell);
@@ -323,19 +352,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
     return conclude(shell, verdict, std::move(finding));
   }
   verdict.add("document", "the page says what its proof shows, to the last character");
-  for (const ProofVerdict& proof : verified.proofs) {
-    std::visit(
-        [&](const auto& one) {
-          ProvenContent content = proven_content(one, verified.details, shell.terminal().width());
-          finding.content.text += (finding.content.text.empty() ? "" : "\n") + content.text;
-          finding.content.csv += content.csv;
-          if (!finding.content.json.empty()) return;
-          finding.content.json = std::move(content.json);
-          finding.shows = file_of(one).shows();
-          finding.does_not_show = file_of(one).does_not_show();
-        },
-        proof);
-  }
+  CIRCULA_TRY(add_document_content(shell, *parts, verified, finding));
   if (verified.checkpoint) {
     finding.content.text = tr("This document is an audit report. Its conclusions are the author's own.\n");
     finding.shows = log_shown(verified.checkpoint->checkpoint);

@@ -8,8 +8,10 @@
 #include "ledger/proof/trust_policy.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
+#include "node/api/coverage_view.h"
 #include "node/api/followed_names.h"
 #include "node/http/header_fields.h"
+#include "node/views/disposals_view.h"
 #include "node/views/market_view.h"
 
 namespace circula::node::api {
@@ -165,6 +167,8 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, std::
   names = followed_names.get();
   all.push_back(std::move(followed_names));
   all.push_back(std::make_unique<views::MarketView>());
+  all.push_back(std::make_unique<CoverageView>(backend));
+  all.push_back(std::make_unique<views::DisposalsView>());
   return all;
 }
 
@@ -223,10 +227,10 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
 
 ledger::Result<RouteTable> Api::routes() const {
   Routes all;
-  for (auto* group :
-       {&submission_routes, &record_routes, &subject_routes, &related_routes, &market_routes, &search_routes,
-        &proof_routes, &log_routes, &event_routes, &status_routes, &nodes_routes, &rules_routes,
-        &session_routes, &restriction_routes, &report_routes, &task_routes, &duty_routes}) {
+  for (auto* group : {&submission_routes, &record_routes, &subject_routes, &related_routes, &market_routes,
+                      &search_routes, &proof_routes, &log_routes, &event_routes, &status_routes,
+                      &nodes_routes, &rules_routes, &session_routes, &restriction_routes, &report_routes,
+                      &asset_report_routes, &coverage_routes, &task_routes, &duty_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

@@ -73,6 +73,8 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes duty_routes(const ContextPtr& context);
 [[nodiscard]] Routes market_routes(const ContextPtr& context);
 [[nodiscard]] Routes report_routes(const ContextPtr& context);
+[[nodiscard]] Routes asset_report_routes(const ContextPtr& context);
+[[nodiscard]] Routes coverage_routes(const ContextPtr& context);
 [[nodiscard]] Routes search_routes(const ContextPtr& context);
 [[nodiscard]] Routes proof_routes(const ContextPtr& context);
 [[nodiscard]] Routes log_routes(const ContextPtr& context);

@@ -56,6 +56,16 @@ Schema tax_report_schema() {
                 {has("height", decimal()), has("exchange", text()), has("sellers", list_of(seller))});
 }
 
+Schema coverage_schema() {
+  const Schema standard =
+      object({has("standard", text()), has("claimed", number()), has("attested", number())});
+  const Schema province =
+      object({has("province", text()), has("members", number()), has("with_cdo", number())});
+  return object("Current adoption of standards and of Chief Data Officers",
+                {time("ledger_time"), has("standards", list_of(standard)),
+                 has("provinces", list_of(province)), may_have("next", text())});
+}
+
 }  // namespace
 
 Schemas market_schemas() {
@@ -72,6 +82,10 @@ Schemas market_schemas() {
                                   has("subjects", list_of(named("MarketLine"))), may_have("next", text())})},
           {"MarketReport", market_report_schema()},
           {"TaxReport", tax_report_schema()},
+          {"AssetCandidates", object("The keys of the subjects that an asset report must examine",
+                                     {has("holder", text()), has("candidates", list_of(text()))})},
+          {"Coverage", coverage_schema()},
+          {"CoverageFigure", word_of({"claimed", "attested", "members", "with_cdo"})},
           {"MarketCounts", counts_schema()},
           {"MarketSales", sales_schema()},
           {"Market", object("The market in monthly figures",

@@ -124,6 +124,9 @@ def search(caller):
     caller.call("listRestrictions", f"?of={found['subject']}")
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
+        caller.call("listAssetCandidates", f"?holder={organisation}&before=2027-01-01")
+    caller.call("getCoverage", "?limit=1")
+    caller.call("listCoverageItems", "?figure=members&limit=1")
     for figure in "institutions&limit=1", "certified&of=35", "sales":
         caller.call("listMarketLines", f"?figure={figure}", client="regulator")
 

@@ -7,12 +7,14 @@ export {
   fetchApproval,
   giveApproval,
 } from "./client/approvals.ts";
+export { assetReport, type ProvenAssetReport } from "./client/asset_report.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export { marketReport, taxReport } from "./client/reports.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { listTasks } from "./client/tasks.ts";
+export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
 export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders } from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";
 export {
@@ -53,6 +55,7 @@ export { choiceLabel, choicesOf } from "./forms/choices.ts";
 export { type FieldDefinition, fieldsOf } from "./forms/fields.ts";
 export { type FormField, type RecordForm, type RecordKind, recordForm, recordKinds } from "./forms/form.ts";
 export * from "./generated/messages.ts";
+export { standardTitles } from "./generated/standards.ts";
 export { ledgerTerms } from "./generated/terms.ts";
 export { currencyDecimals, objectKinds, outcomes } from "./generated/values.ts";
 export type { RevenueAgreement, RevenueStep } from "./income/agreement.ts";
@@ -117,7 +120,7 @@ export { checkOrganisationCode, isOrganisationCode } from "./values/organisation
 export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
-export { effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
+export { assetWords, effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";
 export { makeDocument } from "./verify/make_document.ts";

@@ -129,7 +129,7 @@ TEST_F(Documents, of_a_later_form_are_for_a_later_program) {
   std::string page = income();
   for (auto at = page.find("circula-document-1"); at != std::string::npos;
        at = page.find("circula-document-1"))
-    page.replace(at, 18, "circula-document-3");
+    page.replace(at, 18, "circula-document-9");
   const CommandRun told = verify(page);
   EXPECT_EQ(told.exit, 7);
   EXPECT_PRED2(says, told.out, "try a newer version of circula");

@@ -1,5 +1,6 @@
 // A document for people: one HTML page, with the proofs of all that it says inside. The whole file follows from its proofs
 // and its language, so whoever has it makes it again, and compares every character (docs/reference/proofs.md).
+import { type AssetReport, assetReportFrom } from "../content/asset_report.ts";
 import { cutoffOf } from "../content/dated.ts";
 import { statementOf } from "../content/statement.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";
@@ -7,12 +8,14 @@ import type { AcceptedCheckpoint } from "../crypto/policy.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import type { CheckpointFacts } from "../proof/checkpoint_file.ts";
 import type { ReceiptFacts } from "../proof/receipt.ts";
+import { LedgerError } from "../values/problem.ts";
 import { type DocumentLanguage, word } from "../values/words.ts";
 import { accountValues } from "./account_sheet.ts";
+import { assetValues } from "./asset_sheet.ts";
 import { auditValues } from "./audit_sheet.ts";
 import type { Beside } from "./beside.ts";
 import { incomeValues } from "./income_sheet.ts";
-import type { DocumentParts, DocumentVersion } from "./parts.ts";
+import { assetReportVersion, type DocumentParts, type DocumentVersion } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { subjectValues } from "./subject_sheet.ts";
 import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
@@ -27,7 +30,8 @@ export function documentPage(
   proven: readonly DocumentProof[],
   beside: Beside,
 ): string {
-  const sheets = proven.map((facts) => {
+  const sheets = (version === assetReportVersion ? proven.slice(0, 1) : proven).map((facts) => {
+    if (version === assetReportVersion) return assetSheet(assetReportIn(proven), facts.checkpoint, language);
     if ("subject" in facts) return bundleSheet(facts, beside, language);
     const [kind, values]: Filled =
       "effects" in facts
@@ -49,6 +53,12 @@ export function documentPage(
     ...(isAudit && { audit: { checkpoint: base64(proofs[0] ?? ""), report: base64(report) } }),
     details: base64(details),
   });
+}
+
+/** Throws E_PROOF unless the proofs form an asset report. */
+export function assetReportIn(proven: readonly DocumentProof[]): AssetReport {
+  if (proven.every((facts) => "subject" in facts)) return assetReportFrom(proven);
+  throw new LedgerError("E_PROOF", "an asset report can contain only bundles");
 }
 
 /** Statements stay at version 1, which release 0.2.0 can verify. */
@@ -76,6 +86,15 @@ function sheet(
     log: origin,
     size: String(size),
     root: toBase64(root),
+  };
+}
+
+function assetSheet(report: AssetReport, checkpoint: AcceptedCheckpoint, language: DocumentLanguage) {
+  const { as_of } = report;
+  return {
+    ...sheet("assets", assetValues(report, language), 0n, checkpoint, language),
+    as_of,
+    date: as_of.slice(0, 10),
   };
 }
 

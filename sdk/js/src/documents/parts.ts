@@ -2,7 +2,9 @@
 import { fromBase64, textOf } from "../crypto/bytes.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 
-export type DocumentVersion = 1 | 2;
+export type DocumentVersion = 1 | 2 | 3;
+/** A document of this version renders all its proofs as one asset report. */
+export const assetReportVersion = 3;
 
 export interface DocumentParts {
   readonly version: DocumentVersion;
@@ -16,6 +18,7 @@ export interface DocumentParts {
 }
 
 export const proofsMax = 100;
+export const assetProofsMax = 10_000;
 const partsBegin = '<template id="proofs">\ncircula-document-';
 
 /** Undefined when there is no proof inside that can be read. */
@@ -23,8 +26,9 @@ export function readDocument(page: string): DocumentParts | undefined {
   const begin = page.lastIndexOf(partsBegin);
   if (begin < 0) return undefined;
   const [head = "", ...lines] = page.slice(begin + partsBegin.length).split("\n");
-  if (!/^[12] /.test(head)) return undefined;
-  const version = head.startsWith("1") ? 1 : 2;
+  if (!/^[123] /.test(head)) return undefined;
+  const version = Number(head[0]) as DocumentVersion;
+  const limit = version === assetReportVersion ? assetProofsMax : proofsMax;
   const last = lines.findIndex((line) => line.startsWith("details "));
   const parts = lines.slice(0, last + 1).map((line) => {
     const [word = "", base64 = ""] = line.split(" ", 2);
@@ -33,7 +37,7 @@ export function readDocument(page: string): DocumentParts | undefined {
   });
   const texts = parts.flatMap(({ text }) => (text === undefined ? [] : [text]));
   const details = texts.pop();
-  if (details === undefined || texts.length + 1 < parts.length || texts.length > proofsMax) return undefined;
+  if (details === undefined || texts.length + 1 < parts.length || texts.length > limit) return undefined;
   const spoken = head.slice(2) === "zh" ? "zh" : "en";
   const order = parts.map(({ word }) => word).join(" ");
   if (/^(proof )+details$/.test(order)) return { version, language: spoken, proofs: texts, details };

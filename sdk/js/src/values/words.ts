@@ -24,6 +24,12 @@ export function termWord(language: DocumentLanguage, name: string): string {
   return wordOr(language, "terms", name, name.replaceAll("_", " "));
 }
 
+/** The labels and notes of an asset report. */
+export const assetWords = (language: DocumentLanguage) => ({
+  items: words[language].asset_items,
+  notes: words[language].asset_notes,
+});
+
 /** "a deposit" for "FUNDS_IN" */
 export const recordLabel = (language: DocumentLanguage, name: string) => word(language, "records", name);
 

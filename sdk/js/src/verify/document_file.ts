@@ -1,8 +1,9 @@
 // Whether a document for people says what the proofs inside it show.
 import { Beside } from "../documents/beside.ts";
 import { type ChangedPassage, changesIn } from "../documents/changes.ts";
-import { type DocumentProof, documentPage } from "../documents/page.ts";
-import { readDocument } from "../documents/parts.ts";
+import { assetReportIn, type DocumentProof, documentPage } from "../documents/page.ts";
+import { assetReportVersion, readDocument } from "../documents/parts.ts";
+import { words } from "../generated/documents.ts";
 import { advices } from "../proof/advice.ts";
 import { bundlesIn } from "../proof/bundle_file.ts";
 import type { VerifyStep } from "../proof/verdict.ts";
@@ -46,7 +47,9 @@ export function verifyDocument(
     return { ...refused(steps, "document", difference, "changed"), changes };
   }
   if (text !== page) return refused(steps, "document", "its line ends differ", "line_ends");
-  const [{ shows, doesNotShow } = { shows: "", doesNotShow: "" }] = proven;
+  const assets = parts.version === assetReportVersion ? assetReportIn(proven) : undefined;
+  const shows = assets ? words.en.asset_notes.proven : (proven[0]?.shows ?? "");
+  const doesNotShow = assets ? words.en.asset_notes.unproven : (proven[0]?.doesNotShow ?? "");
   const isSame = "the page says what its proof shows, to the last character";
   return {
     verified: true,
@@ -59,6 +62,7 @@ export function verifyDocument(
       doesNotShow,
       proven,
       details: parts.details,
+      ...(assets && { assets }),
       ...(parts.report !== undefined && { report: parts.report }),
     },
     ...(policyUntil !== undefined && { policyUntil }),

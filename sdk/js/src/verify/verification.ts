@@ -1,4 +1,5 @@
 // The result of verify(), for each kind of file.
+import type { AssetReport } from "../content/asset_report.ts";
 import type { ChangedPassage } from "../documents/changes.ts";
 import type { DocumentProof } from "../documents/page.ts";
 import type { EvidenceFacts } from "../finality/evidence.ts";
@@ -42,6 +43,8 @@ export interface DocumentFacts {
   readonly doesNotShow: string;
   /** What each proof in it shows. */
   readonly proven: readonly DocumentProof[];
+  /** Present if the document is an asset report. */
+  readonly assets?: AssetReport;
   /** What an auditor says, in JSON: only the checkpoint of an audit is proven. */
   readonly report?: string;
   /** Names and times, as FILE.details has them. */

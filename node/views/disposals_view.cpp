@@ -1,0 +1,70 @@
+#include "node/views/disposals_view.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/message_view.h"
+
+namespace circula::node::views {
+namespace {
+
+ledger::Bytes disposals_prefix(std::string_view oid) {
+  ledger::Bytes row{'h', 1};
+  crypto::put_bytes(row, oid);
+  crypto::put_u8(row, 0);
+  return row;
+}
+
+// Every effect that moves shares names the previous holder in `from`.
+void put_disposal(const ledger::SubjectKey& right, const ledger::HistoryRow& move,
+                  ledger::WriteBehind& rows) {
+  const boost::json::value effect = ledger::effect_view(move.effect);
+  boost::json::error_code absent;
+  const boost::json::value* from = effect.find_pointer("/fields/from", absent);
+  if (from == nullptr || !from->is_string()) return;
+  ledger::Bytes row = disposals_prefix(from->get_string());
+  crypto::put_u64be(row, move.log_index);
+  crypto::put_bytes(row, right);
+  rows.publish(row, {});
+}
+
+}  // namespace
+
+ledger::Result<void> DisposalsView::note(const Change& change, ledger::WriteBehind& rows) {
+  constexpr std::uint64_t kBatch = 1'000;
+  const std::uint64_t count = change.subject.count();
+  if (count == 1) return {};  // the first effect opens the right
+  ledger::Bytes progress{'h', 0};
+  crypto::put_bytes(progress, change.key);
+  CIRCULA_TRY(const auto stored, rows.get(progress));
+  std::uint64_t next = stored ? crypto::Reader(*stored).u64be() : 1;
+  while (next < count) {
+    CIRCULA_TRY(const auto moves, change.index.history(change.key, next, std::min(count, next + kBatch)));
+    if (moves.empty()) break;
+    for (const ledger::HistoryRow& move : moves) put_disposal(change.key, move, rows);
+    next += moves.size();
+  }
+  ledger::Bytes value;
+  crypto::put_u64be(value, next);
+  rows.publish(progress, value);
+  return {};
+}
+
+ledger::Result<std::vector<ledger::SubjectKey>> disposals_since(const ledger::WriteBehind& rows,
+                                                                const std::string& oid,
+                                                                std::uint64_t first_entry,
+                                                                std::size_t limit) {
+  ledger::KeyRange range = ledger::KeyRange::prefix(disposals_prefix(oid));
+  crypto::put_u64be(range.begin, first_entry);
+  std::vector<ledger::SubjectKey> rights;
+  const auto add = [&](ledger::ByteView row, ledger::ByteView) {
+    rights.emplace_back(crypto::as_text(row.subspan(range.begin.size())));
+    return rights.size() < limit;
+  };
+  CIRCULA_TRY(rows.scan(range, ledger::Direction::kForward, add));
+  return rights;
+}
+
+}  // namespace circula::node::views
