@@ -96,7 +96,7 @@ TEST_F(GatesAudit, finds_a_pledge_without_a_valuation_and_its_enforcement_withou
   open.set_lender(chain.oid("bank"));
   open.set_secured_minor(1'000);
   open.set_currency("CNY");
-  open.set_due_s(chain.now_s() + kDay);
+  open.set_maturity_s(chain.now_s() + kDay);
   const ShortId pledge =
       chain.made_by(with(spec("provider", kRecordPledge, body), {"provider", "bank", "registrar"}));
   EXPECT_EQ(without("/valuation/"), "I41");

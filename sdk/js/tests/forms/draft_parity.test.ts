@@ -1,7 +1,7 @@
 // For every record kind, bodyFromForm() and `circula draft` produce the same bytes. Inputs are generated from the form,
 // so a new kind needs an entry in specialCases() only if its command computes fields.
 import { execFile } from "node:child_process";
-import { createHash } from "node:crypto";
+import { createHash, createHmac } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -34,6 +34,7 @@ const id = (kind: ObjectKind, byte = 7) => objectText(kind, new Uint8Array(16).f
 const data = "account 4711";
 const hex = createHash("sha256").update(data).digest("hex");
 const digest = { suite: 1, digest: hex };
+const saltedHex = createHmac("sha256", Buffer.from(hex, "hex")).update(data).digest("hex");
 const account = toView(DataDigest, accountDigest(data, Buffer.from(hex, "hex")));
 
 /** Keys are paths below the operation or, with a leading slash, below the body. */
@@ -82,7 +83,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     market = rehearse();
     [low = "", high = ""] = [market.oid("vendor-b"), market.oid("buyer")].sort();
     writeFileSync(file("data.txt"), data);
-    writeFileSync(file("data.txt.salt"), hex);
+    writeFileSync(file("data.txt.salt"), hex, { mode: 0o600 });
     special = await specialCases();
     await once(node.listen(0, "127.0.0.1"), "listening");
   });
@@ -133,6 +134,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
         weight_ppm: "500000",
       })),
     };
+    const inherited = { "description.grade": "2" };
     const milestone = "--milestone 5.00@2030-01-01";
     const schedule = {
       milestones: [{ n: "1", amount_minor: "5.00", trigger: "delivery", due_s: "2030-01-01" }],
@@ -172,6 +174,12 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       "attest quality": { args: "--figures scores.csv", values: scores, defaults: latest },
       "attest compliance": { defaults: latest },
       "attest valuation": { defaults: { "/scope.client": low } },
+      "attest basis": {
+        args: "--document data.txt",
+        values: { "/document": { suite: 1, salted: true, digest: saltedHex } },
+      },
+      "attest deidentification": { defaults: latest },
+      "attest risk": { defaults: { "/scope.client": author } },
       "attest revoke": { args: low, values: { "/scope.organisation": low } },
       "pledge enforce": { values: { subject: asset, right: "use" }, defaults: { ppm: "7" } },
       "licence grant": {
@@ -179,8 +187,8 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
         values: { subject: asset },
         defaults: { "terms.from_s": "2026-01-01" },
       },
-      product: { args: inputs, values: product },
-      "product version": { args: inputs, values: { ...product, version: "5" } },
+      product: { args: inputs, values: product, defaults: inherited },
+      "product version": { args: inputs, values: { ...product, version: "5" }, defaults: inherited },
       "listing list": {
         args: "--price 5.00",
         values: { model: "fixed", price_minor: "5.00" },
