@@ -1,5 +1,6 @@
 #include "ledger/audit/audit_duties.h"
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "crypto/try.h"

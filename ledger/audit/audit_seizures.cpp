@@ -1,5 +1,7 @@
 #include "ledger/audit/audit_seizures.h"
 
+#include <fmt/core.h>
+
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/audit/audit_effects.h"

@@ -1,5 +1,6 @@
 // GET /v1/duties (docs/reference/records/duties.md). The index supplies the subjects that can have duties. The duties
 // are computed for each request, because they depend on ledger time and on subjects up the lineage.
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <sstream>

@@ -13,3 +13,16 @@ export async function* listTasks(
     query = page.next?.split("?")[1];
   }
 }
+
+/** Yields each page of duties and recipients, as reported by the node. Requires a session. */
+export async function* listDuties(
+  node: LedgerNode,
+  filter: Pick<Query<"listDuties">, "for" | "of" | "status"> = {},
+): AsyncGenerator<Answer<"listDuties">> {
+  let query: string | undefined = String(new URLSearchParams(filter));
+  while (query !== undefined) {
+    const page: Answer<"listDuties"> = await ask(node, `/v1/duties?${query}`);
+    yield page;
+    query = page.next?.split("?")[1];
+  }
+}
