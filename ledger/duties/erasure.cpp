@@ -16,7 +16,7 @@
 namespace circula::ledger {
 namespace {
 
-// An event that requires an erasure.
+// From the event that requires an erasure to its exclusive deadline.
 struct ErasurePeriod {
   Seconds from_s = 0, due_s = 0;
 };
@@ -71,7 +71,7 @@ std::optional<ErasurePeriod> open_period(Execution& execution, const ReceivedDat
                                    : period_after_recall(execution, data, short_id(scope.reg_order()));
 }
 
-// The scope's last fulfilled duty, then its open one. Sets only their times and evidence.
+// The scope's last fulfilled duty, then its open one. Each is `model` with its times and evidence.
 std::vector<Duty> erasures_in_scope(Execution& execution, const ReceivedData& data,
                                     proto::AttestationScope scope, const Duty& model) {
   std::vector<Duty> duties;
@@ -150,24 +150,30 @@ void add_erasure_duties(Execution& execution, const google::protobuf::Message& /
   proto::AttestationScope scope;
   *(kind_of(list.key) == SubjectKind::kGrant ? scope.mutable_grant() : scope.mutable_licence()) =
       list.id().text();
-  const auto add = [&](std::string_view action, const std::string& occasion, const std::string& regulator) {
-    const Duty model{action, data->recipient, data->provider, regulator, {}, occasion};
+  const auto add = [&](const Duty& model) {
     for (Duty& duty : erasures_in_scope(execution, *data, scope, model)) {
+      duty.owed_to = data->provider;
       duty.title = received_title(execution, *data);
       mark_exited(execution, duty);
       list.duties.push_back(std::move(duty));
     }
   };
-  if (period_after_licence(execution, *data)) add("erase_after_licence", {}, {});
+  if (period_after_licence(execution, *data))
+    add({.action = "erase_after_licence", .owed_by = data->recipient});
   for (const auto& [id, regulator] : orders_on_data(execution, *data)) {
     scope.set_reg_order(std::string(id.text()));
-    add("erase_after_recall", object_text(ObjectKind::kRegOrder, id), regulator);
+    add({.action = "erase_after_recall",
+         .owed_by = data->recipient,
+         .ordered_by = regulator,
+         .occasion = object_text(ObjectKind::kRegOrder, id)});
   }
   scope.clear_reg_order();
   const proto::ProtectionState protection = protection_of(execution, data->title, data->version);
   for (const std::string& asset : protection.assets()) {
     scope.set_asset(asset);
-    add("erase_after_withdrawal", object_text(ObjectKind::kAsset, short_id(asset)), {});
+    add({.action = "erase_after_withdrawal",
+         .owed_by = data->recipient,
+         .occasion = object_text(ObjectKind::kAsset, short_id(asset))});
   }
 }
 

@@ -121,6 +121,8 @@ def search(caller):
     caller.call("listRelated", f"?to={found['subject']}&limit=1")
     caller.call("listRelated", f"?to={found['subject']}&open=1")
     caller.call("listTasks", "?limit=1000", client="regulator")
+    for asset in ids_of(caller, "asset"):
+        caller.call("listDuties", f"?of=asset/{asset}", client="regulator")
     caller.call("listRestrictions", f"?of={found['subject']}")
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")

@@ -56,7 +56,7 @@ class Market:
         self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
         self.assess(asset)
-        self.sell_personal_data()
+        self.recall(*self.sell_personal_data())
         self.dispute(asset)
         self.close_month(agreement)
 
@@ -154,6 +154,28 @@ class Market:
                               "--to", "2030-01-01", "--milestone", "100.00@2029-01-01", "--acceptance-days", 5,
                               "--forum", "@arbitrator", "--text", self.file("contract"))
         self.perform(contract, "100.00")
+        return asset, contract
+
+    def recall(self, asset, contract):
+        """The buyer erases after a withdrawal but ignores a recall. The regulator seizes shares and money."""
+        document = ["--document", self.file("order")]
+        self.submit("provider", "attest", "basis", asset, "--ground", "consent", "--persons", 59_999, "--withdrawn", 1,
+                    "--purposes", "credit", "--document", self.file("remaining consents"))
+        self.submit("buyer", "attest", "erasure", contract, "--after", asset, *document)
+        order = self.submit("regulator", "recall", asset, "--with-products", "--reason", "unlawful source", *document)
+        duties = self.run("regulator", "overdue", asset)["duties"]
+        assert [(duty["occasion"], duty["status"]) for duty in duties] == [(order, "open"), (asset, "done")], duties
+        assert self.run("regulator", "overdue")["duties"] == []
+
+        parties = ["--from", "@provider", "--to", "@broker", *document]
+        self.agree(["regulator", "broker"], "seize", order, "--right", "O", *parties)
+        assert '"step": "seized"' in json.dumps(self.run("buyer", "history", asset, "--right", "O"))
+        freeze = self.submit("regulator", "freeze", "@provider", "--reason", "unlawful gains", *document)
+        seizure = self.agree(["regulator", "broker"], "seize", freeze, "--amount", "100.00", "--exchange",
+                             "@exchange-a", *parties)
+        self.submit("regulator", "unfreeze", freeze, "--reason", "gains seized")
+        line = self.run("provider", "statement", "--account", "avail", "--exchange", "@exchange-a")["lines"][-1]
+        assert (line["counter"], line["amount_minor"]) == (f"seizure/{seizure}", "-10000"), line
 
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""

@@ -13,7 +13,7 @@ export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/no
 export { marketReport, taxReport } from "./client/reports.ts";
 export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
-export { listTasks } from "./client/tasks.ts";
+export { listDuties, listTasks } from "./client/tasks.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
 export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders } from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";

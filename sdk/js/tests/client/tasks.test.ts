@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { ledgerTerms, listTasks } from "../../src/index.ts";
+import { ledgerTerms, listDuties, listTasks } from "../../src/index.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -13,6 +13,17 @@ test("listTasks continues past an empty page", async () => {
   const ids = [];
   for await (const { id } of listTasks({ url: "http://node.invalid" }, { for: "1" })) ids.push(id);
   expect(ids).toEqual(["ct-1"]);
+});
+
+test("listDuties yields every page", async () => {
+  const pages: Record<string, object> = {
+    "?status=late": { duties: [], next: "/v1/duties?cursor=7&status=late" },
+    "?cursor=7&status=late": { duties: [{ id: "lc-1" }] },
+  };
+  vi.stubGlobal("fetch", async (url: URL) => Response.json(pages[url.search]));
+  const read = [];
+  for await (const page of listDuties({ url: "http://node.invalid" }, { status: "late" })) read.push(page);
+  expect(read).toEqual(Object.values(pages));
 });
 
 test.each([

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Names } from "../../src/content/names.ts";
 import { type IncomeStatement, statementOf } from "../../src/content/statement.ts";
 import { chainOfTitle } from "../../src/content/title.ts";
-import { RightOpened, RightTransferred } from "../../src/generated/messages.ts";
+import { RightOpened, RightSeized, RightTransferred } from "../../src/generated/messages.ts";
 import type { BundleFacts, HistoryEvent } from "../../src/proof/bundle_facts.ts";
 import { verify } from "../../src/verify/verify.ts";
 import type { MessageType } from "../../src/wire/message.ts";
@@ -68,6 +68,12 @@ describe("a chain of title", () => {
         ],
       },
     ]);
+  });
+
+  it("distinguishes a seizure from a transfer", () => {
+    const to = [{ oid: "b", ppm: 1_000_000 }];
+    const seized = event(1, RightSeized, { from: "a", to, ppm: 1_000_000, reg_order: new Uint8Array(16) });
+    expect(chainOfTitle([opened, seized])[1]).toMatchObject({ step: "seized", after: to });
   });
 
   it.each([
