@@ -10,6 +10,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/format/recovery.h"
 #include "ledger/members/identity.h"
+#include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
