@@ -302,6 +302,17 @@ void check_refusals(DemoSubject& demo) {
   check_expected(demo, {"transfer by a non-holder", tr("Transfer by a non-holder is rejected")});
   check_expected(demo,
                  {"transfer signed by a finance key", tr("Transfer signed by a finance key is rejected")});
+  check_expected(demo, {"valuation by a subsidiary", tr("Valuation by a subsidiary is rejected")});
+  check_expected(demo, {"listing without a compliance assessment",
+                        tr("Listing without a compliance assessment is rejected")});
+  check_expected(demo, {"contract without the CDO", tr("Contract without the CDO is rejected")});
+  check_expected(demo, {"order beyond the mandate", tr("Order beyond the mandate is rejected")});
+  check_expected(demo, {"licence beyond the consent", tr("Licence beyond the consent is rejected")});
+  check_expected(demo, {"important data without a risk assessment",
+                        tr("Important data without a risk assessment is rejected")});
+  check_expected(demo,
+                 {"exempt export above the threshold", tr("Exempt export above the threshold is rejected")});
+  check_expected(demo, {"transfer of pledged shares", tr("Transfer of pledged shares is rejected")});
   check_unknown_key(demo);
 }
 

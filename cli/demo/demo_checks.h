@@ -29,6 +29,7 @@ void check_chain_of_title(DemoSubject& demo);  // of the right that moved most
 void check_titles(DemoSubject& demo);          // shared, lapsed, objected to, frozen; since rules 2
 void check_income(DemoSubject& demo);          // vendor-b's, each settlement computed again
 void check_market(DemoSubject& demo);          // figures, banks, a vendor's accounts, another's statement
+void check_governance(DemoSubject& demo);      // attestations, controls, duties and pledges
 void check_refusals(DemoSubject& demo);        // a transfer by a non-holder, wrong keys
 void check_receipt(DemoSubject& demo);         // offline; with one bit changed
 void check_kill(DemoSubject& demo);

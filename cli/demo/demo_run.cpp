@@ -142,6 +142,7 @@ void run_checks(DemoSubject& demo) {
   check_titles(demo);
   check_income(demo);
   check_market(demo);
+  check_governance(demo);
   check_refusals(demo);
   check_receipt(demo);
   check_kill(demo);

@@ -21,11 +21,13 @@ struct DemoRole {
 constexpr DemoRole kDemoRoles[] = {
     {"provider", "Provider: accept a purchase order", "cdo"},
     {"vendor-b", "Vendor: review your income, then start a delivery", "cdo"},
-    {"buyer", "Buyer: accept a delivery", "cdo"},
+    {"buyer", "Buyer: accept a delivery, approve a contract as its CDO, or report an erasure", "cdo"},
+    {"assessor", "Assessor: sign a conformity assessment", "cdo"},
+    {"broker", "Broker: accept a mandate", "cdo"},
     {"registrar", "Registrar: issue a certificate", "cdo"},
     {"bank", "Bank: confirm a payout", "finance"},
     {"exchange-a", "Exchange: settle a sale", "finance"},
-    {"regulator", "Regulator: decide an overdue objection", "officer"},
+    {"regulator", "Regulator: decide an overdue objection, or approve an export", "officer"},
 };
 
 }  // namespace
@@ -57,6 +59,9 @@ std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, c
         "--home", cluster.home("provider")}},
       {tr("Show the vendor's income for a month:"),
        {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
+      {tr("Find the buyer that ignored a recall:"), {"overdue", "--home", cluster.home("regulator")}},
+      {tr("Report the vendor's titles, valuations and pledges:"),
+       {"report", "assets", "--year", "2023", "--home", cluster.home("vendor-b")}},
       {tr("Verify a receipt offline:"),
        {"verify", cluster.directory + "/demo.receipt.json", "--policy", cluster.directory + "/policy.txt"}},
       {tr("Links expire after an hour. To get a new one:"), {"page", "--home", cluster.home("vendor-b")}},

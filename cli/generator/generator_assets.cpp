@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
+#include "cli/generator/generator_assessments.h"
 #include "cli/generator/generator_deals.h"
 #include "crypto/hash.h"
 #include "ledger/assets/asset.pb.h"
@@ -67,23 +68,7 @@ proto::AssetRegister register_body(GeneratorYearPlan& year, const GeneratedAsset
     entry.set_asset(bytes_of(source));
   }
   for (const int right : {1, 2, 3}) description.add_rights_claimed(static_cast<proto::RightKind>(right));
-  if (draw.one_in(2)) description.add_standards("GB/T 36344-2018");
-  return body;
-}
-
-proto::Rights transfer_body(const RightName& right, const std::string& from, const std::string& to,
-                            std::uint32_t ppm) {
-  proto::Rights body;
-  proto::RightsTransfer& transfer = *body.mutable_transfer();
-  transfer.set_subject(bytes_of(right.first));
-  transfer.set_right(right.second == 'H'   ? proto::RIGHT_KIND_HOLDING
-                     : right.second == 'U' ? proto::RIGHT_KIND_USE
-                                           : proto::RIGHT_KIND_OPERATION);
-  transfer.set_from(from);
-  transfer.set_ppm(ppm);
-  proto::Holder& receiver = *transfer.add_to();
-  receiver.set_oid(to);
-  receiver.set_ppm(ppm);
+  if (draw.one_in(2)) description.add_standards(kGeneratedQualityStandard);
   return body;
 }
 
@@ -191,6 +176,7 @@ void certify(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   ++year.truth.counts["certificates"];
   year.certified_provinces.insert(asset.province);
   if (asset.role == AssetRole::kArchive) return;
+  if (has_feature(year.rules, ledger::Feature::kAttestations)) assess_generated_asset(year, asset);
   year.assets.push_back(asset);
   GeneratedAsset& certified = year.assets.back();
   year.days_later(1, [&year, &certified] { make_agreement(year, certified); });
@@ -279,6 +265,30 @@ const GeneratedAsset& asset_of(const GeneratorYearPlan& year, std::size_t portfo
   });
   assert(found != year.assets.end());
   return *found;
+}
+
+GeneratedProduct& product_of(GeneratorYearPlan& year, std::size_t portfolio, std::size_t place) {
+  const auto found = std::ranges::find_if(year.products, [&](const GeneratedProduct& one) {
+    return one.item.portfolio == portfolio && one.sample == &sector_of(portfolio).products[place];
+  });
+  assert(found != year.products.end());
+  return *found;
+}
+
+proto::Rights transfer_body(const RightName& right, const std::string& from, const std::string& to,
+                            std::uint32_t ppm) {
+  proto::Rights body;
+  proto::RightsTransfer& transfer = *body.mutable_transfer();
+  transfer.set_subject(bytes_of(right.first));
+  transfer.set_right(right.second == 'H'   ? proto::RIGHT_KIND_HOLDING
+                     : right.second == 'U' ? proto::RIGHT_KIND_USE
+                                           : proto::RIGHT_KIND_OPERATION);
+  transfer.set_from(from);
+  transfer.set_ppm(ppm);
+  proto::Holder& receiver = *transfer.add_to();
+  receiver.set_oid(to);
+  receiver.set_ppm(ppm);
+  return body;
 }
 
 const GeneratedOrganisation& main_holder(const GeneratorYearPlan& year, const RightName& right) {

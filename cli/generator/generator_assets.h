@@ -13,8 +13,12 @@
 #include "cli/generator/generator_world.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/asset.pb.h"
+#include "ledger/assets/rights.pb.h"
 
 namespace circula::cli {
+
+inline constexpr std::int64_t kGeneratedLastDay = 374;                       // 31 July 2023
+inline constexpr const char* kGeneratedQualityStandard = "GB/T 36344-2018";  // half of the assets claim it
 
 struct GeneratedAsset {
   ledger::ShortId id{};
@@ -56,7 +60,7 @@ struct GeneratorYearPlan {
   GeneratedWorld& world;
   GeneratorDiary& diary;
   GeneratorTruth& truth;
-  Draw draw;
+  Draw draw;  // the records of rules 3 do not use it, so they leave the year's deals unchanged
   std::multimap<std::int64_t, std::function<void()>> actions;  // of one time in the order of planning
   std::deque<GeneratedAsset> assets;                           // certified ones
   std::deque<GeneratedProduct> products;
@@ -64,7 +68,13 @@ struct GeneratorYearPlan {
   std::set<std::string> certified_provinces = {};
   // Income is counted apart by where it comes from, as the ledger does; all agreements stand in both.
   ledger::RevenueScenario posted, reported;
+  GeneratedWorld newcomers = {};  // outside `world`, so that they are not drawn for deals
+  GeneratedMandate buyer_mandate = {};
 
+  // REQUIRES: a founding member has this name.
+  [[nodiscard]] const GeneratedOrganisation& member(std::string_view name) const {
+    return *find_named(world, name);
+  }
   [[nodiscard]] std::uint64_t scaled(std::uint64_t count) const;  // rounded up
   void at_day(std::int64_t day, std::function<void()> action);    // of the year, from 0
   void at_time(std::int64_t time_s, std::function<void()> action);
@@ -79,6 +89,14 @@ void label_dormant_provinces(GeneratorYearPlan& year);
 // REQUIRES: the asset is certified.
 [[nodiscard]] const GeneratedAsset& asset_of(const GeneratorYearPlan& year, std::size_t portfolio,
                                              AssetRole role);
+// REQUIRES: the product at this place in the portfolio's sector is registered.
+[[nodiscard]] GeneratedProduct& product_of(GeneratorYearPlan& year, std::size_t portfolio, std::size_t place);
+// Admits an organisation with a fictional name. Only its officer key is registered.
+const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, ledger::proto::OrgKind kind,
+                                            const Bilingual& business,
+                                            const ledger::proto::OrgProfile& profile);
+[[nodiscard]] ledger::proto::Rights transfer_body(const RightName& right, const std::string& from,
+                                                  const std::string& to, std::uint32_t ppm);
 // Who holds most of a right, and the keys of all its holders, the largest one's first.
 [[nodiscard]] const GeneratedOrganisation& main_holder(const GeneratorYearPlan& year, const RightName& right);
 [[nodiscard]] Signers holders_cdos(const GeneratorYearPlan& year, const RightName& right);

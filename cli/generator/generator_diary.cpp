@@ -14,6 +14,12 @@ namespace {
 constexpr std::uint64_t kRecordLifetimeMs = 20ULL * 24 * 3600 * 1000;  // below the 30 days of the parameters
 constexpr std::size_t kEnvelopeBytes = 512 * 1024;                     // half of what an envelope may have
 
+std::map<crypto::PublicKey, const crypto::SigningKey*> by_public_key(const Signers& signers) {
+  std::map<crypto::PublicKey, const crypto::SigningKey*> keys;
+  for (const crypto::SigningKey* key : signers) keys[key->public_key()] = key;
+  return keys;
+}
+
 }  // namespace
 
 void GeneratorDiary::begin_day(std::int64_t time_s) {
@@ -26,11 +32,15 @@ void GeneratorDiary::begin_day(std::int64_t time_s) {
 crypto::Digest GeneratorDiary::write(std::uint16_t type, const google::protobuf::Message& body,
                                      const Signers& signers, ledger::Code outcome, std::string_view what,
                                      std::uint16_t version) {
+  return submit(draft(type, body, signers, version), outcome, what);
+}
+
+GeneratedDraft GeneratorDiary::draft(std::uint16_t type, const google::protobuf::Message& body,
+                                     const Signers& signers, std::uint16_t version,
+                                     const GeneratedMandate* mandate) {
   ledger::proto::Record record;
   record.set_author(std::string(signers.front()->public_key().text()));
-  std::map<crypto::PublicKey, const crypto::SigningKey*> named;
-  for (const crypto::SigningKey* key : signers) named[key->public_key()] = key;
-  for (const auto& [public_key, key] : named) {
+  for (const auto& [public_key, key] : by_public_key(signers)) {
     if (key != signers.front()) record.add_signers(std::string(public_key.text()));
   }
   record.set_created_at_ms(static_cast<std::uint64_t>(now_s_) * 1000);
@@ -42,8 +52,18 @@ crypto::Digest GeneratorDiary::write(std::uint16_t type, const google::protobuf:
   record.set_type(type);
   record.set_version(version);
   record.set_body(std::string(crypto::as_text(ledger::serialise_canonical(body))));
+  if (mandate != nullptr) {
+    record.set_on_behalf(mandate->principal);
+    record.set_delegation(bytes_of(mandate->id));
+  }
   crypto::Bytes bytes = ledger::serialise_canonical(record);
+  const crypto::Digest id = crypto::leaf_hash(bytes);
+  return {id, type, std::move(bytes), signers};
+}
 
+crypto::Digest GeneratorDiary::submit(GeneratedDraft record, ledger::Code outcome, std::string_view what) {
+  auto& [id, type, bytes, signers] = record;
+  const auto named = by_public_key(signers);
   auto keys = keys_;
   keys.insert(named.begin(), named.end());
   if (keys.size() > ledger::kEnvelopeSignaturesMax || records_.size() == kGeneratedEnvelopeRecords ||
@@ -51,7 +71,6 @@ crypto::Digest GeneratorDiary::write(std::uint16_t type, const google::protobuf:
     seal();
   }
   keys_.insert(named.begin(), named.end());
-  const crypto::Digest id = crypto::leaf_hash(bytes);
   bytes_ += bytes.size();
   records_.push_back(std::move(bytes));
   ids_.push_back(id);

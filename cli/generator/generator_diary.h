@@ -19,6 +19,19 @@ namespace circula::cli {
 
 using Signers = std::vector<const crypto::SigningKey*>;
 
+// A record that is not in an envelope yet.
+struct GeneratedDraft {
+  crypto::Digest id{};
+  std::uint16_t type = 0;
+  crypto::Bytes bytes;
+  Signers signers;
+};
+
+struct GeneratedMandate {
+  std::string principal;
+  ledger::ShortId id{};
+};
+
 class GeneratorDiary {
  public:
   GeneratorDiary(const crypto::Digest& chain_id, std::uint64_t seed, GeneratorTruth& truth)
@@ -34,6 +47,12 @@ class GeneratorDiary {
   crypto::Digest write(std::uint16_t type, const google::protobuf::Message& body, const Signers& signers,
                        ledger::Code outcome = ledger::Code::E_OK, std::string_view what = {},
                        std::uint16_t version = 1);
+  // The two steps of write(). With a mandate, the author acts for its principal.
+  [[nodiscard]] GeneratedDraft draft(std::uint16_t type, const google::protobuf::Message& body,
+                                     const Signers& signers, std::uint16_t version = 1,
+                                     const GeneratedMandate* mandate = nullptr);
+  crypto::Digest submit(GeneratedDraft record, ledger::Code outcome = ledger::Code::E_OK,
+                        std::string_view what = {});
 
   [[nodiscard]] std::vector<GeneratedEnvelope> finish();
 

@@ -5,9 +5,13 @@
 #include <limits>
 #include <set>
 
+#include "cli/generator/generator_assessments.h"
 #include "cli/generator/generator_assets.h"
+#include "cli/generator/generator_controls.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_diary.h"
+#include "cli/generator/generator_pledges.h"
+#include "cli/generator/generator_security.h"
 #include "cli/generator/generator_tasks.h"
 #include "cli/generator/generator_titles.h"
 #include "ledger/members/clock.pb.h"
@@ -25,7 +29,6 @@ constexpr std::int64_t kOfficeHourS = 9 * 3600;
 constexpr std::int64_t kTradersFromDay = 1;
 constexpr std::int64_t kAssetsFromDay = 22;
 constexpr std::int64_t kAssetsToDay = 180;
-constexpr std::int64_t kLastDay = 374;  // 31 July 2023
 
 ledger::Result<void> require_kinds(const GeneratedWorld& world) {
   for (const proto::OrgKind kind :
@@ -34,7 +37,8 @@ ledger::Result<void> require_kinds(const GeneratedWorld& world) {
     if (all_of_kind(world, kind).empty())
       return ledger::error(Code::E_NOT_FOUND, "genesis has no " + proto::OrgKind_Name(kind));
   }
-  for (const std::string name : {"provider", "vendor-b", "merchant", "buyer"}) {
+  for (const std::string name : {"provider", "vendor-b", "merchant", "buyer", "broker", "assessor", "bank",
+                                 "regulator", "department", "exchange-a", "exchange-b", "exchange-c"}) {
     if (find_named(world, name) == nullptr) return ledger::error(Code::E_NOT_FOUND, "genesis has no " + name);
   }
   return {};
@@ -79,6 +83,18 @@ void add_gateways(GeneratorYearPlan& year, const GeneratedOrganisation& trader) 
   }
 }
 
+proto::Org admission_body(const GeneratorYearPlan& year, const GeneratedOrganisation& trader) {
+  proto::Org body;
+  proto::OrgRegister& entry = *body.mutable_register_();
+  entry.set_oid(trader.oid);
+  for (const proto::OrgKind kind : trader.kinds) entry.add_kinds(kind);
+  entry.mutable_profile()->set_name(trader.name);
+  entry.set_first_key(std::string(trader.officer().public_key().text()));
+  entry.set_possession(std::string(
+      trader.officer().sign(ledger::possession_statement(year.diary.chain_id(), trader.oid)).text()));
+  return body;
+}
+
 // An exchange admits a trader, which then adds its other keys.
 void admit(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
            const GeneratedOrganisation& trader) {
@@ -86,13 +102,7 @@ void admit(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
   const auto possession = [&](const crypto::SigningKey& key) {
     return std::string(key.sign(ledger::possession_statement(diary.chain_id(), trader.oid)).text());
   };
-  proto::Org body;
-  proto::OrgRegister& entry = *body.mutable_register_();
-  entry.set_oid(trader.oid);
-  for (const proto::OrgKind kind : trader.kinds) entry.add_kinds(kind);
-  entry.mutable_profile()->set_name(trader.name);
-  entry.set_first_key(std::string(trader.officer().public_key().text()));
-  entry.set_possession(possession(trader.officer()));
+  const proto::Org body = admission_body(year, trader);
   diary.write(1, body, {&exchange.officer()});
   const bool tries = year.truth.counts["admitted"]++ % 16 == 3;
   if (tries)
@@ -168,6 +178,17 @@ void move_clock(GeneratorYearPlan& year) {
 
 }  // namespace
 
+const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, proto::OrgKind kind,
+                                            const Bilingual& business, const proto::OrgProfile& profile) {
+  const std::size_t number = year.truth.counts["traders"] + year.newcomers.size() + 1;
+  GeneratedOrganisation& newcomer = year.newcomers.emplace_back(seeded_trader(year.seed, number, kind));
+  newcomer.name = fictional_name(number, business);
+  proto::Org body = admission_body(year, newcomer);
+  body.mutable_register_()->mutable_profile()->MergeFrom(profile);
+  year.diary.write(1, body, {&year.member("exchange-a").officer()});
+  return newcomer;
+}
+
 std::uint64_t GeneratorYearPlan::scaled(std::uint64_t count) const {
   return (count * scale_ppm + 999'999) / 1'000'000;
 }
@@ -208,9 +229,13 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   plan_traders(year);
   plan_assets(year, kAssetsFromDay, kAssetsToDay);
   plan_deals(year);
-  plan_tasks(year, kLastDay);
-  if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kLastDay);
-  year.at_day(kLastDay, [&year] { move_clock(year); });
+  plan_tasks(year, kGeneratedLastDay);
+  if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kGeneratedLastDay);
+  if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
+  if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
+  if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);
+  if (has_feature(plan.rules, ledger::Feature::kPledges)) plan_pledges(year);
+  year.at_day(kGeneratedLastDay, [&year] { move_clock(year); });
   while (!year.actions.empty()) {
     const auto next = year.actions.begin();
     const std::int64_t time_s = next->first;

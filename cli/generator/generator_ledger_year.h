@@ -42,8 +42,7 @@ struct GeneratedYear {
   GeneratorTruth truth;
 };
 
-// Adds the traders to the world. E_NOT_FOUND when genesis lacks a kind of organisation that it needs:
-// exchange, registrar, provider, vendor-b, merchant, buyer, tax authority.
+// Adds the traders to the world. E_NOT_FOUND if genesis lacks a founding institution that has a part in the year.
 [[nodiscard]] ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, GeneratedWorld& world);
 
 }  // namespace circula::cli

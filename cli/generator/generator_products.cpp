@@ -1,5 +1,6 @@
 #include "cli/generator/generator_products.h"
 
+#include "cli/generator/generator_assessments.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_listings.h"
 #include "ledger/assets/certificate.pb.h"
@@ -58,6 +59,9 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   open.set_agreement(bytes_of(product.item.agreement));
   *open.mutable_offer() = generated_digest("offer " + product.item.title + std::to_string(year.seed));
   const Signers both{&product.item.applicant->cdo(), &product.exchange->officer()};
+  if (are_switches_on(year) && year.truth.counts["gated_listings"]++ == 0)
+    year.diary.write(15, body, both, Code::E_ASSESS_MISSING, "listing without a compliance assessment");
+  if (has_feature(year.rules, ledger::Feature::kAttestations)) assess_generated_product(year, product);
   if (has_feature(year.rules, ledger::Feature::kListingDetails)) {
     proto::DetailedListing detailed;
     *detailed.mutable_list()->mutable_offer() = open;
@@ -96,7 +100,7 @@ void certify_product(GeneratorYearPlan& year, GeneratedProduct& product) {
 
 void register_product(GeneratorYearPlan& year, const GeneratedAsset& source,
                       const GeneratedOrganisation& exchange, const SampleProduct& sample) {
-  const std::uint64_t number = year.truth.counts["products"];
+  const std::uint64_t number = year.products.size();
   GeneratedProduct made;
   made.sample = &sample;
   // Every third product starts at a higher price, which is cut to win the first order.

@@ -1,9 +1,9 @@
 #include "cli/generator/generator_tasks.h"
 
 #include <algorithm>
-#include <cassert>
 
 #include "cli/generator/generator_trade.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
@@ -14,22 +14,28 @@ struct OpenDeal {
   std::size_t product;
   std::int64_t quantity;
   OpenStep step;
+  DealControl control = DealControl::kNone;
 };
 constexpr OpenDeal kOpenDeals[] = {
-    {15, kVendorPortfolio, 1, 12, OpenStep::kSettlement},
+    {15, kVendorPortfolio, 1, 12, OpenStep::kSettlement, DealControl::kCdo},
     {10, kProviderPortfolio, 0, 6, OpenStep::kAcceptance},
-    {5, kVendorPortfolio, 0, 3, OpenStep::kDelivery},
+    {5, kVendorPortfolio, 0, 3, OpenStep::kDelivery, DealControl::kBroker},
+    {0, kVendorPortfolio, 2, 10, OpenStep::kApproval, DealControl::kCdo},
     {0, kProviderPortfolio, 1, 12, OpenStep::kOrder},
 };
 
-void begin_open_deal(GeneratorYearPlan& year, const OpenDeal& deal) {
-  const auto product = std::ranges::find_if(year.products, [&](const GeneratedProduct& one) {
-    return one.item.portfolio == deal.portfolio &&
-           one.sample == &sector_of(deal.portfolio).products[deal.product];
+void plan_open_deal(GeneratorYearPlan& year, OpenDeal deal, std::int64_t last_day) {
+  if (!has_feature(year.rules, ledger::Feature::kApprovalPolicies)) {
+    if (deal.step == OpenStep::kApproval) return;
+    deal.control = DealControl::kNone;
+  }
+  if (deal.control == DealControl::kCdo && deal.step != OpenStep::kApproval)
+    deal.days_before_end += kCdoApprovalDays;
+  year.at_day(last_day - deal.days_before_end, [&year, deal] {
+    GeneratedProduct& product = product_of(year, deal.portfolio, deal.product);
+    (void)trade(year, product, year.member("buyer"), {deal.quantity * product.regular_price_minor()},
+                deal.step, deal.control);
   });
-  assert(product != year.products.end() && "every product of the vocabulary is listed");
-  (void)trade(year, *product, *find_named(year.world, "buyer"),
-              {deal.quantity * product->regular_price_minor()}, deal.step);
 }
 
 void begin_open_payout(GeneratorYearPlan& year) {
@@ -43,8 +49,7 @@ void begin_open_payout(GeneratorYearPlan& year) {
 }  // namespace
 
 void plan_tasks(GeneratorYearPlan& year, std::int64_t last_day) {
-  for (const OpenDeal& deal : kOpenDeals)
-    year.at_day(last_day - deal.days_before_end, [&year, &deal] { begin_open_deal(year, deal); });
+  for (const OpenDeal& deal : kOpenDeals) plan_open_deal(year, deal, last_day);
   year.at_day(last_day, [&year] { begin_open_payout(year); });
 }
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "cli/generator/generator_attestations.h"
 #include "crypto/encoding.h"
+#include "ledger/assets/asset.h"
 #include "ledger/assets/objection.pb.h"
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/assets/title.pb.h"
@@ -10,6 +12,7 @@
 #include "ledger/trade/lending.pb.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::cli {
@@ -23,6 +26,7 @@ using ledger::ShortId;
 constexpr std::int64_t kTitlesFromDay = 30;
 constexpr std::int64_t kTitlesToDay = 250;
 constexpr std::int64_t kShortTitleDays = 60;
+constexpr std::int64_t kGrantDays = 300, kGrantRevokedAfterDays = 40;
 constexpr std::uint64_t kSharedAtScale1 = 100, kLapsedAtScale1 = 60, kObjectionsAtScale1 = 80,
                         kLicencesAtScale1 = 60;
 
@@ -44,15 +48,7 @@ const GeneratedOrganisation& provider_of(const GeneratorYearPlan& year, std::uin
 }
 
 ShortId apply(GeneratorYearPlan& year, const GeneratedOrganisation& applicant, const std::string& title) {
-  proto::TitleApplication body;
-  *body.mutable_description() = plain_description(year.seed, title);
-  for (const auto right : {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE, proto::RIGHT_KIND_OPERATION})
-    body.mutable_description()->add_rights_claimed(right);
-  body.mutable_description()->set_region("3501");  // where others are used: none of these ever is
-  body.add_applicants(applicant.oid);
-  body.set_basis(proto::TITLE_BASIS_OWN);
-  ++year.truth.counts["applications of version 2"];
-  return object_of(year.diary.write(6, body, {&applicant.cdo()}, Code::E_OK, {}, 2));
+  return apply_for_title(year, applicant, plain_description(year.seed, title));
 }
 
 void publish(GeneratorYearPlan& year, const ShortId& asset) {
@@ -115,9 +111,10 @@ proto::Licence licence_to(const GeneratorYearPlan& year, const GeneratedOrganisa
   if (onward > 0) terms.add_acts(proto::LICENCE_ACT_SUBLICENSE);
   terms.add_purposes("research");
   terms.set_from_s(year.diary.now_s());
-  terms.set_to_s(year.diary.now_s() + 300 * ledger::kSecondsPerDay);
+  terms.set_to_s(year.diary.now_s() + kGrantDays * ledger::kSecondsPerDay);
   terms.set_exclusivity(proto::EXCLUSIVITY_SOLE);
   terms.add_modes(proto::DELIVERY_MODE_API);
+  if (has_feature(year.rules, ledger::Feature::kDuties)) terms.set_retention_days(30);
   terms.set_onward_depth(onward);
   return body;
 }
@@ -141,8 +138,14 @@ void lend(GeneratorYearPlan& year, std::uint64_t number) {
     other.mutable_grant()->set_grant(bytes_of(grant));
     const ShortId below = object_of(year.diary.write(12, other, {&licensee.cdo(), &next.cdo()}));
     year.truth.labels["licence"].push_back(ledger::object_text(ObjectKind::kGrant, below));
-    if (number % 2 == 0) return;
-    year.days_later(40, [&year, &owner, grant, below] {
+    const bool is_revoked = number % 2 == 1;
+    if (has_feature(year.rules, ledger::Feature::kDuties)) {
+      const std::int64_t days = (is_revoked ? kGrantRevokedAfterDays : kGrantDays) + 10;
+      plan_erasure(year, days, grant, licensee);
+      plan_erasure(year, days, below, next);
+    }
+    if (!is_revoked) return;
+    year.days_later(kGrantRevokedAfterDays, [&year, &owner, grant, below] {
       proto::Licence back;
       back.mutable_revoke()->set_grant(bytes_of(grant));
       back.mutable_revoke()->set_reason("Used beyond the licensed purpose. 超出许可用途。");
@@ -248,6 +251,35 @@ void plan_each(GeneratorYearPlan& year, std::uint64_t at_scale_1,
 }
 
 }  // namespace
+
+ShortId apply_for_title(GeneratorYearPlan& year, const GeneratedOrganisation& applicant,
+                        const proto::AssetDescription& description) {
+  proto::TitleApplication body;
+  *body.mutable_description() = description;
+  for (const auto right : {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE, proto::RIGHT_KIND_OPERATION})
+    body.mutable_description()->add_rights_claimed(right);
+  body.mutable_description()->set_region("3501");  // where others are used: none of these ever is
+  body.add_applicants(applicant.oid);
+  body.set_basis(proto::TITLE_BASIS_OWN);
+  ++year.truth.counts["applications of version 2"];
+  Signers signers{&applicant.cdo()};
+  if (description.grade() >= ledger::kGradeImportant) signers.push_back(&applicant.officer());
+  return object_of(year.diary.write(6, body, signers, Code::E_OK, {}, 2));
+}
+
+void certify_after_notice(GeneratorYearPlan& year, const ShortId& title, const GeneratedOrganisation& holder,
+                          const std::function<void()>& then) {
+  const GeneratedOrganisation& registrar = registrar_of(year.world);
+  const Signers both{&registrar.cdo(), &registrar.officer()};  // as important data requires
+  proto::TitleDecision notice;
+  notice.mutable_notice()->set_subject(bytes_of(title));
+  year.diary.write(8, notice, both, Code::E_OK, {}, 2);
+  later(year, [&year, &holder, title, both, then] {
+    year.diary.write(8, issue_to(year, title, holder, 700), both, Code::E_OK, {}, 2);
+    ++year.truth.counts["certificates"];
+    if (then) then();
+  });
+}
 
 void plan_titles(GeneratorYearPlan& year, std::int64_t last_day) {
   plan_each(year, kSharedAtScale1, share_data);

@@ -13,4 +13,11 @@ namespace circula::cli {
 // All but the order are about assets of their own, with which nobody trades.
 void plan_titles(GeneratorYearPlan& year, std::int64_t last_day);
 
+// Applies for all three rights to an asset that is never sold.
+[[nodiscard]] ledger::ShortId apply_for_title(GeneratorYearPlan& year, const GeneratedOrganisation& applicant,
+                                              const ledger::proto::AssetDescription& description);
+// Publishes an asset's or product's application now. After the notice period, certifies it and calls `then`, if set.
+void certify_after_notice(GeneratorYearPlan& year, const ledger::ShortId& title,
+                          const GeneratedOrganisation& holder, const std::function<void()>& then = {});
+
 }  // namespace circula::cli

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <numeric>
 
+#include "cli/generator/generator_approvals.h"
 #include "cli/generator/generator_deals.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/event.pb.h"
@@ -82,8 +83,21 @@ void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
   year.truth.banks[exchange.oid] -= amount_minor;
 }
 
+// The broker first tries twice the quantity, which exceeds its limit per deal.
+crypto::Digest order_through_broker(GeneratorYearPlan& year, const proto::Order& order) {
+  const Signers broker{&year.member("broker").cdo()};
+  proto::Order doubled = order;
+  doubled.mutable_place()->set_quantity(2 * order.place().quantity());
+  doubled.mutable_place()->set_total_minor(2 * order.place().total_minor());
+  year.diary.submit(year.diary.draft(16, doubled, broker, 1, &year.buyer_mandate), Code::E_DELEGATION,
+                    "order beyond the mandate");
+  year.truth.counts["brokered_minor"] += static_cast<std::uint64_t>(order.place().total_minor());
+  return year.diary.submit(year.diary.draft(16, order, broker, 1, &year.buyer_mandate));
+}
+
 crypto::Digest place_order(GeneratorYearPlan& year, GeneratedProduct& product,
-                           const GeneratedOrganisation& buyer, std::int64_t total_minor) {
+                           const GeneratedOrganisation& buyer, std::int64_t total_minor,
+                           DealControl control) {
   const bool cuts_price = product.price_minor != product.regular_price_minor();
   if (cuts_price) {
     product.price_minor = product.regular_price_minor();
@@ -106,6 +120,7 @@ crypto::Digest place_order(GeneratorYearPlan& year, GeneratedProduct& product,
     late.mutable_place()->set_price_version(product.price_version - 1);
     year.diary.write(16, late, {&buyer.officer()}, Code::E_PRICE_CHANGED, "an order at an old price");
   }
+  if (control == DealControl::kBroker) return order_through_broker(year, place);
   return year.diary.write(16, place, {&buyer.officer()});
 }
 
@@ -264,6 +279,33 @@ void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   year.days_later(kDeliverDays, [&year, trade, milestone] { deliver(year, trade, milestone); });
 }
 
+void plan_milestones(GeneratorYearPlan& year, Trade trade, const crypto::Digest& contract) {
+  trade.contract = object_of(contract);
+  for (std::size_t at = 0; at < trade.milestones.size(); ++at) {
+    year.days_later(kPayInDays + static_cast<std::int64_t>(at) * kNextMilestoneDays,
+                    [&year, trade, at] { hold(year, trade, at); });
+  }
+}
+
+// The buyer's policy rejects the officers' signatures alone, so the contract goes to its CDO's inbox.
+crypto::Digest sign_with_cdo(GeneratorYearPlan& year, const Trade& trade, const proto::Contract& body,
+                             const Signers& officers) {
+  Signers all = officers;
+  all.push_back(&trade.buyer->cdo());
+  const GeneratedDraft draft = year.diary.draft(17, body, all);
+  if (trade.open == OpenStep::kApproval) {
+    leave_in_inbox(year, draft, officers);
+    return draft.id;
+  }
+  year.diary.write(17, body, officers, Code::E_POLICY, "contract without the CDO");
+  ask_for_approval(year, draft, officers);
+  year.days_later(kCdoApprovalDays, [&year, trade, draft] {
+    complete_approval(year, draft, trade.buyer->cdo());
+    plan_milestones(year, trade, draft.id);
+  });
+  return draft.id;
+}
+
 }  // namespace
 
 ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
@@ -296,10 +338,10 @@ std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year, std::int
 }
 
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
-                     const std::vector<std::int64_t>& milestones, OpenStep open) {
+                     const std::vector<std::int64_t>& milestones, OpenStep open, DealControl control) {
   const std::int64_t total_minor = std::accumulate(milestones.begin(), milestones.end(), std::int64_t{0});
-  Trade made{&product, &buyer, {}, milestones, open};
-  const crypto::Digest placed = place_order(year, product, buyer, total_minor);
+  const Trade made{&product, &buyer, {}, milestones, open};
+  const crypto::Digest placed = place_order(year, product, buyer, total_minor, control);
   if (open == OpenStep::kOrder) return placed;
   const ledger::ShortId order = object_of(placed);
   proto::Order accept;
@@ -312,12 +354,9 @@ crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const G
     wrong.mutable_sign()->set_total_minor(total_minor + 1);
     year.diary.write(17, wrong, three, Code::E_SCHEDULE_SUM, "milestones that are not the total");
   }
+  if (control == DealControl::kCdo) return sign_with_cdo(year, made, body, three);
   const crypto::Digest contract = year.diary.write(17, body, three);
-  made.contract = object_of(contract);
-  for (std::size_t at = 0; at < made.milestones.size(); ++at) {
-    year.days_later(kPayInDays + static_cast<std::int64_t>(at) * kNextMilestoneDays,
-                    [&year, made, at] { hold(year, made, at); });
-  }
+  plan_milestones(year, made, contract);
   return contract;
 }
 

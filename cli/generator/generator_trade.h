@@ -7,7 +7,11 @@
 namespace circula::cli {
 
 // The step at which a deal stops, and waits for a user of the demo.
-enum class OpenStep : std::uint8_t { kNone, kOrder, kDelivery, kAcceptance, kSettlement };
+enum class OpenStep : std::uint8_t { kNone, kOrder, kApproval, kDelivery, kAcceptance, kSettlement };
+
+// The buyer's control that a deal passes through (generator_controls.h).
+enum class DealControl : std::uint8_t { kNone, kBroker, kCdo };
+inline constexpr std::int64_t kCdoApprovalDays = 3;
 
 // The listed products of which a plausible quantity costs exactly `total_minor`.
 [[nodiscard]] std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year,
@@ -15,7 +19,8 @@ enum class OpenStep : std::uint8_t { kNone, kOrder, kDelivery, kAcceptance, kSet
 // A deal from the order to the payout. Returns the contract's record, or the order's if the deal stops there.
 // REQUIRES: the milestones add up to a multiple of the regular price.
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
-                     const std::vector<std::int64_t>& milestones, OpenStep open = OpenStep::kNone);
+                     const std::vector<std::int64_t>& milestones, OpenStep open = OpenStep::kNone,
+                     DealControl control = DealControl::kNone);
 // A payout that the bank has not yet confirmed.
 ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
                              const GeneratedOrganisation& exchange, std::int64_t amount_minor);
