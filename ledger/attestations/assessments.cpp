@@ -112,39 +112,39 @@ std::optional<Veto> compliance_gate(Execution& execution, const Target& target) 
 const AttestationRule kCredentialRule = {.kind = proto::ATTESTATION_KIND_CREDENTIAL,
                                          .scopes = {kScopeOrganisation | kScopeActivity},
                                          .issuer = Issuer::kRegulator,
-                                         .days_max = 1827,
+                                         .days_max = &proto::Terms::credential_days_max,
                                          .check_claim = check_credential_claim};
 const AttestationRule kCdoRule = {.kind = proto::ATTESTATION_KIND_CDO,
                                   .scopes = {kScopeOrganisation},
                                   .issuer = Issuer::kClient,
-                                  .days_max = 1827,
+                                  .days_max = &proto::Terms::cdo_days_max,
                                   .on_issue = appoint_cdo};
 const AttestationRule kConformityRule = {
     .kind = proto::ATTESTATION_KIND_CONFORMITY,
     .scopes = {kScopeTitle | kScopeVersion | kScopeStandard, kScopeOrganisation | kScopeStandard},
     .issuer = Issuer::kAssessor,
     .credential = proto::ACTIVITY_CONFORMITY,
-    .days_max = 1096,
+    .days_max = &proto::Terms::conformity_days_max,
     .check_claim = check_conformity_claim,
     .on_issue = check_assessable};
 const AttestationRule kQualityRule = {.kind = proto::ATTESTATION_KIND_QUALITY,
                                       .scopes = {kScopeTitle | kScopeVersion},
                                       .issuer = Issuer::kAssessor,
                                       .credential = proto::ACTIVITY_QUALITY,
-                                      .days_max = 366,
+                                      .days_max = &proto::Terms::quality_days_max,
                                       .check_claim = check_quality_claim,
                                       .on_issue = assess_quality};
 const AttestationRule kComplianceRule = {.kind = proto::ATTESTATION_KIND_COMPLIANCE,
                                          .scopes = {kScopeTitle | kScopeVersion},
                                          .issuer = Issuer::kAssessor,
                                          .credential = proto::ACTIVITY_COMPLIANCE,
-                                         .days_max = 366,
+                                         .days_max = &proto::Terms::compliance_days_max,
                                          .on_issue = check_assessable};
 const AttestationRule kValuationRule = {.kind = proto::ATTESTATION_KIND_VALUATION,
                                         .scopes = {kScopeTitle | kScopeClient},
                                         .issuer = Issuer::kAssessor,
                                         .credential = proto::ACTIVITY_VALUATION,
-                                        .days_max = 366,
+                                        .days_max = &proto::Terms::valuation_days_max,
                                         .check_claim = check_valuation_claim,
                                         .on_issue = assess_value};
 

@@ -17,16 +17,16 @@ namespace {
 
 constexpr std::size_t kAttestTextBytesMax = 200;
 
-Result<void> set_validity(const Execution& execution, const AttestationRule& rule,
-                          proto::AttestationState& state) {
+Result<void> set_validity(Execution& execution, const AttestationRule& rule, proto::AttestationState& state) {
   if (state.from_s() == 0) state.set_from_s(execution.time_s());
   if (state.from_s() < 0 || state.from_s() > execution.time_s())
     return error(Code::E_TIME, "the attestation must start between 1970 and now", "from_s");
-  if (rule.days_max == 0) {
+  if (rule.days_max == nullptr) {
     if (state.to_s() == 0) return {};
     return error(Code::E_TIME, "this kind of attestation does not expire; omit the end", "to_s");
   }
-  std::int64_t latest_s = start_of_day(day_of(state.from_s()) + rule.days_max);
+  const auto days_max = static_cast<DayNumber>((chain_terms(execution).*rule.days_max)());
+  std::int64_t latest_s = start_of_day(day_of(state.from_s()) + days_max);
   if (rule.latest_end != nullptr) latest_s = std::min(latest_s, rule.latest_end(execution, state));
   const char* field = state.to_s() == 0 ? "from_s" : "to_s";
   if (state.to_s() == 0) state.set_to_s(latest_s);

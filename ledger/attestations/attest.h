@@ -10,6 +10,7 @@
 #include <array>
 
 #include "ledger/attestations/attestation.h"
+#include "ledger/members/terms.h"
 
 namespace circula::ledger {
 
@@ -41,8 +42,8 @@ struct AttestationRule {
   proto::AttestationKind kind;
   std::array<ScopeFields, 6> scopes;  // the accepted combinations
   Issuer issuer;
-  proto::Activity credential = proto::ACTIVITY_UNSPECIFIED;  // required of an assessor
-  std::int32_t days_max = 0;                                 // including the first day; 0: no end
+  proto::Activity credential = proto::ACTIVITY_UNSPECIFIED;   // required of an assessor
+  std::uint32_t (proto::Terms::*days_max)() const = nullptr;  // null: no end
 
   // Validates the claim, before any subject is read.
   Result<void> (*check_claim)(const proto::Attest&) = nullptr;

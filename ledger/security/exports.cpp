@@ -108,7 +108,7 @@ Result<void> count_export(Execution& execution, const proto::AttestationState*,
 const AttestationRule kExportRule = {.kind = proto::ATTESTATION_KIND_EXPORT,
                                      .scopes = {kScopeTitle | kScopeClient | kScopeRecipient},
                                      .issuer = Issuer::kClient,
-                                     .days_max = 1096,
+                                     .days_max = &proto::Terms::export_days_max,
                                      .check_claim = check_export_claim,
                                      .latest_end = latest_export_end,
                                      .on_issue = count_export};

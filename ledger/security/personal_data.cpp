@@ -88,7 +88,7 @@ Result<void> check_version_lowered(Execution& execution, const proto::Attestatio
 const AttestationRule kBasisRule = {.kind = proto::ATTESTATION_KIND_BASIS,
                                     .scopes = {kScopeTitle},
                                     .issuer = Issuer::kClient,
-                                    .days_max = 1827,
+                                    .days_max = &proto::Terms::basis_days_max,
                                     .check_claim = check_basis_claim,
                                     .on_issue = file_basis,
                                     .on_revoke = revoke_basis};
@@ -96,7 +96,7 @@ const AttestationRule kDeidentificationRule = {.kind = proto::ATTESTATION_KIND_D
                                                .scopes = {kScopeTitle | kScopeVersion},
                                                .issuer = Issuer::kAssessor,
                                                .credential = proto::ACTIVITY_DEIDENTIFICATION,
-                                               .days_max = 1827,
+                                               .days_max = &proto::Terms::deidentification_days_max,
                                                .on_issue = check_version_lowered};
 
 Result<void> check_persons(std::uint64_t persons, const std::string& field) {

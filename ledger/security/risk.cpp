@@ -63,13 +63,13 @@ const AttestationRule kRiskRule = {.kind = proto::ATTESTATION_KIND_RISK,
                                    .scopes = {kScopeTitle | kScopeClient | kScopeRecipient},
                                    .issuer = Issuer::kClientOrAssessor,
                                    .credential = proto::ACTIVITY_RISK,
-                                   .days_max = 366,
+                                   .days_max = &proto::Terms::risk_days_max,
                                    .check_claim = check_recipient};
 const AttestationRule kYearlyRiskRule = {.kind = proto::ATTESTATION_KIND_YEARLY_RISK,
                                          .scopes = {kScopeOrganisation | kScopeYear},
                                          .issuer = Issuer::kClientOrAssessor,
                                          .credential = proto::ACTIVITY_RISK,
-                                         .days_max = 366,
+                                         .days_max = &proto::Terms::risk_days_max,
                                          .on_issue = file_yearly_risk};
 
 Result<void> check_recipient(const proto::Attest& body) {

@@ -1,5 +1,6 @@
 // GOVERN.
 #include "ledger/decisions/resolution.pb.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/calendar.h"
 #include "tests/adversary/move.h"
 
@@ -110,6 +111,13 @@ void propose_calendar(Turn& t, proto::CalendarChange& op) {
 
 void propose_parameter(Turn& t, proto::ParameterChange& op) {
   members_sign(t);
+  if (const auto terms = t.world.chain.read<proto::Terms>(config_key("terms")); terms && t.one_in(2)) {
+    const bool is_compliance = t.one_in(4);
+    op.set_parameter(is_compliance ? "compliance_required" : "risk_required");
+    op.set_before((is_compliance ? terms->compliance_required() : terms->risk_required()) ? 1 : 0);
+    op.set_after(1 - op.before());
+    return;
+  }
   op.set_parameter("notice_working_days");
   op.set_before(t.read<proto::Parameters>(config_key("parameters")).notice_working_days());
   op.set_after(t.one_of({0, 5}));

@@ -378,6 +378,16 @@ TEST(GeneratedYear, has_distinct_names_and_round_figures_when_the_vocabulary_rep
   }
 }
 
+TEST(GeneratedYear, has_the_same_exchange_balances_with_the_records_of_rules_3) {
+  ScriptedChain before(2), after(3);
+  const auto plain = generate_year(plan_for(before, 1), before.world);
+  const auto governed = generate_year(plan_for(after, 1), after.world);
+  ASSERT_TRUE(plain && governed);
+  EXPECT_TRUE(plain->truth.hidden("attestation").empty());
+  EXPECT_FALSE(governed->truth.hidden("attestation").empty());
+  EXPECT_EQ(governed->truth.accounts, plain->truth.accounts);
+}
+
 // What titles have since rules 2, of each at least one.
 TEST(GeneratedYear, has_every_kind_of_title) {
   ScriptedChain chain(2);

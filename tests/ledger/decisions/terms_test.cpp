@@ -1,6 +1,8 @@
 // config/terms: its creation, bounds and switches.
 #include <gtest/gtest.h>
 
+#include "ledger/values/calendar.h"
+#include "tests/ledger/attest_records.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/decided_chain.h"
@@ -77,6 +79,20 @@ TEST(ChainTerms, change_only_within_their_bounds) {
   EXPECT_EQ(chain.decide(parameter("risk_required", 0, 0)).code, Code::E_DUPLICATE);
   EXPECT_EQ(chain.decide(parameter("risk_required_since_s", 0, 1)).code, Code::E_FORMAT);
   EXPECT_EQ(findings_in(chain), "");
+}
+
+TEST(ChainTerms, limit_the_validity_of_new_attestations_only) {
+  DecidedChain chain(terms_options(3));
+  const auto days_left = [&](const char* assessor) {
+    const SubjectKey key = attested_key(proto::ATTESTATION_KIND_CREDENTIAL,
+                                        credential_scope(chain.oid(assessor), proto::ACTIVITY_RISK));
+    return day_of(chain.read<proto::AttestationState>(key).value().to_s()) - day_of(chain_seconds(chain));
+  };
+  accredit(chain, "broker");
+  set_term(chain, "credential_days_max", 30);
+  accredit(chain, "merchant");
+  EXPECT_EQ(days_left("broker"), 1'827);
+  EXPECT_EQ(days_left("merchant"), 30);
 }
 
 }  // namespace
