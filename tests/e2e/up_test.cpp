@@ -108,6 +108,14 @@ TEST_F(Up, in_the_foreground_leaves_no_node_behind_when_it_is_killed) {
   EXPECT_TRUE(eventually([&] { return none_runs(nodes); }));
 }
 
+TEST_F(Up, founds_a_chain_with_the_official_holidays) {
+  const Ended ended = up_alone({"--voters", "1", "--learners", "0", "--clock", "scripted", "--time",
+                                "2026-01-01", "--holidays", "official"});
+  ASSERT_EQ(ended.exit, 0) << ended.err;
+  const Ended again = as("exchange-a", {"decide", "holidays", "2026", "official"});
+  EXPECT_NE(again.err.find("already follows the official calendar"), std::string::npos) << again.err;
+}
+
 // The demo has no way left to stop its nodes: the system tells them.
 TEST_F(Up, a_killed_demo_leaves_no_node_behind) {
   const std::string demo = file("demo");

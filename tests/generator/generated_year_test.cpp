@@ -14,6 +14,7 @@
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/income.pb.h"
+#include "ledger/approvals/approval.pb.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
@@ -386,6 +387,30 @@ TEST(GeneratedYear, has_the_same_exchange_balances_with_the_records_of_rules_3) 
   EXPECT_TRUE(plain->truth.hidden("attestation").empty());
   EXPECT_FALSE(governed->truth.hidden("attestation").empty());
   EXPECT_EQ(governed->truth.accounts, plain->truth.accounts);
+}
+
+TEST(GeneratedYear, leaves_drafts_that_succeed_once_they_are_signed) {
+  ScriptedChain chain(3);
+  const auto year = generate_year(plan_for(chain, 3), chain.world);
+  ASSERT_TRUE(year);
+  for (const GeneratedEnvelope& envelope : year->envelopes) (void)chain.execute(envelope.bytes);
+  std::size_t drafts = 0;
+  const ledger::Subjects approvals = chain.chain->subjects("approval/", "", 100).value();
+  for (const auto& [key, subject] : approvals) {
+    const auto approval = chain.read<proto::ApprovalState>(key);
+    if (approval.status() != proto::APPROVAL_STATUS_OPEN) continue;
+    std::vector<const SigningKey*> keys;
+    for (const proto::ApprovalSigner& signer : approval.signers()) {
+      for (const SigningKey& own : find_oid(chain.world, signer.oid())->keys) {
+        if (own.public_key().text() == signer.public_key()) keys.push_back(&own);
+      }
+    }
+    const crypto::Bytes draft(approval.draft().begin(), approval.draft().end());
+    const auto block = chain.execute(ledger::seal_envelope(chain.genesis->chain_id(), {draft}, keys));
+    EXPECT_EQ(block.outcomes.at(0).error.code, ledger::Code::E_OK) << block.outcomes.at(0).error.detail;
+    ++drafts;
+  }
+  EXPECT_EQ(drafts, 8U);
 }
 
 // What titles have since rules 2, of each at least one.
