@@ -437,7 +437,7 @@ describe.skipIf(!program || !chromiumPath)(
 
     test.each([
       ["en-GB", /buyer has .* available, but 5,000\.00 CNY is required.*Add funds at this exchange/s],
-      ["zh-CN", /buyer 的可用余额为.*请先入金/s],
+      ["zh-CN", /buyer 的可用余额为.*请先在该交易机构入金/s],
     ] as const)(
       "a refused dry run gives its cause and fix, and cannot be signed: %s",
       async (locale, text) => {
