@@ -71,6 +71,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes restriction_routes(const ContextPtr& context);
 [[nodiscard]] Routes task_routes(const ContextPtr& context);
 [[nodiscard]] Routes duty_routes(const ContextPtr& context);
+[[nodiscard]] Routes export_total_routes(const ContextPtr& context);
 [[nodiscard]] Routes market_routes(const ContextPtr& context);
 [[nodiscard]] Routes report_routes(const ContextPtr& context);
 [[nodiscard]] Routes asset_report_routes(const ContextPtr& context);

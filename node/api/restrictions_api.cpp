@@ -2,7 +2,10 @@
 #include <fmt/core.h>
 #include <boost/json/array.hpp>
 
+#include "ledger/duties/recall.pb.h"
 #include "ledger/restrictions.h"
+#include "ledger/values/object_id.h"
+#include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/parameters.h"
 #include "node/api/subject_view.h"
@@ -49,6 +52,9 @@ boost::json::object restriction_view(const Backend& backend, const ledger::Restr
                                          {"reg_order", cause->object},
                                          {"regulator", cause->imposed_by},
                                          {"inherited", cause->inherited}};
+    const auto order = ledger::parse_object_id(ledger::ObjectKind::kRegOrder, cause->object);
+    if (order && read<ledger::proto::RecallState>(backend, ledger::recall_key(*order)))
+      view["freeze"].as_object()["recall"] = true;
   }
   return view;
 }
