@@ -87,8 +87,12 @@ std::string Informant::signer(const DraftFile& draft, const PublicKey& key) cons
   const std::string text = tr("{}, with the key {}…", telling_.organisation(owner), hex.substr(0, 16));
   if (state.unverified) return tr("{} (owner unverified)", text);
   // The usage distinguishes the people of one organisation.
-  const auto is_owners = [&](const auto& hint) { return hint.second == owner; };
-  if (std::ranges::count_if(draft.oid_hints, is_owners) < 2 || !state.fields.contains("usage")) return text;
+  const auto is_owners = [&](const PublicKey& one) {
+    return text_at(telling_.state("key/" + crypto::to_hex(one.view())).fields, "oid") == owner;
+  };
+  const auto required = draft.required();
+  if (!required || std::ranges::count_if(*required, is_owners) < 2 || !state.fields.contains("usage"))
+    return text;
   return text + " (" + summary_phrase("term", state.fields.at("usage")) + ")";
 }
 
