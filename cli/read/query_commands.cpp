@@ -104,7 +104,8 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     (*object)["certificate"] = certificate->json();
   }
   const std::string whole = text_at(*object, "id");
-  if (whole.starts_with("as-") || whole.starts_with("pd-"))
+  // The id of a part, such as an attestation, only starts with the title's.
+  if ((whole.starts_with("as-") || whole.starts_with("pd-")) && whole.find('/') == std::string::npos)
     text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
   if (text_at(*object, "kind") == "listing") {
     CIRCULA_TRY(const auto details, add_details(reading.client, *object));

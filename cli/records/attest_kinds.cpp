@@ -1,5 +1,6 @@
 // Record 10 ATTEST: credentials, assessments, and the revocation of any kind.
 #include <fmt/core.h>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <set>
 
@@ -59,7 +60,11 @@ Result<void> complete_attest_revoke(Making& making) {
     CIRCULA_TRY(const auto id, making.names.object(making.arguments.text("after")));
     attested_scope(making)[id.starts_with("ro-") ? "reg_order" : "asset"] = id;
   }
-  const std::string kind = making.arguments.text("KIND");
+  std::string kind = making.arguments.text("KIND");
+  std::ranges::replace(kind, '-', '_');  // commands are spelled "yearly-risk"
+  making.body["kind"] = kind;
+  if (kind == "credential" && !making.arguments.has("for"))
+    return error(Code::E_USAGE, "specify the activity to revoke, such as --for quality");
   const bool has_client = kind == "valuation" || kind == "risk" || kind == "export";
   return has_client ? default_attest_client(making) : default_attested_version(making);
 }

@@ -80,6 +80,11 @@ Result<void> require_reinstatement(Execution& execution, const proto::Attestatio
     if (can_overrule(execution, signer.oid, revoked.revoked_by(), revoked))
       return execution.require(signer.oid, kExecutive, "signers");
   }
+  // Succeeds only in a dry run, which then lists the regulator as a signer.
+  const std::string& regulator = revoked.revoked_by();
+  if (is_regulator(execution, regulator) && active_organisation(execution, regulator, {}) &&
+      execution.require(regulator, kExecutive, "signers"))
+    return {};
   return error(
       Code::E_POLICY,
       fmt::format("{} revoked the previous attestation; that regulator or a superior one must also sign",

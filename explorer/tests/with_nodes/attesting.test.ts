@@ -51,10 +51,17 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
     expect(text).not.toContain("Valuation");
     const filing = `show filing/${asset}/valuation/@provider`;
     expect(run("assessor", filing)).toContain("3,000,000.00");
+    expect(run("provider", filing)).not.toContain("This title");
     expect(() => run("buyer", filing)).toThrow(/E_NOT_PARTY/);
 
     run("assessor", `submit attest revoke valuation ${asset} --reason outdated --yes`);
     await eventually(() => title("provider")).toMatch(/REVOKED by @assessor: "outdated"\n.*Earlier entries/);
+  });
+
+  test("a draft that overrides a regulator's revocation asks for its signature", () => {
+    run("buyer", "submit attest cdo --document policy.txt --yes");
+    run("regulator", "submit attest revoke cdo @buyer --reason vacant --yes");
+    expect(run("buyer", "draft attest cdo --document policy.txt -o again.json")).toContain("Required signer: @regulator");
   });
 
   test.skipIf(!chromiumPath)("the client is reminded to renew, and the issuer revokes", async () => {
