@@ -11,7 +11,7 @@ using ledger::SubjectKind;
 using Places = ledger::Result<std::vector<RelatedPlace>>;
 
 // An exchange or a regulator may look at many deals of others before it comes to one that it may read.
-constexpr std::size_t kLookedAtMax = 10'000;
+constexpr std::size_t kRelatedScanMax = 10'000;
 constexpr std::size_t kPlacesAtOnceMin = 100;
 
 // Reads the lists of several kinds as one.
@@ -96,7 +96,7 @@ ledger::Result<RelatedPage> related_page(const ledger::WriteBehind& rows, const 
   RelatedPage page;
   std::optional<RelatedPlace> after = question.after;
   const std::size_t at_once = std::max(question.limit + 1, kPlacesAtOnceMin);
-  for (std::size_t looked_at = 0; looked_at < kLookedAtMax; looked_at += at_once) {
+  for (std::size_t looked_at = 0; looked_at < kRelatedScanMax; looked_at += at_once) {
     CIRCULA_TRY(const auto places, lists.next(after, at_once));
     for (const RelatedPlace& place : places) {
       CIRCULA_TRY(const auto concerns, lists.concerns(place));
