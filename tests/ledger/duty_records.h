@@ -3,7 +3,7 @@
 
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/duties/recall.pb.h"
-#include "tests/ledger/attest_records.h"
+#include "tests/ledger/security_records.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_chain.h"
 
@@ -100,20 +100,14 @@ inline constexpr std::uint16_t kRegulatoryOrder = 33;
 
 // Provider's lawful basis for a personal asset.
 [[nodiscard]] inline RecordSpec consent_spec(const ShortId& asset, std::uint64_t withdrawn) {
-  proto::Attest body = attest_body(proto::ATTESTATION_KIND_BASIS, title_scope(asset));
-  body.mutable_basis()->set_ground(proto::LEGAL_GROUND_CONSENT);
-  body.mutable_basis()->set_persons(1'000);
-  body.mutable_basis()->add_purposes("research");
+  proto::Attest body = lawful_basis_body(asset);
   body.mutable_basis()->set_withdrawn(withdrawn);
   return spec("provider", kRecordAttest, body);
 }
 
 // A personal product of provider's that buyer and merchant can obtain.
 [[nodiscard]] inline OnSale consented_sale(TradeChain& chain) {
-  proto::AssetRegister data = asset_body("passengers");
-  data.mutable_description()->set_personal_information(proto::PERSONAL_INFORMATION_PERSONAL);
-  *data.mutable_description()->mutable_content() = data_digest("passengers", true);
-  const ShortId asset = registered(chain, "provider", data);
+  const ShortId asset = registered(chain, "provider", personal_asset_body("passengers"));
   chain.must(consent_spec(asset, 0));
   certify(chain, asset, "provider");
   auto product =
