@@ -104,8 +104,10 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
     (*object)["certificate"] = certificate->json();
   }
   const std::string whole = text_at(*object, "id");
-  // The id of a part, such as an attestation, only starts with the title's.
-  if ((whole.starts_with("as-") || whole.starts_with("pd-")) && whole.find('/') == std::string::npos)
+  // The title's status would be mistaken for that of its attestation.
+  const bool is_attestation =
+      text_at(*object, "kind") == "attestation" || text_at(*object, "kind") == "filing";
+  if ((whole.starts_with("as-") || whole.starts_with("pd-")) && !is_attestation)
     text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
   if (text_at(*object, "kind") == "listing") {
     CIRCULA_TRY(const auto details, add_details(reading.client, *object));
