@@ -13,6 +13,7 @@
 #include "cli/summaries/telling.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/values/organisation_code.h"
 
 namespace circula::cli {
 namespace {
@@ -20,15 +21,15 @@ namespace {
 // The start of the command that issues the attestation of a task `attest_KIND`.
 std::string attest_command_row(const Shell& shell, const boost::json::object& task) {
   const boost::json::object& scope = object_at(task, "scope");
-  if (scope.empty()) return {};
-  const std::string action = code_text(text_at(task, "action"));
-  std::vector<std::string> words{"submit", "attest", action.substr(action.find('_') + 1),
-                                 code_text(text_at(scope, "subject"))};
+  if (!ledger::parse_object_name(text_at(scope, "subject"))) return {};
+  const std::string action = text_at(task, "action");
+  std::vector<std::string> words{"submit", "attest", code_text(action.substr(action.find('_') + 1)),
+                                 text_at(scope, "subject")};
   if (scope.contains("version"))
     return "    " + tr("Engage an accredited assessor for version {} of {}.\n", number_at(scope, "version"),
                        words.back());
-  if (scope.contains("recipient"))
-    words.insert(words.end(), {"--recipient", code_text(text_at(scope, "recipient"))});
+  if (ledger::check_oid(text_at(scope, "recipient")))
+    words.insert(words.end(), {"--recipient", text_at(scope, "recipient")});
   return "  " + tr("  Next: {}\n", shell.next_command(std::move(words)) + " …");
 }
 

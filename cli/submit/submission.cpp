@@ -49,6 +49,7 @@ std::string object_made(const std::string& receipt, const std::string& record_id
   for (const ledger::Receipt::Effect& effect : read->receipt.effects) {
     const std::size_t slash = effect.subject.find('/');
     if (slash == std::string::npos || effect.subject.substr(slash + 1) != own) continue;
+    if (effect.subject.starts_with("protection/")) continue;  // can belong to an asset or a product
     const auto changed = ledger::decode_effect(effect.effect);
     const auto kind = ledger::object_of(effect.subject.substr(0, slash));
     if (!changed || !kind) continue;

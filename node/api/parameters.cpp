@@ -31,7 +31,8 @@ bool is_attested(std::string_view kind) { return kind == "attestation" || kind =
 
 // What stands on assets and products alike.
 bool is_of_either(std::string_view kind) {
-  return kind == "right" || kind == "title" || is_attested(kind) || kind == "unfrozen" || kind == "pledged";
+  return kind == "right" || kind == "title" || is_attested(kind) || kind == "unfrozen" || kind == "pledged" ||
+         kind == "protection";
 }
 
 // The whole hexadecimal digits that the first characters of a base32 id fix.

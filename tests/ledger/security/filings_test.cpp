@@ -18,7 +18,9 @@ class Filings : public PersonalMarket {
     return submit(filing(body));
   }
   std::uint64_t withdrawals() {
-    return chain.read<proto::WithdrawalState>(withdrawal_key(asset)).value_or(proto::WithdrawalState()).n();
+    return chain.read<proto::WithdrawalState>(withdrawal_key(asset))
+        .value_or(proto::WithdrawalState())
+        .number();
   }
   std::string yearly(const std::string& by, std::uint32_t year) {
     return submit(with(filing(attest_body(proto::ATTESTATION_KIND_YEARLY_RISK,
