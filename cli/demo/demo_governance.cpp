@@ -59,7 +59,7 @@ void check_governed_subjects(DemoSubject& demo, NodeClient& client) {
 
 // The check's id is a status of duties, and the truth's label for the organisations that owe them.
 void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& what) {
-  const auto duties = client.get_all("/v1/duties?status=" + what.id, "duties");
+  const auto duties = client.get_all("/v1/duties?limit=1000&status=" + what.id, "duties");
   if (!duties) return demo.report.fail(what, duties.error());
   std::vector<std::string> owed_by;
   for (const boost::json::value& duty : *duties) owed_by.push_back(text_at(object_in(duty), "owed_by"));
@@ -68,22 +68,23 @@ void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& w
                       fmt::to_string(fmt::join(expected, ", ")));
 }
 
-Result<bool> has_draft_to_sign(DemoSubject& demo, const std::string& member) {
-  CIRCULA_TRY(auto client, client_of(demo, demo.cluster.nodes.back(), member));
-  CIRCULA_TRY(const auto tasks, client.get_all("/v1/tasks?limit=100", "tasks"));
+Result<bool> has_draft_to_sign(DemoSubject& demo, const ClusterMember& member) {
+  CIRCULA_TRY(auto client, client_of(demo, demo.cluster.nodes.back(), member.name));
+  CIRCULA_TRY(const auto approvals, client.get_all("/v1/tasks?kind=approval&for=" + member.oid, "subjects"));
   return std::ranges::any_of(
-      tasks, [](const auto& task) { return text_at(object_in(task), "action") == "sign_draft"; });
+      approvals, [](const auto& approval) { return !array_at(object_in(approval), "tasks").empty(); });
 }
 
 void check_inboxes(DemoSubject& demo) {
   const CheckName what{"inbox", tr("Each role has a draft to sign")};
-  const std::vector<std::string> members = demo.truth.hidden(what.id);
-  for (const std::string& member : members) {
+  const std::vector<std::string> names = demo.truth.hidden(what.id);
+  for (const ClusterMember& member : demo.cluster.members) {
+    if (std::ranges::count(names, member.name) == 0) continue;
     const auto found = has_draft_to_sign(demo, member);
     if (!found) return demo.report.fail(what, found.error());
-    if (!*found) return demo.report.check(what, false, fmt::format("the inbox of {} is empty", member));
+    if (!*found) return demo.report.check(what, false, fmt::format("the inbox of {} is empty", member.name));
   }
-  demo.report.check(what, !members.empty(), fmt::format("{} checked", members.size()));
+  demo.report.check(what, !names.empty(), fmt::format("{} checked", names.size()));
 }
 
 }  // namespace

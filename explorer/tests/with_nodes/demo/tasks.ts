@@ -4,10 +4,19 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { program } from "../demo.ts";
 import { newPerson, submitKeys } from "../people.ts";
-import { confirm } from "../signing.ts";
+import { confirm, openFromInbox } from "../signing.ts";
 import { defaultFills, openTask, review } from "../tasks.ts";
 
 import { browser, complaints, demo, output } from "./fixture.ts";
+
+async function followPrintedLink(member: string): Promise<{ page: Page; keys: string[] }> {
+  const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
+  expect(link).toMatch(/^http:/);
+  const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
+  const market = { directory: demo.directory, run };
+  const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
+  return { page, keys: [join(demo.directory, "homes", member, "keys", `${key}.pem`)] };
+}
 
 export default function tests(): void {
   test.each<[string, string, ((page: Page) => Promise<void>)?]>([
@@ -21,17 +30,21 @@ export default function tests(): void {
   ])(
     "%s completes a task with the printed link and key: %s",
     async (member, action, fill = defaultFills[action]) => {
-      const [, key, link] = new RegExp(`${member}/keys/(\\w+)\\.pem\\)\\s+(\\S+)`).exec(output) ?? [];
-      expect(link).toMatch(/^http:/);
-      const run = (...words: string[]) => execFileSync(program, words, { encoding: "utf8" });
-      const market = { directory: demo.directory, run };
-      const { page } = await newPerson(browser, market, member, (about) => complaints.push(about), { link });
+      const { page, keys } = await followPrintedLink(member);
       await openTask(page, action);
       await fill?.(page);
       await review(page);
-      await submitKeys(page, [join(demo.directory, "homes", member, "keys", `${key}.pem`)]);
+      await submitKeys(page, keys);
       await confirm(page);
       await page.locator("[data-result=accepted]").waitFor();
     },
   );
+
+  test.each(["assessor", "broker", "buyer", "regulator"])("%s signs the draft in its inbox", async (member) => {
+    const { page, keys } = await followPrintedLink(member);
+    await openFromInbox(page);
+    await submitKeys(page, keys);
+    await confirm(page);
+    await page.locator("[data-result=accepted]").waitFor();
+  });
 }
