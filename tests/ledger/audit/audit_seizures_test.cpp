@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "ledger/assets/rights.h"
+#include "ledger/decisions/resolution.pb.h"
 #include "ledger/duties/recall.h"
 #include "ledger/money/posting.h"
 #include "tests/ledger/audit/planted_chain.h"
@@ -18,7 +19,9 @@ class PlantedSeizure : public ::testing::Test {
 
   std::string plant(Deed deed, std::vector<std::string> signers = {}) {
     set_next_deed(std::move(deed));
-    chain.must(title_spec("regulator", kGovern, 2, proto::RegEnforcement(), std::move(signers)));
+    proto::Resolution body;
+    body.mutable_enact()->set_decision(id_text({}));
+    chain.must(title_spec("regulator", kGovern, 2, body, std::move(signers)));
     return findings_in(chain);
   }
   // The seizure states 10 fen.

@@ -13,7 +13,7 @@ TEST_F(Recalls, have_the_checks_of_a_freeze) {
   EXPECT_EQ(submit(title_spec("regulator", kRegulatoryOrder, 2, proto::RegEnforcement())), "E_FORMAT");
   const Error unknown = chain.submit(recall_spec({}));
   EXPECT_EQ(unknown.code, Code::E_NOT_FOUND);
-  EXPECT_EQ(unknown.field, "recall.subject");
+  EXPECT_EQ(unknown.field, "body.recall.subject");
   chain.must(recall_spec(asset));
   EXPECT_EQ(submit(chain.order_spec("buyer", sale.listing, 1'000, 1, 1, 60)), "E_FROZEN");
 }
@@ -47,7 +47,7 @@ TEST_F(Recalls, let_their_regulator_end_an_accepted_milestone) {
   chain.must(chain.accept_spec("buyer", contract, 1));
   EXPECT_EQ(submit(chain.terminate_spec({"buyer", "regulator"}, contract)), "E_POLICY");
   chain.must(recall_spec(asset));
-  EXPECT_EQ(submit(chain.exchange_settle_spec("exchange.finance", contract, 1, 1'000)), "E_FROZEN");
+  EXPECT_EQ(submit(chain.exchange_settle_spec("exchange", contract, 1, 1'000)), "E_FROZEN");
   EXPECT_EQ(submit(chain.terminate_spec({"buyer", "fujian"}, contract)), "E_POLICY");
   chain.must(chain.terminate_spec({"buyer", "regulator"}, contract));
   EXPECT_EQ(chain.available("buyer"), 1'000);
