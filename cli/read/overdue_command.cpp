@@ -43,8 +43,8 @@ std::string duties_text(Names& names, const boost::json::array& duties,
   const auto rows_of = [&](const boost::json::object& row, std::string_view party) -> std::string& {
     const std::string id = text_at(row, "id"), title = text_at(row, "title");
     return by_heading["  " + names.described(code_text(text_at(row, party))) + "  " +
-                      (id == title ? "" : code_text(short_id(id)) + "  ") + names.titled(code_text(title)) +
-                      "\n"];
+                      (id == title ? "" : code_text(short_id(id)) + "  ") +
+                      (ledger::parse_object_name(title) ? names.titled(title) : code_text(title)) + "\n"];
   };
   for (const boost::json::value& recipient : recipients) rows_of(object_in(recipient), "recipient");
   std::map<std::string, std::size_t> counts;

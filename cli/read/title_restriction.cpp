@@ -22,12 +22,13 @@ Result<std::string> add_restriction(NodeClient& client, Names& names, const std:
   if (found.empty()) return std::string();
   const boost::json::object& restriction = object_in(found.front());
   answer["restriction"] = restriction;
-  const std::string ending = tr("It cannot be sold (reported by the node, unverified).\n");
+  std::string ending = tr("It cannot be sold (reported by the node, unverified).\n");
   const boost::json::object& freeze = object_at(restriction, "freeze");
   if (freeze.empty())
     return tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(restriction, "code")),
               quoted_text(translated(text_at(restriction, "detail")))) +
            ending;
+  if (flag_at(freeze, "recall")) ending += tr("The order is a recall: licensees must erase the data.\n");
   const NameOf name_of = names_for_people(names);
   const auto* inherited = freeze.if_contains("inherited");
   const std::string order = code_text(text_at(freeze, "reg_order"));

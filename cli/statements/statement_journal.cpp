@@ -67,6 +67,7 @@ bool is_refund_to_buyer(const StatementSheet& sheet, const SheetLine& line) {
 std::string other_account(const StatementSheet& sheet, const SheetLine& line, bool has_holds) {
   if (sheet.account.empty()) return "income:" + line.kind;
   if (line.kind == "deposits" || line.kind.starts_with("payouts")) return "assets:bank transfers";
+  if (line.kind == "seizures") return "equity:seizures";
   if (is_refund_to_buyer(sheet, line)) return kPurchasesAccount;
   // With the holds, hold_transaction() takes released money out of the reserve.
   if (sheet.account == "avail" && line.kind.starts_with("reserv") && (line.amount_minor < 0 || !has_holds))

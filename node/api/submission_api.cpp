@@ -132,6 +132,17 @@ json::object dry_run_view(const Backend& backend, const Caller& caller, const le
   return record;
 }
 
+// Any member can name itself as the custodian of seized money, and could thus probe a frozen balance. Of a seizure's
+// signers, only the regulator is therefore entitled to its dry run.
+std::span<const ledger::Requirement> entitled_signers(const ledger::DryRun& run) {
+  const auto touches = [&](ledger::SubjectKind kind) {
+    return std::ranges::count(run.of_parties, kind, ledger::kind_of) != 0;
+  };
+  const bool seizes_money = touches(ledger::SubjectKind::kSeizure) && touches(ledger::SubjectKind::kAccount);
+  return std::span(run.requirements)
+      .first(seizes_money && !run.requirements.empty() ? 1 : run.requirements.size());
+}
+
 // Nobody's signature is checked in a dry run, so it would tell anybody of anybody's deals and balances. Its
 // answer is for who may read what the record touches, and for whom a rule asks to sign. The second counts
 // only while the records before are the caller's own: else one could pretend to be a side first.
@@ -140,7 +151,7 @@ ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger:
   for (std::size_t n = 0; n < runs.size(); ++n) {
     const auto is_callers = [&](const ledger::Requirement& one) { return one.oid == caller.oid(); };
     const auto is_readable = [&](const ledger::SubjectKey& key) { return caller.may_read_subject(key); };
-    const bool open = (own && std::ranges::any_of(runs[n].requirements, is_callers)) ||
+    const bool open = (own && std::ranges::any_of(entitled_signers(runs[n]), is_callers)) ||
                       std::ranges::all_of(runs[n].of_parties, is_readable);
     if ((!open || runs[n].by_policies) && caller.oid().empty())
       return error(Code::E_SESSION, "the record affects private subjects; open a session first");

@@ -142,7 +142,7 @@ class Market:
             "terms": {"rounding": "largest_remainder", "steps": steps}}}))
         listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
                              "--agreement", agreement, "--price", "100.00", "--offer", self.file("offer"))
-        self.agree(["buyer", "exchange-a"], "org", "update", "--region", "81")
+        self.submit("buyer", "org", "update", "--region", "81")
         order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--open-until", "2030-01-01")
         assert attestations_for(order) == [("attest_risk", product), ("attest_export", product)]
         self.submit("provider", "attest", "risk", product, "--recipient", "@buyer", "--document", self.file("risk"))
@@ -174,8 +174,11 @@ class Market:
         seizure = self.agree(["regulator", "broker"], "seize", freeze, "--amount", "100.00", "--exchange",
                              "@exchange-a", *parties)
         self.submit("regulator", "unfreeze", freeze, "--reason", "gains seized")
-        line = self.run("provider", "statement", "--account", "avail", "--exchange", "@exchange-a")["lines"][-1]
+        line = self.run("provider", "statement", "--account", "--exchange", "@exchange-a")["lines"][-1]
         assert (line["counter"], line["amount_minor"]) == (f"seizure/{seizure}", "-10000"), line
+        journal = self.directory / "seized.journal"
+        self.run("provider", "statement", "--account", "--exchange", "@exchange-a", "-o", journal)
+        assert "equity:seizures  100.00 CNY" in journal.read_text()
 
     def dispute(self, asset):
         """What is asked, lent, objected to, stopped and decided."""

@@ -5,6 +5,7 @@
 #include "ledger/restrictions.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/command_run.h"
+#include "tests/ledger/duty_records.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/node/api_server.h"
 
@@ -87,6 +88,13 @@ TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   lift.mutable_unfreeze()->set_reason("closed");
   chain.must(ledger::testing::spec("regulator", kRegOrderType, lift));
   EXPECT_EQ(reported(), "asset E_FROZEN");
+}
+
+TEST_F(Restrictions, identify_a_recall) {
+  chain.upgrade_to(3);
+  chain.must(ledger::testing::recall_spec(source_));
+  EXPECT_EQ(reported(), "asset E_FROZEN, product E_FROZEN, listing E_FROZEN");
+  expect_commands_print("The order is a recall");
 }
 
 TEST_F(Restrictions, include_a_revoked_source) {

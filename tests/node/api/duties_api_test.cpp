@@ -91,6 +91,18 @@ TEST_F(DutiesApi, show_a_regulator_the_duties_of_its_own_recall_outside_its_scop
   EXPECT_EQ(listed("of=" + ledger::asset_key(title), "regulator"), "+merchant merchant:open ");
 }
 
+TEST_F(DutiesApi, dry_run_of_a_seizure_reveals_no_balance_to_the_custodian) {
+  chain.fund("provider", 100);
+  const ledger::ShortId order = chain.made_by(fixtures::plain_freeze_spec(chain.oid("provider")));
+  for (const std::int64_t amount : {100, 101}) {
+    const auto envelope =
+        chain.envelope({fixtures::seizure_spec(fixtures::seizure_body(chain, order, amount))});
+    EXPECT_EQ(post("/v1/dryrun", envelope->bytes(), "broker").code(), "E_NOT_PARTY");
+    const auto run = post("/v1/dryrun", envelope->bytes(), "regulator").json();
+    EXPECT_EQ(testing::text(run.at("records").at(0), "code"), amount == 100 ? "E_OK" : "E_FUNDS");
+  }
+}
+
 TEST_F(DutiesApi, reject_invalid_parameters) {
   const auto freeze =
       ledger::reg_order_key(chain.made_by(fixtures::plain_freeze_spec(chain.oid("provider"))));
