@@ -61,3 +61,9 @@ function joinsEmoji(characters: readonly string[], at: number): boolean {
 function codePoint(character: string): string {
   return `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
 }
+
+/** An <option> cannot contain <UserText>. */
+export const escaped = (text: string) =>
+  visibleText(text, () => "␣␣")
+    .map((piece) => (piece.named ? `[${piece.text}]` : piece.text))
+    .join("");

@@ -1,4 +1,4 @@
-import type { RecordBodyName, Shape } from "circula";
+import type { RecordBodyName, RecordHead, Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import type { Demand } from "./signing_keys.ts";
 
@@ -15,6 +15,7 @@ export interface DraftInput {
   readonly records: readonly NewRecord[];
   /** The author's organisation code. It need not be the signed-in organisation. */
   readonly by: string;
+  readonly onBehalf?: RecordHead["onBehalf"];
   /** Set if the user may not dry-run these records. `signers` must then state every requirement. */
   readonly skipsDryRun?: boolean;
   /** Signers that a dry run does not name, such as the majority holders of the right to operate. */

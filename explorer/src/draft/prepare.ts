@@ -9,6 +9,7 @@ import {
   LedgerError,
   type MessageType,
   newDraft,
+  type Requirement,
   readRecord,
   recordTypes,
   toHex,
@@ -53,6 +54,9 @@ export async function prepare(
   );
   let demands = input.records.map((_, at) => [...named, ...(input.signersByRecord?.[at] ?? [])]);
   let keys = await loadKeys(demands.flat());
+  // An agent's key meets the rule's requirements of its principal, but not those of the principal's policy.
+  const needsOwnKeys = ({ oid, met, policy }: Requirement) =>
+    oid !== input.onBehalf?.principal || policy || !met;
   const choose = () =>
     demands.map((ofRecord) => {
       const chosen = keysFor(ofRecord, keys, preferred, picked);
@@ -65,7 +69,10 @@ export async function prepare(
     const chosen = choose();
     const draft = build(input, chosen, context);
     const forecast = input.skipsDryRun ? [] : await forecastOf(draft, signal);
-    demands = demands.map((known, at) => [...known, ...(forecast[at]?.requirements ?? [])]);
+    demands = demands.map((known, at) => [
+      ...known,
+      ...(forecast[at]?.requirements.filter(needsOwnKeys) ?? []),
+    ]);
     // Dependent records share their signers, so that the last signer can submit all of them in order.
     if (hasDependencies(draft)) demands.fill([...new Set(demands.flat())]);
     keys = await loadKeys(demands.flat());
@@ -116,19 +123,21 @@ function choicesOf(all: readonly SigningKey[], demands: readonly Demand[], keys:
 }
 
 function build(
-  { records, by }: DraftInput,
+  { records, by, onBehalf }: DraftInput,
   chosen: readonly SigningKey[][],
   { chainId, times }: SigningContext,
 ): Draft {
   const created: string[] = [];
   const built = records.map(({ body, fields }, at) => {
     const keys = chosen[at] ?? [];
-    const author = keys.find(({ oid }) => oid === by);
+    const own = keys.filter(({ oid }) => oid === by);
+    // Only the author's key represents a principal, and contracts require an executive one.
+    const author = own.find(({ usage }) => onBehalf && ["cdo", "officer"].includes(usage)) ?? own[0];
     if (!author) throw new LedgerError("E_KEY_UNKNOWN", words().noKey(by));
     const type = recordTypes.find((known) => known.body.name === body)?.body as MessageType<object>;
     const view = typeof fields === "function" ? fields(created) : fields;
     const head = { author: bytesOf(author.key), signers: keys.map(({ key }) => bytesOf(key)), ...times };
-    const bytes = buildRecord(type, fromView(type, view as Json), head);
+    const bytes = buildRecord(type, fromView(type, view as Json), { ...head, onBehalf });
     created.push(toHex(createdBy(readRecord(bytes))));
     return bytes;
   });

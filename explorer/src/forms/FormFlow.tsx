@@ -16,13 +16,14 @@ import { halfWidth } from "./numbers.ts";
 import { prefill } from "./prefill.ts";
 import { readForm } from "./read_form.ts";
 import { type FormOptions, formSpec } from "./spec.ts";
+import { usePrincipal } from "./use_principal.tsx";
 import { remainingErrors, textOf, typedReferences } from "./values.ts";
 import { words } from "./words.ts";
 
 export interface RecordFormProps extends FormOptions, ResultProps, Pick<DraftInput, "signers"> {
   readonly kind: FormKind;
   readonly initial?: Values | undefined;
-  /** Lets the user add signers that a dry run does not name. */
+  /** Lets the user add signers that a dry run does not name, and act as an agent. */
   readonly asksSigners?: boolean;
   readonly title?: ComponentChildren;
   /** Buttons beside Review. */
@@ -46,6 +47,7 @@ export default function FormFlow(props: RecordFormProps) {
   const [isBusy, setBusy] = useState(false);
   const [records, setRecords] = useState<readonly NewRecord[]>();
   const own = formSpec(kind, props);
+  const { onBehalf, picker } = usePrincipal(props.by, props.asksSigners ? own.form.body.name : "");
   const spec = props.asksSigners ? { ...own, inputs: [...own.inputs, signersInput()] } : own;
   const given = { ...initial, ...edits, ...fixed };
   const id = selectedObject(spec, given);
@@ -62,6 +64,7 @@ export default function FormFlow(props: RecordFormProps) {
         {...props}
         signers={[...(props.signers ?? []), ...added]}
         records={records}
+        onBehalf={onBehalf}
         entered={transform ? undefined : [typedReferences(spec.inputs, values)]}
         onBack={() => setRecords(undefined)}
       />
@@ -92,6 +95,7 @@ export default function FormFlow(props: RecordFormProps) {
             </>
           }
         >
+          {picker}
           <FormFields spec={spec} values={values} errors={errors} onChange={change} />
           {stored.problem && <Problem problem={stored.problem} again={stored.again} />}
         </Form>

@@ -11,5 +11,6 @@ export async function prefill(spec: FormSpec, values: Values): Promise<Values> {
   const view = id && (await adapter.prefill?.(id));
   if (!view) return {};
   const body = form.operation ? { [form.operation]: view } : view;
-  return valuesFromView(inputs, body as JsonObject, (await currencyOf(spec, values)) ?? "");
+  const { currency = await currencyOf(spec, values) } = view as { currency?: string };
+  return valuesFromView(inputs, body as JsonObject, currency ?? "");
 }

@@ -70,12 +70,15 @@ export const parameters: Source = {
   },
 };
 
-export const stoppableTypes: Source = {
+const typesExcept = (...excluded: string[]): Source => ({
   list: () =>
     recordTypes
-      .filter(({ name, version }) => version === 1 && name !== "GOVERN" && name !== "CLOCK")
+      .filter(({ name, version }) => version === 1 && !excluded.includes(name))
       .map(({ type, name }) => [String(type), recordTypeLabel(name)]),
-};
+});
+
+export const stoppableTypes = typesExcept("GOVERN", "CLOCK");
+export const policyTypes = typesExcept("GOVERN", "CLOCK", "KEY", "POLICY", "APPROVAL");
 
 const inFlight = new Map<string, Promise<{ subjects: unknown[] }>>();
 

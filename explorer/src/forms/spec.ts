@@ -3,6 +3,7 @@ import { type FormKind, forms } from "./catalogue.ts";
 import { customInput, inputOf } from "./inputs.ts";
 import { assessmentAdapters } from "./kinds/assessments.ts";
 import { type Adapter, fullPath } from "./kinds/completion.ts";
+import { controlAdapters } from "./kinds/controls.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
@@ -33,6 +34,7 @@ const adapters = {
   ...tradeAdapters,
   ...moneyAdapters,
   ...memberAdapters,
+  ...controlAdapters,
   ...governanceAdapters,
 };
 

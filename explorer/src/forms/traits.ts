@@ -10,6 +10,7 @@ import {
   organisations,
   ownKeys,
   parameters,
+  policyTypes,
   regions,
   sizeClasses,
   stoppableTypes,
@@ -33,6 +34,10 @@ export const traits: Readonly<Record<string, Traits>> = {
   // Title parameters are not stored until their first change, so their current value may have to be entered.
   "parameter.before": { required: false },
   "stop.type": { source: stoppableTypes },
+  "approval_rules.record_type": { source: policyTypes },
+  ...each("officer_keys cdo_keys finance_keys", { range: [0, 3], required: false, prominent: true }),
+  min_amount_minor: { required: false, prominent: true },
+  min_grade: { range: [1, 5], required: false, prominent: true },
   "rules.approvals": { hidden: true },
   ...each("Org.register.oid admit.oid", { source: undefined }),
   forum: organisation("arbitrator"),

@@ -72,6 +72,11 @@ export const words = inBothLanguages(
     failed: (code: string) =>
       `The record could not be prepared (${code}). Check your entries and your connection, then try again.`,
     hints: {
+      approval_rules: "These rules replace the whole policy. Each requires at least one key.",
+      min_amount_minor:
+        "For deals, payouts, pledges and mandates. Any amount in another currency also counts.",
+      total_limit_minor: "Cancelled orders still count towards this limit.",
+      "grant.products": "Leave empty to allow any product.",
       acceptance_days: "A delivery is deemed accepted after this period (1 to 90 days).",
       accepted_at_s: "For reported deals only.",
       applicants: "Every applicant must sign.",
@@ -173,6 +178,10 @@ export const words = inBothLanguages(
     noMilestone: "合同中没有此履约阶段，请核对序号。",
     failed: (code) => `无法生成记录（${code}），请检查填写内容和网络连接后重试。`,
     hints: {
+      approval_rules: "这些规则将替换整个策略。每条规则须至少要求一个密钥。",
+      min_amount_minor: "适用于交易、出金、质押和授权委托。其他币种的金额一律视为达到门槛。",
+      total_limit_minor: "已取消的订单仍占用该额度。",
+      "grant.products": "留空表示不限产品。",
       acceptance_days: "期满未提出异议即视为验收（1 至 90 天）。",
       accepted_at_s: "仅适用于申报交易。",
       applicants: "每个申请人都须签署。",

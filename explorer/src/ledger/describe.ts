@@ -31,6 +31,7 @@ type TextField =
 export type SubjectFields = { readonly [Name in TextField]?: string } & {
   readonly profile?: { readonly name?: string };
   readonly description?: { readonly title?: string };
+  readonly terms?: { readonly principal?: string; readonly agent?: string; readonly currency?: string };
   readonly scope?: { readonly subject?: string; readonly organisation?: string };
   readonly freeze?: {
     readonly subject?: string;
@@ -54,7 +55,9 @@ export async function subjectName(fields: SubjectFields, reader?: string): Promi
   const { profile, title, description, product, subject, asset, freeze, scope } = fields;
   const own = profile?.name ?? title ?? description?.title;
   if (own) return own;
-  const party = parties.map((name) => fields[name]).find((oid) => oid && oid !== reader);
+  const party = [...parties.map((name) => fields[name]), fields.terms?.agent, fields.terms?.principal].find(
+    (oid) => oid && oid !== reader,
+  );
   const ids = [
     product ?? subject ?? asset ?? freeze?.subject ?? scope?.subject,
     party ?? freeze?.organisation ?? freeze?.account?.oid ?? scope?.organisation,

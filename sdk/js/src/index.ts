@@ -8,6 +8,7 @@ export {
   giveApproval,
 } from "./client/approvals.ts";
 export { assetReport, type ProvenAssetReport } from "./client/asset_report.ts";
+export { draftRecord } from "./client/drafting.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export { marketReport, taxReport } from "./client/reports.ts";

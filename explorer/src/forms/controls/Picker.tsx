@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import type { ControlProps } from "../../components/Field.tsx";
-import { visibleText } from "../../components/visible_text.ts";
+import { escaped } from "../../components/visible_text.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { Choice, Source } from "../model.ts";
 import { words } from "../words.ts";
@@ -20,12 +20,6 @@ const maxMatches = 8;
 const maxUnfiltered = 15;
 
 const folded = (text: string) => text.normalize("NFKC").toLowerCase().replaceAll(/\s/g, "");
-
-/** An <option> cannot contain <UserText>. */
-export const escaped = (text: string) =>
-  visibleText(text, () => "␣␣")
-    .map((piece) => (piece.named ? `[${piece.text}]` : piece.text))
-    .join("");
 
 function optionsOf(choices: readonly Choice[]) {
   return [...new Set(choices.map(([, , group]) => group))].flatMap((label) => {

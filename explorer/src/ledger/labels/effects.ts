@@ -3,6 +3,11 @@ import { inBothLanguages } from "../../language.ts";
 
 export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(
   {
+    301: "Policy set",
+    302: "Policy change cancelled",
+    303: "Record approved",
+    401: "Mandate granted",
+    402: "Mandate revoked",
     602: "Application filed",
     603: "Titles to this data updated",
     701: "Request sent to the registrar",
@@ -41,6 +46,11 @@ export const effectLabels = inBothLanguages<Readonly<Record<number, string>>>(
     3303: "Active freezes updated",
   },
   {
+    301: "已设置审批策略",
+    302: "已取消策略变更",
+    303: "记录已通过审批",
+    401: "已授权",
+    402: "授权已撤销",
     602: "已申请登记",
     603: "相同数据的登记清单已更新",
     701: "已向登记机构提出申请",

@@ -11,6 +11,7 @@ import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { usePrincipal } from "../../forms/use_principal.tsx";
 import { unitName } from "../../ledger/deal/quantity.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { codeLabel } from "../../ledger/words.ts";
@@ -40,6 +41,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
   const [showsErrors, setShowsErrors] = useState(false);
   const [place, setPlace] = useState<Shape<"OrderPlace">>();
   const [placed, setPlaced] = useState<Uint8Array>();
+  const { onBehalf, picker } = usePrincipal(buyer, "Order");
   const say = words();
   const quantity = wholeNumber(typed.quantity, maxQuantity);
   const total = BigInt(offer.price_minor) * BigInt(quantity ?? 0);
@@ -80,7 +82,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
         {offer.price_minor !== "0" && <li>{say.nextFund}</li>}
         <li>{say.nextAccept}</li>
       </ol>
-      {offer.price_minor !== "0" && <AvailableFunds buyer={buyer} at={offer} required={total} />}
+      {offer.price_minor !== "0" && !onBehalf && <AvailableFunds buyer={buyer} at={offer} required={total} />}
     </Section>
   );
   return (
@@ -89,6 +91,7 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
       {place ? (
         <DraftToSign
           by={buyer}
+          onBehalf={onBehalf}
           records={[{ body: "Order", fields: { place } }]}
           onBack={() => setPlace(undefined)}
           onAccepted={([order]) => setPlaced(order)}
@@ -102,13 +105,14 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
         />
       ) : (
         <Columns side={side}>
-          <OpenOrders buyer={buyer} product={offer.product} />
+          {!onBehalf && <OpenOrders buyer={buyer} product={offer.product} />}
           <Section>
             <Form
               submit={say.review}
               onSubmit={review}
               actions={<Button href={to("listing", id)}>{say.cancel}</Button>}
             >
+              {picker}
               <Select
                 label={say.purpose}
                 value={purpose}

@@ -19,7 +19,7 @@ const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
   money: ["FUNDS_IN", "PAYOUT"],
-  members: ["ORG", "KEY"],
+  members: ["ORG", "KEY", "POLICY", "DELEGATE"],
   registry: ["CERTIFY", "OBJECTION"],
   attestations: ["ATTEST"],
   governance: ["REG_ORDER", "GOVERN", "CLOCK"],
@@ -44,6 +44,8 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
   3: [
     "Attest",
     "DetailedListing",
+    "ApprovalPolicy",
+    "Delegate",
     "PurchasedLicence",
     "AgreementV2",
     "PayoutRecovery",

@@ -44,7 +44,12 @@ async function load(key: string, signal: AbortSignal) {
   const owners = ownersIn(id).filter((owner) => subjectKey(owner) !== `${kind}/${id}`);
   const parent = owners[0] ? (await ifReadable(read(subjectKey(owners[0]))))?.fields : undefined;
   const name = (await subjectName(fields)) || (await subjectName(parent ?? {}));
-  return { subject, owners, name, currency: fields.currency ?? currencyInId(id) ?? parent?.currency };
+  return {
+    subject,
+    owners,
+    name,
+    currency: fields.currency ?? fields.terms?.currency ?? currencyInId(id) ?? parent?.currency,
+  };
 }
 
 /** The page for any subject, built from its field definitions. */

@@ -7,6 +7,7 @@ import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -20,14 +21,17 @@ import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { agreesWith } from "../../proof/same.ts";
 import { day } from "../../time.ts";
+import { loadControls } from "./approvals/load.ts";
 import { Agreements, Contracts, Proposals } from "./Dealings.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { MembershipButton } from "./MembershipButton.tsx";
 import { Products } from "./Products.tsx";
 import { roleNames, words } from "./words.ts";
 
+const Approvals = lazy(() => import("./approvals/Approvals.tsx"));
+
 const statusChangedEffect = 103;
-const tabs = ["products", "titles", "contracts", "agreements", "proposals"] as const;
+const tabs = ["products", "titles", "contracts", "agreements", "approvals", "proposals"] as const;
 
 async function loadProfile(oid: string, signal: AbortSignal) {
   const subject = await ask<Subject<Shape<"OrgState">>>(`/v1/subjects/org/${encodeURIComponent(oid)}`, {
@@ -76,10 +80,16 @@ function Content({
   const { oid, subject, rights, nowMs, statusChange } = profile;
   const { fields } = subject;
   const say = words();
-  const proofs = [subject, ...(tab === "titles" ? rights : [])].map((shown) => ({
-    href: `/v1/proofs/${shown.subject}`,
-    agrees: agreesWith(shown),
-  }));
+  const controls = useLoaded(
+    async (signal) => (tab === "approvals" ? loadControls(oid, nowMs, signal) : undefined),
+    [oid, tab],
+  );
+  const proofs = [subject, ...(controls.value?.toProve ?? []), ...(tab === "titles" ? rights : [])].map(
+    (shown) => ({
+      href: `/v1/proofs/${shown.subject}`,
+      agrees: agreesWith(shown),
+    }),
+  );
   const since = day((statusChange ?? subject.last).time_ms);
   return (
     <>
@@ -88,7 +98,7 @@ function Content({
         title={<UserText text={fields.profile?.name ?? oid} most={80} />}
         status={<Status of={fields.status} />}
         actions={who?.oid === fields.admitted_by && <MembershipButton member={subject} />}
-        proof={<AllProofs of={proofs} covers={say.proofCovers} />}
+        proof={<AllProofs of={proofs} covers={controls.value ? say.controlsCovered : say.proofCovers} />}
         at={String(nowMs)}
       />
       {fields.status !== "active" && (
@@ -108,6 +118,11 @@ function Content({
       {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
       {tab === "contracts" && <Contracts oid={oid} isSignedIn={who !== undefined} />}
       {tab === "agreements" && <Agreements oid={oid} />}
+      {tab === "approvals" && (
+        <Answer of={controls} isPart>
+          {(value) => <Approvals oid={oid} controls={value ?? null} reader={who?.oid} nowMs={nowMs} />}
+        </Answer>
+      )}
       {tab === "proposals" && <Proposals oid={oid} />}
     </>
   );

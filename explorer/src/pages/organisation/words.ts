@@ -25,6 +25,8 @@ export const words = inBothLanguages(
     search: "Search the ledger",
     suspended: (on: string) => `Suspended since ${on}. This organisation cannot trade.`,
     exited: (on: string) => `This organisation left the ledger on ${on}.`,
+    controlsCovered:
+      "The proofs cover the profile, the appointment, the policy and the 20 most recently changed mandates. Keys, approvals and missing items are unverified.",
     proofCovers:
       "The proofs cover the current profile and status, and the shares on the Titles tab. Dates and other lists are unverified.",
     profile: "Profile",
@@ -47,6 +49,7 @@ export const words = inBothLanguages(
       titles: "Titles",
       contracts: "Contracts",
       agreements: "Agreements",
+      approvals: "Approvals",
       proposals: "Proposals",
     },
     products: "Products",
@@ -95,6 +98,8 @@ export const words = inBothLanguages(
     search: "在账本中搜索",
     suspended: (on) => `该机构自${on}起暂停资格，不能交易。`,
     exited: (on) => `该机构已于${on}退出。`,
+    controlsCovered:
+      "证明涵盖机构资料、任命、审批策略和最近变动的 20 项授权委托。密钥、审批记录以及是否存在遗漏未经验证。",
     proofCovers: "证明涵盖当前的机构资料、状态，以及“产权登记”页签中的份额。日期和其他列表未经验证。",
     profile: "机构资料",
     name: "名称",
@@ -116,6 +121,7 @@ export const words = inBothLanguages(
       titles: "产权登记",
       contracts: "合同",
       agreements: "协议",
+      approvals: "审批与授权",
       proposals: "提案",
     },
     products: "数据产品",

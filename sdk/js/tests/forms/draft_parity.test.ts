@@ -220,6 +220,15 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
           terms: { steps: [{ split: { payees: [{ party: low, share_ppm: 1 }] } }] },
         },
       })),
+      "approval-policy set": {
+        args: "--rule contract:5,000.00:grade3:cdo,finance,finance --rule order:officer",
+        values: {
+          approval_rules: [
+            { record_type: "17", min_amount_minor: "5000", min_grade: "3", cdo_keys: "1", finance_keys: "2" },
+            { record_type: "16", officer_keys: "1" },
+          ],
+        },
+      },
       "org register": { args: "--kind provider,buyer", values: { kinds: ["buyer", "provider"] } },
       "org update": { values: { oid: author, "profile.level": "2" }, defaults: { "profile.name": "Old" } },
       "key add": { args: "officer", values: { ...newKey, usage: "officer" } },

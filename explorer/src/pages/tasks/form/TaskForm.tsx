@@ -10,6 +10,7 @@ import { Section } from "../../../components/Layout.tsx";
 import { DraftToSign } from "../../../draft/DraftToSign.tsx";
 import { useBatch } from "../../../forms/use_batch.tsx";
 import { attestationIn } from "../../../ledger/attestation_forms.ts";
+import { Policies } from "../../../ledger/controls/Policies.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
 import type { Entry } from "./entries.ts";
@@ -73,6 +74,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
   const single = items.length === 1 ? items[0] : undefined;
   if (single?.approval) return <Background item={single}>{checks.fields(single)}</Background>;
   const expiring = single?.next.action === "renew_attestation" && attestationIn(single);
+  const policy = single && stateOf(single, "policy");
   const notes: Partial<Record<string, string>> = say.notes;
   const decision = name && (
     <>
@@ -123,6 +125,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
   return (
     <>
       <Shortfall items={entries.map(({ item }) => item)} />
+      {policy && <Policies of={policy} />}
       {single ? (
         <div class="columns halves">
           <Background item={single}>{checks.fields(single)}</Background>

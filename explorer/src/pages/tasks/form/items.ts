@@ -12,6 +12,7 @@ import { majority, operators } from "../../sell/forms/sale.ts";
 import type { Task } from "../task.ts";
 
 interface States {
+  policy: Shape<"PolicyState">;
   asset: Shape<"AssetState">;
   product: Shape<"ProductState">;
   order: Shape<"OrderState">;

@@ -283,6 +283,7 @@ const responders: Readonly<Record<string, Responder>> = {
     ...releasePledge(item),
   ],
 
+  review_policy: () => [{ name: "cancelPolicy", kind: "approval-policy cancel", fixed: {} }],
   review_recovery: ({ id }) => [
     { name: "revokeKey", kind: "key revoke", fixed: { "revoke.public_key": id }, each: ["revoke.reason"] },
   ],

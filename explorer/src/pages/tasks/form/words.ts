@@ -130,6 +130,7 @@ export const words = inBothLanguages(
       returned: "The transfer was returned",
       takeOver: "Takeover",
       revokeKey: "Revoke the key",
+      cancelPolicy: "Cancel the policy change",
       agree: "Vote in favour",
       veto: "Veto",
       enact: "Enactment",
@@ -148,6 +149,7 @@ export const words = inBothLanguages(
       releaseEarly:
         "The pledge cannot be enforced once the title expires, so ask the holder to renew it. Release the pledge only if the debt is repaid or otherwise secured.",
       acceptOrder: "Next, you agree a contract with the buyer.",
+      cancelPolicy: "If you agree with the change, no action is needed.",
       sign: "Only one party fills in this form, usually the seller. The other party and the exchange then sign from their inboxes.",
       hold: "The amount is held in your account. The seller is paid only after the delivery is accepted.",
       start:
@@ -281,6 +283,7 @@ export const words = inBothLanguages(
       returned: "款项被退回",
       takeOver: "承接信息",
       revokeKey: "撤销密钥",
+      cancelPolicy: "取消策略变更",
       agree: "同意",
       veto: "否决",
       enact: "执行提案",
@@ -298,6 +301,7 @@ export const words = inBothLanguages(
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
       releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",
       acceptOrder: "接受后，需与买方签署合同。",
+      cancelPolicy: "如同意该变更，无需任何操作。",
       sign: "本表只需一方填写，通常为卖方；另一方和数据交易机构随后在会签箱中签署。",
       hold: "验收通过后，款项才会支付给卖方。",
       start: "请在账本之外向买方传送数据，再登记完成交付。",

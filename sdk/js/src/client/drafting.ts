@@ -1,0 +1,65 @@
+// Builds a draft, and repeats a dry run to add the keys that the rules and approval policies require.
+import { hexToBytes } from "@noble/hashes/utils.js";
+import { type Draft, newDraft, signersOf } from "../records/draft.ts";
+import { buildRecord, type RecordHead } from "../records/record.ts";
+import { isOrganisationCode } from "../values/organisation_code.ts";
+import { LedgerError } from "../values/problem.ts";
+import type { Init, MessageType } from "../wire/message.ts";
+import type { Answer, Requirement, Shape } from "./answers.ts";
+import { ask, type LedgerNode } from "./node.ts";
+import { dryRun, recordTime } from "./submission.ts";
+
+const maxRounds = 8;
+
+/** Throws the error with which the ledger would refuse the record. Keys in `head.signers` count first. */
+export async function draftRecord<T extends object>(
+  node: LedgerNode,
+  type: MessageType<T>,
+  body: Init<T>,
+  head: RecordHead & { chainId: Uint8Array },
+): Promise<Draft> {
+  const createdAtMs = head.createdAtMs ?? (await recordTime(node));
+  let signers = head.signers ?? [];
+  for (let round = 1; ; round += 1) {
+    const draft = newDraft(head.chainId, [buildRecord(type, body, { ...head, createdAtMs, signers })]);
+    const [run] = (await dryRun(node, draft)).records;
+    if (!run) throw new LedgerError("E_FORMAT", "the dry run returned no result");
+    const unmet = run.requirements.filter(({ met }) => !met);
+    if (run.code === "E_OK" && unmet.length === 0) return draft;
+    const chosen = await withRequiredKeys(node, signersOf(draft), unmet, createdAtMs / 1000n);
+    if (chosen.length === signersOf(draft).length || round === maxRounds)
+      throw run.code === "E_OK"
+        ? new LedgerError("E_POLICY", `too few keys were found for ${unmet[0]?.oid}; add them to signers`)
+        : new LedgerError(run.code, run.detail ?? "", run.field);
+    signers = chosen.map(hexToBytes);
+  }
+}
+
+async function withRequiredKeys(
+  node: LedgerNode,
+  present: readonly string[],
+  unmet: readonly Requirement[],
+  nowS: bigint,
+): Promise<string[]> {
+  const chosen = [...present];
+  // A requirement can name a role, such as "a national regulator".
+  for (const { oid, usages, count } of unmet.filter((one) => isOrganisationCode(one.oid))) {
+    const keys = await validKeys(node, oid, usages, nowS);
+    const unused = keys.filter((key) => !chosen.includes(key));
+    chosen.push(...unused.slice(0, Math.max(0, count - (keys.length - unused.length))));
+  }
+  return chosen;
+}
+
+/** Searches the organisation's 1,000 newest keys. The result is in the order of `usages`. */
+async function validKeys(node: LedgerNode, oid: string, usages: readonly string[], nowS: bigint) {
+  const { subjects } = await ask<Answer<"listRelated">>(
+    node,
+    `/v1/related?to=org/${oid}&kind=key&limit=1000`,
+  );
+  const valid = subjects
+    .map(({ id, fields }) => ({ id, ...(fields as Shape<"KeyState">) }))
+    .filter((key) => key.oid === oid && !Number(key.revoked_at_s) && Number(key.not_before_s) <= nowS)
+    .filter(({ not_after_s }) => nowS < (Number(not_after_s) || Number.POSITIVE_INFINITY));
+  return usages.flatMap((usage) => valid.filter((key) => key.usage === usage).map(({ id }) => id));
+}
