@@ -32,7 +32,7 @@ constexpr std::uint64_t kHourMs = 3'600'000;
 // On a wall clock: long enough for a draft that travels by mail. On a scripted one ledger time jumps by days.
 constexpr std::uint64_t kLifetimeWallMs = 7 * 24 * kHourMs;
 constexpr std::uint64_t kLifetimeScriptedMs = 30 * 24 * kHourMs;
-constexpr int kRoundsMax = 4;  // each adds the signers that the last dry run missed
+constexpr int kRoundsMax = 8;  // each adds the signers that the last dry run missed
 
 std::string bytes_text(const PublicKey& key) { return std::string(key.text()); }
 
@@ -183,6 +183,23 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
   return added;
 }
 
+// A policy is reported only once the rule passes. Keys that were chosen before then, such as an officer's, may be
+// redundant beside the policy's. This removes them once per organisation, and returns whether there were any.
+bool drop_early_signers(const boost::json::object& dry, KeyDirectory& directory,
+                        const std::set<PublicKey>& named, std::set<std::string>& known_policies,
+                        std::set<PublicKey>& signers) {
+  std::size_t dropped = 0;
+  for (const boost::json::value& item : array_at(dry, "requirements")) {
+    const boost::json::object& requirement = object_in(item);
+    const std::string oid = text_at(requirement, "oid");
+    if (!flag_at(requirement, "policy") || flag_at(requirement, "met") || !known_policies.insert(oid).second)
+      continue;
+    dropped += std::erase_if(
+        signers, [&](const PublicKey& key) { return !named.contains(key) && directory.owner(key) == oid; });
+  }
+  return dropped != 0;
+}
+
 }  // namespace
 
 Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, Freshness freshness) {
@@ -294,6 +311,8 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
 
   Drafted drafted;
   drafted.draft.chain_id = time.chain_id;
+  const std::set<PublicKey> named = signers;
+  std::set<std::string> known_policies;
   for (int round = 0; round < kRoundsMax; ++round) {
     signers.erase(author);
     record.clear_signers();
@@ -303,8 +322,9 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
     drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
+    const bool dropped = drop_early_signers(drafted.dry_run, directory, named, known_policies, signers);
     CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, shell));
-    if (!added) break;
+    if (!added && !dropped) break;
   }
   for (const PublicKey& key : signers) drafted.draft.oid_hints[key] = directory.owner(key);
   drafted.draft.oid_hints[author] = home.settings.oid;

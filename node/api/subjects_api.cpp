@@ -356,6 +356,9 @@ Routes subject_routes(const ContextPtr& context) {
                     {Code::E_CURSOR}});
   for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
     const std::string name(kind.prefix), title = openapi::camel_case(name);
+    // getPolicy returns the trust policy.
+    const std::string getter =
+        kind.kind == ledger::SubjectKind::kPolicy ? "getApprovalPolicy" : "get" + title;
     const Visibility visibility = visibility_of(kind.kind);
     std::vector<Code> errors = {Code::E_NOT_FOUND};
     if (visibility != Visibility::public_) errors.push_back(Code::E_NOT_PARTY);
@@ -363,7 +366,7 @@ Routes subject_routes(const ContextPtr& context) {
         {Method::get,
          "/v1/subjects/" + name + "/{id*}",
          visibility,
-         {"get" + title, "The present value of a subject of kind " + name, openapi::subject_schema(name)},
+         {getter, "The present value of a subject of kind " + name, openapi::subject_schema(name)},
          queued(context, ReadQueue::kLookup,
                 [context, name](const Request& r) { return show(*context, name, r); }),
          {},

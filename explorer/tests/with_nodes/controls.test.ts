@@ -1,7 +1,17 @@
 // Approval policies and mandates in the web UI, the SDK and the command line, with production's cooling period.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { askApproval, draftRecord, Order, objectId, openSession, readDraft, signersOf, toHex } from "circula";
+import {
+  askApproval,
+  Contract,
+  draftRecord,
+  Order,
+  objectId,
+  openSession,
+  readDraft,
+  signersOf,
+  toHex,
+} from "circula";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
@@ -33,6 +43,7 @@ describe.skipIf(!chromiumPath || !program)(
     const run = (member: string, command: string) =>
       market.run(...command.split(" "), "--yes", "--home", `homes/${member}`);
     const idOf = (prefix: string, output: string) => output.match(`${prefix}-\\w{26}`)?.[0] ?? "";
+    const draftIn = (file: string) => readDraft(readFileSync(join(market.directory, file), "utf8"));
     const wait = (time: string) => run("exchange-a", `clock advance --by ${time}`);
     function request(member: string, record: string): string {
       run(member, `draft ${record} -o draft.json`);
@@ -99,10 +110,18 @@ describe.skipIf(!chromiumPath || !program)(
       run("provider", `submit order accept ${order}`);
       const terms =
         "--acts process --to 2028-01-01 --acceptance-days 5 --forum @arbitrator --text policy.txt";
+      const finance = await market.signer("buyer", "finance");
       const approval = request(
         "provider",
-        `contract sign ${order} --milestone 500000.00@2027-01-01 ${terms}`,
+        `contract sign ${order} --milestone 500000.00@2027-01-01 ${terms} --signer ${toHex(finance.key)}`,
       );
+      const session = await openSession({ url: market.url }, finance.seed);
+      const body = draftIn("draft.json").records[0]?.body ?? {};
+      const bySdk = await draftRecord(session, Contract, body, {
+        chainId: market.chainId,
+        author: finance.key,
+      });
+      expect(signersOf(bySdk)).toHaveLength(4);
       run("exchange-a", `approval give ${approval}`);
       run("buyer", `approval give ${approval} --key finance`);
       wait("3d");
@@ -189,7 +208,7 @@ describe.skipIf(!chromiumPath || !program)(
       expect(() => run("vendor-b", "approval ask early.json")).toThrow(/create a new draft/);
       const signers = () => {
         run("vendor-b", `draft ${ordering(1)} --key cdo -o late.json`);
-        return signersOf(readDraft(readFileSync(join(market.directory, "late.json"), "utf8")));
+        return signersOf(draftIn("late.json"));
       };
       expect(signers()).toContain(await keyOf("vendor-b", "deputy"));
       wait("60d");

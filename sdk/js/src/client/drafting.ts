@@ -1,9 +1,10 @@
 // Builds a draft, and repeats a dry run to add the keys that the rules and approval policies require.
 import { hexToBytes } from "@noble/hashes/utils.js";
+import { toHex } from "../crypto/bytes.ts";
 import { type Draft, newDraft, signersOf } from "../records/draft.ts";
 import { buildRecord, type RecordHead } from "../records/record.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
-import { LedgerError } from "../values/problem.ts";
+import { type Code, LedgerError } from "../values/problem.ts";
 import type { Init, MessageType } from "../wire/message.ts";
 import type { Answer, Requirement, Shape } from "./answers.ts";
 import { ask, type LedgerNode } from "./node.ts";
@@ -19,18 +20,23 @@ export async function draftRecord<T extends object>(
   head: RecordHead & { chainId: Uint8Array },
 ): Promise<Draft> {
   const createdAtMs = head.createdAtMs ?? (await recordTime(node));
-  let signers = head.signers ?? [];
+  const named = [head.author, ...(head.signers ?? [])].map(toHex);
+  const needed: Requirement[] = [];
+  let signers = named.map(hexToBytes);
   for (let round = 1; ; round += 1) {
     const draft = newDraft(head.chainId, [buildRecord(type, body, { ...head, createdAtMs, signers })]);
     const [run] = (await dryRun(node, draft)).records;
     if (!run) throw new LedgerError("E_FORMAT", "the dry run returned no result");
     const unmet = run.requirements.filter(({ met }) => !met);
     if (run.code === "E_OK" && unmet.length === 0) return draft;
-    const chosen = await withRequiredKeys(node, signersOf(draft), unmet, createdAtMs / 1000n);
-    if (chosen.length === signersOf(draft).length || round === maxRounds)
+    // The narrowest requirements come first, because their keys may also meet the wider ones.
+    needed.push(...unmet);
+    needed.sort((a, b) => a.usages.length - b.usages.length);
+    const chosen = await withRequiredKeys(node, named, needed, createdAtMs / 1000n);
+    if (chosen.every((key) => signersOf(draft).includes(key)) || round === maxRounds)
       throw run.code === "E_OK"
         ? new LedgerError("E_POLICY", `too few keys were found for ${unmet[0]?.oid}; add them to signers`)
-        : new LedgerError(run.code, run.detail ?? "", run.field);
+        : new LedgerError(run.code as Code, run.detail ?? "", run.field);
     signers = chosen.map(hexToBytes);
   }
 }
@@ -38,12 +44,12 @@ export async function draftRecord<T extends object>(
 async function withRequiredKeys(
   node: LedgerNode,
   present: readonly string[],
-  unmet: readonly Requirement[],
+  needed: readonly Requirement[],
   nowS: bigint,
 ): Promise<string[]> {
   const chosen = [...present];
   // A requirement can name a role, such as "a national regulator".
-  for (const { oid, usages, count } of unmet.filter((one) => isOrganisationCode(one.oid))) {
+  for (const { oid, usages, count } of needed.filter((one) => isOrganisationCode(one.oid))) {
     const keys = await validKeys(node, oid, usages, nowS);
     const unused = keys.filter((key) => !chosen.includes(key));
     chosen.push(...unused.slice(0, Math.max(0, count - (keys.length - unused.length))));
