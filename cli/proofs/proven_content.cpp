@@ -10,6 +10,7 @@
 #include "cli/display/sheet_text.h"
 #include "cli/display/terms.h"
 #include "cli/proofs/dated_proof.h"
+#include "cli/proofs/proven_pledges.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 #include "cli/statements/statement_csv.h"
@@ -328,13 +329,20 @@ ProvenContent proven_content(const ledger::BundleVerdict& verdict, const ProofDe
   const Cutoff cutoff = cutoff_of(bundle);
   const std::string as_of = date_text(cutoff.before_ms ? cutoff_text(*cutoff.before_ms) : moment_of(bundle));
   content.json["as_of"] = moment_of(bundle);
-  if (!bundle.value) {
+  const bool lists_pledges = ledger::kind_of(bundle.subject) == SubjectKind::kPledged;
+  if (!bundle.value && !lists_pledges) {
     content.text = tr("{}: not on the ledger as of {}.\n", as_sentence(about), as_of);
     return with_rows(std::move(content));
   }
   content.text = tr("{}, as of {}\n", as_sentence(about), as_of);
   if (cutoff.unreached)
     content.text += tr("The requested date is later than this proof and is not proven.\n");
+  if (lists_pledges) {
+    const auto listed = proven_pledges(*verdict.facts);
+    content.text += listed ? add_pledges(*listed, details.names.name_of(), content.json)
+                           : tr("Not proven: {}\n", listed.error().detail);
+    return with_rows(std::move(content));
+  }
   if (verdict.facts->value->kind == SubjectKind::kRight) {
     add_right(verdict, details, width, content);
     return with_rows(std::move(content));

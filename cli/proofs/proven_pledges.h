@@ -1,6 +1,9 @@
 // Reads pledged/<title>, whose value and effects are all the complete list of open pledges.
 #pragma once
 
+#include <boost/json/fwd.hpp>
+
+#include "cli/display/subject_words.h"
 #include "ledger/pledges/pledge.pb.h"
 #include "ledger/proof/bundle.h"
 
@@ -10,5 +13,9 @@ namespace circula::cli {
 [[nodiscard]] ledger::Result<ledger::proto::PledgedState> pledges_after(const ledger::HistoryRow& event);
 // As of the bundle's cutoff. A subject that is absent has never existed.
 [[nodiscard]] ledger::Result<ledger::proto::PledgedState> proven_pledges(const ledger::BundleFacts& facts);
+
+// Returns the list as text, and adds it to `answer`.
+[[nodiscard]] std::string add_pledges(const ledger::proto::PledgedState& listed, const NameOf& name_of,
+                                      boost::json::object& answer);
 
 }  // namespace circula::cli

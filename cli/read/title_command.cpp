@@ -25,7 +25,6 @@
 #include "cli/shell/time_option.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/message_view.h"
 
@@ -253,16 +252,7 @@ Result<std::string> pledges_words(const Asked& asked, boost::json::object& answe
   CIRCULA_TRY(const bool possible, chain_has(asked.names, ledger::Feature::kPledges));
   if (!possible) return std::string();
   CIRCULA_TRY(const auto listed, title_pledges(asked));
-  std::string text = listed.pledges().empty() ? tr("No shares are pledged.\n") : "";
-  boost::json::array& pledges = answer["pledges"].emplace_array();
-  for (const ledger::proto::PledgedShare& share : listed.pledges()) {
-    pledges.push_back(ledger::json_view(share));
-    text += tr("  {}  PLEDGED: {} of right {}, by {} to {}\n",
-               ledger::object_text(ObjectKind::kPledge, ledger::short_id(share.pledge())),
-               share_text(share.ppm()), std::string(1, ledger::right_letter(share.right())),
-               asked.names.described(share.holder()), asked.names.described(share.lender()));
-  }
-  return text;
+  return add_pledges(listed, names_for_people(asked.names), answer);
 }
 
 // The title is still shown if the node cannot list tasks, for example while it builds its index.

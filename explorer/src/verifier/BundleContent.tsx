@@ -30,6 +30,7 @@ import { day, lastValid, moment, period, shortDay } from "../time.ts";
 import type { Beside } from "./beside.ts";
 import { Finding } from "./Finding.tsx";
 import { Moment, provenMoment } from "./Moment.tsx";
+import { PledgesContent } from "./PledgesContent.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -43,6 +44,7 @@ export function BundleContent({ facts, beside }: Props) {
   if (statement?.of === "account") return <Account statement={statement} facts={facts} beside={beside} />;
   const [kind] = facts.subject.split("/");
   if (kind === "right" && facts.value) return <Right facts={facts} beside={beside} />;
+  if (kind === "pledged") return <PledgesContent facts={facts} beside={beside} />;
   const certificate = facts.value && contentAs(CertificateState, facts.value.content);
   // The state is that of the proof's block, so it does not answer a question about an earlier date.
   const isCurrent = facts.question.ask === "value" || facts.question.ask === "history";

@@ -1,5 +1,5 @@
 // Pledges in the web UI, and in the documents of both renderers.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { verify } from "circula";
 import type { Browser } from "playwright-core";
@@ -50,8 +50,7 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
       "assessor",
       `draft attest valuation ${asset} --value 3000000.00 --methods cost,income --document policy.txt -o value.json`,
     );
-    run("assessor", "approval ask value.json --yes");
-    await approve("provider");
+    run("provider", `approval give ${json("assessor", "approval ask value.json --yes").id} --yes`);
     run("exchange-a", "clock advance --by 1d");
   }, slowMachineMs);
   afterAll(async () => {
@@ -114,7 +113,7 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     await page.locator("main input[type=file]").setInputFiles(join(market.directory, "policy.txt"));
     await press("Review");
     await confirm(page);
-    await approve("vendor-b", "regulator", "registrar");
+    await approve("regulator", "registrar", "vendor-b");
     expect(json("buyer", `title ${asset}`).pledges).toEqual([]);
 
     await go(`#/title/${asset}?tab=history`);
@@ -141,5 +140,9 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     expect(run("registrar", `show ${pledge}`)).toContain("1,000,000.00");
     for (const member of ["assessor", "vendor-b"])
       expect(() => run(member, `show ${pledge}`)).toThrow(/E_NOT_PARTY/);
+    const receipts = "homes/vendor-b/receipts";
+    const shown = readdirSync(join(market.directory, receipts)).filter((name) => name.endsWith(".json")).map((name) => run("vendor-b", `verify ${receipts}/${name}`)).join();
+    expect(shown).toContain(pledge);
+    expect(shown).not.toContain("1,000,000.00");
   });
 });

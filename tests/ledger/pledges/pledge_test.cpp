@@ -4,6 +4,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/audit/audit_effects.h"
+#include "ledger/decisions/resolution.pb.h"
 #include "ledger/proof/title.h"
 #include "ledger/tasks.h"
 #include "tests/ledger/audit/planted_chain.h"
@@ -204,7 +205,8 @@ TEST_F(Pledges, require_the_lender_for_exclusive_licences) {
 }
 
 TEST_F(Pledges, give_a_lender_only_the_vetoes_of_its_holder) {
-  title = chain.product("provider", "index");
+  title = chain.made_by(chain.product_spec("provider", title, "index"));
+  chain.certify(title, "provider");
   chain.must(transfer(1, "merchant", proto::RIGHT_KIND_USE));
   value("merchant");
   chain.must(altered(open(1, "bank", "merchant"),
@@ -364,7 +366,9 @@ class PlantedPledge : public Pledges {
   void expect_found(const std::string& pattern, Deed deed) {
     EXPECT_THAT(findings_in(chain), ::testing::Not(::testing::ContainsRegex(pattern)));
     set_next_deed(std::move(deed));
-    chain.must(title_spec("exchange", kGovern, 2, proto::Pledge()));
+    proto::Resolution body;
+    body.mutable_enact()->set_decision(id_text({}));
+    chain.must(title_spec("exchange", kGovern, 2, body));
     EXPECT_THAT(findings_in(chain), ::testing::ContainsRegex(pattern));
   }
   template <class State>
