@@ -4,9 +4,11 @@ import {
   ArrowDownToLine,
   ArrowUpFromLine,
   BadgeCheck,
+  BookText,
   Building2,
   CalendarCheck,
   ChartColumn,
+  ClipboardCheck,
   Coins,
   Database,
   FilePlus,
@@ -40,12 +42,14 @@ export const linkIcons = {
   month: CalendarCheck,
   data: Database,
   products: Package,
+  assessments: ClipboardCheck,
   members: Users,
   listings: Tag,
   orders: ShoppingCart,
   licences: KeyRound,
   income: Coins,
   statements: FileText,
+  "asset-report": BookText,
   balance: Wallet,
   settlements: Handshake,
   deposits: ArrowDownToLine,
@@ -68,7 +72,17 @@ export type Link = keyof typeof linkIcons;
 export const publicLinks: readonly Link[] = ["catalogue", "certificate", "market", "activity", "nodes"];
 
 const payee: Link[] = ["income", "statements", "balance", "payouts"];
-const seller: Link[] = [...payee, "data", "products", "listings", "orders", "licences", "pledges"];
+const seller: Link[] = [
+  ...payee,
+  "data",
+  "products",
+  "assessments",
+  "asset-report",
+  "listings",
+  "orders",
+  "licences",
+  "pledges",
+];
 const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders"];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
@@ -82,13 +96,13 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   merchant: seller,
   department: [...seller, "records"],
   buyer: ["orders", "licences", "balance"],
-  assessor: [...payee, "records"],
+  assessor: [...payee, "assessments", "records"],
   broker: payee,
 };
 
 export function memberLinks(who: Who): Link[] {
   const own = ["tasks", "inbox", "new", ...who.kinds.flatMap((kind) => linksByKind[kind] ?? [])];
-  if (homeOf(who) !== "tasks") own.push("overview");
+  if (!own.includes(homeOf(who))) own.push("overview");
   return (Object.keys(linkIcons) as Link[]).filter((link) => own.includes(link));
 }
 
@@ -97,6 +111,7 @@ const homes: readonly (readonly [route: string, ...kinds: string[]])[] = [
   ["exchange-home", "exchange"],
   ["vendor-home", "provider", "merchant", "broker"],
   ["buyer-home", "buyer"],
+  ["assessments", "assessor"],
 ];
 
 /** The route that "#/" shows. Other institutions start at their queue. */

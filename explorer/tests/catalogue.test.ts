@@ -4,7 +4,7 @@ import { nodes, status } from "./answers.ts";
 import { barriers, describePages, waitMs } from "./browser.ts";
 
 /** Product N costs N × 600 CNY. Even numbers are about transport, and product 0 has no details. */
-function market(size: number, changes: Record<number, object> = {}) {
+function market(size: number, changes: Record<number, object> = {}, attestations: object[] = []) {
   const numbers = Array.from({ length: size }, (_, number) => number);
   const terms = {
     product_version: 1,
@@ -36,6 +36,7 @@ function market(size: number, changes: Record<number, object> = {}) {
       { id: `pd-${n}`, fields: { maker: n < 3 ? "river" : "harbour" } },
       { id: `pd-${n}/1`, fields: { description: { title: `Product ${n}`, kind: "dataset" } } },
     ]),
+    "attestation/": attestations.map((fields) => ({ id: "", fields })),
     "org/": ["River", "Harbour", "East"].map((name) => ({
       id: name.toLowerCase(),
       fields: { profile: { name: `${name} Ltd` } },
@@ -72,6 +73,31 @@ describePages("the catalogue", (pages) => {
     await page.locator(".tile", { hasText: /Product 1.*River Ltd.*Grid load.*600\.00.*Frozen/ }).waitFor();
     await page.locator(".tile", { hasText: /Product 0.*Scientific research.*Free/ }).waitFor();
     await page.getByText("Operated by Harbour Exchange").waitFor();
+  });
+
+  test("filters by the assessments in force for the listed version", async () => {
+    const attested = (n: number, kind: string, change = {}) => ({
+      kind,
+      scope: { subject: `pd-${n}`, version: 1 },
+      to_s: "4000000000",
+      ...change,
+    });
+    const page = await pages.open(
+      "",
+      market(6, {}, [
+        attested(0, "compliance"),
+        attested(0, "quality"),
+        attested(1, "compliance"),
+        attested(2, "compliance", { to_s: "9" }),
+        attested(3, "compliance", { revoked_by: "east" }),
+        attested(4, "compliance", { scope: { subject: "pd-4", version: 2 } }),
+        attested(5, "quality"),
+      ]),
+    );
+    await toggle(page, "Compliance passed 2");
+    await expectProducts(page, 1, 0);
+    await toggle(page, "Quality assessed 1");
+    await expectProducts(page, 0);
   });
 
   test("combines filters on a phone, and keeps them in the address", async () => {

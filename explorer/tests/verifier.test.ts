@@ -77,6 +77,17 @@ describe.skipIf(!chromiumPath)(
       expect(await page.locator(".finding").innerText()).toMatch(text);
     });
 
+    test("shows an asset report and the limits of its proofs", async () => {
+      const page = await open(
+        ["en.v3.html", "policy.txt"].map((name) => proof(`../documents/assets.${name}`)),
+      );
+      await page.locator("tr", { hasText: /<R&D>.*Debt secured by pledge.*40%.*1,000,000\.00/ }).waitFor();
+      await page
+        .locator("section.card", { hasText: /Scope of the proofs.*Not proven.*every title/ })
+        .waitFor();
+      expect(await barriers(page)).toEqual([]);
+    });
+
     test("checks evidence and voters with the genesis of their ledger", async () => {
       const finality = (name: string) => join(import.meta.dirname, "../../tests/vectors/finality", name);
       const page = await open([finality("voters.json")]);

@@ -6,13 +6,14 @@ interface Props {
   readonly icon: LucideIcon;
   readonly title: ComponentChildren;
   readonly subtitle: ComponentChildren;
+  readonly badges?: ComponentChildren;
   readonly footer: ComponentChildren;
   /** Clipped after 3 lines. */
   readonly children: ComponentChildren;
 }
 
 /** A card in a <Grid>. The whole card is one link, so it cannot contain other controls. */
-export function Tile({ href, icon: Icon, title, subtitle, footer, children }: Props) {
+export function Tile({ href, icon: Icon, title, subtitle, badges, footer, children }: Props) {
   return (
     <article class="card tile">
       <div class="tile-heading">
@@ -27,6 +28,7 @@ export function Tile({ href, icon: Icon, title, subtitle, footer, children }: Pr
         </div>
       </div>
       <p class="tile-text">{children}</p>
+      {badges}
       <div class="tile-footer spread">{footer}</div>
     </article>
   );

@@ -73,12 +73,12 @@ export function statementCsv(
   ]);
 }
 
+export const nameAndId = (name: string | undefined, id: string) =>
+  name ? `${quotedText(name)} (${id})` : textCell(id);
+
 function rowOf(line: CsvLine, currency: string, names: KnownNames): string[] {
   const { product = "", reference, contract = "", agreement = "", step = "" } = line;
-  const named = (key: string, id = key) => {
-    const name = names.nameOf(key);
-    return name ? `${quotedText(name)} (${id})` : textCell(id);
-  };
+  const named = (key: string, id = key) => nameAndId(names.nameOf(key), id);
   return [
     dayCell(line.postedMs),
     line.what,

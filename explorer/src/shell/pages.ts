@@ -7,6 +7,8 @@ type Page = () => Promise<{ default: ComponentType<PageProps> }>;
 export const pages: Readonly<Record<string, Page>> = {
   account: () => import("../pages/account/Account.tsx"),
   activity: () => import("../pages/activity/Activity.tsx"),
+  assessments: () => import("../pages/assessments/Assessments.tsx"),
+  "asset-report": () => import("../pages/asset-report/AssetReport.tsx"),
   balance: () => import("../pages/balance/Balance.tsx"),
   block: () => import("../pages/activity/Block.tsx"),
   "buyer-home": () => import("../pages/orders/BuyerHome.tsx"),

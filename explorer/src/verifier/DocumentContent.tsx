@@ -3,6 +3,8 @@ import { count } from "../amount.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Table } from "../components/Table.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { AssetTables } from "../ledger/asset_report/AssetTables.tsx";
+import { words as assetWords } from "../ledger/asset_report/words.ts";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { Finding } from "./Finding.tsx";
@@ -12,6 +14,15 @@ import { words } from "./words.ts";
 /** The proofs inside a document. */
 export function DocumentContent({ facts, beside }: { facts: DocumentFacts; beside: Beside }) {
   const say = words();
+  if (facts.assets) {
+    const { holder, holder_name } = facts.assets;
+    return (
+      <section class="stack">
+        <Finding title={assetWords().report} claim={[<UserText text={holder_name} />, ` (${holder})`]} />
+        <AssetTables report={facts.assets} />
+      </section>
+    );
+  }
   const isAudit = facts.report !== undefined;
   return (
     <>

@@ -18,6 +18,7 @@ import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Tile } from "../../components/Tile.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { Price, Purposes } from "../listing/offer.tsx";
@@ -51,6 +52,7 @@ export function ProductTile({ entry }: { entry: Entry }) {
       icon={categoryIcons.get(category) ?? Database}
       title={<UserText text={title} />}
       subtitle={<UserText text={supplier.label} />}
+      badges={<AssessmentBadges of={entry.attestations} />}
       footer={
         <>
           <Price of={offer} unit={product.unit} />

@@ -1,8 +1,11 @@
 // Searches, filters and sorts the catalogue according to the query of its address.
+
 import { plainAmount } from "circula";
 import { count } from "../../amount.ts";
 import type { FacetOption } from "../../components/Facet.tsx";
 import { locale } from "../../language.ts";
+import { badgeKinds } from "../../ledger/assessments/Badges.tsx";
+import { words as assessmentWords } from "../../ledger/assessments/words.ts";
 import { choiceTitle, codeLabel } from "../../ledger/words.ts";
 import type { Choice, Entry } from "./load.ts";
 import { words } from "./words.ts";
@@ -19,6 +22,12 @@ const purposesOf = ({ offer }: Entry) => offer.purposes.map((value) => code("pur
 const facets = {
   category: ({ details }) => (details.category ? [code("categories", details.category)] : []),
   kind: ({ product }) => (product.kind ? [term(product.kind)] : []),
+  assessed: ({ attestations }) =>
+    badgeKinds(attestations).map((value) => ({ value, label: assessmentWords().badges[value] })),
+  standard: ({ attestations }) =>
+    attestations.flatMap(({ scope }) =>
+      scope?.standard ? { value: scope.standard, label: scope.standard } : [],
+    ),
   price: (entry) => [priceBand(entry)],
   delivery: ({ details }) => details.modes?.map(term) ?? [],
   supplier: ({ supplier }) => [supplier],
@@ -27,6 +36,8 @@ const facets = {
 
 type FacetName = keyof typeof facets;
 const facetNames = Object.keys(facets) as FacetName[];
+/** A buyer who selects several assessments requires all of them. */
+const isCumulative = (name: FacetName) => name === "assessed" || name === "standard";
 
 /** In currency units. A band includes its upper bound. */
 const priceBounds = [1_000, 10_000, 50_000, 100_000];
@@ -90,15 +101,21 @@ export function search(entries: readonly Indexed[], query: URLSearchParams) {
       .slice(0, maxQueryLength)
       .match(/\p{sc=Han}{1,2}|[^\p{sc=Han}\p{P}\s]+/gu) ?? [];
   const found = entries.filter(({ text }) => terms.every((word) => text.includes(word)));
-  const passes = (entry: Indexed, name: FacetName) =>
-    !query.has(name) || entry.choices[name].some(({ value }) => query.getAll(name).includes(value));
+  const passes = (entry: Indexed, name: FacetName) => {
+    const has = (wanted: string) => entry.choices[name].some(({ value }) => value === wanted);
+    return (
+      !query.has(name) || (isCumulative(name) ? query.getAll(name).every(has) : query.getAll(name).some(has))
+    );
+  };
   const filtered = (except?: FacetName) =>
     found.filter((entry) => facetNames.every((name) => name === except || passes(entry, name)));
 
-  // A facet's counts ignore its own selection, because its options are alternatives.
+  // A facet's counts ignore its own selection if its options are alternatives.
   const optionsOf = (name: FacetName): FacetOption[] => {
     const selected = query.getAll(name);
-    const totals = tally(filtered(name).flatMap(({ choices }) => choices[name]));
+    const totals = tally(
+      filtered(isCumulative(name) ? undefined : name).flatMap(({ choices }) => choices[name]),
+    );
     const labels = new Map(
       entries.flatMap(({ choices }) => choices[name]).map(({ value, label }) => [value, label]),
     );

@@ -3,14 +3,18 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Columns } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SignInRequired } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
+import { statusOf } from "../../ledger/assessments/reports.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
+import { withAttestations } from "../../proof/attestations.ts";
 import { agreesWith } from "../../proof/same.ts";
 import { Description, Provenance } from "./Description.tsx";
 import { loadListing, type ProductPage } from "./load.ts";
@@ -20,6 +24,8 @@ import { Price } from "./offer.tsx";
 import { Seller } from "./Seller.tsx";
 import { Terms } from "./Terms.tsx";
 import { words } from "./words.ts";
+
+const Assessments = lazy(() => import("../../ledger/assessments/TitleAssessments.tsx"));
 
 const canOrder = ({ status, restriction, obstacle }: ProductPage) =>
   status === "listed" && !restriction && !obstacle;
@@ -38,7 +44,10 @@ export default function Listing({ path: [id = "", step], who }: PageProps) {
 }
 
 function Product({ page, reader }: { page: ProductPage; reader: string | undefined }) {
-  const { id, offer, product, status, restriction, obstacle } = page;
+  const { id, offer, product, status, restriction, obstacle, attestations, nowMs } = page;
+  const inForce = attestations.filter(
+    (one) => one.fields.scope?.version === offer.product_version && statusOf(one, nowMs) === "valid",
+  );
   const say = words();
   const order = to("listing", id, "order");
   const proofs = page.subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) }));
@@ -59,7 +68,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
             <Status of={status} />
           )
         }
-        proof={<AllProofs of={proofs} covers={say.covers} />}
+        proof={<AllProofs {...withAttestations(proofs, say.covers, attestations)} />}
         actions={
           <div class="row">
             <span class="key-value">
@@ -92,11 +101,15 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
             : say[obstacle.reason]}
         </Banner>
       )}
+      <AssessmentBadges of={inForce.map(({ fields }) => fields)} />
       <Columns side={[<Seller page={page} />, <Provenance page={page} />]}>
         <Description page={page} />
         <Terms page={page} />
         <OtherOffers page={page} />
       </Columns>
+      {attestations.length > 0 && (
+        <Assessments {...{ attestations, nowMs, reader }} version={offer.product_version} />
+      )}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
+import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { ifFound } from "../../ledger/subject_fields.ts";
@@ -14,13 +15,14 @@ export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
   const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
-  const [details, product, version, right, restriction, nowMs] = await Promise.all([
+  const [details, product, version, right, restriction, nowMs, attestations] = await Promise.all([
     ifFound(read<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
     read<Shape<"ProductState">>(`product/${offer.product}`, signal),
     read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
     read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
     offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
     ledgerTime(signal),
+    loadAttestations(`product/${offer.product}`, signal),
   ]);
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
   return {
@@ -30,6 +32,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
     registration: product.fields,
     product: version.fields.description ?? {},
     sellers,
+    attestations,
     status: statusAt(offer, nowMs),
     restriction,
     obstacle: reader ? await obstacleFor(reader, offer, sellers, signal) : undefined,

@@ -9,6 +9,7 @@ import { Tabs } from "../../components/Tabs.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { Comparison } from "./Comparison.tsx";
 import { Institutions, Listed, Provinces } from "./Counted.tsx";
+import Coverage from "./coverage/Coverage.tsx";
 import { byRole, type Market as Figures, sumOf, type YearView, yearBefore } from "./figures.ts";
 import { KeyFigures } from "./KeyFigures.tsx";
 import { Months } from "./Months.tsx";
@@ -54,6 +55,8 @@ const sections = {
     <p class="quiet">{words().dormantMeans}</p>,
     <Institutions {...view} />,
   ],
+  standards: ({ year }: YearView) => <Coverage year={year} tab="standards" />,
+  cdo: ({ year }: YearView) => <Coverage year={year} tab="cdo" />,
   comparison: (view: YearView) => <Comparison {...view} />,
 };
 const tabs = Object.keys(sections) as (keyof typeof sections)[];

@@ -9,6 +9,8 @@ export const words = inBothLanguages(
     tabs: {
       sales: "Sales",
       distribution: "Distribution",
+      standards: "Standards",
+      cdo: "Chief Data Officers",
       supply: "Data and participants",
       comparison: "Year on year",
     },
@@ -81,6 +83,8 @@ export const words = inBothLanguages(
     tabs: {
       sales: "交易",
       distribution: "分布",
+      standards: "标准",
+      cdo: "首席数据官",
       supply: "数据与机构",
       comparison: "同比",
     },

@@ -11,6 +11,8 @@ import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { isRegulator, isSupervisor } from "../../ledger/access.ts";
+import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { loadRights } from "../../ledger/holdings.ts";
@@ -19,9 +21,11 @@ import { industryName, regionName } from "../../ledger/places.ts";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
+import { withAttestations } from "../../proof/attestations.ts";
 import { agreesWith } from "../../proof/same.ts";
 import { day } from "../../time.ts";
 import { loadControls } from "./approvals/load.ts";
+import { AccreditButton, Credentials } from "./Credentials.tsx";
 import { Agreements, Contracts, Proposals } from "./Dealings.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { MembershipButton } from "./MembershipButton.tsx";
@@ -31,7 +35,15 @@ import { roleNames, words } from "./words.ts";
 const Approvals = lazy(() => import("./approvals/Approvals.tsx"));
 
 const statusChangedEffect = 103;
-const tabs = ["products", "titles", "contracts", "agreements", "approvals", "proposals"] as const;
+const tabs = [
+  "products",
+  "titles",
+  "credentials",
+  "contracts",
+  "agreements",
+  "approvals",
+  "proposals",
+] as const;
 
 async function loadProfile(oid: string, signal: AbortSignal) {
   const subject = await ask<Subject<Shape<"OrgState">>>(`/v1/subjects/org/${encodeURIComponent(oid)}`, {
@@ -90,6 +102,11 @@ function Content({
       agrees: agreesWith(shown),
     }),
   );
+  const attested = useLoaded(
+    async (signal) => (tab === "credentials" ? loadAttestations(`org/${oid}`, signal) : undefined),
+    [oid, tab],
+  );
+  const canAccredit = isRegulator(who) && who?.oid !== oid && fields.status === "active";
   const since = day((statusChange ?? subject.last).time_ms);
   return (
     <>
@@ -97,8 +114,24 @@ function Content({
         context={<a href={to("organisations")}>{say.organisations}</a>}
         title={<UserText text={fields.profile?.name ?? oid} most={80} />}
         status={<Status of={fields.status} />}
-        actions={who?.oid === fields.admitted_by && <MembershipButton member={subject} />}
-        proof={<AllProofs of={proofs} covers={controls.value ? say.controlsCovered : say.proofCovers} />}
+        actions={[
+          who?.oid === fields.admitted_by && <MembershipButton member={subject} />,
+          canAccredit && (tab === "credentials" || fields.kinds.includes("assessor")) && (
+            <AccreditButton oid={oid} />
+          ),
+          tab === "titles" && (who?.oid === oid || isSupervisor(who)) && (
+            <Button href={to("asset-report", { org: oid })}>{say.assetReport}</Button>
+          ),
+        ]}
+        proof={
+          <AllProofs
+            {...withAttestations(
+              proofs,
+              controls.value ? say.controlsCovered : say.proofCovers,
+              attested.value,
+            )}
+          />
+        }
         at={String(nowMs)}
       />
       {fields.status !== "active" && (
@@ -116,6 +149,11 @@ function Content({
       />
       {tab === "products" && <Products oid={oid} nowMs={nowMs} profile={<About {...profile} />} />}
       {tab === "titles" && <Holdings oid={oid} rights={rights} nowMs={nowMs} />}
+      {tab === "credentials" && (
+        <Answer of={attested} isPart>
+          {(attestations = []) => <Credentials {...{ attestations, nowMs, who }} />}
+        </Answer>
+      )}
       {tab === "contracts" && <Contracts oid={oid} isSignedIn={who !== undefined} />}
       {tab === "agreements" && <Agreements oid={oid} />}
       {tab === "approvals" && (

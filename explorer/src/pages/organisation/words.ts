@@ -27,6 +27,10 @@ export const words = inBothLanguages(
     exited: (on: string) => `This organisation left the ledger on ${on}.`,
     controlsCovered:
       "The proofs cover the profile, the appointment, the policy and the 20 most recently changed mandates. Keys, approvals and missing items are unverified.",
+    credentials: "Credentials, standards and appointments",
+    noCredentials: "No attestations concern this organisation",
+    accredit: "Accredit as assessor",
+    assetReport: "Asset report",
     proofCovers:
       "The proofs cover the current profile and status, and the shares on the Titles tab. Dates and other lists are unverified.",
     profile: "Profile",
@@ -47,6 +51,7 @@ export const words = inBothLanguages(
     tabs: {
       products: "Overview",
       titles: "Titles",
+      credentials: "Credentials",
       contracts: "Contracts",
       agreements: "Agreements",
       approvals: "Approvals",
@@ -100,6 +105,10 @@ export const words = inBothLanguages(
     exited: (on) => `该机构已于${on}退出。`,
     controlsCovered:
       "证明涵盖机构资料、任命、审批策略和最近变动的 20 项授权委托。密钥、审批记录以及是否存在遗漏未经验证。",
+    credentials: "资质、标准与任命",
+    noCredentials: "该机构暂无鉴证",
+    accredit: "授予评估资质",
+    assetReport: "资产报告",
     proofCovers: "证明涵盖当前的机构资料、状态，以及“产权登记”页签中的份额。日期和其他列表未经验证。",
     profile: "机构资料",
     name: "名称",
@@ -119,6 +128,7 @@ export const words = inBothLanguages(
     tabs: {
       products: "概览",
       titles: "产权登记",
+      credentials: "资质",
       contracts: "合同",
       agreements: "协议",
       approvals: "审批与授权",

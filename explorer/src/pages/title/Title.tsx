@@ -5,13 +5,16 @@ import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { FilterBar } from "../../components/FilterBar.tsx";
 import { Columns } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { pledgesAt } from "../../ledger/pledged.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
+import { withAttestations } from "../../proof/attestations.ts";
 import { isoDay } from "../../time.ts";
 import { Actions } from "./Actions.tsx";
 import { Changes } from "./Changes.tsx";
@@ -31,7 +34,8 @@ import { standingAt } from "./standing.ts";
 import { TitleBadges } from "./TitleBadges.tsx";
 import { words } from "./words.ts";
 
-const tabs = ["entry", "history", "lineage"] as const;
+const Assessments = lazy(() => import("./Assessments.tsx"));
+const tabs = ["entry", "assessments", "history", "lineage"] as const;
 
 /** The register's entry for an asset or product, today or at the end of the day in `?at=`. */
 export default function Title({ path: [id = ""], query, who }: PageProps) {
@@ -59,6 +63,11 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
   const tab = tabs.find((one) => one === query.get("tab")) ?? "entry";
   const address = (change: Record<string, string>) =>
     to("title", id, { ...Object.fromEntries(query), ...change });
+  const assessed = useLoaded(
+    async (signal) =>
+      tab === "assessments" ? loadAttestations(`${registered.kind}/${id}`, signal) : undefined,
+    [id, tab],
+  );
   const listings = useListings(id);
   const actions = (
     <>
@@ -93,7 +102,15 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           />
         }
         actions={actions}
-        proof={<AllProofs of={titleProofs(register, isToday ? undefined : date)} covers={say.covers} />}
+        proof={
+          <AllProofs
+            {...withAttestations(
+              titleProofs(register, isToday ? undefined : date),
+              say.covers,
+              assessed.value,
+            )}
+          />
+        }
         at={String(ms)}
       />
       {inherited && <RestrictionNotice of={inherited} />}
@@ -125,6 +142,11 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           {isDerived(registered) && !isToday && <p class="quiet">{say.inheritedUnknown}</p>}
           <SameData register={register} />
         </Columns>
+      )}
+      {tab === "assessments" && (
+        <Answer of={assessed} isPart>
+          {(attestations = []) => <Assessments {...{ register, attestations, isToday }} reader={who?.oid} />}
+        </Answer>
       )}
       {tab === "history" && <Changes register={register} ms={ms} isSignedIn={who !== undefined} />}
       {tab === "lineage" && <Lineage register={register} />}

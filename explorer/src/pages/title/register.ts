@@ -42,6 +42,7 @@ export interface RegisteredFields {
     readonly summary: string;
     readonly region: string;
     readonly industry: string;
+    readonly standards?: readonly string[];
     readonly content?: { readonly digest: string; readonly salted: boolean };
     readonly sources: readonly { readonly how: string; readonly asset: string }[];
   };

@@ -55,6 +55,7 @@ export const words = inBothLanguages(
     sections: "Sections of the title",
     tabs: {
       entry: "Register entry",
+      assessments: "Assessments",
       history: "History",
       lineage: "Lineage",
     },
@@ -212,6 +213,7 @@ export const words = inBothLanguages(
     sections: "登记内容",
     tabs: {
       entry: "登记信息",
+      assessments: "评估",
       history: "权属沿革",
       lineage: "数据血缘",
     },

@@ -1,6 +1,6 @@
 // The texts of documents for people, as sdk/documents has them: templates that are filled in with values, and words.
 import mustache from "mustache";
-import { style, templates } from "../generated/documents.ts";
+import { style, templates } from "../generated/templates.ts";
 import { amountText } from "../values/amount.ts";
 import { endInstantText, isMidnight, timeText, timeTextMs } from "../values/time.ts";
 

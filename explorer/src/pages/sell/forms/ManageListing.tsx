@@ -1,4 +1,5 @@
 // The generic forms for one listing, at #/listings/ID.
+
 import type { Answer as Response } from "circula";
 import { to } from "../../../address.ts";
 import { money } from "../../../amount.ts";
@@ -17,6 +18,7 @@ import { isLive, type Listing } from "../../../ledger/offers.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { ListingStatus } from "../ListingTable.tsx";
 import { words as flowWords } from "../words.ts";
+import { ComplianceNotice } from "./ComplianceNotice.tsx";
 import { majority, operators } from "./sale.ts";
 import { words } from "./words.ts";
 
@@ -75,6 +77,9 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
                   }))}
                 />
                 <p>{say.effects[operation]}</p>
+                {operation === "resume" && (
+                  <ComplianceNotice product={product.id} version={listing.fields.product_version} />
+                )}
                 <RecordForm
                   kind={`listing ${operation}`}
                   by={who.oid}

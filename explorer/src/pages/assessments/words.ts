@@ -1,0 +1,58 @@
+import { inBothLanguages } from "../../language.ts";
+
+export const words = inBothLanguages(
+  {
+    title: "Assessments",
+    unverified: "Reported by the node, unverified",
+    tabs: { issued: "Issued", received: "Received", assessors: "Find an assessor" },
+    unavailable: "Assessments require rules 3. The consortium has not upgraded yet.",
+    credentials: "Your credentials",
+    noCredential: "You have no credential in force",
+    askRegulator: "Ask your regulator to accredit you from your organisation's page.",
+    organisation: "Your organisation",
+    create: "New attestation",
+    createHint: "After you sign, the client receives the attestation in its inbox.",
+    issued: "Attestations issued",
+    noneIssued: "You have not issued any attestations.",
+    received: "Assessments received",
+    noneReceived: "You have not received any assessments",
+    steps: {
+      choose:
+        "Choose an assessor that is accredited for the assessment you need. It must not be your parent, subsidiary or sister company.",
+      engage:
+        "Agree on the fee outside the ledger. Send the assessor your data and the id of the asset or product. Each product version is assessed separately.",
+      sign: "Review and sign the assessor's attestation in your inbox. Quality, compliance and conformity then become public; valuations do not.",
+    },
+    assessors: "Accredited assessors",
+    activities: "Accredited for",
+    noAssessors: "No assessor is accredited yet",
+    regulatorAccredits: "A regulator accredits an assessor from that organisation's page.",
+    organisations: "Browse organisations",
+  },
+  {
+    title: "评估",
+    unverified: "由节点报告，未经核验",
+    tabs: { issued: "已出具", received: "已取得", assessors: "查找评估机构" },
+    unavailable: "评估功能需要第 3 版规则，联盟尚未升级。",
+    credentials: "本机构资质",
+    noCredential: "本机构没有有效资质",
+    askRegulator: "请联系监管机构，由其在本机构页面授予资质。",
+    organisation: "本机构页面",
+    create: "新建鉴证",
+    createHint: "您签署后，委托方将收到会签请求。",
+    issued: "已出具的鉴证",
+    noneIssued: "尚未出具鉴证。",
+    received: "已取得的评估",
+    noneReceived: "尚未取得评估",
+    steps: {
+      choose: "选择具备相应资质的评估机构。该机构不得是本机构的母公司、子公司或同属一个母公司的机构。",
+      engage: "在账本之外商定费用，并向评估机构提供数据及资产或产品的编号。产品的每个版本须分别评估。",
+      sign: "收到会签请求后，核对并签署鉴证。质量、合规和标准符合性评估随即公开，价值评估不公开。",
+    },
+    assessors: "具备资质的评估机构",
+    activities: "资质范围",
+    noAssessors: "尚无具备资质的评估机构",
+    regulatorAccredits: "监管机构可在评估机构的页面授予资质。",
+    organisations: "浏览机构",
+  },
+);

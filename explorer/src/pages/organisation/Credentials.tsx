@@ -1,0 +1,45 @@
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { Status, Who } from "../../api_types.ts";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { ReportTable } from "../../ledger/assessments/ReportTable.tsx";
+import { type Attestation, earlierReports } from "../../ledger/assessments/reports.ts";
+import { words as terms } from "../../ledger/assessments/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly attestations: readonly Attestation[];
+  readonly nowMs: number;
+  readonly who: Who | undefined;
+}
+
+/** An organisation's credentials, attested standards and Chief Data Officer. */
+export function Credentials({ attestations, nowMs, who }: Props) {
+  const say = words();
+  const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
+  return (
+    <>
+      <ReportTable
+        caption={say.credentials}
+        rows={[...attestations, ...attestations.flatMap(earlierReports)]}
+        nowMs={nowMs}
+        omit="object"
+        reader={who?.oid}
+        empty={<EmptyState title={say.noCredentials} action={howTo} />}
+      />
+      {attestations.some(({ fields }) => fields.kind === "conformity") && (
+        <p class="quiet">{terms().unofficial}</p>
+      )}
+    </>
+  );
+}
+
+export function AccreditButton({ oid }: { oid: string }) {
+  const { value: status } = useLoaded((signal) => ask<Status>("/v1/status", { signal }), []);
+  if (!status || status.rules.in_force < 3) return null;
+  return (
+    <Button href={to("new", "attest credential", { "scope.organisation": oid })}>{words().accredit}</Button>
+  );
+}
