@@ -140,6 +140,8 @@ void put_effect(json::object& object, const Backend& backend, crypto::ByteView e
 // An effect on a subject that does not stand in the state, as a dry run has it, is for those that it names.
 bool may_see_effect(const Caller& caller, const ledger::SubjectKey& subject, crypto::ByteView effect) {
   if (caller.may_read_subject(subject)) return true;
+  // Any member can name itself as a lender or purchaser, and would then see the valuation and the debt.
+  if (ledger::kind_of(subject) == ledger::SubjectKind::kPledge) return false;
   if (visibility_of(ledger::kind_of(subject)) != Visibility::party || subject.starts_with("income/"))
     return false;
   const auto decoded = ledger::decode_effect(effect);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { verify } from "circula";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
 import { newPerson } from "./people.ts";
@@ -18,7 +18,8 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
   const errors: string[] = [];
   const signIn = (member: string) => newPerson(browser, market, member, (error) => errors.push(error));
   const run = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
-  const json = (member: string, line: string) => JSON.parse(run(member, `${line} --json`));
+  // The signing summary on stderr precedes the JSON.
+  const json = (member: string, line: string) => JSON.parse(/^\{.*/ms.exec(run(member, `${line} --json`))?.[0] ?? "");
   const read = (name: string) => readFileSync(join(market.directory, name), "utf8");
   const eventually = (get: () => string) => expect.poll(get, { timeout: waitMs });
 
@@ -123,8 +124,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     await page.locator(".proof-matches").waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), press("Download extract")]);
     await download.saveAs(join(market.directory, "extract.html"));
-    run("buyer", "verify extract.html");
-    expect(read("extract.html")).toContain(second);
+    expect(run("buyer", "verify extract.html")).toContain(second);
+    await page.goto(inject("verifier"));
+    await page.setInputFiles("input[type=file]", ["extract.html", "policy.txt"].map((name) => join(market.directory, name)));
+    await page.getByText("pledged 10% of the right to use").waitFor();
     await page.context().close();
   });
 
