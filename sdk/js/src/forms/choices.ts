@@ -11,7 +11,14 @@ const labels: Record<DocumentLanguage, Readonly<Record<string, string>>> = {
     mpc: "secure multi-party computation",
     federated: "federated learning",
   },
-  zh: { ...ledgerTerms.zh.terms, description: "说明", rights: "权利", objection: "异议", year: "年" },
+  zh: {
+    ...ledgerTerms.zh.terms,
+    acceptance: "验收",
+    description: "说明",
+    rights: "权利",
+    objection: "异议",
+    year: "年",
+  },
 };
 
 export function choiceLabel(language: DocumentLanguage, value: string): string {
