@@ -9,6 +9,7 @@
 #include "ledger/tasks.h"
 #include "tests/ledger/audit/planted_chain.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/lending_records.h"
@@ -114,6 +115,13 @@ class Pledges : public ::testing::Test {
   TradeChain chain;
   ShortId title = certified(chain, "provider", asset_body("roads"));
 };
+
+TEST_F(Pledges, meet_an_approval_policy_by_their_secured_amount) {
+  chain.must(policy_spec("provider", {"record_type: 13 min_amount_minor: 100000000 finance_keys: 1"}));
+  EXPECT_EQ(submit(open()), "E_POLICY");
+  chain.must(policy_spec("provider", {"record_type: 13 min_amount_minor: 100000001 finance_keys: 1"}));
+  EXPECT_EQ(submit(open()), "E_OK");
+}
 
 TEST_F(Pledges, lock_only_the_pledged_shares_until_release) {
   const ShortId id = chain.made_by(open());
