@@ -12,7 +12,10 @@ export function PledgesContent({ facts, beside }: { facts: BundleFacts; beside: 
   const named = (id = "") => <Named id={id} names={beside.names} />;
   const pledges = provenPledges(facts);
   return (
-    <Finding title={say.titles.pledges} claim={say.pledged(provenMoment(facts), named(facts.subject.split("/")[1]), pledges.length > 0)}>
+    <Finding
+      title={say.titles.pledges}
+      claim={say.pledged(provenMoment(facts), named(facts.subject.split("/")[1]), pledges.length > 0)}
+    >
       <Moment facts={facts} />
       {pledges.map(({ holder, ppm, right, lender }) => (
         <p>{say.pledgedTo(named(holder), share(ppm), wordFor(ledgerWords().rights, right), named(lender))}</p>

@@ -61,7 +61,9 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
   test("a draft that overrides a regulator's revocation asks for its signature", () => {
     run("buyer", "submit attest cdo --document policy.txt --yes");
     run("regulator", "submit attest revoke cdo @buyer --reason vacant --yes");
-    expect(run("buyer", "draft attest cdo --document policy.txt -o again.json")).toContain("Required signer: @regulator");
+    expect(run("buyer", "draft attest cdo --document policy.txt -o again.json")).toContain(
+      "Required signer: @regulator",
+    );
   });
 
   test.skipIf(!chromiumPath)("the client is reminded to renew, and the issuer revokes", async () => {

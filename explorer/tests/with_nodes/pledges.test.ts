@@ -19,7 +19,8 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
   const signIn = (member: string) => newPerson(browser, market, member, (error) => errors.push(error));
   const run = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
   // The signing summary on stderr precedes the JSON.
-  const json = (member: string, line: string) => JSON.parse(/^\{.*/ms.exec(run(member, `${line} --json`))?.[0] ?? "");
+  const json = (member: string, line: string) =>
+    JSON.parse(/^\{.*/ms.exec(run(member, `${line} --json`))?.[0] ?? "");
   const read = (name: string) => readFileSync(join(market.directory, name), "utf8");
   const eventually = (get: () => string) => expect.poll(get, { timeout: waitMs });
 
@@ -126,7 +127,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     await download.saveAs(join(market.directory, "extract.html"));
     expect(run("buyer", "verify extract.html")).toContain(second);
     await page.goto(inject("verifier"));
-    await page.setInputFiles("input[type=file]", ["extract.html", "policy.txt"].map((name) => join(market.directory, name)));
+    await page.setInputFiles(
+      "input[type=file]",
+      ["extract.html", "policy.txt"].map((name) => join(market.directory, name)),
+    );
     await page.getByText("pledged 10% of the right to use").waitFor();
     await page.context().close();
   });
@@ -144,7 +148,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     for (const member of ["assessor", "vendor-b"])
       expect(() => run(member, `show ${pledge}`)).toThrow(/E_NOT_PARTY/);
     const receipts = "homes/vendor-b/receipts";
-    const shown = readdirSync(join(market.directory, receipts)).filter((name) => name.endsWith(".json")).map((name) => run("vendor-b", `verify ${receipts}/${name}`)).join();
+    const shown = readdirSync(join(market.directory, receipts))
+      .filter((name) => name.endsWith(".json"))
+      .map((name) => run("vendor-b", `verify ${receipts}/${name}`))
+      .join();
     expect(shown).toContain(pledge);
     expect(shown).not.toContain("1,000,000.00");
   });

@@ -16,7 +16,14 @@ export { closeSession, openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { listDuties, listTasks } from "./client/tasks.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
-export { type Cutoff, cutoffOf, hasEndedBy, type ProvenHolders, provenHolders, provenPledges } from "./content/dated.ts";
+export {
+  type Cutoff,
+  cutoffOf,
+  hasEndedBy,
+  type ProvenHolders,
+  provenHolders,
+  provenPledges,
+} from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";
 export {
   type AccountStatement,

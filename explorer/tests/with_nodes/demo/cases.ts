@@ -24,7 +24,7 @@ async function amounts(page: Page, selector: string): Promise<bigint[]> {
 export default function tests(): void {
   test("a case accounts for its sales, refunds and guarantees, and its file proves them", async () => {
     const page = await openMoney("regulator");
-    const [atExchanges = 0n, reported = 0n, refunds = 0n] = await amounts(page, ".key-value");
+    const [atExchanges = 0n, reported = 0n, refunds = 0n] = await amounts(page, ".key-value:visible");
     const sales = atExchanges + reported;
     expect(refunds).toBeGreaterThan(0n);
     // The figures come from the sales, and the table's totals from their splits.
@@ -57,7 +57,7 @@ export default function tests(): void {
 
   test("a case includes indirectly derived assets, and their agreements", async () => {
     const page = await openMoney("regulator", "Mall visitor counts");
-    const [atExchanges = 0n, reported = 0n] = await amounts(page, ".key-value");
+    const [atExchanges = 0n, reported = 0n] = await amounts(page, ".key-value:visible");
     expect(atExchanges).toBeGreaterThan(0n);
     expect((await amounts(page, "tfoot .figures"))[0]).toBe(atExchanges + reported);
     await page.getByRole("link", { name: "Contracts" }).click();

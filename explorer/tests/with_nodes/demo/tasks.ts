@@ -40,11 +40,14 @@ export default function tests(): void {
     },
   );
 
-  test.each(["assessor", "broker", "buyer", "regulator"])("%s signs the draft in its inbox", async (member) => {
-    const { page, keys } = await followPrintedLink(member);
-    await openFromInbox(page);
-    await submitKeys(page, keys);
-    await confirm(page);
-    await page.locator("[data-result=accepted]").waitFor();
-  });
+  test.each(["assessor", "broker", "buyer", "regulator"])(
+    "%s signs the draft in its inbox",
+    async (member) => {
+      const { page, keys } = await followPrintedLink(member);
+      await openFromInbox(page);
+      await submitKeys(page, keys);
+      await confirm(page);
+      await page.locator("[data-result=accepted]").waitFor();
+    },
+  );
 }
