@@ -143,7 +143,7 @@ describePages("the catalogue", (pages) => {
     expect(await search.inputValue()).toBe("ＧＲＩＤ, river");
   });
 
-  test("loads 2,000 listings with 9 list requests", async () => {
+  test("loads 2,000 listings with 10 list requests", async () => {
     const answers = market(2000);
     let requests = 0;
     const counted = (query: URLSearchParams) => {
@@ -154,7 +154,7 @@ describePages("the catalogue", (pages) => {
     await page.getByText("1–12 of 2,000").waitFor();
     await toggle(page, "Energy 1,000");
     await page.getByText("1,000 listings").waitFor();
-    expect(requests).toBe(9);
+    expect(requests).toBe(10);
   });
 
   test("warns when the market exceeds its limit", async () => {

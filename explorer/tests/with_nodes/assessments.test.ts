@@ -31,7 +31,7 @@ describe.skipIf(!program || !chromiumPath)(
     const run = (member: string, line: string, ...more: string[]) =>
       market.run(...line.split(" "), ...more, "--home", `homes/${member}`);
     const created = (member: string, line: string, ...more: string[]): string =>
-      JSON.parse(run(member, `${line} --yes --json`, ...more)).id;
+      JSON.parse(run(member, line, ...more, "--yes", "--json")).id;
 
     function jointly(author: string, signer: string, line: string, ...more: string[]): void {
       drafts += 1;
