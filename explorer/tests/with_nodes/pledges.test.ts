@@ -109,9 +109,10 @@ describe.skipIf(!program || !chromiumPath)("pledges (needs CIRCULA_BIN)", { time
     await press("Review");
     await confirm(page);
 
-    await go(
-      `#/new/pledge enforce?enforce.pledge=${pledge}&enforce.to=${market.oid("vendor-b")}&enforce.regulator=${market.oid("regulator")}`,
-    );
+    await go(`#/tasks/${pledge}/enforce_pledge`);
+    await page.getByRole("combobox", { name: /^Purchaser/ }).selectOption(market.oid("vendor-b"));
+    await page.getByText("More options", { exact: true }).click();
+    await page.getByRole("combobox", { name: /^Regulator/ }).selectOption(market.oid("regulator"));
     await page.locator("main input[type=file]").setInputFiles(join(market.directory, "policy.txt"));
     await press("Review");
     await confirm(page);
