@@ -20,7 +20,14 @@ void policy_set(Turn& t, proto::PolicyTerms& op) {
   }
 }
 
-void policy_cancel(Turn& t, proto::PolicyCancel&) { t.signer(t.trader()); }
+void policy_cancel(Turn& t, proto::PolicyCancel&) {
+  Ids changing;
+  for (const char* name : {"provider", "vendor-b", "merchant", "buyer"}) {
+    const std::string& oid = t.world.chain.oid(name);
+    if (t.read<proto::PolicyState>(policy_key(oid)).pending_from_s() > t.in_days(0)) changing.push_back(oid);
+  }
+  t.signer(t.among(changing));
+}
 
 void mandate_grant(Turn& t, proto::MandateTerms& op) {
   op.set_principal(t.signer(t.trader()));
@@ -45,8 +52,8 @@ void mandate_revoke(Turn& t, proto::MandateRevoke& op) {
 
 Moves control_moves() {
   return {
-      {"POLICY 1 set", "", 2, policy_set},
-      {"POLICY 1 cancel", "", 2, policy_cancel},
+      {"POLICY 1 set", "", 1, policy_set},
+      {"POLICY 1 cancel", "", 1, policy_cancel},
       {"DELEGATE 1 grant", "", 3, mandate_grant},
       {"DELEGATE 1 revoke", "mandate", 1, mandate_revoke},
   };

@@ -40,6 +40,7 @@ const std::vector<Workflow> kWorkflows{
     Workflow{"PRODUCT version"} + kReportedDeal,
     {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},
     {"PAYOUT order", "PAYOUT paid"},
+    {"POLICY set", "POLICY cancel"},
     kPledging + Workflow{"RIGHTS transfer", "LICENCE grant", "PLEDGE release"},
     kPledging + Workflow{"PLEDGE enforce"},
     {"LICENCE grant", "REG_ORDER recall", "ATTEST erasure", "REG_ORDER seize", "REG_ORDER unfreeze"},
