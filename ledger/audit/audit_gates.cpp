@@ -55,7 +55,7 @@ struct AuditedGates {
   }
   void provide(const AuditedProvision& deal) {
     use(deal.data, deal.purposes);
-    if (!is_assessed(deal, entry.time_s())) return;
+    if (!is_assessed(deal)) return;
     require(fmt::format("filing/{}/risk/{}/{}", deal.data.first, deal.provider, deal.recipient));
     cross_border(deal);
   }
@@ -63,10 +63,10 @@ struct AuditedGates {
     use(deal.data, deal.purposes);
     if (is_assessed(deal, deal.signed_at_s)) cross_border(deal);
   }
-  [[nodiscard]] bool is_assessed(const AuditedProvision& deal, std::int64_t agreed_s) const {
+  [[nodiscard]] bool is_assessed(const AuditedProvision& deal, std::int64_t agreed_s = INT64_MAX) const {
     return facts.data(deal.data).personal != 0 ||
            (facts.is_important(deal.data.first) && facts.terms().risk_required() &&
-            agreed_s >= facts.terms().risk_required_since_s());
+            agreed_s > facts.terms().risk_required_since_s());
   }
   void cross_border(const AuditedProvision& deal) {
     if (!facts.is_abroad(deal.recipient)) return;

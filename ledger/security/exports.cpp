@@ -52,7 +52,9 @@ Result<void> require_export_approval(Execution& execution) {
         supervises(execution.codes(), *organisation, {}, {}))
       return execution.require(signer.oid, kExecutive, "signers", Code::E_GRADE_APPROVAL);
   }
-  return execution.require("a national regulator", kExecutive, "signers", Code::E_GRADE_APPROVAL);
+  return error(Code::E_GRADE_APPROVAL,
+               "the route \"assessment\" requires the approval of a national regulator; add it as a signer",
+               "signers");
 }
 
 Result<void> check_export_route(Execution& execution, proto::ExportRoute route, bool is_important,

@@ -111,7 +111,7 @@ MissingAttestations missing_for_delivery(Execution& execution, const Target& tar
     const auto licence = execution.read<proto::LicenceState>(licence_key(*target.contract));
     const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
     gates.check_bases({licence->terms().purposes().begin(), licence->terms().purposes().end()});
-    if (gates.is_personal() || contract->signed_at_s() >= chain_terms(execution).risk_required_since_s())
+    if (gates.is_personal() || contract->signed_at_s() > chain_terms(execution).risk_required_since_s())
       gates.check_export(contract->seller(), contract->buyer());
   }
   return std::move(gates).missing();

@@ -368,13 +368,13 @@ TEST_F(Gates, the_switch_gates_important_data_but_spares_signed_contracts) {
   relocate(chain, "buyer", "81");
   const OnSale sale = important_offer();
   const ShortId earlier = funded_contract(sale);
-  chain.advance_ms(1000);
   turn_on(chain, "risk_required");
   EXPECT_EQ(submit(licence(chain.product("provider", "Roads"))), "E_OK") << "general data has no gate";
   EXPECT_EQ(gated(acceptance(order(sale))), "E_ASSESS_MISSING");
   chain.must(risk(sale.product));
   EXPECT_EQ(gated(acceptance(order(sale))), "E_EXPORT");
   chain.must(with(exported(sale.product, kAssessmentRoute, 0), {"regulator"}));
+  chain.advance_ms(1000);
   const ShortId later = funded_contract(sale);
   chain.must(filing(attest_revoke_body(proto::ATTESTATION_KIND_EXPORT, towards(sale.product))));
   EXPECT_EQ(gated(start(later)), "E_EXPORT");
