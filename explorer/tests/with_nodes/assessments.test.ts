@@ -31,7 +31,7 @@ describe.skipIf(!program || !chromiumPath)(
     const run = (member: string, line: string, ...more: string[]) =>
       market.run(...line.split(" "), ...more, "--home", `homes/${member}`);
     const created = (member: string, line: string, ...more: string[]): string =>
-      JSON.parse(run(member, line, ...more, "--yes", "--json")).id;
+      JSON.parse(/^\{.*/ms.exec(run(member, line, ...more, "--yes", "--json"))?.[0] ?? "").id;
 
     function jointly(author: string, signer: string, line: string, ...more: string[]): void {
       drafts += 1;
@@ -105,7 +105,7 @@ describe.skipIf(!program || !chromiumPath)(
         assess(`quality ${product} --figures scores.csv --to 2026-12-30`);
       }
       assess(`compliance ${product}`);
-      assess(`conformity ${product} --standard`, "GB/T 36344-2018");
+      assess(`conformity ${product}`, "--standard", "GB/T 36344-2018");
       assess(`valuation ${product} --value 3000000.00 --methods cost,income`);
       jointly(
         "provider",
