@@ -52,7 +52,7 @@ class AssetReports : public node::testing::ApiServer {
     const auto body =
         records::pledge_open_body(sale_.product, 400'000, chain.oid("bank"), start_of("2024-02-01"));
     return chain.made_by(
-        records::with_registrar(chain, records::spec("provider", ledger::kRecordPledge, body, {"bank"})));
+        records::with_registrar(chain, records::spec("provider.cdo", ledger::kRecordPledge, body, {"bank"})));
   }
   ledger::ShortId grant() {
     return chain.made_by(chain.by_cdos(records::kLicence,
@@ -165,7 +165,7 @@ TEST_F(AssetReports, verify_offline_unless_a_figure_or_a_proof_is_changed) {
                                HasSubstr(report({}).out)));
   EXPECT_EQ(verify(std::string(page).replace(page.find("1.00 CNY"), 1, "9"), policy_).exit, 7);
 
-  DocumentParts parts = read_document(page).value();
+  const DocumentParts parts = read_document(page).value();
   const auto pledges = std::ranges::find_if(
       parts.proofs, [](const std::string& proof) { return proof.find("\"pledged/") != std::string::npos; });
   ASSERT_NE(pledges, parts.proofs.end());
