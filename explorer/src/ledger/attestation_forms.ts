@@ -2,7 +2,7 @@
 import type { Shape } from "circula";
 import { to } from "../address.ts";
 
-export type AttestationFields = Shape<"AttestationState">;
+export type AttestationFields = Shape<"AttestationState"> & { kind: string; issuer: string };
 
 export const attestationIn = ({ kind, fields }: { kind: string; fields: object }) =>
   kind === "attestation" || kind === "filing" ? (fields as AttestationFields) : undefined;
