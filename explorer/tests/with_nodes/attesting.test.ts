@@ -18,7 +18,7 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
 
   function assess(kind: string, ...options: string[]): void {
     run("assessor", `draft attest ${kind} ${asset} --document policy.txt -o ${kind}.json`, ...options);
-    const { id } = JSON.parse(run("assessor", `approval ask ${kind}.json --yes --json`));
+    const [id] = /\bap-\w{26}/.exec(run("assessor", `approval ask ${kind}.json --yes`)) ?? [];
     run("provider", `approval give ${id} --yes`);
   }
 
