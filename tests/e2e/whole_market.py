@@ -19,13 +19,16 @@ class Market:
 
     def run(self, who, *words):
         """What the command prints with --json, run by a member in its own home."""
+        return json.loads(self.text(who, *words, "--json").strip() or "{}")
+
+    def text(self, who, *words):
         variables = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "CIRCULA_HOME": str(self.directory / "home")}
         if who:
             variables["CIRCULA_CTX"] = who
-        done = subprocess.run([circula, *map(str, words), "--json"], cwd=self.directory, env=variables,
+        done = subprocess.run([circula, *map(str, words)], cwd=self.directory, env=variables,
                               capture_output=True, text=True, timeout=PATIENCE)
         assert done.returncode == 0, f"{who}: {words}: exit {done.returncode}\n{done.stdout}{done.stderr}"
-        return json.loads(done.stdout) if done.stdout.strip() else {}
+        return done.stdout
 
     def file(self, content):
         self.files += 1
@@ -166,6 +169,7 @@ class Market:
         duties = self.run("regulator", "overdue", asset)["duties"]
         assert [(duty["occasion"], duty["status"]) for duty in duties] == [(order, "open"), (asset, "done")], duties
         assert self.run("regulator", "overdue")["duties"] == []
+        assert re.search(r'@buyer .*"Credit scores".*Not done yet', self.text("regulator", "overdue", order), re.S)
 
         parties = ["--from", "@provider", "--to", "@broker", *document]
         self.agree(["regulator", "broker"], "seize", order, "--right", "O", *parties)
@@ -177,7 +181,7 @@ class Market:
         line = self.run("provider", "statement", "--account", "--exchange", "@exchange-a")["lines"][-1]
         assert (line["counter"], line["amount_minor"]) == (f"seizure/{seizure}", "-10000"), line
         journal = self.directory / "seized.journal"
-        self.run("provider", "statement", "--account", "--exchange", "@exchange-a", "-o", journal)
+        self.text("provider", "statement", "--account", "--exchange", "@exchange-a", "-o", journal)
         assert "equity:seizures  100.00 CNY" in journal.read_text()
 
     def dispute(self, asset):
