@@ -112,7 +112,7 @@ describePages("a title", (pages) => {
   test("shows the holders on a chosen date, and refuses an extract for a future one", async () => {
     const page = await open({}, "?at=2026-04-30");
     await expectRows(page, "B. Holders", ["Harbour Data 100% 100% 100%"]);
-    await page.getByText("proves the holders and omits charges").waitFor();
+    await page.getByText("proves the holders and pledges, and omits freezes").waitFor();
     await page.getByLabel("As of date").fill("2026-05-01");
     await expectRows(page, "B. Holders", holders);
     await page.getByLabel("As of date").fill("2027-01-01");

@@ -57,7 +57,7 @@ function Pledges({ who }: MemberPageProps) {
               rows={open}
               file="open-pledges"
               empty={
-                <EmptyState title={say.none} action={<Button href={to("titles")}>{say.browse}</Button>}>
+                <EmptyState title={say.none} action={<Button href={to("assessments")}>{say.findAssessor}</Button>}>
                   {isSupported ? say.howToOpen : say.needsUpgrade}
                 </EmptyState>
               }

@@ -11,7 +11,7 @@ export const words = inBothLanguages(
     howToOpen:
       "The holder first obtains a valuation from an accredited assessor, and then drafts the pledge. The lender and the registrar sign it in their inboxes.",
     needsUpgrade: "Pledges require an upgrade of this chain to rules 3.",
-    browse: "Browse titles",
+    findAssessor: "Find an assessor",
     pledge: "Pledge",
     data: "Data",
     shares: "Pledged share",
@@ -49,7 +49,7 @@ export const words = inBothLanguages(
     none: "暂无存续中的质押",
     howToOpen: "出质人先委托具备资质的评估机构进行价值评估，再发起质押；质权人和登记机构随后在会签箱中签署。",
     needsUpgrade: "本链升级至规则 3 后方可办理质押。",
-    browse: "浏览产权登记",
+    findAssessor: "查找评估机构",
     pledge: "质押",
     data: "数据",
     shares: "质押份额",
