@@ -12,22 +12,22 @@
 namespace circula::ledger {
 namespace {
 
-std::string_view gate_action(proto::AttestationKind kind) {
+Task task_to_attest(proto::AttestationKind kind) {
   switch (kind) {
     case proto::ATTESTATION_KIND_DEIDENTIFICATION:
-      return "attest_deidentification";
+      return {.action = "attest_deidentification"};
     case proto::ATTESTATION_KIND_BASIS:
-      return "attest_basis";
+      return {.action = "attest_basis"};
     case proto::ATTESTATION_KIND_RISK:
-      return "attest_risk";
+      return {.action = "attest_risk"};
     default:
-      return "attest_export";
+      return {.action = "attest_export"};
   }
 }
 
 Task gate_task(Execution& execution, proto::AttestationKind kind, const proto::AttestationScope& scope) {
   const ShortId title = short_id(scope.subject());
-  Task task{.action = gate_action(kind)};
+  Task task = task_to_attest(kind);
   task.scope["subject"] =
       object_text(execution.exists(product_key(title)) ? ObjectKind::kProduct : ObjectKind::kAsset, title);
   if (scope.version() != 0) task.scope["version"] = std::to_string(scope.version());
