@@ -1,7 +1,7 @@
 import { ledgerTerms } from "circula";
 import { expect, test } from "vitest";
 import { nodes, status, subject } from "./answers.ts";
-import { barriers, describePages } from "./browser.ts";
+import { barriers, describePages, problem } from "./browser.ts";
 
 const listing = "ls-b9d5mpjtb9d5mpjtb9d5mpjtb8";
 const product = "pd-b9d5mpjtb9d5mpjtb9d5mpjtb8";
@@ -45,6 +45,29 @@ test.each(["purposes", "categories"] as const)("both languages label the same %s
 });
 
 describePages("a listing", (pages) => {
+  test("still opens if the node cannot list its assessments", async () => {
+    const page = await pages.open(`#/listing/${listing}`, {
+      ...answers,
+      "/v1/related": problem(503, "E_UNAVAILABLE"),
+    });
+    await page.getByText("could not list the assessments").waitFor();
+    await page.getByRole("heading", { name: "Roads" }).waitFor();
+  });
+
+  test("marks the attestations whose proofs it does not check", async () => {
+    const subjects = [...Array(30).fill("quality"), "compliance"].map((kind, index) => ({
+      subject: `attestation/${product}/${kind}/${31 - index}`,
+      version: "1",
+      fields: { kind, scope: { subject: product, version: 31 - index }, from_s: "1", to_s: "4000000000" },
+    }));
+    const related = (query: URLSearchParams) => ({
+      subjects: query.get("kind")?.includes("attestation") ? subjects : [],
+    });
+    const page = await pages.open(`#/listing/${listing}`, { ...answers, "/v1/related": related });
+    await page.locator("tr", { hasText: /Compliance.*In force.*Unverified/ }).waitFor();
+    expect(await page.getByText("Compliance passed").count()).toBe(0);
+  });
+
   test.each([
     ["en", ["Scientific research", "Transport", "Hourly"]],
     ["zh", ["科学研究", "交通运输", "每小时"]],

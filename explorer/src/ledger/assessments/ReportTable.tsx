@@ -20,6 +20,7 @@ export function ReportStatus({ report, nowMs }: { report: Report; nowMs: number 
   return (
     <>
       <Badge tone={tones[status]}>{words().statuses[status]}</Badge>
+      {report.isUnverified && <Badge tone="warning">{words().unverified}</Badge>}
       {reason && (
         <p class="quiet">
           <UserText text={reason} />
@@ -119,11 +120,14 @@ export function ReportTable({ caption, rows, nowMs, omit, reader, empty }: Props
     },
   ];
   return (
-    <Table
-      caption={caption}
-      columns={columns.filter((column) => column !== false)}
-      rows={rows}
-      empty={empty}
-    />
+    <>
+      <Table
+        caption={caption}
+        columns={columns.filter((column) => column !== false)}
+        rows={rows}
+        empty={empty}
+      />
+      {rows.some(({ fields }) => fields.scope?.standard) && <p class="quiet">{say.unofficial}</p>}
+    </>
   );
 }

@@ -41,10 +41,11 @@ export default function TitleAssessments({ attestations, version, claimed = [], 
               </li>
             ))}
           </ul>
-          <p class="quiet">{say.claimedHint}</p>
+          <p class="quiet">
+            {say.claimedHint} {say.unofficial}
+          </p>
         </Section>
       )}
-      {claimed.length + current("conformity").length > 0 && <p class="quiet">{say.unofficial}</p>}
       <ReportTable caption={say.valuations} rows={current("valuation")} {...common} />
       {current("valuation").length > 0 && <p class="quiet">{say.valuationHint}</p>}
       <ReportTable caption={say.earlier} rows={earlier} {...common} />

@@ -4,15 +4,18 @@ import type { AttestationFields } from "../attestation_forms.ts";
 import { type History, historyOf } from "../history.ts";
 import { relatedTo } from "../related.ts";
 
-export type Attestation = RelatedSubject<AttestationFields> & {
-  readonly history?: History<AttestationFields> | undefined;
-};
+export type Attestation = RelatedSubject<AttestationFields> &
+  Report & {
+    readonly history?: History<AttestationFields> | undefined;
+  };
 
 export interface Report {
   readonly subject: string;
   /** A replaced report comes from an effect, which omits default values. */
   readonly fields: AttestationFields;
   readonly isReplaced?: boolean;
+  /** Its page checks the proofs of other reports, but not of this one. */
+  readonly isUnverified?: boolean;
 }
 
 /** A page requests histories and proofs for at most this many attestations. */
@@ -63,7 +66,7 @@ export async function loadAttestations(key: string, signal: AbortSignal): Promis
     shown.map(async (one, index) =>
       index < detailedMax && one.version !== "1"
         ? { ...one, history: await historyOf<AttestationFields>(one.subject, signal) }
-        : one,
+        : { ...one, isUnverified: index >= detailedMax },
     ),
   );
 }

@@ -9,6 +9,7 @@ import { SignInRequired } from "../../components/Problem.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
 import { statusOf } from "../../ledger/assessments/reports.ts";
+import { words as assessmentWords } from "../../ledger/assessments/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
@@ -44,9 +45,12 @@ export default function Listing({ path: [id = "", step], who }: PageProps) {
 }
 
 function Product({ page, reader }: { page: ProductPage; reader: string | undefined }) {
-  const { id, offer, product, status, restriction, obstacle, attestations, nowMs } = page;
+  const { id, offer, product, status, restriction, obstacle, attestations = [], nowMs } = page;
   const inForce = attestations.filter(
-    (one) => one.fields.scope?.version === offer.product_version && statusOf(one, nowMs) === "valid",
+    (one) =>
+      !one.isUnverified &&
+      one.fields.scope?.version === offer.product_version &&
+      statusOf(one, nowMs) === "valid",
   );
   const say = words();
   const order = to("listing", id, "order");
@@ -101,6 +105,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
             : say[obstacle.reason]}
         </Banner>
       )}
+      {!page.attestations && <Banner tone="warning">{assessmentWords().unavailable}</Banner>}
       <AssessmentBadges of={inForce.map(({ fields }) => fields)} />
       <Columns side={[<Seller page={page} />, <Provenance page={page} />]}>
         <Description page={page} />

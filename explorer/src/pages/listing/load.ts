@@ -22,7 +22,8 @@ export async function loadListing(id: string, reader: string | undefined, signal
     read<Shape<"RightState">>(`right/${offer.product}/O`, signal),
     offer.status === "listed" ? restrictionOf(`listing/${listing.id}`) : undefined,
     ledgerTime(signal),
-    loadAttestations(`product/${offer.product}`, signal),
+    // A node that is rebuilding its views must still take orders.
+    loadAttestations(`product/${offer.product}`, signal).catch(() => undefined),
   ]);
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
   return {

@@ -20,19 +20,14 @@ export function Credentials({ attestations, nowMs, who }: Props) {
   const say = words();
   const howTo = <Button href={to("assessments", { tab: "assessors" })}>{terms().howTo}</Button>;
   return (
-    <>
-      <ReportTable
-        caption={say.credentials}
-        rows={[...attestations, ...attestations.flatMap(earlierReports)]}
-        nowMs={nowMs}
-        omit="object"
-        reader={who?.oid}
-        empty={<EmptyState title={say.noCredentials} action={howTo} />}
-      />
-      {attestations.some(({ fields }) => fields.kind === "conformity") && (
-        <p class="quiet">{terms().unofficial}</p>
-      )}
-    </>
+    <ReportTable
+      caption={say.credentials}
+      rows={[...attestations, ...attestations.flatMap(earlierReports)]}
+      nowMs={nowMs}
+      omit="object"
+      reader={who?.oid}
+      empty={<EmptyState title={say.noCredentials} action={howTo} />}
+    />
   );
 }
 
