@@ -354,9 +354,11 @@ TEST(DocumentVectors, are_what_this_program_makes) {
   for (const auto& file : std::filesystem::directory_iterator(paths::source(kVectors))) {
     if (file.path().extension() != ".html") continue;
     ++pages;
-    // The audit is of another ledger.
-    const bool is_audit = file.path().filename().string().starts_with("audit.");
-    const std::string policy_file = paths::source(kVectors + (is_audit ? "audit.policy.txt" : "policy.txt"));
+    // A document of another ledger has its own policy.
+    const std::string name = file.path().filename().string();
+    const std::string own = paths::source(kVectors + name.substr(0, name.find('.')) + ".policy.txt");
+    const std::string policy_file =
+        std::filesystem::exists(own) ? own : paths::source(kVectors + "policy.txt");
     const ChosenPolicy policy{ledger::read_policy(read_text(policy_file)).value(), policy_file};
     const std::string page = read_text(file.path().string());
     const std::string made = made_again(page, policy);
