@@ -57,7 +57,10 @@ function Pledges({ who }: MemberPageProps) {
               rows={open}
               file="open-pledges"
               empty={
-                <EmptyState title={say.none} action={<Button href={to("assessments")}>{say.findAssessor}</Button>}>
+                <EmptyState
+                  title={say.none}
+                  action={<Button href={to("assessments")}>{say.findAssessor}</Button>}
+                >
                   {isSupported ? say.howToOpen : say.needsUpgrade}
                 </EmptyState>
               }
