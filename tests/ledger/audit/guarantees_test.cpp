@@ -388,7 +388,10 @@ TEST_F(BrokenGuarantees, fail_the_audit_for_a_sale_without_its_royalty_or_despit
       *reported.mutable_report() =
           chain_.contract_body("provider", "buyer", sold, agreement_, {100}).report();
       reported.mutable_report()->clear_signed_at_s();
-      execution.change(contract_key(execution.new_id()), 1701, reported, proto::ContractState());
+      proto::ContractState contract;
+      contract.set_product(id_text(sold));
+      contract.set_buyer(chain_.oid("buyer"));
+      execution.change(contract_key(execution.new_id()), 1701, reported, contract);
       proto::EventSettled sale;
       sale.set_contract(id_text(execution.new_id()));
       sale.set_gross_minor(100);
