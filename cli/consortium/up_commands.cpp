@@ -8,15 +8,18 @@
 
 #include "cli/client/node_client.h"
 #include "cli/consortium/cluster.h"
+#include "cli/consortium/official_holidays.h"
 #include "cli/shell/columns.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/problem.h"
 #include "cli/shell/shell.h"
+#include "cli/shell/time_option.h"
 #include "cli/shell/web_files.h"
 #include "crypto/try.h"
 #include "ledger/storage/directory.h"
+#include "node/runtime/clock.h"
 
 namespace circula::cli {
 namespace {
@@ -304,6 +307,24 @@ Result<ClusterPlan> plan_of(const Arguments& arguments) {
   return plan;
 }
 
+// Reports these mistakes directly, instead of as a failure of `genesis assemble`.
+Result<void> check_calendar_options(const Arguments& arguments) {
+  for (const std::string& days : arguments.list("workdays")) {
+    CIRCULA_TRY(parse_days(days));
+  }
+  for (const std::string& days : arguments.list("holidays")) {
+    if (days != kOfficialHolidays) {
+      CIRCULA_TRY(parse_days(days));
+      continue;
+    }
+    CIRCULA_TRY(auto start_s, time_option(arguments, "time"));
+    if (!arguments.has("time")) start_s = static_cast<ledger::Seconds>(node::wall_ms() / 1000);
+    const std::int32_t year = ledger::civil_date(ledger::day_of(start_s)).year;
+    CIRCULA_TRY(official_days(year, year));
+  }
+  return {};
+}
+
 // What was asked for must be what stands there: a consortium is founded once.
 Result<void> check_same_plan(const std::string& directory, const Arguments& arguments) {
   auto cluster = read_cluster(directory);
@@ -359,6 +380,7 @@ Result<int> run_cluster(Shell& shell, const Arguments& arguments, const std::str
           Code::E_USAGE,
           "`circula up` creates only test chains, so --profile production requires --clock scripted; to "
           "found a production chain, use `circula org init` and `circula genesis assemble`");
+    CIRCULA_TRY(check_calendar_options(arguments));
     if (auto fit = check_founding_place(*directory); !fit) return fit.error();
     shell.terminal().note(
         tr("Creating a {}-node test consortium in {}", plan->voters + plan->learners, *directory));

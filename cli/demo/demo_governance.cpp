@@ -70,6 +70,7 @@ void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& w
 
 Result<bool> has_draft_to_sign(DemoSubject& demo, const ClusterMember& member) {
   CIRCULA_TRY(auto client, client_of(demo, demo.cluster.nodes.back(), member.name));
+  CIRCULA_TRY(client.get("/v1/whoami"));  // without a session, the node omits private subjects
   CIRCULA_TRY(const auto approvals, client.get_all("/v1/tasks?kind=approval&for=" + member.oid, "subjects"));
   return std::ranges::any_of(
       approvals, [](const auto& approval) { return !array_at(object_in(approval), "tasks").empty(); });

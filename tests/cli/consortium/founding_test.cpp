@@ -127,6 +127,13 @@ TEST_F(Founding, adds_official_holidays_from_the_founding_year) {
   EXPECT_NE(refused.err.find("but not of 2021"), std::string::npos) << refused.err;
 }
 
+TEST_F(Founding, by_up_reports_an_unknown_year_as_a_usage_error) {
+  const CommandRun refused = run(
+      {"up", "--dir", at("net"), "--clock", "scripted", "--time", "2090-01-01", "--holidays", "official"});
+  EXPECT_EQ(refused.exit, 2);
+  EXPECT_NE(refused.err.find("but not of 2090"), std::string::npos) << refused.err;
+}
+
 TEST_F(Founding, needs_every_founder) {
   init_members();
   assemble();
