@@ -139,6 +139,7 @@ TEST_F(PlantedDecisions, are_found_if_they_backdate_a_switch) {
 
 TEST(PlantedTerms, are_found_without_a_decision) {
   testing::PlantedChain chain(proto::PROFILE_REHEARSAL, 3);
+  chain.fund("buyer", 1);  // the resumed audit needs an earlier block
   chain.plant([](Execution& execution) { write_terms(execution, default_terms()); });
   EXPECT_EQ(chain.findings(), "I36 * changed without a decision of the members");
 }
