@@ -90,7 +90,7 @@ TEST_F(Codes, E_ENCUMBERED) {
   const auto body = pledge_open_body(asset, 600'000, chain.oid("bank"),
                                      static_cast<std::int64_t>(chain.time_ms() / 1000) + kDay_s);
   chain.must(spec("provider.cdo", ledger::kRecordPledge, body, {"bank", "registrar"}));
-  refuses(spec("provider.cdo", ledger::kRecordPledge, body, {"bank", "registrar"}), "open.ppm");
+  refuses(spec("provider.cdo", ledger::kRecordPledge, body, {"bank", "registrar"}), "body.open.ppm");
 }
 
 TEST_F(Codes, E_CRED) {
