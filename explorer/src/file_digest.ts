@@ -2,12 +2,14 @@ import type { DigestNews } from "./digest_worker.ts";
 import DigestWorker from "./digest_worker.ts?worker";
 
 interface Options {
+  /** In hex. Selects HMAC-SHA-256 with this key. */
+  readonly salt?: string;
   readonly signal?: AbortSignal;
   readonly onProgress?: (bytesRead: number) => void;
 }
 
 /** The SHA-256 of a file of any size, in hex. Rejects if the file is unreadable or the signal aborts. */
-export function fileDigest(file: File, { signal, onProgress }: Options = {}): Promise<string> {
+export function fileDigest(file: File, { salt, signal, onProgress }: Options = {}): Promise<string> {
   const worker = new DigestWorker();
   return new Promise<string>((resolve, reject) => {
     const fail = () => reject(new Error(`cannot read ${file.name}`));
@@ -19,6 +21,6 @@ export function fileDigest(file: File, { signal, onProgress }: Options = {}): Pr
       else fail();
     };
     worker.onerror = fail;
-    worker.postMessage(file);
+    worker.postMessage({ file, salt });
   }).finally(() => worker.terminate());
 }

@@ -24,6 +24,7 @@ import {
   ScrollText,
   Server,
   ShieldAlert,
+  ShieldCheck,
   ShoppingCart,
   Signature,
   Store,
@@ -58,6 +59,7 @@ export const linkIcons = {
   organisations: Building2,
   titles: ScrollText,
   "regulatory-orders": ShieldAlert,
+  security: ShieldCheck,
   records: History,
   new: FilePlus,
   catalogue: Store,
@@ -76,6 +78,7 @@ const seller: Link[] = [
   ...payee,
   "data",
   "products",
+  "security",
   "assessments",
   "asset-report",
   "listings",
@@ -83,10 +86,10 @@ const seller: Link[] = [
   "licences",
   "pledges",
 ];
-const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders"];
+const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders", "security"];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
-  exchange: ["month", "members", "listings", "settlements", "deposits", "payouts", "income"],
+  exchange: ["month", "members", "listings", "settlements", "deposits", "payouts", "income", "security"],
   registrar: ["titles", "pledges", "records"],
   bank: ["deposits", "payouts", "pledges", "records"],
   regulator: supervisor,
@@ -95,7 +98,7 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   provider: seller,
   merchant: seller,
   department: [...seller, "records"],
-  buyer: ["orders", "licences", "balance"],
+  buyer: ["orders", "licences", "balance", "security"],
   assessor: [...payee, "assessments", "records"],
   broker: payee,
 };

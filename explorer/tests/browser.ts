@@ -88,14 +88,20 @@ interface ServedPages extends Pages {
   close(): Promise<void>;
 }
 
-const defaults: Answers = { "/v1/restrictions": { restrictions: [] }, "/v1/tasks": { subjects: [] } };
+const defaults: Answers = {
+  "/v1/restrictions": { restrictions: [] },
+  "/v1/tasks": { subjects: [] },
+  "/v1/duties": { duties: [], recipients: [] },
+  "/v1/subjects?prefix=recall/&view=1&limit=1000": { subjects: [] },
+};
 
 async function servePages(folder: string): Promise<ServedPages> {
   let answers: Answers = {};
   const server = createServer(async (request, response) => {
     const { url = "/" } = request;
     const path = url.split("?")[0] as string;
-    const known = answers[url] ?? answers[path] ?? defaults[path];
+    const known =
+      answers[url] ?? (url === path ? undefined : defaults[url]) ?? answers[path] ?? defaults[path];
     const answer =
       (typeof known === "function" ? known(new URLSearchParams(url.split("?")[1])) : known) ??
       (path.startsWith("/v1/") ? problem(404, "E_NOT_FOUND") : undefined);

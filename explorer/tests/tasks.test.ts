@@ -36,7 +36,9 @@ const contract = {
 };
 
 function responses(action: string, key = `contract/${id}`, rules = 3) {
-  const next = task(action, [], undefined, { milestone: 1 });
+  const recipient = /^attest_(risk|export)$/.test(action) && { client: reader, recipient: reader };
+  const scope = action.startsWith("attest_") ? { subject: asset, ...recipient } : undefined;
+  const next = task(action, [], undefined, { milestone: 1, scope });
   return responsesTo({ ...toTask({ ...subject(key, contract), tasks: [next] }, next, reader), nowMs, rules });
 }
 

@@ -20,7 +20,7 @@ interface Props {
 
 const unchanged: Translate = (message) => message;
 
-async function loadTranslator(): Promise<Translate> {
+export async function loadTranslator(): Promise<Translate> {
   if (language() === "en") return unchanged;
   return import("./chinese_errors.ts").then(
     ({ translate }) => translate,

@@ -8,6 +8,8 @@ export type NewRecord = {
     readonly body: Name;
     /** A function receives the ids, in hex, of the objects that the draft's earlier records create. */
     readonly fields: Shape<Name> | ((created: readonly string[]) => Shape<Name>);
+    /** Organisations that the form selected to sign, where the rules accept any of several. */
+    readonly signers?: readonly string[];
   };
 }[RecordBodyName];
 

@@ -52,7 +52,11 @@ export async function prepare(
   const named = [input.by, ...(input.signers ?? [])].map((one) =>
     typeof one === "string" ? anyKeyOf(one) : one,
   );
-  let demands = input.records.map((_, at) => [...named, ...(input.signersByRecord?.[at] ?? [])]);
+  let demands = input.records.map(({ signers = [] }, at) => [
+    ...named,
+    ...signers.map(anyKeyOf),
+    ...(input.signersByRecord?.[at] ?? []),
+  ]);
   let keys = await loadKeys(demands.flat());
   // An agent's key meets the rule's requirements of its principal, but not those of the principal's policy.
   const needsOwnKeys = ({ oid, met, policy }: Requirement) =>

@@ -41,14 +41,14 @@ export interface Traits {
   readonly range?: readonly [number, number];
   readonly limit?: { readonly most: number; readonly unit: "bytes" | "characters" };
   readonly format?: { readonly pattern: RegExp; readonly example: string };
-  /** Returns the error for a choice that the ledger never accepts. */
-  readonly check?: (choice: string) => string | undefined;
   readonly hexLength?: number;
   readonly withTime?: boolean;
   /** The member of a repeated group that must total 100%. */
   readonly shares?: string;
   /** The value is the text of a small file. A "new salt" can also be generated. */
   readonly file?: "text" | "salt" | "new salt";
+  /** For a salt: the path of the file whose digest it salts. */
+  readonly salts?: string;
   /** Displayed above the control, to fill in this input and its siblings. */
   readonly Assistant?: ComponentType<AssistantProps>;
 }

@@ -17,7 +17,9 @@ export async function readForm(
   try {
     const { parsed, errors } = await readValues(spec, values);
     if (Object.keys(errors).length > 0) return { errors };
-    await spec.adapter.complete?.(new Completion(spec, parsed, { ...values, ...spec.fixed }));
+    const completion = new Completion(spec, parsed, { ...values, ...spec.fixed });
+    await spec.adapter.complete?.(completion);
+    const signer = spec.adapter.signer && completion.text(spec.adapter.signer);
     // Inputs refine the kind and order of their fields. Auxiliary inputs, such as a salt, stay out of the record.
     const fields = spec.inputs.filter(
       ({ path }) => path in parsed && form.fields.some((field) => field.path === path),
@@ -25,7 +27,12 @@ export async function readForm(
     const known = Object.fromEntries(fields.map(({ path }) => [path, parsed[path] ?? ""]));
     const omitted = form.fields.filter(({ path }) => !(path in parsed));
     const body = bodyFromForm({ ...form, fields: [...fields, ...omitted] }, known, { author: by });
-    return { record: { body: form.body.name, fields: toView(form.body, body) } as NewRecord, errors };
+    const record = {
+      body: form.body.name,
+      fields: toView(form.body, body),
+      ...(signer && { signers: [signer] }),
+    };
+    return { record: record as NewRecord, errors };
   } catch (fault) {
     if (fault instanceof InputError) return { errors: { [fault.path]: fault.message } };
     if (fault instanceof ApiProblem) return { errors: { "": words().failed(fault.problem.code) } };

@@ -59,10 +59,8 @@ export function readText(input: Input, text: string, currency: string): Json {
       return readTime(plain, input.exclusive);
     case "flag":
       return plain === "true";
-    case "choice": {
-      const error = input.choices.includes(plain) ? input.check?.(plain) : say.requiredChoice;
-      return error ? refuse(error) : plain;
-    }
+    case "choice":
+      return input.choices.includes(plain) ? plain : refuse(say.requiredChoice);
     case "organisation":
       return isOrganisationCode(plain.toUpperCase()) ? plain.toUpperCase() : refuse(say.badOrganisation);
     case "object": {

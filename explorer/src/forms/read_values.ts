@@ -13,15 +13,18 @@ interface Context {
   readonly by: string;
   readonly currency: string;
   readonly errors: Record<string, string>;
+  /** By the path of the file that they salt. */
+  readonly salts: Record<string, string>;
 }
 
 const maxTextFileBytes = 1 << 20;
-const digests = new WeakMap<File, Promise<string>>();
+const digests = new WeakMap<File, { salt: string; digest: Promise<string> }>();
 
 /** Hashes each chosen file once. A failed attempt is not cached. */
-export function cachedDigest(file: File): Promise<string> {
-  const digest = digests.get(file) ?? fileDigest(file);
-  digests.set(file, digest);
+export function cachedDigest(file: File, salt = ""): Promise<string> {
+  const known = digests.get(file);
+  const digest = known?.salt === salt ? known.digest : fileDigest(file, { salt });
+  digests.set(file, { salt, digest });
   digest.catch(() => digests.delete(file));
   return digest;
 }
@@ -33,7 +36,11 @@ export async function readValues(
 ): Promise<{ parsed: JsonObject; errors: Errors }> {
   const values = { ...entered, ...spec.fixed };
   const currency = await currencyOf(spec, values);
-  const context: Context = { by: spec.by, currency: currency ?? "CNY", errors: {} };
+  const context: Context = { by: spec.by, currency: currency ?? "CNY", errors: {}, salts: {} };
+  for (const input of activeInputs(spec.inputs, values)) {
+    const salt = input.salts && (await readOne(input, values[input.path], input.path, context));
+    if (salt) context.salts[input.salts] = String(salt);
+  }
   const parsed = await readGroup(spec.inputs, values, "", context);
   // The fallback serves only to find other errors: an amount is never converted in a guessed currency.
   const object = spec.inputs.find(({ kind }) => kind === "object");
@@ -97,7 +104,7 @@ async function readOne(
     return readGroup(input.members, isGroup(value) ? value : {}, `${position}.`, context);
   try {
     if (isBlank(value)) refuse(missing(input));
-    if (value instanceof File) return await readFile(input, value);
+    if (value instanceof File) return await readFile(input, value, context.salts[position]);
     return typeof value === "string" ? readText(input, value, context.currency) : (value as Json);
   } catch (fault) {
     if (!(fault instanceof InputError)) throw fault;
@@ -111,12 +118,12 @@ function missing({ kind, source, file }: Input): string {
   return file || kind === "digest" ? words().requiredFile : words().required;
 }
 
-async function readFile(input: Input, file: File): Promise<Json> {
+async function readFile(input: Input, file: File, salt: string | undefined): Promise<Json> {
   const unreadable = () => refuse(words().badFile);
   if (input.file) {
     const text = (await file.slice(0, maxTextFileBytes).text().catch(unreadable)).trim();
     return input.file === "text" || /^[0-9a-f]{64}$/.test(text) ? text : refuse(words().badSalt);
   }
-  const digest = await cachedDigest(file).catch(unreadable);
-  return { suite: 1, digest };
+  const digest = await cachedDigest(file, salt).catch(unreadable);
+  return { suite: 1, salted: Boolean(salt), digest };
 }

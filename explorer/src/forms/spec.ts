@@ -7,6 +7,7 @@ import { controlAdapters } from "./kinds/controls.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
+import { securityAdapters } from "./kinds/security.ts";
 import { titleAdapters } from "./kinds/titles.ts";
 import { tradeAdapters } from "./kinds/trade.ts";
 import type { Input, InputSet } from "./model.ts";
@@ -31,6 +32,7 @@ export interface FormSpec extends InputSet {
 const adapters = {
   ...titleAdapters,
   ...assessmentAdapters,
+  ...securityAdapters,
   ...tradeAdapters,
   ...moneyAdapters,
   ...memberAdapters,

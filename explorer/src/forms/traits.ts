@@ -15,7 +15,6 @@ import {
   sizeClasses,
   stoppableTypes,
 } from "./sources.ts";
-import { words } from "./words.ts";
 
 const format = (pattern: RegExp, example: string): Traits => ({ format: { pattern, example } });
 const bytes = (most: number): Traits => ({ limit: { most, unit: "bytes" } });
@@ -74,10 +73,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   standards: { ...bytes(40), sorted: true },
 
   grade: { range: [1, 5], prominent: true },
-  personal_information: {
-    prominent: true,
-    check: (choice) => (choice === "none" || choice === "anonymised" ? undefined : words().personalData),
-  },
+  personal_information: { prominent: true },
   acceptance_days: { range: [1, 90] },
   onward_depth: { range: [0, 4] },
   data_subjects_bucket: { source: sizeClasses },
@@ -92,12 +88,6 @@ export const traits: Readonly<Record<string, Traits>> = {
   "reject.findings": { required: true },
   "milestones.trigger": { default: "delivery", hidden: true },
   ...each("milestones.n report.milestones.due_s size_bytes model", { hidden: true, required: false }),
-  ...each("seize.right seize.amount_minor", { prominent: true }),
-  "seize.ppm": { prominent: true, when: ({ right }) => Boolean(right) },
-  ...each("seize.exchange seize.currency", {
-    required: true,
-    when: ({ amount_minor }) => Boolean(amount_minor),
-  }),
   "sources.asset": { when: ({ how }) => how === "derived" },
   ...each("milestone quantity weight_ppm upto_minor upheld refused confidential", {
     prominent: true,

@@ -61,7 +61,6 @@ export const words = inBothLanguages(
     badKey: "Cannot open this key. Check the file and its passphrase.",
     badLastFour: "These digits do not appear in the account number. Check both.",
     noteOrEvidence: "Enter a note, or choose a file as evidence.",
-    personalData: "Data with personal information cannot be registered. Anonymise it first.",
     signers: "Additional signers",
     signersHint:
       "For example, the co-holders who make up a majority. Required signers are added automatically.",
@@ -169,7 +168,6 @@ export const words = inBothLanguages(
     badKey: "无法打开密钥，请检查文件和口令。",
     badLastFour: "账号中没有这四位，请核对。",
     noteOrEvidence: "请填写说明，或选择证明材料。",
-    personalData: "含个人信息的数据不能登记，请先作匿名化处理。",
     signers: "其他签署方",
     signersHint: "例如构成多数份额的共同权利人。必须签署的机构会自动加入。",
     duplicate: "此项重复，请移除其中一项。",

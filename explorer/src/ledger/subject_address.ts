@@ -10,6 +10,7 @@ const customPages = new Map([
   ["contract", "deal"],
   ["event", "sale"],
   ["approval", "inbox"],
+  ["reg_order", "regulatory-orders"],
   ["pledge", "pledge"],
   ["certificate", "certificate"],
   ["trade_certificate", "certificate"],

@@ -47,6 +47,7 @@ export const pages: Readonly<Record<string, Page>> = {
   "regulator-home": () => import("../pages/regulator-home/RegulatorHome.tsx"),
   "regulatory-orders": () => import("../pages/regulatory-orders/RegulatoryOrders.tsx"),
   sale: () => import("../pages/sale/Sale.tsx"),
+  security: () => import("../pages/security/Security.tsx"),
   sell: () => import("../pages/sell/Sell.tsx"),
   settings: () => import("../pages/settings/Settings.tsx"),
   settlements: () => import("../pages/month/Settlements.tsx"),

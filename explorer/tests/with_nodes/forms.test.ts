@@ -109,7 +109,7 @@ describe.skipIf(!chromiumPath || !program)(
         "Enter a value.",
         "Choose a file.",
         "Enter a whole number from 1 to 5.",
-        expect.stringContaining("Anonymise it first"),
+        "Choose a file.", // the salt
       ]);
       expect(await barriers(page)).toEqual([]);
 

@@ -41,7 +41,13 @@ export function Control({ input, value, siblings, by, onChange, ...control }: Pr
     );
   if (kind === "digest" || input.file)
     return (
-      <FileControl {...control} value={value} onChange={onChange} offersSalt={input.file === "new salt"} />
+      <FileControl
+        {...control}
+        value={value}
+        onChange={onChange}
+        offersSalt={input.file === "new salt"}
+        salted={siblings[input.salts ?? ""]}
+      />
     );
   if (input.kind === "choice")
     return (

@@ -12,14 +12,17 @@ interface Props extends ControlProps {
   readonly value: Value;
   readonly onChange: (file: File | "") => void;
   readonly offersSalt?: boolean;
+  /** A new salt is named after this file, as the command line expects. */
+  readonly salted?: Value;
 }
 
-export function FileControl({ value, onChange, offersSalt, ...control }: Props) {
+export function FileControl({ value, onChange, offersSalt, salted, ...control }: Props) {
   const say = words();
   const name = value instanceof File ? value.name : value && say.recordedFile;
   const createSalt = () => {
     const text = `${toHex(crypto.getRandomValues(new Uint8Array(32)))}\n`;
-    const file = new File([text], `circula-${Date.now()}.salt`);
+    const stem = salted instanceof File ? salted.name : `circula-${Date.now()}`;
+    const file = new File([text], `${stem}.salt`);
     downloadText(file.name, "application/octet-stream", text);
     onChange(file);
   };

@@ -30,7 +30,7 @@ const words = inBothLanguages(
 type Inputs = Readonly<Record<string, Partial<Input>>>;
 
 const isProduct = (values: Values) => textOf(values["scope.subject"]).trim().startsWith("pd-");
-const version = () => ({ when: isProduct, prominent: true, hint: words().latest });
+export const version = () => ({ when: isProduct, prominent: true, hint: words().latest });
 const client = () => ({ prominent: true, hint: words().client });
 
 async function fillVersion(body: Completion): Promise<void> {
@@ -41,18 +41,20 @@ async function fillVersion(body: Completion): Promise<void> {
   );
 }
 
+export async function holdersOf(title: string): Promise<Set<string | undefined>> {
+  const tables = await Promise.all(
+    ["H", "U", "O"].map((right) => lookUp<Shape<"RightState">>(`right/${title}/${right}`)),
+  );
+  return new Set(tables.flatMap((table) => table?.holders ?? []).map(({ oid }) => oid));
+}
+
 const fillClient = (body: Completion) =>
   body.fill("/scope.client", async () => {
-    const tables = await Promise.all(
-      ["H", "U", "O"].map((right) =>
-        lookUp<Shape<"RightState">>(`right/${body.text("/scope.subject")}/${right}`),
-      ),
-    );
-    const [only, ...others] = new Set(tables.flatMap((table) => table?.holders ?? []).map(({ oid }) => oid));
+    const [only, ...others] = await holdersOf(body.text("/scope.subject"));
     return only && others.length === 0 ? only : body.refuse("/scope.client", words().chooseClient);
   });
 
-const issuing = (inputs: () => Inputs, complete: Adapter["complete"] = fillVersion): Adapter => ({
+export const issuing = (inputs: () => Inputs, complete: Adapter["complete"] = fillVersion): Adapter => ({
   inputs: () => ({ "/to_s": { hint: words().longest }, ...inputs() }),
   complete,
 });

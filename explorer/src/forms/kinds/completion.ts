@@ -16,6 +16,8 @@ export interface Adapter {
   /** Initial values in the API's JSON view, given the selected object or, if the form has none, the author. */
   prefill?(id: string): Promise<object | undefined>;
   complete?(body: Completion): void | Promise<void>;
+  /** An auxiliary input that names a further signer. */
+  readonly signer?: string;
 }
 
 export type Adapters = Partial<Record<FormKind, Adapter>>;

@@ -1,10 +1,12 @@
 import type { Answer, JsonObject, Shape } from "circula";
 import { ask } from "../../api.ts";
+import { isPersonal } from "../../ledger/security/protection.ts";
 import { lookUp } from "../lookup.ts";
 import { wholePpm } from "../numbers.ts";
 import { objects } from "../sources.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, computed, prominent, sum } from "./completion.ts";
+import { saltInput } from "./security.ts";
 
 const allRights = ["holding", "use", "operation"];
 
@@ -13,6 +15,11 @@ const equalShare = (at: number, count: number) =>
   wholePpm / BigInt(count) + (at === 0 ? wholePpm % BigInt(count) : 0n);
 
 const application: Adapter = {
+  inputs: () => ({
+    "/salt": saltInput("description.content", (values) =>
+      isPersonal(values["description.personal_information"]),
+    ),
+  }),
   complete: (body) => body.fill("size_bytes", () => body.file("content")?.size),
 };
 

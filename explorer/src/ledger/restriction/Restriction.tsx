@@ -18,7 +18,7 @@ export function RestrictionNotice({ of: restriction }: { of: Restriction }) {
         <RestrictionCause of={restriction} />
       </p>
       <p class="quiet">
-        {freeze && [<a href={to("object", "reg_order", freeze.reg_order)}>{say.order}</a>, " · "]}
+        {freeze && [<a href={to("regulatory-orders", freeze.reg_order)}>{say.order}</a>, " · "]}
         {say.unverified}
       </p>
       {!freeze && (
@@ -38,10 +38,18 @@ export function RestrictionCause({ of: { code, freeze } }: { of: Restriction }) 
     <Organisation oid={freeze.regulator} />,
     <TitleName id={freeze.target} />,
     freeze.inherited,
+    freeze.recall ? say.hasRecalled : say.hasFrozen,
   );
 }
 
-export function RestrictionBadge({ isFrozen }: { isFrozen: boolean }) {
+export function RestrictionBadge({
+  isFrozen,
+  isRecalled,
+}: {
+  isFrozen: boolean;
+  isRecalled: boolean | undefined;
+}) {
+  if (isRecalled) return <Badge tone="down">{words().recalled}</Badge>;
   return <Badge tone={isFrozen ? "frozen" : "warning"}>{isFrozen ? words().frozen : words().blocked}</Badge>;
 }
 
@@ -52,5 +60,7 @@ export function RestrictionMark({ subject, children }: { subject: string; childr
   if (problem) return <span class="quiet">{say.unknown}</span>;
   if (!value) return null;
   if (!value.found) return <>{children}</>;
-  return <RestrictionBadge isFrozen={value.found.freeze !== undefined} />;
+  return (
+    <RestrictionBadge isFrozen={value.found.freeze !== undefined} isRecalled={value.found.freeze?.recall} />
+  );
 }

@@ -6,13 +6,16 @@ type Part = ComponentChildren;
 export const words = inBothLanguages(
   {
     frozen: "Frozen",
+    recalled: "Recalled",
+    hasFrozen: "has frozen",
+    hasRecalled: "has recalled",
     blocked: "Sale blocked",
     unknown: "Status unavailable",
     details: "Details",
-    frozenBy: (regulator: Part, target: Part, isSource: boolean): Part => [
+    frozenBy: (regulator: Part, target: Part, isSource: boolean, verb: string): Part => [
       "Sales are currently blocked: ",
       regulator,
-      isSource ? " has frozen the source " : " has frozen ",
+      isSource ? ` ${verb} the source ` : ` ${verb} `,
       target,
       isSource ? " and all products made from it." : ".",
     ],
@@ -28,13 +31,16 @@ export const words = inBothLanguages(
   },
   {
     frozen: "已冻结",
+    recalled: "已召回",
+    hasFrozen: "已冻结",
+    hasRecalled: "已召回",
     blocked: "不可交易",
     unknown: "状态未知",
     details: "详情",
-    frozenBy: (regulator, target, isSource) => [
+    frozenBy: (regulator, target, isSource, verb) => [
       "目前不可交易：",
       regulator,
-      isSource ? "已冻结数据来源" : "已冻结",
+      isSource ? `${verb}数据来源` : verb,
       target,
       isSource ? "及其全部衍生产品。" : "。",
     ],

@@ -23,7 +23,13 @@ export const words = inBothLanguages(
     details: "Details",
     amount: "Amount",
     balance: "Balance",
-    view: { sale: "View sale", contract: "View contract", payout: "View payout", deposit: "View deposit" },
+    view: {
+      seizure: "View seizure",
+      sale: "View sale",
+      contract: "View contract",
+      payout: "View payout",
+      deposit: "View deposit",
+    },
     causes: {
       funds_in: "Deposit",
       deposit_corrected: "Deposit correction",
@@ -61,7 +67,13 @@ export const words = inBothLanguages(
     details: "详情",
     amount: "金额",
     balance: "余额",
-    view: { sale: "查看交易", contract: "查看合同", payout: "查看出金", deposit: "查看入金" },
+    view: {
+      seizure: "查看强制划转",
+      sale: "查看交易",
+      contract: "查看合同",
+      payout: "查看出金",
+      deposit: "查看入金",
+    },
     causes: {
       funds_in: "入金",
       deposit_corrected: "入金更正",

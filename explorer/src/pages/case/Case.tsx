@@ -8,6 +8,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
@@ -18,7 +19,7 @@ import { wordFor } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ProofsNote } from "../../proof/AllProofs.tsx";
 import { useProofs } from "../../proof/use_proofs.ts";
-import { FreezeButton } from "../regulatory-orders/buttons.tsx";
+import { TitleOrderButtons } from "../regulatory-orders/buttons.tsx";
 import { isActive } from "../regulatory-orders/orders.ts";
 import { TitleBadges } from "../title/TitleBadges.tsx";
 import { words as titleWords, typeName } from "../title/words.ts";
@@ -38,7 +39,8 @@ import { proofsOf } from "./proofs.ts";
 import { Derived, Titles } from "./Titles.tsx";
 import { words } from "./words.ts";
 
-const tabs = ["overview", "money", "contracts", "timeline"] as const;
+const Recipients = lazy(() => import("../../ledger/security/Recipients.tsx"));
+const allTabs = ["overview", "money", "contracts", "recipients", "timeline"] as const;
 
 type View = Pick<PageProps, "query" | "who"> & { readonly search: string };
 
@@ -84,7 +86,8 @@ function Matches({ ids }: { ids: readonly string[] }) {
 
 function CaseFile({ record, search, query, who }: View & { record: CaseRecord }) {
   const say = words();
-  const { id, titles, made, deals, orders, duties } = record;
+  const { id, titles, made, deals, orders, duties, recipients } = record;
+  const tabs = allTabs.filter((one) => one !== "recipients" || recipients);
   const proofs = useMemo(() => proofsOf(record), [record]);
   const found = useProofs(proofs);
   const tab = tabs.find((one) => one === query.get("tab")) ?? "overview";
@@ -97,7 +100,7 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <Button icon={Printer} onClick={() => print()}>
         {titleWords().print}
       </Button>
-      <FreezeButton title={id} activeOrders={first?.standing.entries.reg_orders ?? []} who={who} />
+      <TitleOrderButtons title={id} activeOrders={first?.standing.entries.reg_orders ?? []} who={who} />
       <DownloadCase of={record} found={found} wanted={proofs.length} />
       <p class="actions-note quiet">{say.downloadHint}</p>
     </>
@@ -144,6 +147,11 @@ function CaseFile({ record, search, query, who }: View & { record: CaseRecord })
       <div class={tab === "contracts" ? "stack" : "stack print-only"}>
         <Contracts of={record} />
       </div>
+      {recipients && (
+        <div class={tab === "recipients" ? "stack" : "stack print-only"}>
+          <Recipients of={recipients} reader={who?.oid} />
+        </div>
+      )}
       <div class={tab === "timeline" ? "stack" : "stack print-only"}>
         <Events of={record} />
       </div>

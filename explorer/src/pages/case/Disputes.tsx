@@ -1,6 +1,7 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
@@ -14,6 +15,8 @@ import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { byName } from "./by_name.ts";
 import type { CaseRecord, Objection } from "./load.ts";
 import { words } from "./words.ts";
+
+const Seizures = lazy(() => import("../regulatory-orders/Seizures.tsx"));
 
 /** Objections and regulatory orders, including those that have ended. */
 export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undefined }) {
@@ -50,6 +53,7 @@ export function Disputes({ of: record, who }: { of: CaseRecord; who: Who | undef
   return (
     <>
       <OrderTable orders={orders} who={who} file={`orders-${id}`} csv={() => ordersCsv(record)} />
+      {record.seizures.length > 0 && <Seizures of={record.seizures} orders={orders} />}
       <Table
         caption={say.objections}
         columns={columns}

@@ -6,7 +6,7 @@ import { csvHeadings } from "../../csv/headings.ts";
 import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
-import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { actionLabel, taskName } from "../../ledger/deal/words.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { isoMoment, shortDay } from "../../time.ts";
@@ -32,11 +32,7 @@ export function OpenTable({ cases, ...rest }: Props) {
     {
       title: say.duty,
       show: ({ id, next, isForReader }) =>
-        isForReader ? (
-          <a href={taskAddress(id, next.action)}>{taskName(next.action)}</a>
-        ) : (
-          taskName(next.action)
-        ),
+        isForReader ? <a href={addressOfTask(id, next)}>{taskName(next.action)}</a> : taskName(next.action),
       text: ({ next }) => actionLabel(next.action),
       csv: ({ next }) => releasedLabel(csvLabels().caseActions, next.action) ?? actionLabel(next.action),
     },

@@ -17,7 +17,15 @@ export interface CaseEvent {
 }
 
 /** Oldest first. */
-export function eventsOf({ titles, made, deals, objections, orders, money }: CaseRecord): CaseEvent[] {
+export function eventsOf({
+  titles,
+  made,
+  deals,
+  objections,
+  orders,
+  money,
+  recipients = [],
+}: CaseRecord): CaseEvent[] {
   const events: CaseEvent[] = [
     ...titles.flatMap(titleEvents),
     ...made.map(({ id, maker, history }) => event(timeOf(history.rows[0]), "made", id, maker)),
@@ -36,13 +44,19 @@ export function eventsOf({ titles, made, deals, objections, orders, money }: Cas
       if (status === "open" || status === "unspecified") return [opened];
       return [opened, event(timeOf(history.rows.at(-1)), status, subject, decided_by)];
     }),
-    ...orders.flatMap(({ fields }) => {
+    ...recipients.flatMap(({ duties, title, recipient }) =>
+      // One erasure can fulfil several duties.
+      Array.from(new Set(duties.flatMap(({ done_ms }) => done_ms ?? [])), (ms) =>
+        event(Number(ms), "erased", title, recipient),
+      ),
+    ),
+    ...orders.flatMap(({ fields, recall }) => {
       const { regulator, freeze, from_s, lifted_at_s, lifted_by } = fields;
       const about = freeze.subject ?? "";
-      const given = event(Number(from_s) * 1000, "ordered", about, regulator);
+      const given = event(Number(from_s) * 1000, recall ? "recalled" : "ordered", about, regulator);
       return lifted_at_s === "0"
         ? [given]
-        : [given, event(Number(lifted_at_s) * 1000, "lifted", about, lifted_by)];
+        : [given, event(Number(lifted_at_s) * 1000, recall ? "recallLifted" : "lifted", about, lifted_by)];
     }),
   ];
   return events.sort((a, b) => a.ms - b.ms);
@@ -59,9 +73,15 @@ function titleEvents({ register }: CaseTitle): CaseEvent[] {
     rights.flatMap(({ changes }) =>
       changes
         .filter(({ step }) => step !== "opened")
-        .map(({ entry, timeMs, from, to }) => [
+        .map(({ entry, step, timeMs, from, to }) => [
           entry,
-          event(Number(timeMs), "moved", id, from ?? "", ...to.map(({ oid }) => oid)),
+          event(
+            Number(timeMs),
+            step === "seized" ? step : "moved",
+            id,
+            from ?? "",
+            ...to.map(({ oid }) => oid),
+          ),
         ]),
     ),
   );

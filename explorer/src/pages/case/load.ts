@@ -8,8 +8,11 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import { loadRecipients, type Recipient } from "../../ledger/security/duties.ts";
+import { subjectFields } from "../../ledger/subject_fields.ts";
 import { type KnownTitle, readTitle, stateOf } from "../../ledger/titles.ts";
-import type { Order } from "../regulatory-orders/orders.ts";
+import { sessionToken } from "../../session.ts";
+import { loadSeizures, type Order, type Seizure, withRecalls } from "../regulatory-orders/orders.ts";
 import { type Register, readRegister, titleName } from "../title/register.ts";
 import { type Standing, standingAt } from "../title/standing.ts";
 import { itemsMax, loadEach } from "./load_each.ts";
@@ -43,7 +46,10 @@ export interface CaseRecord {
   readonly made: readonly Made[];
   readonly deals: readonly Deal[];
   readonly objections: readonly Objection[];
-  readonly orders: readonly Subject<Order["fields"]>[];
+  readonly orders: readonly (Subject<Order["fields"]> & Order)[];
+  readonly seizures: readonly Seizure[];
+  /** Undefined without a session, and before rules 3. */
+  readonly recipients: readonly Recipient[] | undefined;
   readonly money: CaseMoney;
   readonly duties: readonly TaskSubject<CommonFields>[];
   readonly isTruncated: boolean;
@@ -81,7 +87,9 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     readMoney(deals, ofKind("agreement"), signal),
     loadEach(covered, (of) => loadTasks({ of, kind: "asset,product,objection,title_request" }, signal)),
   ]);
+  const { seizures, recipients } = await readEnforcement(registers, orders, signal);
   const names = await namesOf([
+    ...(recipients ?? []).map(({ recipient }) => recipient),
     ...registers.flatMap((register) => [...register.names.keys()]),
     ...made.map(({ maker }) => maker),
     ...deals.flatMap(({ fields }) => [fields.seller, fields.buyer]),
@@ -97,13 +105,25 @@ export async function readCase(ids: readonly string[], signal: AbortSignal): Pro
     made,
     deals,
     objections,
-    orders,
+    orders: await withRecalls(orders, signal),
+    seizures,
+    recipients,
     money,
     duties: distinct(duties.flat()),
     isTruncated: isTruncated || [contracts, filed, orderIds].some(({ length }) => length > itemsMax),
     nameOf: (id) => names.get(id) ?? id,
     nowMs,
   };
+}
+
+async function readEnforcement(titles: readonly Register[], orders: readonly Order[], signal: AbortSignal) {
+  if (!sessionToken() || !(await subjectFields("config/terms", signal)))
+    return { seizures: [], recipients: undefined };
+  const [seizures, recipients] = await Promise.all([
+    loadEach(orders, (order) => loadSeizures(order, signal)),
+    loadEach(titles, ({ registered }) => loadRecipients(registered.subject, signal)),
+  ]);
+  return { seizures: seizures.flat(), recipients: distinct(recipients.flat()) };
 }
 
 export function distinct<Item extends { subject: string }>(items: readonly Item[]): Item[] {

@@ -4,10 +4,10 @@ import type { JsonObject } from "circula";
 import { askForText } from "../../api.ts";
 import type { History } from "../../ledger/history.ts";
 import { momentsOf, namedIn } from "../../proof/details.ts";
-import { agreesWith, isSame } from "../../proof/same.ts";
+import { isSame } from "../../proof/same.ts";
 import type { ProofState } from "../../proof/use_proof.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
-import { historiesOf, historyProof } from "../title/proofs.ts";
+import { historiesOf, historyProof, valueProof } from "../title/proofs.ts";
 import type { CaseRecord } from "./load.ts";
 import { distinct } from "./load.ts";
 import type { GuaranteePosting } from "./money.ts";
@@ -16,6 +16,8 @@ export function proofsOf(record: CaseRecord): Checkable[] {
   const { agreements, sales, guarantees } = record.money;
   const values = [
     ...record.orders,
+    ...record.orders.flatMap(({ recall }) => recall ?? []),
+    ...record.seizures,
     ...record.deals,
     ...agreements,
     ...agreements.flatMap(({ terms }) => terms.filter((one) => one !== undefined)),
@@ -23,7 +25,7 @@ export function proofsOf(record: CaseRecord): Checkable[] {
   ];
   return [
     ...historiesIn(record).map(historyProof),
-    ...values.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) })),
+    ...values.map(valueProof),
     ...guarantees.map(guaranteeProof),
   ];
 }

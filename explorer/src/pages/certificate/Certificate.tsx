@@ -139,6 +139,7 @@ function verdictOf({ certificate: { fields }, restriction, nowMs }: Shown): Verd
   const until = lastValid(fields.valid_to_s);
   if (fields.revoked) return ["down", say.invalid, say.revoked(dayOf(fields.revoked_at_s))];
   if (BigInt(nowMs) / 1000n >= BigInt(fields.valid_to_s)) return ["down", say.expired, say.wasValid(until)];
+  if (restriction?.freeze?.recall) return ["down", say.recalled, say.titleRecalled];
   if (restriction?.freeze)
     return ["frozen", say.frozen, restriction.freeze.inherited ? say.sourceFrozen : say.titleFrozen];
   if (restriction) return ["warning", say.blocked, say.cannotBeSold];

@@ -26,6 +26,8 @@ export const words = inBothLanguages(
     invalid: "No longer valid",
     revoked: (on: string) => `This certificate was revoked or deregistered on ${on}.`,
     frozen: "Frozen",
+    recalled: "Recalled",
+    titleRecalled: "This data cannot be sold, and its recipients must erase it.",
     titleFrozen: "This title cannot be sold or transferred. Its certificate remains valid.",
     sourceFrozen:
       "This title is frozen through its source and cannot be sold. Its certificate remains valid.",
@@ -75,6 +77,8 @@ export const words = inBothLanguages(
     invalid: "凭证已失效",
     revoked: (on) => `本凭证已于${on}撤销或注销。`,
     frozen: "已冻结",
+    recalled: "已召回",
+    titleRecalled: "本数据不得出售，接收方须予以删除。",
     titleFrozen: "本产权不得出售或转让。登记凭证仍然有效。",
     sourceFrozen: "本产权已随其数据来源被冻结，不可交易。登记凭证仍然有效。",
     blocked: "不可交易",

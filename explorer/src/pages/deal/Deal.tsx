@@ -10,9 +10,10 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { quantityText } from "../../ledger/deal/quantity.ts";
-import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { MissingFilings } from "../../ledger/security/MissingFilings.tsx";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
@@ -79,7 +80,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
               </Button>
             )}
             {own && (
-              <Button kind="primary" href={taskAddress(own.id, own.action, own.milestone)}>
+              <Button kind="primary" href={addressOfTask(own.id, own)}>
                 {taskName(own.action)}
               </Button>
             )}
@@ -90,6 +91,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
       {[...new Set([own, tasks[0]])].map(
         (task) => task && <NextAction task={task} reader={reader} milestones={milestones.length} />,
       )}
+      <MissingFilings tasks={tasks.filter((task) => task !== own)} reader={reader} />
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
       <Columns side={<History deal={deal} />}>
         <Summary deal={deal} />

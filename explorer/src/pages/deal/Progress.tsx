@@ -3,6 +3,7 @@ import { Stepper } from "../../components/Stepper.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import type { Next } from "../../ledger/deal/next.ts";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
+import { missingText } from "../../ledger/security/words.ts";
 import { lastMoment } from "../../time.ts";
 import { words } from "./words.ts";
 
@@ -43,7 +44,13 @@ export function NextAction({ task, reader, milestones }: { task: Next; reader: s
       {say.responsible(<Actors of={task} reader={reader} />)}
       {due_ms && (overdue ? say.wasDue : say.due)(lastMoment(Number(due_ms)))}
       {otherwise && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
-      {blocked && <p>{blocked.code === "E_FROZEN" ? say.frozen : say.blockedBy(blocked.detail)}</p>}
+      {blocked && (
+        <p>
+          {blocked.code === "E_FROZEN"
+            ? say.frozen
+            : say.blockedBy(missingText(blocked.code) ?? blocked.detail)}
+        </p>
+      )}
     </Banner>
   );
 }

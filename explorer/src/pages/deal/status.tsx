@@ -5,7 +5,7 @@ import type { Tone } from "../../components/tone.ts";
 import { UserText } from "../../components/UserText.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { titleSubject, useName } from "../../ledger/names.ts";
 import { wordFor } from "../../ledger/words.ts";
@@ -61,11 +61,7 @@ export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reade
   const say = words();
   return (
     <>
-      {own ? (
-        <a href={taskAddress(own.id, own.action, own.milestone)}>{taskName(own.action)}</a>
-      ) : (
-        taskName(task.action)
-      )}{" "}
+      {own ? <a href={addressOfTask(own.id, own)}>{taskName(own.action)}</a> : taskName(task.action)}{" "}
       {task.overdue && <Badge tone="overdue">{say.overdue}</Badge>}
       {task.blocked && <Badge tone="warning">{say.blocked}</Badge>}
       <div class="quiet">

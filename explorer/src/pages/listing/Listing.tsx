@@ -67,7 +67,10 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
         title={<UserText text={product.title ?? id} />}
         status={
           restriction ? (
-            <RestrictionBadge isFrozen={restriction.freeze !== undefined} />
+            <RestrictionBadge
+              isFrozen={restriction.freeze !== undefined}
+              isRecalled={restriction.freeze?.recall}
+            />
           ) : (
             <Status of={status} />
           )

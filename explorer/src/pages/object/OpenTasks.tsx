@@ -5,7 +5,7 @@ import { Late } from "../../components/Late.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { Actors } from "../../ledger/deal/Actors.tsx";
 import { byDeadline, type Next, type TaskSubject } from "../../ledger/deal/next.ts";
-import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { lastMoment } from "../../time.ts";
@@ -30,14 +30,14 @@ export function OpenTasks({ subject, reader }: { subject: string; reader: string
   const columns: Column<Row>[] = [
     {
       title: say.task,
-      show: ({ id, action, milestone, actors, blocked }) => (
+      show: (task) => (
         <>
-          {reader && actors.includes(reader) ? (
-            <a href={taskAddress(id, action, milestone)}>{taskName(action)}</a>
+          {reader && task.actors.includes(reader) ? (
+            <a href={addressOfTask(task.id, task)}>{taskName(task.action)}</a>
           ) : (
-            taskName(action)
+            taskName(task.action)
           )}{" "}
-          {blocked && <Badge tone="warning">{say.blocked}</Badge>}
+          {task.blocked && <Badge tone="warning">{say.blocked}</Badge>}
         </>
       ),
     },

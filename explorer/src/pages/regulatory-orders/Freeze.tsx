@@ -3,29 +3,30 @@ import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
-import { Facts } from "../../components/Facts.tsx";
-import { Section } from "../../components/Layout.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
-import { UserText } from "../../components/UserText.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
 import { isRegulator } from "../../ledger/access.ts";
-import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { useLoaded } from "../../loaded.ts";
 import { itemsMax } from "../case/load_each.ts";
 import { countDerived } from "../title/derived.ts";
-import { Target } from "./OrderTable.tsx";
-import type { Order } from "./orders.ts";
+import { OrderFacts } from "./OrderTable.tsx";
+import { loadOrder } from "./orders.ts";
 import { words } from "./words.ts";
 
-/** Freezes the title in the address, or lifts the regulatory order in it. */
-export default membersOnly(({ path: [id], who }) => {
+/** "#/freeze/TITLE[/recall]" freezes or recalls a title. "#/freeze/ORDER[/seize]" lifts an order or seizes under it. */
+export default membersOnly(({ path: [id, action], who }) => {
   const say = words();
   if (!isRegulator(who)) return <PageHeader title={say.regulatorsOnly} actions={<Onward />} />;
   if (!id)
     return <PageHeader title={say.freeze} actions={<Button href={to("titles")}>{say.chooseTitle}</Button>} />;
-  return id.startsWith("ro-") ? <LiftForm id={id} by={who.oid} /> : <FreezeForm id={id} by={who.oid} />;
+  return id.startsWith("ro-") ? (
+    <OrderForm id={id} by={who.oid} kind={action === "seize" ? action : "unfreeze"} />
+  ) : (
+    <FreezeForm id={id} by={who.oid} kind={action === "recall" ? action : "freeze"} />
+  );
 });
 
 interface Props {
@@ -33,7 +34,7 @@ interface Props {
   readonly by: string;
 }
 
-function FreezeForm({ id, by }: Props) {
+function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
   const say = words();
   const title = useLoaded(
     (signal) => ask<Subject<object>>(`/v1/subjects/${titleSubject(id)}`, { signal }),
@@ -42,24 +43,24 @@ function FreezeForm({ id, by }: Props) {
   const derived = useLoaded((signal) => countDerived(id, signal), [id]).value;
   const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
   const hints = {
-    "freeze.with_products": derived === 0 ? say.noDerived : counted + say.stayOnSale,
-    "freeze.document": say.required,
+    [`${kind}.with_products`]: derived === 0 ? say.noDerived : counted + say.stayOnSale,
+    [`${kind}.document`]: say.required,
   };
   const labels = {
-    "freeze.with_products": say.includeProducts,
-    "freeze.reason": say.reason,
-    "freeze.document": say.document,
+    [`${kind}.with_products`]: kind === "recall" ? say.recallProducts : say.includeProducts,
+    [`${kind}.reason`]: say.reason,
+    [`${kind}.document`]: say.document,
   };
   return (
     <Answer of={title}>
       {({ id }) => (
         <>
-          <PageHeader title={say.freeze}>{say.freezeEffect}</PageHeader>
+          <PageHeader title={say[kind]}>{say[`${kind}Effect`]}</PageHeader>
           <RecordForm
-            kind="freeze"
+            kind={kind}
             by={by}
             title={<TitleName id={id} />}
-            fixed={{ "freeze.subject": id }}
+            fixed={{ [`${kind}.subject`]: id }}
             only={Object.keys(labels)}
             labels={labels}
             hints={hints}
@@ -72,35 +73,54 @@ function FreezeForm({ id, by }: Props) {
   );
 }
 
-function LiftForm({ id, by }: Props) {
+function OrderForm({ id, by, kind }: Props & { kind: "unfreeze" | "seize" }) {
   const say = words();
-  const loaded = useLoaded((signal) => ask<Order>(`/v1/subjects/reg_order/${id}`, { signal }), [id]);
   return (
-    <Answer of={loaded}>
-      {(order) => (
-        <>
-          <PageHeader title={say.lift} context={<a href={to("regulatory-orders")}>{say.title}</a>} />
-          <div class="narrow">
-            <Section>
-              <Facts
-                rows={[
-                  [say.target, <Target of={order} />],
-                  [say.regulator, <Organisation oid={order.fields.regulator} />],
-                  [say.reason, <UserText text={order.fields.freeze.reason ?? ""} />],
-                ]}
-              />
-            </Section>
-          </div>
-          <RecordForm
-            kind="unfreeze"
-            by={by}
-            fixed={{ "unfreeze.reg_order": order.id }}
-            labels={{ "unfreeze.reason": say.liftReason }}
-            actions={<Button href={returnAddress(order.fields.freeze.subject)}>{say.cancel}</Button>}
-            onward={<Onward title={order.fields.freeze.subject} />}
-          />
-        </>
-      )}
+    <Answer of={useLoaded((signal) => loadOrder(id, signal), [id])}>
+      {(order) => {
+        const { subject } = order.fields.freeze;
+        const property = subject ? "seize.right" : "seize.amount_minor";
+        const form =
+          kind === "seize"
+            ? {
+                only: [
+                  "seize.from",
+                  property,
+                  "seize.ppm",
+                  "seize.exchange",
+                  "seize.currency",
+                  "seize.to",
+                  "seize.document",
+                ],
+                required: [property],
+                labels: { "seize.document": say.document },
+              }
+            : { labels: { "unfreeze.reason": say.liftReason } };
+        const [title, effect] =
+          kind === "seize"
+            ? [say.seize, say.seizeEffect]
+            : order.recall
+              ? [say.liftRecall, say.liftEffect]
+              : [say.lift];
+        return (
+          <>
+            <PageHeader title={title} context={<a href={to("regulatory-orders")}>{say.title}</a>}>
+              {effect}
+            </PageHeader>
+            <div class="narrow">
+              <OrderFacts of={order} />
+            </div>
+            <RecordForm
+              {...form}
+              kind={kind}
+              by={by}
+              fixed={{ [`${kind}.reg_order`]: order.id }}
+              actions={<Button href={returnAddress(subject)}>{say.cancel}</Button>}
+              onward={<Onward title={subject} />}
+            />
+          </>
+        );
+      }}
     </Answer>
   );
 }

@@ -1,14 +1,16 @@
 import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Section } from "../../components/Layout.tsx";
 import type { Column } from "../../components/Table.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
-import { isoDay, shortDay } from "../../time.ts";
-import { LiftButton } from "./buttons.tsx";
+import { day, isoDay, lastValid, shortDay } from "../../time.ts";
+import { OrderButtons } from "./buttons.tsx";
 import type { Order } from "./orders.ts";
 import { isActive } from "./orders.ts";
 import { words } from "./words.ts";
@@ -32,7 +34,6 @@ export function OrderTable({
   const say = words();
   const targetId = ({ fields: { freeze } }: Order) =>
     freeze.subject || freeze.data || freeze.organisation || freeze.account?.oid || "";
-  const liftedMs = ({ fields }: Order) => Number(fields.lifted_at_s) * 1000;
   const columns: Column<Order>[] = [
     {
       ...titleColumn(say.target, ({ fields }: Order) => fields.freeze.subject),
@@ -48,7 +49,7 @@ export function OrderTable({
     {
       title: say.issued,
       show: ({ id, fields }) => (
-        <a href={to("object", "reg_order", id)}>{shortDay(Number(fields.from_s) * 1000)}</a>
+        <a href={to("regulatory-orders", id)}>{shortDay(Number(fields.from_s) * 1000)}</a>
       ),
       csv: ({ fields }) => fields.from,
     },
@@ -56,12 +57,9 @@ export function OrderTable({
       title: say.status,
       show: (order) => (
         <div class="row">
-          {isActive(order) ? (
-            <Badge tone="frozen">{say.inForce}</Badge>
-          ) : (
-            <Badge tone="inactive">{say.lifted(shortDay(liftedMs(order)))}</Badge>
-          )}
-          <LiftButton order={order} who={who} />
+          {order.recall && <Badge>{say.kinds.recall}</Badge>}
+          <OrderStatus of={order} />
+          <OrderButtons order={order} who={who} />
         </div>
       ),
       ...(!activeOnly && {
@@ -82,7 +80,36 @@ export function OrderTable({
   );
 }
 
-export function Target({ of: order }: { of: Order }) {
+const liftedMs = ({ fields }: Order) => Number(fields.lifted_at_s) * 1000;
+
+export function OrderStatus({ of: order }: { of: Order }) {
+  const say = words();
+  return isActive(order) ? (
+    <Badge tone="frozen">{say.inForce}</Badge>
+  ) : (
+    <Badge tone="inactive">{say.lifted(shortDay(liftedMs(order)))}</Badge>
+  );
+}
+
+export function OrderFacts({ of: order }: { of: Order }) {
+  const say = words();
+  const { regulator, freeze, from_s } = order.fields;
+  return (
+    <Section>
+      <Facts
+        rows={[
+          [say.target, <Target of={order} />],
+          [say.regulator, <Organisation oid={regulator} />],
+          [say.reason, <UserText text={freeze.reason ?? ""} />],
+          [say.issued, day(Number(from_s) * 1000)],
+          [say.eraseBy, order.recall && lastValid(order.recall.fields.erase_by_s)],
+        ]}
+      />
+    </Section>
+  );
+}
+
+function Target({ of: order }: { of: Order }) {
   const say = words();
   const { subject, data, organisation, account, with_products } = order.fields.freeze;
   const owner = organisation || account?.oid;

@@ -6,11 +6,18 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { isRegulator } from "../../ledger/access.ts";
 import { useLoaded } from "../../loaded.ts";
+import { RecallButton } from "./buttons.tsx";
+import { OrderPage } from "./OrderPage.tsx";
 import { OrderTable } from "./OrderTable.tsx";
 import { loadOrders } from "./orders.ts";
 import { words } from "./words.ts";
 
-export default function RegulatoryOrders({ query, who }: PageProps) {
+export default function RegulatoryOrders(props: PageProps) {
+  const [id] = props.path;
+  return id ? <OrderPage id={id} who={props.who} /> : <OrderList {...props} />;
+}
+
+function OrderList({ query, who }: PageProps) {
   const showsAll = query.get("show") === "all";
   const orders = useLoaded(loadOrders, []);
   const say = words();
@@ -24,9 +31,12 @@ export default function RegulatoryOrders({ query, who }: PageProps) {
         title={say.title}
         actions={
           isRegulator(who) && (
-            <Button kind="primary" href={to("new", "freeze")}>
-              {say.newOrder}
-            </Button>
+            <>
+              <RecallButton />
+              <Button kind="primary" href={to("new", "freeze")}>
+                {say.newOrder}
+              </Button>
+            </>
           )
         }
       >

@@ -17,6 +17,7 @@ import { isLive, loadOffers } from "../../ledger/offers.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
+import { MissingFilings } from "../../ledger/security/MissingFilings.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { StageProps } from "./forms/props.ts";
 import { ListingTable } from "./ListingTable.tsx";
@@ -125,6 +126,7 @@ function Steps({ flow: { seller, progress, request, restriction }, stage, turn, 
         />
       )}
       {restriction && <RestrictionNotice of={restriction} />}
+      {progress && <MissingFilings tasks={progress.tasks} reader={seller.oid} />}
       {progress && <Objections progress={progress} seller={seller} />}
       {request && turn !== "ended" && (
         <RequestNotice

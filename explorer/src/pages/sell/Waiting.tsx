@@ -15,6 +15,7 @@ import { actionLabel, outcomeLabel, taskName } from "../../ledger/deal/words.ts"
 import { historyOf } from "../../ledger/history.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
+import { missingText } from "../../ledger/security/words.ts";
 import { choiceWord } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -36,8 +37,8 @@ export function NextParty({ progress: { title, turn, tasks, request, agreement }
   const { notice_ends_s = "0", registrar = "" } = title.fields;
   if (turn === "signers" && request) return <AwaitedSigners request={request} />;
   if (turn === "scheduled") return say.splitStarts(moment(nextStartMs(agreement, seller.nowMs) ?? 0));
-  const task = tasks.find(({ id }) => id === title.id);
-  if (task?.blocked) return say.certificateBlocked;
+  const task = tasks.find(({ scope }) => scope) ?? tasks.find(({ id }) => id === title.id);
+  if (task?.blocked) return missingText(task.blocked.code) ?? say.certificateBlocked;
   if (task) return <Duty task={task} reader={seller.oid} />;
   return (
     title.status === "notice" && say.noticeUntil(lastValid(notice_ends_s), <Organisation oid={registrar} />)

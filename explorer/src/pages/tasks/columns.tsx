@@ -10,13 +10,17 @@ import { capitalised, language } from "../../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../../ledger/columns.tsx";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { outcomeLabel, taskName } from "../../ledger/deal/words.ts";
+import { Occasion } from "../../ledger/security/duty_columns.tsx";
+import { missingText } from "../../ledger/security/words.ts";
 import { isoMoment, lastMoment } from "../../time.ts";
 import { addressOf, isDeal, type Task } from "./task.ts";
 import { words } from "./words.ts";
 
 const RequestSummary = lazy(() => import("../inbox/RequestSummary.tsx"));
 
-export const blockedReason = (code: string) => outcomes[code as Code]?.[language()] ?? code;
+export function blockedReason(code: string): string {
+  return missingText(code) ?? outcomes[code as Code]?.[language()] ?? code;
+}
 
 export function TaskBadges({ task: { next, frozen_by, approval, needsSignature } }: { task: Task }) {
   const say = words();
@@ -64,6 +68,11 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
           <div class="quiet">
             {[isDeal(task) && orderNumber(task), milestoneOf(task)].filter(Boolean).join(" · ")}
           </div>
+          {task.next.occasion && (
+            <div class="quiet">
+              <Occasion of={task.next.occasion} />
+            </div>
+          )}
           {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
         </div>
       ),

@@ -2,6 +2,7 @@
 import { isJsonObject, type Json, toView } from "circula";
 import { pendingRequests, type SignatureRequest } from "../../draft/requests.ts";
 import { forms } from "../../forms/catalogue.ts";
+import { isSame } from "../../proof/same.ts";
 import { responsesTo } from "./form/responses.ts";
 import type { Queue, Task } from "./task.ts";
 
@@ -23,6 +24,7 @@ export async function withApprovals(
         const { body, operation } = forms.get(kind) ?? {};
         if (body !== bodyType || (operation && !valueAt(view, operation))) return false;
         return Object.entries(fixed).every(([path, value]) => {
+          if (path.startsWith("scope.")) return isSame(String(valueAt(view, path) ?? ""), String(value));
           const requested = String(valueAt(view, path));
           if (value === task.id || value === hexId) return requested === task.id || requested === hexId;
           return !path.endsWith("milestone") || requested === value;

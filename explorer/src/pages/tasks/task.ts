@@ -8,7 +8,7 @@ import {
   type TaskSubject,
   titleOf,
 } from "../../ledger/deal/next.ts";
-import { taskAddress } from "../../ledger/deal/task_address.ts";
+import { addressOfTask } from "../../ledger/deal/task_address.ts";
 
 type TaskFields = CommonFields & { readonly milestones?: readonly { readonly amount_minor: string }[] };
 
@@ -39,14 +39,14 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
   return {
     ...subject,
     next,
-    title: titleOf(subject),
-    party: counterparty(subject, reader),
+    title: next.scope?.subject ?? titleOf(subject),
+    party: next.scope?.recipient ?? counterparty(subject, reader),
     amountMinor: priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
     currency: fields.currency ?? "",
   };
 }
 
-export const addressOf = ({ id, next }: Task) => taskAddress(id, next.action, next.milestone);
+export const addressOf = ({ id, next }: Task) => addressOfTask(id, next);
 
 export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
 

@@ -3,7 +3,7 @@ import { to } from "../../address.ts";
 import type { Who } from "../../api_types.ts";
 import { Button } from "../../components/Button.tsx";
 import { isSupervisor } from "../../ledger/access.ts";
-import { FreezeButton } from "../regulatory-orders/buttons.tsx";
+import { TitleOrderButtons } from "../regulatory-orders/buttons.tsx";
 import type { Register } from "./register.ts";
 import { applicantsOf } from "./register.ts";
 import type { Standing } from "./standing.ts";
@@ -44,7 +44,7 @@ export function Actions({ register, standing: { state, rights, entries }, who }:
         (state === "notice" || state === "in_force") &&
         form(say.object, "objection open", "open.subject")
       )}
-      <FreezeButton title={id} activeOrders={entries.reg_orders} who={who} />
+      <TitleOrderButtons title={id} activeOrders={entries.reg_orders} who={who} />
     </div>
   );
 }

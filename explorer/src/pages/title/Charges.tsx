@@ -13,11 +13,13 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import type { PledgedShare } from "../../ledger/pledged.ts";
 import type { Restriction } from "../../ledger/restriction/load.ts";
 import { RestrictionCause } from "../../ledger/restriction/Restriction.tsx";
+import type { Recalls } from "../../ledger/security/recalls.ts";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { choiceWord } from "../../ledger/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { day, lastValid } from "../../time.ts";
-import { LiftButton } from "../regulatory-orders/buttons.tsx";
+import { OrderButtons } from "../regulatory-orders/buttons.tsx";
+import { words as orderWords } from "../regulatory-orders/words.ts";
 import type { TitleEntries } from "./events.ts";
 import { PledgeLine } from "./PledgeLine.tsx";
 import { words } from "./words.ts";
@@ -30,6 +32,7 @@ interface Charge {
 
 interface Props {
   readonly entries: TitleEntries;
+  readonly recalls: Recalls;
   readonly pledges: readonly PledgedShare[];
   readonly inherited: Restriction | undefined;
   /** Undefined on a past date, for which no action is offered. */
@@ -37,9 +40,9 @@ interface Props {
 }
 
 /** The entries that restrict a title or bind its next holder. */
-export function Charges({ entries, pledges, inherited, reader }: Props) {
+export function Charges({ entries, recalls, pledges, inherited, reader }: Props) {
   const loaded = useLoaded(
-    (signal) => loadCharges(entries, reader, signal),
+    (signal) => loadCharges(entries, recalls, reader, signal),
     [JSON.stringify(entries), reader?.oid],
   );
   const say = words();
@@ -54,7 +57,13 @@ export function Charges({ entries, pledges, inherited, reader }: Props) {
     {
       title: say.type,
       show: ({ kind, id }) =>
-        id ? <a href={subjectAddress(`${kind}/${id}`)}>{say.chargeKinds[kind]}</a> : say.chargeKinds[kind],
+        id ? (
+          <a href={subjectAddress(`${kind}/${id}`)}>
+            {recalls.has(id) ? orderWords().kinds.recall : say.chargeKinds[kind]}
+          </a>
+        ) : (
+          say.chargeKinds[kind]
+        ),
     },
     { title: say.particulars, show: ({ text }) => text },
   ];
@@ -82,7 +91,12 @@ function notesOf({ restrictions, beside_because, remarks }: TitleEntries): Charg
   ];
 }
 
-function loadCharges(entries: TitleEntries, reader: Who | undefined, signal: AbortSignal): Promise<Charge[]> {
+function loadCharges(
+  entries: TitleEntries,
+  recalls: Recalls,
+  reader: Who | undefined,
+  signal: AbortSignal,
+): Promise<Charge[]> {
   const say = words();
   const each = <Fields,>(
     kind: Charge["kind"],
@@ -99,10 +113,13 @@ function loadCharges(entries: TitleEntries, reader: Who | undefined, signal: Abo
     });
   return Promise.all([
     ...each<Shape<"RegOrderState">>("reg_order", entries.reg_orders, ({ id, fields }) => [
-      say.frozenBy(<Organisation oid={fields.regulator} />, day(Number(fields.from_s) * 1000)),
-      fields.freeze.with_products && say.withProducts,
+      (recalls.has(id) ? say.recalledBy : say.frozenBy)(
+        <Organisation oid={fields.regulator} />,
+        day(Number(fields.from_s) * 1000),
+      ),
+      fields.freeze.with_products && (recalls.has(id) ? orderWords().withProducts : say.withProducts),
       <UserText text={fields.freeze.reason ?? ""} />,
-      <LiftButton order={{ id, fields }} who={reader} />,
+      <OrderButtons order={{ id, fields, recall: recalls.get(id) }} who={reader} />,
     ]),
     ...each<Shape<"ObjectionState">>("objection", entries.objections, ({ fields }) => [
       say.objectedBy(

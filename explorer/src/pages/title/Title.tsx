@@ -36,6 +36,7 @@ import { words } from "./words.ts";
 
 const Assessments = lazy(() => import("./Assessments.tsx"));
 const tabs = ["entry", "assessments", "history", "lineage"] as const;
+const PersonalData = lazy(() => import("./PersonalData.tsx"));
 
 /** The register's entry for an asset or product, today or at the end of the day in `?at=`. */
 export default function Title({ path: [id = ""], query, who }: PageProps) {
@@ -135,11 +136,15 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
           <Holders id={id} standing={standing} names={register.names} />
           <Charges
             entries={standing.entries}
+            recalls={register.recalls}
             pledges={pledges}
             inherited={isToday ? inherited : undefined}
             reader={isToday ? who : undefined}
           />
           {isDerived(registered) && !isToday && <p class="quiet">{say.inheritedUnknown}</p>}
+          {isToday && register.protection && (
+            <PersonalData register={register} standing={standing} who={who} />
+          )}
           <SameData register={register} />
         </Columns>
       )}

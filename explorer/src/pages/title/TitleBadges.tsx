@@ -25,14 +25,16 @@ interface Props {
 }
 
 /** A frozen or blocked title is never shown in green, although its certificate remains valid. */
-export function TitleBadges({ standing: { state, entries }, inherited, isPledged }: Props) {
+export function TitleBadges({ standing: { state, entries, isRecalled }, inherited, isPledged }: Props) {
   const say = words();
   const isFrozen = entries.reg_orders.length > 0 || inherited?.freeze !== undefined;
   const isRestricted = isFrozen || inherited !== undefined;
   return (
     <>
       {!(isRestricted && state === "in_force") && <Badge tone={tones[state]}>{say.states[state]}</Badge>}{" "}
-      {isRestricted && <RestrictionBadge isFrozen={isFrozen} />}{" "}
+      {isRestricted && (
+        <RestrictionBadge isFrozen={isFrozen} isRecalled={isRecalled || inherited?.freeze?.recall} />
+      )}{" "}
       {isPledged && <Badge tone="warning">{say.pledged}</Badge>}{" "}
       {entries.objections.length > 0 && <Badge tone="warning">{say.objected}</Badge>}
     </>

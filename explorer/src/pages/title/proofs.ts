@@ -1,6 +1,7 @@
+import type { Subject } from "../../api_types.ts";
 import type { History } from "../../ledger/history.ts";
 import { until } from "../../ledger/history.ts";
-import { agreesWithHistory } from "../../proof/same.ts";
+import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
 import type { Checkable } from "../../proof/use_proofs.ts";
 import { dayAfter, startOf } from "./day.ts";
 import type { Register } from "./register.ts";
@@ -23,6 +24,11 @@ export const holdingHistories = ({ rights, pledges }: Register): History[] => [
   ...(pledges ? [pledges] : []),
 ];
 
+export const valueProof = (value: Pick<Subject<object>, "subject" | "version" | "fields">): Checkable => ({
+  href: `/v1/proofs/${value.subject}`,
+  agrees: agreesWith(value),
+});
+
 export const historyProof = (history: History): Checkable => ({
   href: `/v1/proofs/${history.subject}?history=1`,
   agrees: agreesWithHistory(history),
@@ -34,7 +40,9 @@ export const datedProofPath = ({ subject }: History, day: string) =>
 
 /** Complete histories and, for a past day, the last change of each right by the end of that day. */
 export function titleProofs(register: Register, pastDay: string | undefined): Checkable[] {
-  const complete = historiesOf(register).map(historyProof);
+  const { recalls, protection } = register;
+  const values = [...recalls.values(), ...(protection ? [protection.state, ...protection.bases] : [])];
+  const complete = [...historiesOf(register).map(historyProof), ...values.map(valueProof)];
   if (!pastDay) return complete;
   const dated = holdingHistories(register).map((history): Checkable => {
     const last = until(history, startOf(dayAfter(pastDay)) - 1).at(-1);

@@ -20,6 +20,8 @@ import { type History, type HistoryRow, historyOf } from "../../ledger/history.t
 import { nameOf, titleSubject } from "../../ledger/names.ts";
 import { type PledgeHistory, pledgeHistory } from "../../ledger/pledged.ts";
 import { type Restriction, restrictionOf } from "../../ledger/restriction/load.ts";
+import { loadProtection, type Protection } from "../../ledger/security/protection.ts";
+import { type Recalls, recallsAmong } from "../../ledger/security/recalls.ts";
 import type { CertificateEvent, DataEvent, RegistrationEvent, TitleEvent } from "./events.ts";
 import { listsOf, type OtherTitle, othersOn } from "./others.ts";
 
@@ -63,6 +65,9 @@ export interface Register {
   /** Of all titles to the same data. */
   readonly lists: readonly History<DataEvent>[];
   readonly others: readonly OtherTitle[];
+  /** Among the regulatory orders in the title's history. */
+  readonly recalls: Recalls;
+  readonly protection: Protection | undefined;
   /** Names of all who have ever held a right, for files and sentences. */
   readonly names: ReadonlyMap<string, string>;
   /** A current restriction that comes from a source, and so is in none of the histories above. */
@@ -103,9 +108,15 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
     namesOf(opened),
     opened.length > 0 ? pledgeHistory(registered.subject, signal) : undefined,
   ]);
+  const [recalls, protection] = await Promise.all([
+    recallsAmong(title?.rows.flatMap((row) => row.fields.reg_orders ?? []) ?? [], signal),
+    loadProtection(id, signal),
+  ]);
   return {
     id,
     registered,
+    recalls,
+    protection,
     registration: registration ?? { subject: registered.subject, rows: [] },
     title,
     certificate,

@@ -27,18 +27,21 @@ interface Stage {
 export interface Standing extends Stage {
   readonly rights: readonly HeldRight[];
   readonly entries: TitleEntries;
+  readonly isRecalled: boolean;
 }
 
 export function standingAt(register: Register, ms: number): Standing {
   const { certificate, registration, rights } = register;
   const issued = until(certificate, ms);
+  const entries = entriesAt(register, ms);
   return {
     ...(issued.length > 0 ? certified(issued, ms) : application(until(registration, ms))),
     rights: rights.flatMap(({ kind, changes }) => {
       const holders = changes.findLast(({ timeMs }) => Number(timeMs) <= ms)?.after;
       return holders ? [{ kind, holders }] : [];
     }),
-    entries: entriesAt(register, ms),
+    entries,
+    isRecalled: entries.reg_orders.some((id) => register.recalls.has(id)),
   };
 }
 

@@ -111,6 +111,7 @@ export const words = inBothLanguages(
       coexisting: "Reason for coexisting titles",
       remark: "Remark",
     },
+    recalledBy: (by: Part, on: string): Part => ["Recalled by ", by, ` on ${on}.`],
     frozenBy: (by: Part, on: string): Part => ["Frozen by ", by, ` on ${on}.`],
     withProducts: "Derived products are also frozen.",
     objectedBy: (by: Part, ground: string, due: string): Part => [
@@ -269,6 +270,7 @@ export const words = inBothLanguages(
       coexisting: "并存登记理由",
       remark: "备注",
     },
+    recalledBy: (by, on) => [by, `于${on}召回。`],
     frozenBy: (by, on) => [by, `于${on}冻结。`],
     withProducts: "衍生产品一并冻结。",
     objectedBy: (by, ground, due) => [by, `提出（${ground}），处理期限至${due}。`],

@@ -7,8 +7,9 @@ import { GuidedForm, withQuestions } from "./GuidedForm.tsx";
 import type { StageProps } from "./props.ts";
 import { words } from "./words.ts";
 
-/** The ledger refuses the other values. */
-export const personalInformation = () => ({ choices: ["none", "anonymised"], hint: words().personalHint });
+/** Earlier rules refuse personal data. */
+export const personalInformation = (rules: number) =>
+  rules >= 3 ? { hint: words().basisHint } : { choices: ["none", "anonymised"], hint: words().personalHint };
 
 export function DataForm({ seller, onSigned }: StageProps) {
   const say = words();
@@ -22,7 +23,8 @@ export function DataForm({ seller, onSigned }: StageProps) {
       replaces_nothing: { when: ({ basis }) => basis === "published" },
       partners: { when: ({ basis }) => basis === "fused" },
     }),
-    "description.personal_information": personalInformation(),
+    "description.personal_information": personalInformation(seller.rules),
+    salt: {},
     "description.grade": { hint: say.dataGradeHint },
   });
   return (

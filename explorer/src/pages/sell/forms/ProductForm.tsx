@@ -21,6 +21,7 @@ import type { Progress } from "../progress.ts";
 import { words as flowWords } from "../words.ts";
 import { personalInformation } from "./DataForm.tsx";
 import { GuidedForm, type Reading, withQuestions } from "./GuidedForm.tsx";
+import { LoweredNotice } from "./LoweredNotice.tsx";
 import type { StageProps } from "./props.ts";
 import { loadDerived, loadSources, type Source } from "./sources.ts";
 import { words } from "./words.ts";
@@ -94,7 +95,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     },
     [path("process")]: { caption: say.process, hint: say.processHint },
     [path("unit")]: { hint: say.unitHint },
-    [path("personal_information")]: personalInformation(),
+    [path("personal_information")]: personalInformation(seller.rules),
     [path("grade")]: { prominent: false, default: "", hint: say.gradeHint },
     [path("inputs")]: { when: () => false },
   });
@@ -108,7 +109,7 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     if (inputs.length > sourcesMax) return { errors: { chosen: say.tooManySources(sourcesMax) } };
     const least = Math.max(...inputs.map(gradeOf));
     const grade = Number(parsed[path("grade")] ?? least);
-    if (grade < least) return { errors: { [path("grade")]: say.gradeTooLow(least) } };
+    if (grade < least && seller.rules < 3) return { errors: { [path("grade")]: say.gradeTooLow(least) } };
     return readForm(form, {
       ...values,
       [path("grade")]: String(grade),
@@ -130,7 +131,16 @@ function Questions({ seller, progress, sources, onSigned }: StageProps & { sourc
     <GuidedForm
       stage="product"
       {...{ spec, initial, read }}
-      feedback={(values) => selected(values).map((source) => <LicenceNotice {...source} />)}
+      feedback={(values) => [
+        selected(values).map((source) => <LicenceNotice {...source} />),
+        seller.rules >= 3 && (
+          <LoweredNotice
+            sources={selected(values)}
+            grade={values[path("grade")]}
+            level={values[path("personal_information")]}
+          />
+        ),
+      ]}
       aside={() => progress && <RoyaltyIncome {...progress} />}
       onSigned={(id) => onSigned(objectText("product", id))}
     />

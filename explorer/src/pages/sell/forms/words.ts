@@ -30,6 +30,10 @@ export const words = inBothLanguages(
       published: "Collected automatically from public sources",
       fused: "Produced jointly, without an agreement",
     },
+    basisHint:
+      "De-identified, personal and sensitive data need a lawful basis before certification, and a risk assessment for each buyer.",
+    lowered:
+      "The product has a lower grade or less personal information than a source. An accredited assessor must confirm its de-identification before it can be certified.",
     personalHint: "Personal information must be anonymised before registration.",
     dataGradeHint:
       "Use the grade from your organisation's data classification, or ask your chief data officer. General data ranges from 1 (least sensitive) to 4; the ledger requires the same signatures for all four. Important data is 5, and also needs an officer's signature.",
@@ -143,6 +147,10 @@ export const words = inBothLanguages(
       published: "自动化收集公开数据",
       fused: "多方共同生成，未订立协议",
     },
+    basisHint:
+      "去标识化信息、个人信息和敏感个人信息须在核发凭证前备案合法性基础，并针对每个买方进行风险评估。",
+    lowered:
+      "产品的安全级别或个人信息程度低于数据来源，须经具备资质的评估机构完成去标识化评估后方可核发凭证。",
     personalHint: "个人信息须经匿名化处理后方可登记。",
     dataGradeHint:
       "请按本机构的数据分类分级结果填写，或咨询首席数据官。一般数据为 1 至 4 级，1 级敏感程度最低，账本对这四级的签署要求相同；重要数据为 5 级，还须管理员签署。",

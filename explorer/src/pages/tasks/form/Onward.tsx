@@ -13,7 +13,9 @@ async function loadFollowing(done: readonly Task[], by: string, signal: AbortSig
     loadQueue(by, signal),
     single ? loadTasks({ of: single.subject }, signal) : [],
   ]);
-  const own = tasks.filter(({ id, next }) => !next.optional && done.some((task) => task.id === id));
+  const own = tasks.filter(
+    ({ id, next }) => !next.optional && !next.blocked && done.some((task) => task.id === id),
+  );
   const first = own.find((task) => done.map(itemKey).includes(itemKey(task))) ?? own[0];
   const batch = own.filter((task) => !single && canBatch(task) && task.next.action === first?.next.action);
   const others = pending.flatMap(({ tasks }) => tasks).filter(({ optional }) => !optional);

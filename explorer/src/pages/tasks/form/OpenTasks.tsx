@@ -3,23 +3,22 @@ import { to } from "../../../address.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
-import { Disclosure } from "../../../components/Layout.tsx";
 import type { MemberPageProps } from "../../../components/members_only.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
-import { UserText } from "../../../components/UserText.tsx";
 import { taskName } from "../../../ledger/deal/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../../loaded.ts";
-import { blockedReason, TaskBadges } from "../columns.tsx";
+import { TaskBadges } from "../columns.tsx";
 import { RecoveryWarnings } from "../RecoveryWarnings.tsx";
 import { addressOf, canBatch, detailsAddress, itemKey, maxBatch, type Queue, type Task } from "../task.ts";
 import { words as listWords } from "../words.ts";
+import { Blocked } from "./Blocked.tsx";
 import { loadEntries } from "./entries.ts";
 import { loadItems } from "./items.ts";
 import { TaskForm } from "./TaskForm.tsx";
 import { words } from "./words.ts";
 
-/** "#/tasks/ID/ACTION[/MILESTONE]" opens one task, and "#/tasks/batch/ACTION?of=…" several. */
+/** "#/tasks/ID/ACTION[/PART]" opens one task, and "#/tasks/batch/ACTION?of=…" several. */
 export default function OpenTasks({ queue, path, query, who }: MemberPageProps & { queue: Queue }) {
   const say = words();
   const [id = "", action = ""] = path;
@@ -64,7 +63,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
         actions={isSingle && <Button href={detailsAddress(first)}>{say.viewDetails}</Button>}
       />
       {keys.length > tasks.length && <Banner tone="info" title={say.omitted(keys.length - tasks.length)} />}
-      <Warnings task={first} />
+      <Warnings task={first} reader={who.oid} />
       <Answer of={form} isPart>
         {(loaded) => <TaskForm {...loaded} by={who.oid} />}
       </Answer>
@@ -72,7 +71,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
   );
 }
 
-function Warnings({ task }: { task: Task }) {
+function Warnings({ task, reader }: { task: Task; reader: string }) {
   const say = words();
   const {
     frozen_by,
@@ -85,18 +84,12 @@ function Warnings({ task }: { task: Task }) {
       {frozen_by && (
         <Banner
           tone="down"
-          actions={<Button href={to("object", "reg_order", frozen_by.reg_order)}>{say.viewOrder}</Button>}
+          actions={<Button href={to("regulatory-orders", frozen_by.reg_order)}>{say.viewOrder}</Button>}
         >
           <p>{say.frozen(<Organisation oid={frozen_by.regulator} />)}</p>
         </Banner>
       )}
-      {blocked && (
-        <Banner tone="warning" title={say.blocked(blockedReason(blocked.code))}>
-          <Disclosure title={say.details}>
-            <UserText text={blocked.detail} />
-          </Disclosure>
-        </Banner>
-      )}
+      {blocked && <Blocked task={task} cause={blocked} reader={reader} />}
       {approval && (
         <Banner
           tone="pending"

@@ -12,6 +12,8 @@ import { quantityText } from "../../../ledger/deal/quantity.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../../ledger/places.ts";
+import { Occasion } from "../../../ledger/security/duty_columns.tsx";
+import { words as securityWords } from "../../../ledger/security/words.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { moment } from "../../../time.ts";
@@ -55,6 +57,10 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
     ],
     [say.account, account],
+    [
+      securityWords()[next.action === "assess_risk" ? "year" : "cause"],
+      next.occasion && <Occasion of={next.occasion} />,
+    ],
   ];
   if (isBrief) return <Facts rows={[...brief, ...applicationRows(item)]} />;
   const deadline: Row = [common.deadline, next.due_ms && <Deadline task={item} />];

@@ -13,6 +13,7 @@ import { attestationIn } from "../../../ledger/attestation_forms.ts";
 import { Policies } from "../../../ledger/controls/Policies.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
 import { words as listWords } from "../words.ts";
+import { AskAssessor } from "./AskAssessor.tsx";
 import type { Entry } from "./entries.ts";
 import { type Item, stateOf } from "./items.ts";
 import { Onward } from "./Onward.tsx";
@@ -129,7 +130,13 @@ export function TaskForm({ items, entries: all, by }: Props) {
       {single ? (
         <div class="columns halves">
           <Background item={single}>{checks.fields(single)}</Background>
-          {expiring ? <Renewal of={expiring} /> : form}
+          {expiring ? (
+            <Renewal of={expiring} />
+          ) : name === "deidentification" ? (
+            <AskAssessor item={single} />
+          ) : (
+            form
+          )}
         </div>
       ) : (
         <div class="narrow">{form}</div>

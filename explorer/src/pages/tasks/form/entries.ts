@@ -4,7 +4,8 @@ import { type FormSpec, formSpec } from "../../../forms/spec.ts";
 import type { BatchEntry } from "../../../forms/use_batch.tsx";
 import { itemKey } from "../task.ts";
 import { type Item, stateOf } from "./items.ts";
-import { responsesTo, type TaskResponse } from "./responses.ts";
+import type { TaskResponse } from "./response.ts";
+import { responsesTo } from "./responses.ts";
 import { words } from "./words.ts";
 
 /** One response to one task, ready to be filled in. */

@@ -7,6 +7,7 @@ import type { Demand } from "../../../draft/signing_keys.ts";
 import { orderedProduct } from "../../../ledger/deal/quantity.ts";
 import { historyOf } from "../../../ledger/history.ts";
 import { loadTitles } from "../../../ledger/holdings.ts";
+import { isPersonal } from "../../../ledger/security/protection.ts";
 import { subjectFields } from "../../../ledger/subject_fields.ts";
 import { majority, operators } from "../../sell/forms/sale.ts";
 import type { Task } from "../task.ts";
@@ -31,6 +32,8 @@ export const milestoneState = (task: Task) =>
 export interface Item extends Task {
   readonly nowMs: number;
   readonly rules: number;
+  /** The data to be exported is personal. */
+  readonly isPersonal?: boolean;
   /** An application made under rules 1 has none. */
   readonly registration?: Shape<"TitleState"> | undefined;
   readonly version?: Shape<"ProductVersionState"> | undefined;
@@ -71,6 +74,13 @@ async function extrasOf(
   signal: AbortSignal,
 ): Promise<Omit<Item, keyof Task | "nowMs" | "rules">> {
   const { id, kind, next, subject } = task;
+  if (next.scope) {
+    const protection = await subjectFields<Shape<"ProtectionState">>(
+      `protection/${next.scope.subject}`,
+      signal,
+    );
+    return { isPersonal: isPersonal(protection?.personal_information) };
+  }
   if (kind === "asset" || kind === "product") {
     const product = stateOf(task, "product");
     return {

@@ -1,26 +1,10 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
 import { plainAmount, type Shape } from "circula";
-import type { FormKind } from "../../../forms/catalogue.ts";
 import type { Values } from "../../../forms/model.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
-import type { words } from "./words.ts";
-
-/** Fields are identified by their paths in the SDK's form. */
-export interface TaskResponse {
-  readonly name: keyof ReturnType<typeof words>["responses"];
-  readonly kind: FormKind;
-  readonly fixed: Values;
-  readonly initial?: Values;
-  /** Required inputs that a batch fills in once. */
-  readonly shared?: readonly string[];
-  /** Required inputs of each item. */
-  readonly each?: readonly string[];
-  /** Optional inputs, which a batch omits. */
-  readonly more?: readonly string[];
-}
-
-type Responder = (item: Item) => TaskResponse[];
+import type { Responder, TaskResponse } from "./response.ts";
+import { securityResponders } from "./security_responses.ts";
 
 const dayMs = 86_400_000;
 /** The ledger requires a hold to outlast the acceptance period by this much. */
@@ -284,6 +268,8 @@ const responders: Readonly<Record<string, Responder>> = {
   ],
 
   review_policy: () => [{ name: "cancelPolicy", kind: "approval-policy cancel", fixed: {} }],
+  ...securityResponders,
+
   review_recovery: ({ id }) => [
     { name: "revokeKey", kind: "key revoke", fixed: { "revoke.public_key": id }, each: ["revoke.reason"] },
   ],

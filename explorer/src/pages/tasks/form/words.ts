@@ -45,6 +45,8 @@ export const words = inBothLanguages(
     },
     next: (task: string) => `Next: ${task}`,
     waitingFor: (names: Part): Part => ["Waiting for ", names],
+    assessorForm: "Form for the assessor",
+    findAssessor: "Find an assessor",
     listedTerms: "View the listing and its terms",
 
     hints: {
@@ -115,6 +117,12 @@ export const words = inBothLanguages(
       enforcePledge: "Enforce the pledge",
       releasePledge: "Release the pledge",
       releaseEarly: "Release the pledge early",
+      basis: "Lawful basis",
+      deidentification: "De-identification assessment",
+      risk: "Risk assessment",
+      yearlyRisk: "Yearly risk assessment",
+      export: "Export filing",
+      erasure: "Erasure report",
       acceptOrder: "Accept the order",
       rejectOrder: "Reject the order",
       sign: "Contract terms",
@@ -148,6 +156,13 @@ export const words = inBothLanguages(
         "The purchaser, the registrar and the holder must also sign. With a court order, name a regulator under More options to sign instead of the holder.",
       releaseEarly:
         "The pledge cannot be enforced once the title expires, so ask the holder to renew it. Release the pledge only if the debt is repaid or otherwise secured.",
+      basis: "The filing is private. Buyers cannot read it.",
+      deidentification:
+        "This product has a lower grade or less personal information than its source, which an accredited, independent assessor must confirm. Send the assessor the link to the form. Its report will arrive in your inbox for signature.",
+      risk: "Assess the risk of providing this data to this recipient, or ask an accredited assessor to file the report. The recipient can read the filing.",
+      yearlyRisk: "One assessment covers all of your important data for the year.",
+      erasure:
+        "Erase the data first, including copies and backups. The provider and regulators can read your report.",
       acceptOrder: "Next, you agree a contract with the buyer.",
       cancelPolicy: "If you agree with the change, no action is needed.",
       sign: "Only one party fills in this form, usually the seller. The other party and the exchange then sign from their inboxes.",
@@ -201,6 +216,8 @@ export const words = inBothLanguages(
     },
     next: (task) => `下一步：${task}`,
     waitingFor: (names) => ["待", names, "办理"],
+    assessorForm: "供评估机构填写的表单",
+    findAssessor: "查找评估机构",
     listedTerms: "查看挂牌及其条款",
 
     hints: {
@@ -268,6 +285,12 @@ export const words = inBothLanguages(
       enforcePledge: "实现质权",
       releasePledge: "解除质押",
       releaseEarly: "提前解除质押",
+      basis: "合法性基础",
+      deidentification: "去标识化评估",
+      risk: "风险评估",
+      yearlyRisk: "年度风险评估",
+      export: "出境备案",
+      erasure: "删除报告",
       acceptOrder: "接受订单",
       rejectOrder: "拒绝订单",
       sign: "合同条款",
@@ -300,6 +323,12 @@ export const words = inBothLanguages(
       enforcePledge:
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
       releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",
+      basis: "备案内容不公开，买方无法查看。",
+      deidentification:
+        "本产品的安全级别或个人信息程度低于其数据来源，须由具备资质的独立评估机构确认。请将表单链接发给评估机构，其报告将发至会签箱供您签署。",
+      risk: "请评估向该接收方提供数据的风险，或委托具备资质的评估机构备案。接收方可查看此备案。",
+      yearlyRisk: "一份评估涵盖本机构该年度的全部重要数据。",
+      erasure: "请先删除数据，包括副本和备份。提供方和监管机构可查看此报告。",
       acceptOrder: "接受后，需与买方签署合同。",
       cancelPolicy: "如同意该变更，无需任何操作。",
       sign: "本表只需一方填写，通常为卖方；另一方和数据交易机构随后在会签箱中签署。",

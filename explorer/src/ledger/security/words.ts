@@ -1,0 +1,70 @@
+import type { ComponentChildren } from "preact";
+import { inBothLanguages } from "../../language.ts";
+
+type Part = ComponentChildren;
+
+export const words = inBothLanguages(
+  {
+    data: "Data",
+    recipient: "Recipient",
+    received: "Received",
+    owedBy: "Owed by",
+    duty: "Duty",
+    deadline: "Deadline",
+    status: "Status",
+    year: "Year",
+    cause: "Reason",
+    recipients: "Recipients and erasures",
+    noRecipients: "No recipients that you can see",
+    recipientsNote:
+      "Reported by the node, unverified. An erasure is the recipient's own declaration; select its date to open the proof.",
+    noDuty: "No erasure required",
+    statuses: { open: "Open", overdue: "Overdue", done: "Completed", late: "Completed late" },
+    exited: "Has left the consortium",
+    viewRecall: "View recall",
+    missing: {
+      E_NO_BASIS: "No lawful basis in force covers this use",
+      E_GRADE_LOWERED: "A de-identification assessment is missing",
+      E_ASSESS_MISSING: "An assessment is missing",
+      E_EXPORT: "An export filing is missing",
+    },
+    required: "Required first",
+    waitingFor: (names: Part): Part => ["Waiting for ", names],
+    exported: (persons: string, sensitive: string) =>
+      `Persons declared this year: ${persons}, and ${sensitive} with sensitive data`,
+    thresholds: (contract: string, assessment: string, sensitive: string) =>
+      `A standard contract or certification is required from ${contract} persons a year, or for any sensitive data. A security assessment is required from ${assessment} persons or ${sensitive} with sensitive data, and for important data or critical infrastructure.`,
+  },
+  {
+    data: "数据",
+    recipient: "接收方",
+    received: "接收日期",
+    owedBy: "义务方",
+    duty: "义务",
+    deadline: "期限",
+    status: "状态",
+    year: "年度",
+    cause: "事由",
+    recipients: "接收方与删除情况",
+    noRecipients: "暂无您可查看的接收方",
+    recipientsNote: "由节点报告，未经核验。删除情况由接收方自行声明，点击完成日期可查看其证明。",
+    noDuty: "暂无删除义务",
+    statuses: { open: "待履行", overdue: "已逾期", done: "已履行", late: "逾期后履行" },
+    exited: "已退出联盟",
+    viewRecall: "查看召回命令",
+    missing: {
+      E_NO_BASIS: "缺少涵盖该用途的有效合法性基础",
+      E_GRADE_LOWERED: "缺少去标识化评估",
+      E_ASSESS_MISSING: "缺少必要的评估",
+      E_EXPORT: "缺少数据出境备案",
+    },
+    required: "须先办理",
+    waitingFor: (names) => ["等待", names, "办理"],
+    exported: (persons, sensitive) => `本年度已申报 ${persons} 人，另有敏感个人信息 ${sensitive} 人`,
+    thresholds: (contract, assessment, sensitive) =>
+      `年度累计达到 ${contract} 人或涉及敏感个人信息的，须订立标准合同或通过认证。达到 ${assessment} 人、敏感个人信息达到 ${sensitive} 人，或涉及重要数据、关键信息基础设施的，须通过安全评估。`,
+  },
+);
+
+/** Undefined unless the outcome code is that of a gate. */
+export const missingText = (code: string) => new Map(Object.entries(words().missing)).get(code);

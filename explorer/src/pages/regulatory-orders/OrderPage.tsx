@@ -1,0 +1,63 @@
+import { to } from "../../address.ts";
+import type { Who } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { isRegulator } from "../../ledger/access.ts";
+import { loadRecipients } from "../../ledger/security/duties.ts";
+import Recipients from "../../ledger/security/Recipients.tsx";
+import { objectAddress } from "../../ledger/subject_address.ts";
+import { useLoaded } from "../../loaded.ts";
+import { AllProofs } from "../../proof/AllProofs.tsx";
+import { valueProof } from "../title/proofs.ts";
+import { OrderButtons, RecallButton } from "./buttons.tsx";
+import { OrderFacts, OrderStatus } from "./OrderTable.tsx";
+import { isActive, loadOrder, loadSeizures } from "./orders.ts";
+import Seizures from "./Seizures.tsx";
+import { words } from "./words.ts";
+
+async function load(id: string, isSignedIn: boolean, signal: AbortSignal) {
+  const order = await loadOrder(id, signal);
+  const [seizures, recipients] = await Promise.all([
+    loadSeizures(order, signal),
+    isSignedIn && order.recall && isActive(order) ? loadRecipients(order.subject, signal) : undefined,
+  ]);
+  return { order, seizures, recipients };
+}
+
+/** One freeze or recall, with its erasures and seizures. */
+export function OrderPage({ id, who }: { id: string; who: Who | undefined }) {
+  const say = words();
+  return (
+    <Answer of={useLoaded((signal) => load(id, who !== undefined, signal), [id, who?.oid])}>
+      {({ order, seizures, recipients }) => {
+        const {
+          recall,
+          subject,
+          fields: { freeze },
+        } = order;
+        const proven = [order, ...(recall ? [recall] : []), ...seizures];
+        return (
+          <>
+            <PageHeader
+              context={<a href={to("regulatory-orders")}>{say.title}</a>}
+              title={say.kinds[recall ? "recall" : "freeze"]}
+              status={<OrderStatus of={order} />}
+              proof={<AllProofs of={proven.map(valueProof)} covers={say.covers} />}
+              actions={
+                <>
+                  <Button href={objectAddress(subject)}>{say.history}</Button>
+                  <OrderButtons order={order} who={who} />
+                  {isRegulator(who) && !recall && freeze.subject && <RecallButton title={freeze.subject} />}
+                </>
+              }
+            />
+            <OrderFacts of={order} />
+            {seizures.length > 0 && <Seizures of={seizures} orders={[order]} />}
+            {recipients && <Recipients of={recipients} reader={who?.oid} />}
+          </>
+        );
+      }}
+    </Answer>
+  );
+}

@@ -1,0 +1,22 @@
+import { to } from "../../../address.ts";
+import { Button } from "../../../components/Button.tsx";
+import { Section } from "../../../components/Layout.tsx";
+import type { Item } from "./items.ts";
+import { scopeOf } from "./security_responses.ts";
+import { words } from "./words.ts";
+
+/** The holder has the task of de-identification, but the assessor is the record's author. */
+export function AskAssessor({ item }: { item: Item }) {
+  const say = words();
+  return (
+    <Section title={say.responses.deidentification}>
+      <p>{say.notes.deidentification}</p>
+      <div class="row">
+        <Button kind="primary" href={to("assessments")}>
+          {say.findAssessor}
+        </Button>
+        <a href={to("new", "attest deidentification", scopeOf(item))}>{say.assessorForm}</a>
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,20 @@
+import type { FormKind } from "../../../forms/catalogue.ts";
+import type { Values } from "../../../forms/model.ts";
+import type { Item } from "./items.ts";
+import type { words } from "./words.ts";
+
+/** Fields are identified by their paths in the SDK's form. */
+export interface TaskResponse {
+  readonly name: keyof ReturnType<typeof words>["responses"];
+  readonly kind: FormKind;
+  readonly fixed: Values;
+  readonly initial?: Values;
+  /** Required inputs that a batch fills in once. */
+  readonly shared?: readonly string[];
+  /** Required inputs of each item. */
+  readonly each?: readonly string[];
+  /** Optional inputs, which a batch omits. */
+  readonly more?: readonly string[];
+}
+
+export type Responder = (item: Item) => TaskResponse[];
