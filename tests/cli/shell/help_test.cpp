@@ -71,13 +71,16 @@ TEST(Help, fits_one_screen_in_both_languages) {
 TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
   // Extend this list when a new command needs another verb.
   const std::regex summary(
-      "(Abandon|Accept|Acknowledge|Add|Admit|Advance|Agree|Apply|Approve|Assemble|Back|Calculate|"
+      "(Abandon|Accept|Accredit|Acknowledge|Add|Admit|Advance|Agree|Apply|Appoint|Approve|Assemble|Attest|"
+      "Back|Calculate|"
       "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Create|Decide|Decline|Double|Download|Draft|"
-      "Enact|End|Explain|Export|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|Measure|"
-      "Merge|Move|Object|Pay|Place|Plan|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|Refund|"
+      "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
+      "Measure|"
+      "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
+      "Refund|"
       "Refuse|Register|Reinstate|Reject|Release|Repay|Replace|Reply|Report|Request|Reserve|Restart|Resume|"
-      "Retire|Review|Revoke|Run|Search|Select|Set|Settle|Show|Sign|Start|Stop|Submit|Summarise|"
-      "Surrender|Suspend|Take|Transfer|Update|Upgrade|Verify|Veto|Withdraw|Write)"
+      "Retire|Review|Revoke|Run|Search|Select|Sell|Set|Settle|Show|Sign|Start|Stop|Submit|Summarise|"
+      "Surrender|Suspend|Take|Transfer|Update|Upgrade|Value|Verify|Veto|Withdraw|Write)"
       ",? [^0-9]*[^0-9.]");
   std::set<std::string> summaries;
   for (const Command& command : all_commands()) summaries.emplace(command.summary);
