@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 
-/** Recorded from the demo of 0.2.0, by locale and file. Statements are omitted: they must equal the command's CSV. */
+/** The headings of 0.2.0, by locale and file. Statements are omitted: they must equal the command's CSV. */
 export const releasedHeadings: Record<string, Record<string, string[]>> = JSON.parse(
   readFileSync(new URL("recorded/csv_headings.json", import.meta.url), "utf8"),
 );

@@ -90,7 +90,7 @@ def unsigned_envelope(market):
 def read_subjects(caller):
     for path in [path for path in caller.document.document["paths"] if path.startswith("/v1/subjects/")]:
         kind = path.split("/")[3]
-        name = "".join(word.title() for word in kind.split("_"))
+        name = caller.document.document["paths"][path]["get"]["operationId"].removeprefix("get")
         ids = [one["id"] for one in caller.call("listState", f"?prefix={kind}/&view=1")["subjects"]]
         if kind == "replay":  # is in no list: the ids that were spent, by the hour in which they expire
             record = caller.call("listEvents", "?limit=1000")["events"][-2]["record"]

@@ -63,7 +63,15 @@ function RecordTable({ oid, view }: { oid: string; view: View }) {
   ];
   return (
     <Answer of={loaded} isPart>
-      {(rows) => <Table caption={say.views[view]} columns={columns} rows={rows} file={view} empty={empty} />}
+      {(rows) => (
+        <Table
+          caption={say.views[view]}
+          columns={columns}
+          rows={rows}
+          file={`records-${view}`}
+          empty={empty}
+        />
+      )}
     </Answer>
   );
 }

@@ -45,7 +45,7 @@ export default membersOnly(function Portfolio({ who, page }) {
           <Table<Progress>
             caption={list.caption}
             rows={rows}
-            file={page}
+            file={`my-${page}`}
             empty={<EmptyState title={list.empty}>{list.emptyHint}</EmptyState>}
             columns={[
               nameColumn(say.name, "sell", ({ title }) => title),
