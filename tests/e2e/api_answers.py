@@ -90,13 +90,14 @@ def unsigned_envelope(market):
 def read_subjects(caller):
     for path in [path for path in caller.document.document["paths"] if path.startswith("/v1/subjects/")]:
         kind = path.split("/")[3]
-        name = caller.document.document["paths"][path]["get"]["operationId"].removeprefix("get")
+        name = "".join(word.title() for word in kind.split("_"))
+        get = caller.document.document["paths"][path]["get"]["operationId"]
         ids = [one["id"] for one in caller.call("listState", f"?prefix={kind}/&view=1")["subjects"]]
         if kind == "replay":  # is in no list: the ids that were spent, by the hour in which they expire
             record = caller.call("listEvents", "?limit=1000")["events"][-2]["record"]
             ids = [int(caller.call("getRecord", id=record)["expires_at_ms"]) // 3_600_000]
         for one in ids[:4]:
-            caller.call(f"get{name}", id=one)
+            caller.call(get, id=one)
             caller.call(f"get{name}Proof", id=one)
             if kind != "replay":
                 caller.call(f"get{name}History", id=one)
@@ -107,8 +108,8 @@ def read_subjects(caller):
             for one in ids[0], next(one for one in ids if one.startswith("bank/")):
                 caller.call("getBankMovements", id=one)
         for client in "public", "merchant":
-            caller.call(f"get{name}", client=client, id=ids[0])
-        caller.call(f"get{name}", id="none")
+            caller.call(get, client=client, id=ids[0])
+        caller.call(get, id="none")
     for query in "?before=2026-05-01", "?height=3", "?history_to=3", "?from=2026-04-01&to=2026-05-01":
         caller.call("getOrgProof", query, id=ids_of(caller, "org")[0])
 
