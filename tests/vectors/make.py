@@ -244,6 +244,8 @@ def subject_keys(exchange):
         "<number>": number_,
         "<version>": "3",
         "<milestone>": "2",
+        "<n>": "2",
+        "<kind>": "quality",
         "<path>": "0.1",
         "<name>": "cap-1",
         "<H, U or O>": "H",
