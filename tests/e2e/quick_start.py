@@ -12,8 +12,17 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 BINARY = Path(os.environ["CIRCULA_BINARY"])
-PAGES = ["README.md", "README.zh.md", "docs/quick-start.md", "docs/zh/quick-start.md", "docs/guides/trading.md",
-         "docs/guides/assessment.md", "docs/guides/cdo.md", "docs/guides/pledges.md", "docs/guides/security.md"]
+PAGES = [
+    "README.md",
+    "README.zh.md",
+    "docs/quick-start.md",
+    "docs/zh/quick-start.md",
+    "docs/guides/trading.md",
+    "docs/guides/assessment.md",
+    "docs/guides/cdo.md",
+    "docs/guides/pledges.md",
+    "docs/guides/security.md",
+]
 END = "-- end of block --"
 
 
