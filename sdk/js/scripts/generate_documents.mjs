@@ -24,7 +24,8 @@ const kinds = [
 ];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`${kind}.html`)]));
 
-/** @type {{ coded: string[], ends: string[], en: Record<string, object>, zh: Record<string, object> }} */
+/** @typedef {Record<string, object> & { standards: object }} Lists */
+/** @type {{ coded: string[], ends: string[], en: Lists, zh: Lists }} */
 const { coded, ends, en, zh } = JSON.parse(read("words.json"));
 const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", "purposes", "categories"];
 /** @param {(list: string) => boolean} isWanted */
