@@ -116,7 +116,7 @@ describe.skipIf(!chromiumPath || !program)(
       market.run("submit", "key", "revoke", revoked, "--home", path("homes", "provider"));
 
       const page = await openSignIn();
-      await page.getByText("Finance: payments").waitFor();
+      await page.getByText("Finance: funding contracts").waitFor();
       await submitKeys(page, [key("cdo.pub")]);
       await page.locator("[aria-invalid=true]:focus").waitFor();
       await page.getByText("cdo.pub is a public key").waitFor();
