@@ -37,7 +37,7 @@ describePages("balance", (pages) => {
     expect(await page.getByRole("link", { name: "Request payout" }).getAttribute("href")).toBe("#/payout");
 
     await page.getByRole("link", { name: "Add funds" }).click();
-    await page.getByText("quote your organisation code: us.").waitFor();
+    await page.getByText("quote your credit code: us.").waitFor();
     await page.getByRole("row", { name: "north harbour CNY" }).waitFor();
     expect(await page.getByRole("row", { name: "west" }).count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
