@@ -32,6 +32,8 @@ constexpr ChainParameter kChainParameters[] = {
     {"risk-required", "risk_required", Unit::kSwitch},
     {"compliance-required", "compliance_required", Unit::kSwitch},
     {"erasure", "erasure_working_days", Unit::kWorkingDays},
+    {"dispute-reply", "dispute_reply_working_days", Unit::kWorkingDays},
+    {"dispute-ruling", "dispute_ruling_working_days", Unit::kWorkingDays},
     {"assessor-years", "assessor_years_max", Unit::kCount},
     {"export-contract", "export_contract_persons", Unit::kCount},
     {"export-assessment", "export_assessment_persons", Unit::kCount},

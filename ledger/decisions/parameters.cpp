@@ -112,6 +112,8 @@ constexpr Changeable kTermBounds[] = {
     {"risk_required", 1},
     {"compliance_required", 1},
     {"erasure_working_days", 250, 1},
+    {"dispute_reply_working_days", 250, 1},
+    {"dispute_ruling_working_days", 250, 1},
     {"assessor_years_max", 10, 1},  // the rotation check reads one filing per year
     {"export_contract_persons", 1'000'000'000, 1},
     {"export_assessment_persons", 1'000'000'000, 1},

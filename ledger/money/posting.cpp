@@ -194,9 +194,9 @@ Result<void> Postings::add_claim(const std::string& debtor, const std::string& c
                                  std::int64_t amount_minor) {
   if (amount_minor == 0) return {};
   Account& owed = account(AccountKind::kOwed, debtor);
-  if (owed.state.claims_size() >= kClaimsMax) {
+  if (owed.state.claims_size() >= claims_max_) {
     return error(Code::E_LIMIT,
-                 fmt::format("{} has reached the limit of {} unpaid refunds", debtor, kClaimsMax),
+                 fmt::format("{} has reached the limit of {} unpaid refunds", debtor, claims_max_),
                  "amount_minor");
   }
   proto::Claim& claim = *owed.state.add_claims();
@@ -207,6 +207,29 @@ Result<void> Postings::add_claim(const std::string& debtor, const std::string& c
       creditor.empty() ? key(AccountKind::kFund, venue_.exchange) : key(AccountKind::kDue, creditor);
   post(AccountKind::kOwed, debtor, amount_minor, other);
   if (!creditor.empty()) post(AccountKind::kDue, creditor, amount_minor, key(AccountKind::kOwed, debtor));
+  return {};
+}
+
+Result<void> Postings::waive(const std::string& creditor, const std::string& debtor,
+                             std::int64_t amount_minor, const SubjectKey& counter, const std::string& field) {
+  // A claim is an asset, so the restrictions on spending apply.
+  CIRCULA_TRY(take(creditor, 0, counter, field));
+  auto& claims = *account(AccountKind::kOwed, debtor).state.mutable_claims();
+  std::int64_t waived = 0;
+  for (auto claim = claims.begin(); claim != claims.end();) {
+    const std::int64_t part =
+        claim->creditor() == creditor ? std::min(amount_minor - waived, claim->left_minor()) : 0;
+    waived += part;
+    claim->set_left_minor(claim->left_minor() - part);
+    claim = claim->left_minor() == 0 ? claims.erase(claim) : claim + 1;
+  }
+  if (waived < amount_minor)
+    return error(Code::E_AMOUNT,
+                 fmt::format("{} owes {} only {} at this exchange", debtor, creditor,
+                             amount_text(waived, venue_.currency)),
+                 field);
+  post(AccountKind::kOwed, debtor, -waived, counter);
+  post(AccountKind::kDue, creditor, -waived, counter);
   return {};
 }
 

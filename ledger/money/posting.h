@@ -21,6 +21,8 @@ namespace circula::ledger {
 
 // Keeps an account's row small; a debtor with as many claims pays some first (E_LIMIT).
 inline constexpr int kClaimsMax = 64;
+// A debtor must not block a ruling by collecting ordinary claims. These still fit into one subject.
+inline constexpr int kRulingClaimsMax = 256;
 // Claims that one record fills, whoever's: beyond it money stays available to its owner, who can still not
 // have it paid out while it owes something.
 inline constexpr int kClaimPaymentsMax = 32;
@@ -78,6 +80,13 @@ class Postings {
       const std::map<std::string, std::int64_t>& debtors, const std::string& creditor,
       const SubjectKey& shown, const ShortId& cause, Fund fund);
 
+  void set_claims_max(int claims) { claims_max_ = claims; }
+
+  // Cancels this much of the creditor's claims on the debtor, oldest first: E_FROZEN, E_CLAWBACK, E_AMOUNT.
+  [[nodiscard]] Result<void> waive(const std::string& creditor, const std::string& debtor,
+                                   std::int64_t amount_minor, const SubjectKey& counter,
+                                   const std::string& field);
+
   [[nodiscard]] const CreditParts& credited(const std::string& oid) { return credited_[oid]; }
 
   // Writes each account that moved, and counts in `open_items` those that began or ceased to hold something:
@@ -121,6 +130,7 @@ class Postings {
   std::map<SubjectKey, Account> accounts_;
   std::map<std::string, CreditParts> credited_;
   int claim_payments_ = 0;
+  int claims_max_ = kClaimsMax;
   bool overflowed_ = false;
 };
 

@@ -35,6 +35,7 @@ enum class Action : std::uint8_t {
   kTerminate,    // terminate a delivery or a contract
   kSettle,       // settle a milestone
   kSpendHold,    // pay an account's hold to others
+  kPayOrRepay,   // end a milestone's hold in any way, or refund its settlement
   kAcquireUse,   // become a holder of right U
   kUsePurchase,  // use as a product's input under a purchased licence
   kProvide,      // give a recipient the data: by a sale, a standalone licence or a share of a right
@@ -46,7 +47,7 @@ enum class Action : std::uint8_t {
 
 // The object of an action. Constructing a target reads no subject.
 struct Target {
-  enum class Kind : std::uint8_t { kTitle, kVersion, kNewest, kData, kAccount };
+  enum class Kind : std::uint8_t { kTitle, kVersion, kNewest, kData, kAccount, kMilestone };
 
   // An asset or product, rather than one of its versions.
   static Target title(const ObjectId& id) { return {Kind::kTitle, id}; }
@@ -61,6 +62,10 @@ struct Target {
   // A holder's shares of right 'H', 'U' or 'O'.
   static Target shares(const ObjectId& id, char letter, std::string holder, std::uint64_t count) {
     return {.kind = Kind::kTitle, .id = id, .oid = std::move(holder), .right = letter, .ppm = count};
+  }
+  // A milestone of an exchange contract.
+  static Target of_milestone(const ObjectId& deal, std::uint32_t n) {
+    return {.kind = Kind::kMilestone, .contract = deal, .milestone = n};
   }
   // An organisation's money at one exchange, in one currency.
   static Target account(std::string oid, std::string exchange, std::string currency) {
@@ -96,6 +101,7 @@ struct Target {
   std::string provider = {};
   std::vector<std::string> purposes = {};
   std::optional<ObjectId> contract = {};
+  std::uint32_t milestone = 0;
   char right = 0;
   std::uint64_t ppm = 0;
 };

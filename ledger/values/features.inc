@@ -136,3 +136,5 @@ CIRCULA_FEATURE(kPledges, 3, "[Pledges](pledges.md)",
                 "None", "Shares of a right can secure a debt")
 CIRCULA_FEATURE(kTerms, 3, "[Assessment and security parameters](common.md#assessment-and-security-parameters)",
                 "None", "Switches, periods and thresholds, changed by resolution")
+CIRCULA_FEATURE(kDisputes, 3, "[Disputes](disputes.md)",
+                "None", "A contract's forum can set the price of a milestone; creditors can waive claims")

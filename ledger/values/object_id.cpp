@@ -17,23 +17,15 @@ constexpr ObjectKindRow kObjectKinds[] = {
 
 // Subjects that belong to an object of another kind, whose id is the first of their key.
 constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
-    {"listing_details", ObjectKind::kListing},
-    {"payout_bank", ObjectKind::kPayout},
-    {"recall", ObjectKind::kRegOrder},
-    {"withdrawal", ObjectKind::kAsset},
-    {"pins", ObjectKind::kAgreement},
-    {"right", ObjectKind::kAsset},
-    {"pledged", ObjectKind::kAsset},
-    {"title", ObjectKind::kAsset},
-    {"unfrozen", ObjectKind::kAsset},
-    {"protection", ObjectKind::kAsset},
-    {"attestation", ObjectKind::kAsset},
-    {"filing", ObjectKind::kAsset},
-    {"counter", ObjectKind::kAgreement},
-    {"period", ObjectKind::kAgreement},
-    {"terms", ObjectKind::kAgreement},
-    {"hold", ObjectKind::kContract},
-    {"reported_version", ObjectKind::kContract},
+    {"listing_details", ObjectKind::kListing}, {"payout_bank", ObjectKind::kPayout},
+    {"recall", ObjectKind::kRegOrder},         {"withdrawal", ObjectKind::kAsset},
+    {"pins", ObjectKind::kAgreement},          {"right", ObjectKind::kAsset},
+    {"pledged", ObjectKind::kAsset},           {"title", ObjectKind::kAsset},
+    {"unfrozen", ObjectKind::kAsset},          {"protection", ObjectKind::kAsset},
+    {"attestation", ObjectKind::kAsset},       {"filing", ObjectKind::kAsset},
+    {"counter", ObjectKind::kAgreement},       {"period", ObjectKind::kAgreement},
+    {"terms", ObjectKind::kAgreement},         {"disputed", ObjectKind::kContract},
+    {"hold", ObjectKind::kContract},           {"reported_version", ObjectKind::kContract},
     {"royalties", ObjectKind::kProduct},
 };
 

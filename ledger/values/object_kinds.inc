@@ -15,6 +15,7 @@ CIRCULA_OBJECT(kTitleRequest, "title_request", "tr")
 CIRCULA_OBJECT(kObjection, "objection", "ob")
 CIRCULA_OBJECT(kRegOrder, "reg_order", "ro")
 CIRCULA_OBJECT(kGrant, "grant", "gr")
+CIRCULA_OBJECT(kWaiver, "waiver", "wv")
 CIRCULA_OBJECT(kApproval, "approval", "ap")  // has the id of the record that awaits approval
 CIRCULA_OBJECT(kMandate, "mandate", "md")
 CIRCULA_OBJECT(kSeizure, "seizure", "sz")

@@ -5,6 +5,7 @@
 #include "crypto/encoding.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/assets/title.pb.h"
+#include "ledger/disputes/dispute.pb.h"
 #include "ledger/format/membership.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.h"
@@ -127,6 +128,24 @@ void add_deposit_parties(const Backend& backend, const SubjectKey& key, Oids& fo
   if (deposit) add_venue(backend, {deposit->exchange(), deposit->currency()}, ledger_time_s(backend), found);
 }
 
+void add_dispute_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
+  if (const auto dispute = read<ledger::proto::DisputeState>(backend, key))
+    found.insert({dispute->seller(), dispute->buyer(), dispute->exchange()});
+}
+
+// A dispute opens its contract, with the subjects that belong to it, to the contract's forum.
+bool is_forum_for(const Backend& backend, const std::string& oid, const SubjectKey& key) {
+  const Audience audience = ledger::row_of(ledger::kind_of(key)).audience;
+  if (audience == Audience::kDisputeParties) {
+    const auto dispute = read<ledger::proto::DisputeState>(backend, key);
+    return dispute && dispute->forum() == oid;
+  }
+  if (audience != Audience::kSides) return false;
+  const auto contract = read<ledger::proto::ContractState>(backend, ledger::contract_key(part(key, 1)));
+  return contract && contract->forum() == oid &&
+         read<ledger::proto::DisputedState>(backend, ledger::disputed_key(part(key, 1)));
+}
+
 void add_pledge_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
   const auto pledge = read<ledger::proto::PledgeState>(backend, key);
   if (!pledge) return;
@@ -245,6 +264,9 @@ Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
     case Audience::kDepositParties:
       add_deposit_parties(backend, key, found);
       break;
+    case Audience::kDisputeParties:
+      add_dispute_parties(backend, key, found);
+      break;
     case Audience::kPledgeParties:
       add_pledge_parties(backend, key, found);
       break;
@@ -336,7 +358,8 @@ bool Caller::may_read_terms(const SubjectKey& key) const {
 
 bool Caller::may_read_private(const SubjectKey& key) const {
   if (ledger::kind_of(key) == SubjectKind::kTerms) return may_read_terms(key);
-  return (may_read(parties_of_subject(*backend_, key)) || is_agent_in_deal(*backend_, oid_, key)) &&
+  return (may_read(parties_of_subject(*backend_, key)) || is_agent_in_deal(*backend_, oid_, key) ||
+          is_forum_for(*backend_, oid_, key)) &&
          std::ranges::all_of(terms_disclosed_by(*backend_, key),
                              [this](const SubjectKey& terms) { return may_read_terms(terms); });
 }
