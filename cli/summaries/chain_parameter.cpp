@@ -48,6 +48,12 @@ constexpr ChainParameter kChainParameters[] = {
     {"basis-validity", "basis_days_max", Unit::kDays},
     {"risk-validity", "risk_days_max", Unit::kDays},
     {"export-validity", "export_days_max", Unit::kDays},
+    {"catalogue-review", "catalogue_review_working_days", Unit::kWorkingDays},
+    {"share-unconditional", "share_unconditional_working_days", Unit::kWorkingDays},
+    {"share-conditional", "share_conditional_working_days", Unit::kWorkingDays},
+    {"share-extension", "share_extension_working_days", Unit::kWorkingDays},
+    {"share-provision", "share_provision_working_days", Unit::kWorkingDays},
+    {"share-correction", "share_correction_working_days", Unit::kWorkingDays},
 };
 
 ledger::Result<std::int64_t> parse_switch_value(const std::string& text) {

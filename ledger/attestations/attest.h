@@ -29,6 +29,7 @@ inline constexpr ScopeFields kScopeClient = 1U << proto::AttestationScope::kClie
 inline constexpr ScopeFields kScopeRecipient = 1U << proto::AttestationScope::kRecipientFieldNumber;
 inline constexpr ScopeFields kScopeRegOrder = 1U << proto::AttestationScope::kRegOrderFieldNumber;
 inline constexpr ScopeFields kScopeAsset = 1U << proto::AttestationScope::kAssetFieldNumber;
+inline constexpr ScopeFields kScopeShare = 1U << proto::AttestationScope::kShareFieldNumber;
 
 enum class Issuer : std::uint8_t {
   kRegulator,  // with jurisdiction; the client does not sign
@@ -40,7 +41,7 @@ enum class Issuer : std::uint8_t {
 
 struct AttestationRule {
   proto::AttestationKind kind;
-  std::array<ScopeFields, 6> scopes;  // the accepted combinations
+  std::array<ScopeFields, 7> scopes;  // the accepted combinations
   Issuer issuer;
   proto::Activity credential = proto::ACTIVITY_UNSPECIFIED;   // required of an assessor
   std::uint32_t (proto::Terms::*days_max)() const = nullptr;  // null: no end

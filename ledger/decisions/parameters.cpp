@@ -128,6 +128,12 @@ constexpr Changeable kTermBounds[] = {
     {"basis_days_max", 3'653, 1},
     {"risk_days_max", 3'653, 1},
     {"export_days_max", 3'653, 1},
+    {"catalogue_review_working_days", 250, 1},
+    {"share_unconditional_working_days", 250, 1},
+    {"share_conditional_working_days", 250, 1},
+    {"share_extension_working_days", 250, 1},
+    {"share_provision_working_days", 250, 1},
+    {"share_correction_working_days", 250, 1},
 };
 bool is_term(const Execution& execution, std::string_view name) {
   return execution.rules().has(Feature::kTerms) &&

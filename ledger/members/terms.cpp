@@ -31,6 +31,12 @@ proto::Terms default_terms() {
   terms.set_basis_days_max(kFiveYears);
   terms.set_risk_days_max(kOneYear);
   terms.set_export_days_max(kThreeYears);
+  terms.set_catalogue_review_working_days(2);
+  terms.set_share_unconditional_working_days(1);
+  terms.set_share_conditional_working_days(10);
+  terms.set_share_extension_working_days(10);
+  terms.set_share_provision_working_days(20);
+  terms.set_share_correction_working_days(10);
   return terms;
 }
 

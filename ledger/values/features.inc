@@ -138,3 +138,5 @@ CIRCULA_FEATURE(kTerms, 3, "[Assessment and security parameters](common.md#asses
                 "None", "Switches, periods and thresholds, changed by resolution")
 CIRCULA_FEATURE(kDisputes, 3, "[Disputes](disputes.md)",
                 "None", "A contract's forum can set the price of a milestone; creditors can waive claims")
+CIRCULA_FEATURE(kSharing, 3, "[Catalogue entries and government sharing](sharing.md)",
+                "None", "Members catalogue their data, and departments request it from each other")

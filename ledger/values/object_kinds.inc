@@ -20,3 +20,5 @@ CIRCULA_OBJECT(kApproval, "approval", "ap")  // has the id of the record that aw
 CIRCULA_OBJECT(kMandate, "mandate", "md")
 CIRCULA_OBJECT(kSeizure, "seizure", "sz")
 CIRCULA_OBJECT(kPledge, "pledge", "pl")
+CIRCULA_OBJECT(kCatalogue, "catalogue", "en")  // an entry; its id is derived from its provider and code
+CIRCULA_OBJECT(kShare, "share", "sh")

@@ -428,6 +428,10 @@ CIRCULA_CODE(2901, E_CLAWBACK, kExecution, 409, false, 4,
              "The organisation owes money at this exchange because of a refund or guarantee.",
              "Deposit the amount owed, or wait until future income repays it.",
              "Outstanding debt", "存在未清偿欠款")
+CIRCULA_CODE(3101, E_NOT_SHARED, kExecution, 409, false, 4,
+             "The catalogue entry is unpublished or retired, or its provider does not share the data.",
+             "Check the entry's status and sharing attribute with `circula show ID`.",
+             "Not available for sharing", "不可共享")
 CIRCULA_CODE(3701, E_QUORUM, kExecution, 409, false, 4,
              "Too few of the required organisations have approved.",
              "Collect more approvals. Run `circula voter list` to see the voters.",
