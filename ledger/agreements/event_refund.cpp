@@ -5,6 +5,7 @@
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/operated.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/posting.h"
@@ -67,6 +68,7 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   effect.set_refunded_minor(state->refunded_minor());
   effect.set_refund(std::string(execution.new_id().text()));
   execution.change(event_key(event), kEffectEventRefunded, effect, *state);
+  count_operation_income(execution, short_id(state->product()), -effect.amount_minor());
   Result<MoneyByPayee> money = MoneyByPayee();
   if (posts) money = move_money(execution, event, *state, sums_by_payee(*reversed, nodes));
   if (!money) return money.error();

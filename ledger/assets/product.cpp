@@ -7,6 +7,7 @@
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
+#include "ledger/assets/operated.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/protection.h"
 #include "ledger/assets/registered.h"
@@ -110,6 +111,7 @@ Result<void> register_product(Execution& execution, const proto::ProductRegister
                  fmt::format("{} or an asset with the same id already exists", product_key(id)));
   CIRCULA_TRY(check_grade(execution, description, *lineage, field));
   CIRCULA_TRY(protect_version(execution, id, 1, description, *lineage, field));
+  CIRCULA_TRY(assign_to_operation(execution, id, 1, maker, description, field));
   CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));
   proto::ProductState state;
   state.set_maker(maker);
@@ -165,6 +167,7 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
                  "version.version");
   CIRCULA_TRY(check_grade(execution, description, *lineage, field));
   CIRCULA_TRY(protect_version(execution, id, body.version(), description, *lineage, field));
+  CIRCULA_TRY(assign_to_operation(execution, id, body.version(), state->maker(), description, field));
   CIRCULA_TRY(
       execution.permit(Action::kAddVersion, Target::at_version(id, body.version()), field + ".inputs"));
   CIRCULA_TRY(record_royalties(execution, id, description, *lineage, field + ".inputs"));

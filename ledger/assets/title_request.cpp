@@ -349,7 +349,12 @@ Result<void> permit_approval(Execution& execution, const Registered& subject,
     CIRCULA_TRY(execution.permit(Action::kDeregister, Target::title(subject.id()), field));
   }
   if (!execution.rules().has(Feature::kStrictRequests)) return {};
+  if (asked.has_change() &&
+      asked.change().description().asset_class() != subject.asset()->description().asset_class()) {
+    CIRCULA_TRY(execution.permit(Action::kReclassify, Target::title(subject.id()), field));
+  }
   if (!moves) return check_requesters(execution, subject, asked, field);
+  CIRCULA_TRY(execution.permit(Action::kDispose, Target::title(subject.id()), field));
   CIRCULA_TRY(active_organisation(execution, giver_of(asked), field));
   return {};
 }

@@ -191,6 +191,8 @@ bool matches_terms(const proto::Proposal& proposal, const Effect& effect,
   if (name == "risk_required") expected.set_risk_required_since_s(expected.risk_required() ? now_s : 0);
   if (name == "compliance_required")
     expected.set_compliance_required_since_s(expected.compliance_required() ? now_s : 0);
+  if (name == "operation_required")
+    expected.set_operation_required_since_s(expected.operation_required() ? now_s : 0);
   return is_equal(as<proto::Terms>(effect.fields), expected);
 }
 

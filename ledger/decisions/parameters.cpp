@@ -111,6 +111,10 @@ bool is_of_titles(std::string_view name) {
 constexpr Changeable kTermBounds[] = {
     {"risk_required", 1},
     {"compliance_required", 1},
+    {"operation_required", 1},
+    {"operation_years_max", 10, 1},
+    {"operation_margin_percent_max", 100},
+    {"operation_tolerance_percent", 100},
     {"erasure_working_days", 250, 1},
     {"dispute_reply_working_days", 250, 1},
     {"dispute_ruling_working_days", 250, 1},

@@ -17,6 +17,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/market/price_cap.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
@@ -232,6 +233,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
   if (!shared) return shared.error();
   if (auto good = check_accounts(execution, state, *shared, "list.exchange"); !good) return good;
   if (auto good = check_only_one(execution, state); !good) return good;
+  CIRCULA_TRY(check_operated_listing(execution, state, "list.price_minor"));
 
   proto::ListingOpened effect;
   *effect.mutable_offer() = body;
@@ -254,6 +256,7 @@ Result<void> price(Execution& execution, const proto::ListingPrice& body) {
     return error(Code::E_DUPLICATE, "the listing already has this price", "price.price_minor");
   listing.set_price_minor(body.price_minor());
   listing.set_price_version(listing.price_version() + 1);
+  CIRCULA_TRY(check_operated_listing(execution, listing, "price.price_minor"));
   proto::ListingPriced effect;
   effect.set_price_version(listing.price_version());
   effect.set_price_minor(listing.price_minor());
@@ -291,6 +294,7 @@ Result<void> resume(Execution& execution, const proto::ListingResume& body) {
       check_agreement(execution, *listing, std::max(listing->from_s(), execution.time_s()), "resume.listing");
   if (!shared) return shared.error();
   if (auto good = check_accounts(execution, *listing, *shared, "resume.listing"); !good) return good;
+  CIRCULA_TRY(check_operated_listing(execution, *listing, "resume.listing"));
   write_status(execution, listing_key(short_id(body.listing())), *std::move(listing),
                proto::LISTING_STATUS_LISTED, execution.author_oid(), {});
   return {};

@@ -11,6 +11,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/market/listing.h"
+#include "ledger/market/price_cap.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
 #include "ledger/state/task.h"
@@ -106,7 +107,7 @@ proto::OrderState placed(const proto::OrderPlace& body, const proto::ListingStat
 Result<void> place(Execution& execution, const proto::OrderPlace& body) {
   const std::string& buyer = execution.author_oid();
   if (auto good = check_form(body); !good) return good;
-  const auto listing = execution.find_object<proto::ListingState>(body.listing(), "place.listing");
+  auto listing = execution.find_object<proto::ListingState>(body.listing(), "place.listing");
   if (!listing) return listing.error();
   const auto product = execution.find_object<proto::ProductState>(listing->product(), "place.listing");
   if (!product) return product.error();
@@ -119,6 +120,7 @@ Result<void> place(Execution& execution, const proto::OrderPlace& body) {
                  fmt::format("the current price version is {}, not {}", listing->price_version(),
                              body.price_version()),
                  "place.price_version");
+  CIRCULA_TRY(apply_operation_terms(execution, body, *listing));
   if (auto good = check_purpose_of(*listing, body.purpose()); !good) return good;
   if (auto good = check_buyer(execution, *listing, buyer); !good) return good;
   if (auto good = check_total(*listing, body); !good) return good;
@@ -148,15 +150,14 @@ Result<void> require_sellers(Execution& execution, const proto::OrderState& orde
 }
 
 // The seller of what was ordered, who is the author.
-Result<void> check_seller(Execution& execution, const proto::OrderState& order,
-                          const proto::ListingState& listing) {
+Result<void> check_seller(Execution& execution, const proto::OrderState& order) {
   const std::string& seller = execution.author_oid();
   const proto::RightState sellers =
       right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
   if (held_ppm(sellers, seller) == 0)
     return error(Code::E_NO_RIGHT, fmt::format("{} holds no share of right O", seller), "author");
   if (seller == order.buyer()) return error(Code::E_BUYER, "the buyer cannot be the seller", "author");
-  if (!is_priced(listing)) return {};
+  if (order.total_minor() == 0) return {};
   if (seller == order.exchange())
     return error(Code::E_BUYER, "an exchange cannot be the seller in a deal that it settles", "author");
   return require_account(execution, seller, order.exchange(), "author");
@@ -175,7 +176,7 @@ Result<void> accept(Execution& execution, const proto::OrderAccept& body) {
   if (auto active = active_organisation(execution, order->buyer(), "accept.order"); !active)
     return active.error();
   if (auto good = check_saleable(execution, *listing, "accept.order"); !good) return good;
-  if (auto good = check_seller(execution, *order, *listing); !good) return good;
+  CIRCULA_TRY(check_seller(execution, *order));
   CIRCULA_TRY(
       execution.permit(Action::kProvide, ordered_from(*order, execution.author_oid()), "accept.order"));
   order->set_seller(execution.author_oid());

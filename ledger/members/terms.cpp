@@ -37,6 +37,9 @@ proto::Terms default_terms() {
   terms.set_share_extension_working_days(10);
   terms.set_share_provision_working_days(20);
   terms.set_share_correction_working_days(10);
+  terms.set_operation_years_max(5);
+  terms.set_operation_margin_percent_max(6);
+  terms.set_operation_tolerance_percent(10);
   return terms;
 }
 

@@ -80,8 +80,10 @@ Result<void> check_payout_account(Execution& execution, const proto::PayoutOrder
   const auto accounts =
       execution.read<proto::PayoutAccountsState>(payout_accounts_key(order.payee(), venue_of(order)));
   const proto::PayoutAccount* account = accounts ? find_payout_account(*accounts, order.account()) : nullptr;
-  if (account == nullptr) return {};
   const std::string field = "order.account";
+  if (account == nullptr)
+    return execution.permit(Action::kPayAnywhere,
+                            Target::account(order.payee(), order.exchange(), order.currency()), field);
   if (account->status() == proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN)
     return error(Code::E_STATE, fmt::format("payout account {} has been withdrawn", described(*account)),
                  field);

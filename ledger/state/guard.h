@@ -43,6 +43,9 @@ enum class Action : std::uint8_t {
   kDispose,      // transfer, surrender or pledge a number of one holder's shares
   kDeregister,   // request or approve the title's deregistration
   kRetire,       // retire the product
+  kLendDirect,   // grant a standalone licence outside an authorised operation
+  kReclassify,   // approve a change of the asset's class
+  kPayAnywhere,  // order a payout to a bank account that is not registered
 };
 
 // The object of an action. Constructing a target reads no subject.

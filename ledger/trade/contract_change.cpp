@@ -6,6 +6,7 @@
 #include "ledger/agreements/asked_royalties.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/operated.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
@@ -68,6 +69,12 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, short_id(contract.product()),
                               licence->product_version(), "amend.contract"));
   CIRCULA_TRY(permit_licensed_sale(execution, *licence, "amend.contract"));
+  // Without a tariff, a higher total for the ordered quantity is a higher unit price.
+  if (contract.milestones(0).trigger() != proto::MILESTONE_TRIGGER_USAGE &&
+      operated_product(execution, short_id(contract.product())))
+    return error(Code::E_PRICE_GUIDE,
+                 "the total cannot increase because the product has a price cap; place a new purchase order",
+                 "amend.total_minor");
   const LedgerAgreements agreements(execution);
   for (int item = 0; item < contract.agreements_size(); ++item) {
     const proto::AgreementState* agreement =

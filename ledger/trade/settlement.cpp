@@ -6,6 +6,7 @@
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/operated.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/reported_version.h"
@@ -157,6 +158,7 @@ Result<void> share_income(Execution& execution, const proto::Settle& body,
   const proto::EventSettled effect =
       settled_effect(body, contract, accepted_at_s, distribution->nodes.size());
   execution.change(event_key(event), kEffectEventSettled, effect, event_state(effect));
+  count_operation_income(execution, short_id(contract.product()), body.amount_minor());
   return write_distribution(execution,
                             {.cause = proto::INCOME_CAUSE_SETTLE,
                              .event = event,

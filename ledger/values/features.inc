@@ -140,3 +140,5 @@ CIRCULA_FEATURE(kDisputes, 3, "[Disputes](disputes.md)",
                 "None", "A contract's forum can set the price of a milestone; creditors can waive claims")
 CIRCULA_FEATURE(kSharing, 3, "[Catalogue entries and government sharing](sharing.md)",
                 "None", "Members catalogue their data, and departments request it from each other")
+CIRCULA_FEATURE(kOperations, 3, "[Public data](operations.md)",
+                "Traded like other data", "Can be reserved for authorised operators, with price and revenue caps")

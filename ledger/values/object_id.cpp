@@ -21,6 +21,7 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"recall", ObjectKind::kRegOrder},         {"withdrawal", ObjectKind::kAsset},
     {"pins", ObjectKind::kAgreement},          {"right", ObjectKind::kAsset},
     {"pledged", ObjectKind::kAsset},           {"title", ObjectKind::kAsset},
+    {"operated", ObjectKind::kAsset},          {"operation_year", ObjectKind::kOperation},
     {"unfrozen", ObjectKind::kAsset},          {"protection", ObjectKind::kAsset},
     {"attestation", ObjectKind::kAsset},       {"filing", ObjectKind::kAsset},
     {"counter", ObjectKind::kAgreement},       {"period", ObjectKind::kAgreement},

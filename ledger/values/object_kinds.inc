@@ -22,3 +22,4 @@ CIRCULA_OBJECT(kSeizure, "seizure", "sz")
 CIRCULA_OBJECT(kPledge, "pledge", "pl")
 CIRCULA_OBJECT(kCatalogue, "catalogue", "en")  // an entry; its id is derived from its provider and code
 CIRCULA_OBJECT(kShare, "share", "sh")
+CIRCULA_OBJECT(kOperation, "operation", "op")

@@ -432,6 +432,18 @@ CIRCULA_CODE(3101, E_NOT_SHARED, kExecution, 409, false, 4,
              "The catalogue entry is unpublished or retired, or its provider does not share the data.",
              "Check the entry's status and sharing attribute with `circula show ID`.",
              "Not available for sharing", "不可共享")
+CIRCULA_CODE(3201, E_PUBLIC_ASSET, kExecution, 409, false, 4,
+             "The restrictions on public data, or on a department's income, do not allow this action.",
+             "Use public data through an authorised operation. Pay a department to its registered treasury account.",
+             "Restricted public data", "公共数据资源受限")
+CIRCULA_CODE(3202, E_PRICE_GUIDE, kExecution, 422, false, 4,
+             "The product of an authorised operation has no price cap, or the price would exceed it.",
+             "Lower the price, or ask the department to set the cap with `operation price-cap`.",
+             "Price cap missing or exceeded", "未设定或超出上限收费标准")
+CIRCULA_CODE(3203, E_REDEVELOP, kExecution, 403, false, 4,
+             "An operator and its affiliates cannot derive from the products of their operation.",
+             "Have the operator register the product directly from the operation's resources.",
+             "Redevelopment not allowed", "运营机构不得参与再开发")
 CIRCULA_CODE(3701, E_QUORUM, kExecution, 409, false, 4,
              "Too few of the required organisations have approved.",
              "Collect more approvals. Run `circula voter list` to see the voters.",

@@ -1,0 +1,74 @@
+#include "ledger/market/price_cap.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/values/amount_text.h"
+#include "ledger/values/apportion.h"
+
+namespace circula::ledger {
+namespace {
+
+Result<void> check_price_cap(Execution& execution, const proto::OperatedState& operated,
+                             const proto::ListingState& listing, const std::string& field) {
+  if (Wide{listing.price_minor()} * kWholePpm <= operated.price_cap_micro()) return {};
+  const std::string department = operation_of(execution, operated.operation()).department();
+  if (operated.capped_at_s() == 0)
+    return error(
+        Code::E_PRICE_GUIDE,
+        fmt::format("the product has no price cap; {} can set one with `operation price-cap`", department),
+        field);
+  return error(
+      Code::E_PRICE_GUIDE,
+      fmt::format("the unit price exceeds the cap of {}; the seller must lower it, or {} must raise the cap",
+                  amount_text(operated.price_cap_micro() / kWholePpm, operated.currency()), department),
+      field);
+}
+
+}  // namespace
+
+Result<void> check_operation_purpose(const proto::OperationState& operation, const std::string& purpose,
+                                     const std::string& field) {
+  if (is_public_purpose(purpose) || std::ranges::count(operation.purposes(), purpose) != 0) return {};
+  return error(
+      Code::E_PURPOSE,
+      fmt::format(
+          "the operation does not allow the purpose \"{}\"; use {}, public-governance or public-interest",
+          purpose, fmt::join(operation.purposes(), ", ")),
+      field);
+}
+
+Result<void> check_operated_listing(Execution& execution, const proto::ListingState& listing,
+                                    const std::string& field) {
+  const auto operated = operated_product(execution, short_id(listing.product()));
+  if (!operated) return {};
+  CIRCULA_TRY(
+      check_operation_currency(execution, short_id(listing.product()), listing.currency(), "list.currency"));
+  const proto::OperationState operation = operation_of(execution, operated->operation());
+  for (const std::string& purpose : listing.purposes()) {
+    CIRCULA_TRY(check_operation_purpose(operation, purpose, "list.purposes"));
+  }
+  return check_price_cap(execution, *operated, listing, field);
+}
+
+Result<void> apply_operation_terms(Execution& execution, const proto::OrderPlace& order,
+                                   proto::ListingState& listing) {
+  const auto operated = operated_product(execution, short_id(listing.product()));
+  if (!operated) return {};
+  CIRCULA_TRY(check_operation_purpose(operation_of(execution, operated->operation()), order.purpose(),
+                                      "place.purpose"));
+  if (!is_public_purpose(order.purpose()))
+    return check_price_cap(execution, *operated, listing, "place.listing");
+  if (order.total_minor() != 0)
+    return error(
+        Code::E_AMOUNT,
+        fmt::format("the total must be 0, because the purpose {} is free of charge", order.purpose()),
+        "place.total_minor");
+  listing.set_model(proto::PRICING_MODEL_FREE);
+  listing.clear_price_minor();
+  listing.clear_purposes();
+  return {};
+}
+
+}  // namespace circula::ledger
