@@ -12,7 +12,7 @@ namespace {
 
 Result<void> check_price_cap(Execution& execution, const proto::OperatedState& operated,
                              const proto::ListingState& listing, const std::string& field) {
-  if (Wide{listing.price_minor()} * kWholePpm <= operated.price_cap_micro()) return {};
+  if (Wide{listing.price_minor()} * kWholePpm <= operated.price_cap_micros()) return {};
   const std::string department = operation_of(execution, operated.operation()).department();
   if (operated.capped_at_s() == 0)
     return error(
@@ -22,7 +22,7 @@ Result<void> check_price_cap(Execution& execution, const proto::OperatedState& o
   return error(
       Code::E_PRICE_GUIDE,
       fmt::format("the unit price exceeds the cap of {}; the seller must lower it, or {} must raise the cap",
-                  amount_text(operated.price_cap_micro() / kWholePpm, operated.currency()), department),
+                  amount_text(operated.price_cap_micros() / kWholePpm, operated.currency()), department),
       field);
 }
 
