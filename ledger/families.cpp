@@ -32,12 +32,14 @@
 #include "ledger/market/listing.h"
 #include "ledger/market/listing_details.h"
 #include "ledger/market/order.h"
+#include "ledger/market/tariff.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/organisation.h"
 #include "ledger/members/pending_upgrade.h"
 #include "ledger/members/record_key.h"
 #include "ledger/members/terms.h"
+#include "ledger/metering/usage.h"
 #include "ledger/money/account.h"
 #include "ledger/money/deposit.h"
 #include "ledger/money/funds.h"
@@ -48,6 +50,7 @@
 #include "ledger/security/security.h"
 #include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
+#include "ledger/trade/bill.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/exclusivity.h"
@@ -102,6 +105,9 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kErasureFamily, Feature::kDuties},
     {&kYearlyRiskFamily, Feature::kDuties},
     {&kSecurityFamily, Feature::kSecurityGates},
+    {&kTariffFamily, Feature::kMeteredUse},
+    {&kUsageFamily, Feature::kMeteredUse},
+    {&kBillFamily, Feature::kBills},
     {&kPledgeFamily, Feature::kPledges},
     {&kEncumbranceFamily, Feature::kPledges},
 };

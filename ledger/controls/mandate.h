@@ -18,7 +18,7 @@ extern const Family kMandateFamily;
 
 // The record type's number.
 [[nodiscard]] constexpr std::uint32_t mandated_record(int type) {
-  constexpr std::uint32_t kNumbers[] = {0, 16, 17, 20, 22};
+  constexpr std::uint32_t kNumbers[] = {0, 16, 17, 20, 22, 21};
   return type > 0 && type < std::ssize(kNumbers) ? kNumbers[type] : 0;
 }
 

@@ -5,6 +5,7 @@
 #include "ledger/controls/mandate.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/metering/usage.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 
@@ -90,6 +91,8 @@ std::optional<MandatedDeal> mandated_deal(Execution& execution, const proto::Rec
       return deal_in_contract(execution, mandated_body<proto::Contract>(record));
     case mandated_record(proto::MANDATE_TYPE_DELIVERY):
       return stored_contract_deal(execution, mandated_body<proto::Delivery>(record).contract());
+    case mandated_record(proto::MANDATE_TYPE_USAGE):
+      return stored_contract_deal(execution, mandated_body<proto::Usage>(record).count().contract());
     default:
       return stored_contract_deal(execution, mandated_body<proto::Acceptance>(record).contract());
   }

@@ -6,7 +6,9 @@
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/metering/usage.h"
 #include "ledger/money/payout_accounts.h"
+#include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 
 namespace circula::ledger {
@@ -22,7 +24,11 @@ constexpr PolicyUsage kPolicyUsages[] = {{kOfficer, "officer", &proto::PolicyRul
                                          {kFinance, "finance", &proto::PolicyRule::finance_keys}};
 
 // These operations avert a commitment, and may not be able to wait for further signatures.
-bool is_exempt_from_policies(const proto::Record& record) {
+bool is_exempt_from_policies(Execution& execution, const proto::Record& record) {
+  if (proto::Usage body; record.type() == kRecordUsage && body.ParseFromString(record.body())) {
+    const auto contract = execution.find_object<proto::ContractState>(body.count().contract(), {});
+    return contract && contract->buyer() == execution.author_oid();
+  }
   if (proto::Delegate body; record.type() == kRecordDelegate)
     return body.ParseFromString(record.body()) && body.has_revoke();
   if (proto::Order body; record.type() == mandated_record(proto::MANDATE_TYPE_ORDER))
@@ -56,7 +62,7 @@ PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::R
   if (!agent.empty()) load(state, agent);
   // A dry run also covers the organisations that are still missing, so that clients choose their keys only once.
   for (const Requirement& required : execution.requirements()) load(state, required.oid);
-  if (policies_.empty() || is_exempt_from_policies(record)) return;
+  if (policies_.empty() || is_exempt_from_policies(execution, record)) return;
   signers_ = execution.signers();
   if (!agent.empty()) signers_.front().oid = agent;
   stake_ = stake_of(execution, state);

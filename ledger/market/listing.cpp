@@ -16,8 +16,10 @@
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
+#include "ledger/format/canonical.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/market/price_cap.h"
+#include "ledger/market/tariff.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
@@ -50,6 +52,10 @@ Result<void> check_price(proto::PricingModel model, std::int64_t price_minor, co
     if (price_minor == 0) return {};
     return error(Code::E_AMOUNT, "a free listing cannot have a price", field);
   }
+  if (model == proto::PRICING_MODEL_TIERED) {
+    if (price_minor == 0) return {};
+    return error(Code::E_AMOUNT, "a listing with a tariff cannot have a fixed price", field);
+  }
   if (price_minor >= 1 && price_minor <= kAmountMax) return {};
   return error(Code::E_AMOUNT, fmt::format("the price must be 1 to {} minor units", kAmountMax), field);
 }
@@ -68,8 +74,15 @@ Result<void> check_purposes(const proto::ListingOpen& body) {
 }
 
 // What the body alone decides.
-Result<void> check_form(const CodeBook& codes, const proto::ListingOpen& body) {
-  if (body.model() != proto::PRICING_MODEL_FIXED && body.model() != proto::PRICING_MODEL_FREE)
+Result<void> check_form(const CodeBook& codes, const proto::ListingOpen& body, const proto::Tariff* tariff) {
+  if (tariff != nullptr) {
+    CIRCULA_TRY(check_tariff(*tariff, "list.tariff"));
+    if (body.model() != proto::PRICING_MODEL_TIERED)
+      return error(Code::E_FORMAT, "the pricing model of a listing with a tariff must be tiered",
+                   "list.model");
+  }
+  if (tariff == nullptr && body.model() != proto::PRICING_MODEL_FIXED &&
+      body.model() != proto::PRICING_MODEL_FREE)
     return error(Code::E_FORMAT, "the pricing model must be fixed or free", "list.model");
   if (auto good = codes.check_currency(body.currency(), "list.currency"); !good) return good;
   if (auto good = check_price(body.model(), body.price_minor(), "list.price_minor"); !good) return good;
@@ -207,8 +220,16 @@ void write_status(Execution& execution, const SubjectKey& key, proto::ListingSta
   execution.change(key, kEffectStatusChanged, effect, listing);
 }
 
-Result<void> list(Execution& execution, const proto::ListingOpen& body) {
-  if (auto good = check_form(execution.codes(), body); !good) return good;
+void write_next_price(Execution& execution, const ShortId& id, proto::ListingState& listing) {
+  listing.set_price_version(listing.price_version() + 1);
+  proto::ListingPriced effect;
+  effect.set_price_version(listing.price_version());
+  effect.set_price_minor(listing.price_minor());
+  execution.change(listing_key(id), kEffectPriced, effect, listing);
+}
+
+Result<void> list(Execution& execution, const proto::ListingOpen& body, const proto::Tariff* tariff) {
+  CIRCULA_TRY(check_form(execution.codes(), body, tariff));
   const auto product = execution.find_object<proto::ProductState>(body.product(), "list.product");
   if (!product) return product.error();
   if (body.product_version() < 1 || body.product_version() > product->versions())
@@ -246,6 +267,7 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body) {
   execution.change(key, kEffectOpened, effect, state);
   take_unique(execution, live_key(state), key);
   count_live(execution, state, 1);
+  if (tariff != nullptr) write_tariff(execution, execution.new_id(), 1, state.currency(), *tariff);
   return {};
 }
 
@@ -255,13 +277,8 @@ Result<void> price(Execution& execution, const proto::ListingPrice& body) {
   if (body.price_minor() == listing.price_minor())
     return error(Code::E_DUPLICATE, "the listing already has this price", "price.price_minor");
   listing.set_price_minor(body.price_minor());
-  listing.set_price_version(listing.price_version() + 1);
-  CIRCULA_TRY(check_operated_listing(execution, listing, "price.price_minor"));
-  proto::ListingPriced effect;
-  effect.set_price_version(listing.price_version());
-  effect.set_price_minor(listing.price_minor());
-  execution.change(listing_key(short_id(body.listing())), kEffectPriced, effect, listing);
-  return {};
+  write_next_price(execution, short_id(body.listing()), listing);
+  return check_operated_listing(execution, listing, "price.price_minor");
 }
 
 Result<void> suspend(Execution& execution, const proto::ListingSuspend& body) {
@@ -329,7 +346,7 @@ DueTimes end(const proto::ListingState& listing) {
 Result<void> apply_listing(Execution& execution, const proto::Listing& body) {
   switch (body.op_case()) {
     case proto::Listing::kList:
-      return list(execution, body.list());
+      return list(execution, body.list(), nullptr);
     case proto::Listing::kPrice:
       return price(execution, body.price());
     case proto::Listing::kSuspend:
@@ -370,8 +387,22 @@ const Family kListingFamily = {"listing",
                                {},
                                task_rule<proto::ListingState, is_open_listing>};
 
-Result<void> open_listing(Execution& execution, const proto::ListingOpen& body) {
-  return list(execution, body);
+Result<void> open_listing(Execution& execution, const proto::ListingOpen& body, const proto::Tariff* tariff) {
+  return list(execution, body, tariff);
+}
+
+Result<void> change_tariff(Execution& execution, const std::string& id, const proto::Tariff& tariff) {
+  CIRCULA_TRY(check_tariff(tariff, "price.tariff"));
+  CIRCULA_TRY(auto listing, listing_to_change(execution, id, "price.listing"));
+  const auto current = tariff_of(execution, short_id(id), listing.price_version());
+  if (!current)
+    return error(Code::E_TERMS, "the listing has no tariff; delist the product and list it again with one",
+                 "price.listing");
+  if (serialise_canonical(*current) == serialise_canonical(tariff))
+    return error(Code::E_DUPLICATE, "the listing already has this price", "price.tariff");
+  write_next_price(execution, short_id(id), listing);
+  write_tariff(execution, short_id(id), listing.price_version(), listing.currency(), tariff);
+  return check_operated_listing(execution, listing, "price.tariff");
 }
 
 Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,

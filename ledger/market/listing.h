@@ -17,6 +17,7 @@
 #include <string>
 
 #include "ledger/market/listing.pb.h"
+#include "ledger/market/tariff.pb.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -32,8 +33,12 @@ inline constexpr std::uint16_t kDueListingOver = 1501;
 // 1 to 32 lower-case letters, digits, '.', '_' or '-': E_FORMAT, E_PI_FIELD.
 [[nodiscard]] Result<void> check_purpose(const std::string& code, const std::string& field);
 
-// The operation `list` of version 1.
-[[nodiscard]] Result<void> open_listing(Execution& execution, const proto::ListingOpen& body);
+// The operation `list`. Only version 2 can supply a tariff.
+[[nodiscard]] Result<void> open_listing(Execution& execution, const proto::ListingOpen& body,
+                                        const proto::Tariff* tariff = nullptr);
+// The operation `price` of version 2.
+[[nodiscard]] Result<void> change_tariff(Execution& execution, const std::string& id,
+                                         const proto::Tariff& tariff);
 // A live listing whose seller and exchange have both signed the record.
 [[nodiscard]] Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,
                                                             const std::string& field);

@@ -58,8 +58,10 @@ Result<void> check_listing_details(const proto::ListingDetails& details, const s
 }
 
 Result<void> list_with_details(Execution& execution, const proto::DetailedListingOpen& body) {
+  const proto::Tariff* tariff = body.has_tariff() ? &body.tariff() : nullptr;
+  if (tariff != nullptr && !body.has_details()) return open_listing(execution, body.offer(), tariff);
   CIRCULA_TRY(check_listing_details(body.details(), "list.details"));
-  CIRCULA_TRY(open_listing(execution, body.offer()));
+  CIRCULA_TRY(open_listing(execution, body.offer(), tariff));
   execution.change(listing_details_key(execution.new_id()), kEffectListingDescribed, body.details(),
                    body.details());
   return {};
@@ -78,6 +80,7 @@ Result<void> describe_listing(Execution& execution, const proto::ListingDescribe
 
 Result<void> apply_detailed_listing(Execution& execution, const proto::DetailedListing& body) {
   if (body.has_list()) return list_with_details(execution, body.list());
+  if (body.has_price()) return change_tariff(execution, body.price().listing(), body.price().tariff());
   if (body.has_describe()) return describe_listing(execution, body.describe());
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }

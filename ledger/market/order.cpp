@@ -70,6 +70,14 @@ Result<void> check_buyer(Execution& execution, const proto::ListingState& listin
 }
 
 Result<void> check_total(const proto::ListingState& listing, const proto::OrderPlace& body) {
+  if (listing.model() == proto::PRICING_MODEL_TIERED) {
+    if (body.quantity() == 1 && body.total_minor() >= 1 && body.total_minor() <= kAmountMax) return {};
+    return error(
+        Code::E_AMOUNT,
+        fmt::format("the listing has a tariff, so the quantity must be 1 and the total a budget of {} to {}",
+                    amount_text(1, listing.currency()), amount_text(kAmountMax, listing.currency())),
+        "place.total_minor");
+  }
   const Wide total = static_cast<Wide>(listing.price_minor()) * body.quantity();
   if (total <= kAmountMax && total == body.total_minor()) return {};
   return error(Code::E_AMOUNT,

@@ -3,17 +3,18 @@
 #include <fmt/core.h>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/delivery.pb.h"
 #include "ledger/trade/milestone.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint16_t kEffectMilestoneAccepted = 2201;
 constexpr std::uint16_t kEffectMilestoneRejected = 2202;
 constexpr std::uint16_t kEffectMilestonesDeemed = 2203;
 
@@ -67,6 +68,7 @@ Result<void> judge(Execution& execution, const proto::Acceptance& body) {
   if (auto signed_by = execution.require(contract->state.buyer(), kBusiness, "contract"); !signed_by)
     return signed_by;
   proto::MilestoneState& milestone = **found;
+  CIRCULA_TRY(check_not_metered(milestone));
   if (auto good = check_state(milestone); !good) return good;
 
   if (body.op_case() == proto::Acceptance::kAccept) {

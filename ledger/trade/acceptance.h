@@ -11,4 +11,6 @@ namespace circula::ledger {
 
 extern const Family kAcceptanceFamily;
 
+inline constexpr std::uint16_t kEffectMilestoneAccepted = 2201;
+
 }  // namespace circula::ledger

@@ -20,7 +20,7 @@
 namespace circula::ledger {
 namespace {
 
-Result<void> check_form(const CodeBook& codes, const proto::ContractReport& body) {
+Result<void> check_form(const Execution& execution, const proto::ContractReport& body) {
   if (body.agreement_version() == 0 && !body.follows_versions())
     return error(Code::E_FORMAT, "the contract must either pin an agreement version or follow new versions",
                  "report.agreement_version");
@@ -28,8 +28,8 @@ Result<void> check_form(const CodeBook& codes, const proto::ContractReport& body
     return error(Code::E_FORMAT, "the contract cannot both pin an agreement version and follow new versions",
                  "report.agreement_version");
   if (auto good = check_data_digest(body.text(), "report.text"); !good) return good;
-  if (auto good = codes.check_currency(body.currency(), "report.currency"); !good) return good;
-  return check_schedule(body.milestones(), body.total_minor(), false, "report");
+  CIRCULA_TRY(execution.codes().check_currency(body.currency(), "report.currency"));
+  return check_schedule(execution.rules(), body.milestones(), body.total_minor(), false, "report");
 }
 
 Result<void> check_parties(Execution& execution, const proto::ContractReport& body) {
@@ -88,7 +88,7 @@ proto::ContractState opened(const proto::ContractReport& body) {
 }
 
 Result<void> report(Execution& execution, const proto::ContractReport& body) {
-  if (auto good = check_form(execution.codes(), body); !good) return good;
+  if (auto good = check_form(execution, body); !good) return good;
   if (auto good = check_parties(execution, body); !good) return good;
   CIRCULA_TRY(execution.permit(Action::kSell, Target::newest(short_id(body.product())), "report.product"));
   if (body.signed_at_s() > execution.time_s())

@@ -16,6 +16,7 @@
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -32,6 +33,7 @@ Result<void> check_amendment(Execution& execution, const proto::ContractAmend& b
   if (contract.is_free() != (body.total_minor() == 0))
     return error(Code::E_TERMS, "an amendment cannot switch a contract between free and paid",
                  "amend.total_minor");
+  CIRCULA_TRY(check_triggers(body.milestones(), is_metered(contract.state.milestones(0)), "amend"));
   const auto licence = execution.read<proto::LicenceState>(licence_key(contract.id));
   for (int item = 0; item < std::max(body.milestones_size(), contract.state.milestones_size()); ++item) {
     const std::string at = "amend.milestones[" + std::to_string(item) + "]";
@@ -196,7 +198,7 @@ bool was_failed(Execution& execution, const proto::MilestoneState& milestone, co
 }
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {
-  if (auto good = check_schedule(body.milestones(), body.total_minor(), true, "amend"); !good) return good;
+  CIRCULA_TRY(check_schedule(execution.rules(), body.milestones(), body.total_minor(), true, "amend"));
   auto contract = live_contract(execution, body.contract(), "amend.contract");
   if (!contract) return contract.error();
   proto::ContractState& state = contract->state;

@@ -13,11 +13,13 @@
 #include "ledger/assets/registered.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/market/order.h"
+#include "ledger/market/tariff.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/trade/purchased_licence.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
@@ -25,7 +27,7 @@
 namespace circula::ledger {
 namespace {
 
-Result<void> check_form(const proto::ContractSign& body) {
+Result<void> check_form(const Rules& rules, const proto::ContractSign& body) {
   if (auto good = check_data_digest(body.text(), "sign.text"); !good) return good;
   if (body.acceptance_days() < 1 || body.acceptance_days() > kAcceptanceDaysMax)
     return error(Code::E_TERMS,
@@ -35,7 +37,7 @@ Result<void> check_form(const proto::ContractSign& body) {
     return error(Code::E_TERMS,
                  fmt::format("the cure period must be at most 90 days, not {}", body.cure_days()),
                  "sign.cure_days");
-  return check_schedule(body.milestones(), body.total_minor(), true, "sign");
+  return check_schedule(rules, body.milestones(), body.total_minor(), true, "sign");
 }
 
 // The terms are the order's, and dates lie where licence and ledger time allow them.
@@ -65,6 +67,16 @@ Result<void> check_terms(Execution& execution, const proto::ContractSign& body,
     return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.forum()), "sign.forum");
   if (has_kind(*forum, proto::ORG_KIND_ARBITRATOR)) return {};
   return error(Code::E_ROLE, "the dispute forum must be an arbitrator", "sign.forum");
+}
+
+Result<void> check_metering(Execution& execution, const proto::ContractSign& body,
+                            const proto::OrderState& order) {
+  const bool metered =
+      order.total_minor() != 0 && tariff_of(execution, short_id(order.listing()), order.price_version());
+  CIRCULA_TRY(check_triggers(body.milestones(), metered, "sign"));
+  if (!metered || std::ranges::count(body.licence().modes(), int{proto::DELIVERY_MODE_API}) != 0) return {};
+  return error(Code::E_TERMS, "the licence of a metered contract must allow the delivery mode api",
+               "sign.licence.modes");
 }
 
 Result<void> check_parties(Execution& execution, const proto::OrderState& order) {
@@ -163,7 +175,7 @@ proto::LicenceState licence_of(const ShortId& contract, const proto::ContractSig
 }  // namespace
 
 Result<void> sign_contract(Execution& execution, const proto::ContractSign& body) {
-  if (auto good = check_form(body); !good) return good;
+  CIRCULA_TRY(check_form(execution.rules(), body));
   if (auto good = check_licence_terms(execution, body.licence(), "sign.licence"); !good) return good;
   auto order = execution.find_object<proto::OrderState>(body.order(), "sign.order");
   if (!order) return order.error();
@@ -175,6 +187,7 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
                     format_time(order->open_until_s())),
         "sign.order");
   if (auto good = check_terms(execution, body, *order); !good) return good;
+  CIRCULA_TRY(check_metering(execution, body, *order));
   const ShortId id = execution.new_id();
   proto::ContractState state = opened(execution, body, *order);
   if (auto good = pin_cascade(execution, *order, state); !good) return good;

@@ -5,6 +5,7 @@
 #include "crypto/try.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement_exchange.h"
 
@@ -14,6 +15,16 @@ namespace {
 Result<void> permit_under_licence(Execution& execution, Action action, const ShortId& contract) {
   CIRCULA_TRY(check_not_over(execution, contract, {}));
   return permit_on_contract(execution, action, contract, {});
+}
+
+// The seller's task in a funded month, which replaces the task to deliver.
+Task counting_task(const Execution& execution, const proto::MilestoneState& milestone, Task task) {
+  const bool is_started = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
+  task.action = "start_metering";
+  if (is_started) task.action = "final_count";
+  if (is_started || task.permitted)
+    task.permitted = check_count_time(milestone, is_started, execution.time_s());
+  return task;
 }
 
 void add_performance_tasks(Execution& execution, const LiveContract& contract,
@@ -34,6 +45,7 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract,
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING)
     task.action = milestone.rejected() ? "deliver_again" : "finish";
   if (milestone.suspended()) task.action = "resume";
+  if (is_metered(milestone) && !needs_hold) task = counting_task(execution, milestone, std::move(task));
   if (!milestone.rejected() || execution.time_s() < due_s) list.add(std::move(task));
 
   std::vector<std::string> sides{state.seller(), state.buyer()};
@@ -55,6 +67,11 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract,
         {.action = "report",
          .actors = {state.seller(), state.buyer()},
          .permitted = permit_reported_settlement(execution, contract.id, state, execution.time_s(), {})});
+  } else if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED && is_metered(milestone)) {
+    list.add({.action = "confirm_count",
+              .actors = {state.buyer()},
+              .due_ms = ledger_ms(milestone.accept_until_s()),
+              .otherwise = "seller_count_billed"});
   } else if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED) {
     list.add({.action = "accept",
               .actors = {state.buyer()},

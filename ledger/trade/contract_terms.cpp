@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
@@ -13,13 +14,15 @@
 namespace circula::ledger {
 namespace {
 
-Result<void> check_milestone(const proto::Milestone& milestone, int item, bool is_free, bool on_exchange,
-                             const std::string& at) {
+Result<void> check_milestone(const Rules& rules, const proto::Milestone& milestone, int item, bool is_free,
+                             bool on_exchange, const std::string& at) {
   if (milestone.n() != static_cast<std::uint32_t>(item + 1))
     return error(Code::E_FORMAT, "milestones must be numbered consecutively from 1", at + ".n");
   if (milestone.trigger() == proto::MILESTONE_TRIGGER_UNSPECIFIED)
     return error(Code::E_FORMAT, "the milestone requires a trigger", at + ".trigger");
-  if (on_exchange && milestone.trigger() != proto::MILESTONE_TRIGGER_DELIVERY)
+  const bool is_usage =
+      rules.has(Feature::kMeteredUse) && milestone.trigger() == proto::MILESTONE_TRIGGER_USAGE;
+  if (on_exchange && !is_usage && milestone.trigger() != proto::MILESTONE_TRIGGER_DELIVERY)
     return error(Code::E_TERMS, "the trigger must be delivery for a deal at an exchange", at + ".trigger");
   if (on_exchange == (milestone.due_s() == 0))
     return error(Code::E_FORMAT,
@@ -43,8 +46,8 @@ Result<void> check_milestone(const proto::Milestone& milestone, int item, bool i
 
 }  // namespace
 
-Result<void> check_schedule(const Milestones& milestones, std::int64_t total_minor, bool on_exchange,
-                            const std::string& field) {
+Result<void> check_schedule(const Rules& rules, const Milestones& milestones, std::int64_t total_minor,
+                            bool on_exchange, const std::string& field) {
   const std::string list = field + ".milestones";
   if (milestones.empty()) return error(Code::E_FORMAT, "at least one milestone is required", list);
   if (milestones.size() > kMilestonesMax)
@@ -54,7 +57,7 @@ Result<void> check_schedule(const Milestones& milestones, std::int64_t total_min
   Wide sum = 0;
   for (int item = 0; item < milestones.size(); ++item) {
     const std::string at = list + "[" + std::to_string(item) + "]";
-    if (auto good = check_milestone(milestones[item], item, is_free, on_exchange, at); !good) return good;
+    CIRCULA_TRY(check_milestone(rules, milestones[item], item, is_free, on_exchange, at));
     sum += milestones[item].amount_minor();
   }
   if (!is_free && (total_minor < 1 || total_minor > kAmountMax))

@@ -15,8 +15,9 @@ using Milestones = google::protobuf::RepeatedPtrField<proto::Milestone>;
 // Milestones 1, 2, 3 ... that sum to the total. `on_exchange`: each says when it is due, and a total of 0 is
 // a deal for nothing. `field` is what both lie in, such as "sign". E_FORMAT, E_LIMIT, E_AMOUNT, E_TERMS,
 // E_SCHEDULE_SUM.
-[[nodiscard]] Result<void> check_schedule(const Milestones& milestones, std::int64_t total_minor,
-                                          bool on_exchange, const std::string& field);
+[[nodiscard]] Result<void> check_schedule(const Rules& rules, const Milestones& milestones,
+                                          std::int64_t total_minor, bool on_exchange,
+                                          const std::string& field);
 
 // The two sides of a deal about a product, by the fields that name them.
 struct Sides {

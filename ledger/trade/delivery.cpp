@@ -11,15 +11,14 @@
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint16_t kEffectDeliveryStarted = 2001;
 constexpr std::uint16_t kEffectDeliverySuspended = 2002;
-constexpr std::uint16_t kEffectDeliveryCompleted = 2003;
 constexpr std::uint16_t kEffectDeliveryAcknowledged = 2004;
 constexpr std::uint16_t kEffectDeliveryTerminated = 2005;
 
@@ -177,6 +176,7 @@ Result<void> apply_delivery(Execution& execution, const proto::Delivery& body) {
                        ? require_for_grade(execution, side, product->grade(), "contract")
                        : execution.require(side, usages, "contract");
   if (!signed_by) return signed_by;
+  CIRCULA_TRY(check_not_metered(*about.milestone));
   switch (body.op_case()) {
     case proto::Delivery::kStart:
       return start(execution, about, body.start());

@@ -7,6 +7,7 @@
 #include "ledger/assets/certificate.h"
 #include "ledger/members/identity.h"
 #include "ledger/state/parameters.h"
+#include "ledger/trade/bill.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/amount_text.h"
@@ -40,12 +41,22 @@ Result<void> check_state(Execution& execution, const proto::Settle& body,
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
     return error(Code::E_SETTLED, "the milestone is already settled", "milestone");
   if (milestone.status() == proto::CONTRACT_STATUS_CLOSED)
-    return error(Code::E_SETTLED, "the contract is free of charge, so there is nothing to pay", "milestone");
+    return error(Code::E_SETTLED,
+                 contract.total_minor() == 0 ? "the contract is free of charge, so there is nothing to pay"
+                                             : "the milestone's bill is 0, so there is nothing to pay",
+                 "milestone");
   if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED)
     return error(Code::E_NOT_ACCEPTED, "the milestone has not been accepted", "milestone");
   if (body.accepted_at_s() != 0)
     return error(Code::E_FORMAT, "omit the acceptance time, which the ledger has already recorded",
                  "accepted_at_s");
+  if (const auto bill = bill_of(execution, short_id(body.contract()), body.milestone())) {
+    if (body.amount_minor() == bill->amount_minor()) return {};
+    return error(Code::E_AMOUNT,
+                 fmt::format("the amount must equal the milestone's bill, {}",
+                             amount_text(bill->amount_minor(), contract.currency())),
+                 "amount_minor");
+  }
   if (auto good = check_amount(body.amount_minor(), "amount_minor"); !good) return good;
   if (body.amount_minor() > milestone.amount_minor())
     return error(Code::E_EXCEEDS_HOLD,

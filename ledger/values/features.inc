@@ -142,3 +142,7 @@ CIRCULA_FEATURE(kSharing, 3, "[Catalogue entries and government sharing](sharing
                 "None", "Members catalogue their data, and departments request it from each other")
 CIRCULA_FEATURE(kOperations, 3, "[Public data](operations.md)",
                 "Traded like other data", "Can be reserved for authorised operators, with price and revenue caps")
+CIRCULA_FEATURE(kBills, 3, "Settling less than a milestone's amount",
+                "Requires the seller and the exchange", "Can also follow from a [bill](metering.md#bills)")
+CIRCULA_FEATURE(kMeteredUse, 3, "Prices of listings",
+                "Fixed or free", "Can also be [metered](metering.md), with a tiered tariff")

@@ -27,7 +27,8 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"counter", ObjectKind::kAgreement},       {"period", ObjectKind::kAgreement},
     {"terms", ObjectKind::kAgreement},         {"disputed", ObjectKind::kContract},
     {"hold", ObjectKind::kContract},           {"reported_version", ObjectKind::kContract},
-    {"royalties", ObjectKind::kProduct},
+    {"usage", ObjectKind::kContract},          {"bill", ObjectKind::kContract},
+    {"tariff", ObjectKind::kListing},          {"royalties", ObjectKind::kProduct},
 };
 
 }  // namespace
