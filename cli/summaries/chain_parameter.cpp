@@ -36,6 +36,7 @@ constexpr ChainParameter kChainParameters[] = {
     {"operation-margin", "operation_margin_percent_max", Unit::kCount},
     {"operation-tolerance", "operation_tolerance_percent", Unit::kCount},
     {"erasure", "erasure_working_days", Unit::kWorkingDays},
+    {"clearing", "clearing_working_days", Unit::kWorkingDays},
     {"dispute-reply", "dispute_reply_working_days", Unit::kWorkingDays},
     {"dispute-ruling", "dispute_ruling_working_days", Unit::kWorkingDays},
     {"assessor-years", "assessor_years_max", Unit::kCount},

@@ -116,6 +116,7 @@ constexpr Changeable kTermBounds[] = {
     {"operation_margin_percent_max", 100},
     {"operation_tolerance_percent", 100},
     {"erasure_working_days", 250, 1},
+    {"clearing_working_days", 30, 1},
     {"dispute_reply_working_days", 250, 1},
     {"dispute_ruling_working_days", 250, 1},
     {"assessor_years_max", 10, 1},  // the rotation check reads one filing per year

@@ -53,9 +53,10 @@ enum class Audience : std::uint8_t {
   kEventParties,
   kAccountParties,
   kPayoutParties,
-  kDepositParties,  // one payee is not to learn from a correction who the other one was
-  kPledgeParties,   // holder, lender and registrar; not the assessor or the purchaser
-  kDisputeParties,  // seller, buyer and exchange; also the forum, but not its own exchange or regulators
+  kClearingParties,  // the exchanges concerned, and their current settlement banks
+  kDepositParties,   // one payee is not to learn from a correction who the other one was
+  kPledgeParties,    // holder, lender and registrar; not the assessor or the purchaser
+  kDisputeParties,   // seller, buyer and exchange; also the forum, but not its own exchange or regulators
 };
 [[nodiscard]] constexpr bool is_for_parties(Audience audience) {
   return audience != Audience::kEverybody && audience != Audience::kAuthorities;

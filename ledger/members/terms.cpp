@@ -15,6 +15,7 @@ proto::Terms default_terms() {
   constexpr std::uint32_t kOneYear = 366, kThreeYears = 1'096, kFiveYears = 1'827;
   proto::Terms terms;
   terms.set_erasure_working_days(15);
+  terms.set_clearing_working_days(2);
   terms.set_dispute_reply_working_days(10);
   terms.set_dispute_ruling_working_days(40);
   terms.set_assessor_years_max(3);

@@ -146,3 +146,5 @@ CIRCULA_FEATURE(kBills, 3, "Settling less than a milestone's amount",
                 "Requires the seller and the exchange", "Can also follow from a [bill](metering.md#bills)")
 CIRCULA_FEATURE(kMeteredUse, 3, "Prices of listings",
                 "Fixed or free", "Can also be [metered](metering.md), with a tiered tariff")
+CIRCULA_FEATURE(kClearing, 3, "Buying and selling at another exchange",
+                "Not possible", "Possible between exchanges that have joined [clearing](clearing.md)")

@@ -23,3 +23,4 @@ CIRCULA_OBJECT(kPledge, "pledge", "pl")
 CIRCULA_OBJECT(kCatalogue, "catalogue", "en")  // an entry; its id is derived from its provider and code
 CIRCULA_OBJECT(kShare, "share", "sh")
 CIRCULA_OBJECT(kOperation, "operation", "op")
+CIRCULA_OBJECT(kCycle, "cycle", "cy")

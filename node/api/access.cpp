@@ -5,6 +5,7 @@
 #include "crypto/encoding.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/assets/title.pb.h"
+#include "ledger/clearing/clearing.pb.h"
 #include "ledger/disputes/dispute.pb.h"
 #include "ledger/format/membership.h"
 #include "ledger/market/order.pb.h"
@@ -146,6 +147,16 @@ bool is_forum_for(const Backend& backend, const std::string& oid, const SubjectK
          read<ledger::proto::DisputedState>(backend, ledger::disputed_key(part(key, 1)));
 }
 
+void add_clearing_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
+  const std::int64_t now_s = ledger_time_s(backend);
+  if (ledger::kind_of(key) == SubjectKind::kPosition)
+    return add_venue(backend, {part(key, 1), part(key, 2)}, now_s, found);
+  const auto cycle = read<ledger::proto::CycleState>(backend, key);
+  if (!cycle) return;
+  for (const std::string& exchange : organisations_named(*cycle))
+    add_venue(backend, {exchange, cycle->currency()}, now_s, found);
+}
+
 void add_pledge_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
   const auto pledge = read<ledger::proto::PledgeState>(backend, key);
   if (!pledge) return;
@@ -260,6 +271,9 @@ Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
       break;
     case Audience::kAccountParties:
       add_account_parties(backend, key, 1 + row.forms.find('x'), found);
+      break;
+    case Audience::kClearingParties:
+      add_clearing_parties(backend, key, found);
       break;
     case Audience::kDepositParties:
       add_deposit_parties(backend, key, found);
