@@ -22,6 +22,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/assets/withdrawal.h"
 #include "ledger/attestation_family.h"
+#include "ledger/clearing/clearing.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/decisions/resolution.h"
@@ -110,6 +111,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kBillFamily, Feature::kBills},
     {&kPledgeFamily, Feature::kPledges},
     {&kEncumbranceFamily, Feature::kPledges},
+    {&kClearingFamily, Feature::kClearing},
 };
 
 template <std::uint16_t version>

@@ -206,7 +206,7 @@ Result<void> check_guarantees(Execution& execution, const RevenueAgreement& term
                  fmt::format("exchange {} has left; use its successor, {}", terms.guaranteed_at, now), field);
   for (const Guarantee& guarantee : terms.guarantees) {
     for (const std::string* oid : {&guarantee.party, &guarantee.guarantor}) {
-      if (auto has = require_account(execution, *oid, terms.guaranteed_at, field); !has) return has;
+      CIRCULA_TRY(require_trading_account(execution, *oid, {terms.guaranteed_at, currency}, field));
     }
   }
   return {};

@@ -7,6 +7,7 @@
 #include "ledger/audit/audit_rule.h"
 #include "ledger/money/account.h"
 #include "ledger/money/funds.h"
+#include "ledger/money/position.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/hold.h"
 
@@ -48,6 +49,7 @@ class Money final : public AuditRule {
       if (subject.starts_with("account/")) post(entry, effect.subject, *decoded, findings);
       if (subject.starts_with("hold/")) hold(entry, effect.subject, *decoded, findings);
       if (subject.starts_with("payout/")) payout(effect.subject, *decoded);
+      if (subject.starts_with("position/")) position(effect.subject, *decoded);
       if (subject.starts_with("contract/")) contract(entry, effect.subject, *decoded, findings);
     }
     for (const std::string& venue : touched_) balance(entry, venue, findings);
@@ -143,6 +145,12 @@ class Money final : public AuditRule {
       add(payouts_[key].venue, kTransit, -payouts_[key].amount_minor);
       payouts_[key].amount_minor = 0;
     }
+  }
+
+  // A debt to other exchanges is a claim on the bank, like a pending payout. I35 checks the amounts.
+  void position(const SubjectKey& key, const Effect& effect) {
+    if (const auto changed = parsed<proto::PositionChanged>(effect.fields))
+      add(key.substr(key.find('/') + 1), kTransit, -changed->change_minor());
   }
 
   void contract(const AuditedEntry& entry, const SubjectKey& key, const Effect& effect,

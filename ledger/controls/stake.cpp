@@ -1,6 +1,7 @@
 #include "ledger/controls/stake.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "ledger/agreements/event.pb.h"
 #include "ledger/assets/registered.h"
@@ -10,6 +11,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_limit.h"
+#include "ledger/money/position.h"
 #include "ledger/pledges/pledge.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/lending.pb.h"
@@ -17,7 +19,7 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 29};
+constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 29, 30};
 constexpr std::uint32_t kTypesWithGrade[] = {6, 7, 8, 11, 12, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 24};
 
 struct StakeItem {
@@ -44,6 +46,17 @@ StakeItem payout_stake(Execution& execution, const SubjectKey& key) {
   const bool is_new = key == payout_key(execution.new_id());
   const std::int64_t day_minor = is_new ? payouts_of_a_day(execution, payout.payee(), payout.currency()) : 0;
   return {{}, payout.currency(), std::max(payout.amount_minor(), day_minor)};
+}
+
+// The amount that is moved, paid or received, or a raised limit.
+StakeItem position_stake(Execution& execution, BlockState& state, const SubjectKey& key) {
+  const auto after = *execution.read<proto::PositionState>(key);
+  proto::PositionState before;
+  if (const SubjectPtr stored = state.subject(key)) before.ParseFromString(stored->fields);
+  const std::int64_t amount = after.limit_minor() > before.limit_minor()
+                                  ? after.limit_minor()
+                                  : std::abs(clearing_balance(after) - clearing_balance(before));
+  return amount == 0 ? StakeItem() : StakeItem{{}, key.substr(key.rfind('/') + 1), amount};
 }
 
 StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& key) {
@@ -75,6 +88,8 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
     }
     case SubjectKind::kPayout:
       return payout_stake(execution, key);
+    case SubjectKind::kPosition:
+      return position_stake(execution, state, key);
     case SubjectKind::kPledge: {
       const auto pledge = *execution.read<proto::PledgeState>(key);
       return {pledge.subject(), pledge.currency(), pledge.secured_minor()};

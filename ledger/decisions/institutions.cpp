@@ -4,6 +4,7 @@
 #include <set>
 
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/decisions/matter.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/genesis.h"
@@ -13,6 +14,7 @@
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/account.h"
+#include "ledger/money/position.h"
 #include "ledger/money/settlement_banks.h"
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/classification_code.h"
@@ -142,6 +144,7 @@ Result<void> check_keeps_nothing(Execution& execution, const std::string& exchan
                                  const std::string& field) {
   for (const Venue& venue : venues(execution)) {
     if (venue.exchange != exchange) continue;
+    CIRCULA_TRY(check_clearing_settled(execution, venue, field));
     const auto balance = [&](AccountKind kind) {
       const auto account = execution.read<proto::AccountState>(account_key(kind, exchange, venue));
       return account ? account->balance_minor() : 0;

@@ -106,7 +106,7 @@ Result<void> seize_money(Execution& execution, const proto::RegSeize& body) {
   if (!is_named)
     return error(Code::E_REF, fmt::format("the order does not freeze this account of {}", body.from()),
                  "seize.from");
-  CIRCULA_TRY(require_account(execution, body.to(), body.exchange(), "seize.to"));
+  CIRCULA_TRY(require_account(execution, body.to(), {body.exchange(), body.currency()}, "seize.to"));
   const SubjectKey seizure = seizure_key(execution.new_id());
   Postings postings(execution, venue, proto::MONEY_CAUSE_UNSPECIFIED, execution.new_id());
   if (postings.balance(AccountKind::kOwed, body.to()) > 0)

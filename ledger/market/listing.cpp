@@ -134,13 +134,14 @@ Result<void> check_accounts(Execution& execution, const proto::ListingState& lis
   // Each settlement takes a number of the exchange's.
   if (const auto code = trade_code(execution, listing.exchange(), field); !code) return code.error();
   for (const std::string& oid : shared.payees) {
-    if (auto good = require_account(execution, oid, listing.exchange(), field); !good) return good;
+    CIRCULA_TRY(require_trading_account(execution, oid, {listing.exchange(), listing.currency()}, field));
   }
   const proto::RightState sellers =
       right_table(execution, short_id(listing.product()), proto::RIGHT_KIND_OPERATION);
   for (const proto::Holder& holder : sellers.holders()) {
     if (!execution.has_signed(holder.oid(), kExecutive)) continue;
-    if (auto good = require_account(execution, holder.oid(), listing.exchange(), field); !good) return good;
+    CIRCULA_TRY(
+        require_trading_account(execution, holder.oid(), {listing.exchange(), listing.currency()}, field));
   }
   return {};
 }

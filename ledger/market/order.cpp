@@ -66,7 +66,7 @@ Result<void> check_buyer(Execution& execution, const proto::ListingState& listin
   if (!is_priced(listing)) return {};
   if (buyer == listing.exchange())
     return error(Code::E_BUYER, "an exchange cannot be the buyer in a deal that it settles", "author");
-  return require_account(execution, buyer, listing.exchange(), "author");
+  return require_trading_account(execution, buyer, {listing.exchange(), listing.currency()}, "author");
 }
 
 Result<void> check_total(const proto::ListingState& listing, const proto::OrderPlace& body) {
@@ -168,7 +168,7 @@ Result<void> check_seller(Execution& execution, const proto::OrderState& order) 
   if (order.total_minor() == 0) return {};
   if (seller == order.exchange())
     return error(Code::E_BUYER, "an exchange cannot be the seller in a deal that it settles", "author");
-  return require_account(execution, seller, order.exchange(), "author");
+  return require_trading_account(execution, seller, {order.exchange(), order.currency()}, "author");
 }
 
 Result<void> accept(Execution& execution, const proto::OrderAccept& body) {

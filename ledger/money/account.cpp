@@ -1,6 +1,7 @@
 #include "ledger/money/account.h"
 
 #include <fmt/core.h>
+#include <algorithm>
 
 #include "crypto/hash.h"
 #include "crypto/try.h"
@@ -8,6 +9,7 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
+#include "ledger/money/participants.h"
 #include "ledger/money/settlement_banks.h"
 #include "ledger/values/apportion.h"
 
@@ -49,18 +51,33 @@ SubjectKey account_key(AccountKind kind, std::string_view oid, const Venue& venu
 
 SubjectKey bank_key(const Venue& venue) { return bank_key(venue.exchange, venue.currency); }
 
-Result<void> require_account(Execution& execution, std::string_view oid, std::string_view exchange,
+Result<void> require_account(Execution& execution, std::string_view oid, const Venue& venue,
                              std::string_view field) {
-  const auto organisation = execution.read<proto::OrgState>(org_key(oid));
-  if (!organisation)
-    return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", oid), std::string(field));
-  if (organisation->admitted_by().empty() || organisation->admitted_by() == exchange) return {};
-  // Exchanges of which one has taken over the other are one: at the bank of the one that left its members
-  // still pay what they owe.
-  const std::string home = exchange_in_charge(execution, organisation->admitted_by());
-  if (home == exchange_in_charge(execution, std::string(exchange))) return {};
-  return error(Code::E_CROSS_EXCHANGE,
-               fmt::format("{} has its accounts at {}, not at {}", oid, home, exchange), std::string(field));
+  CIRCULA_TRY(const std::string home, home_of_guest(execution, oid, venue.exchange, field));
+  if (home.empty()) return {};
+  const proto::ClearingState clearing = clearing_of(execution, venue.currency);
+  const auto is_home = [&](const proto::ClearingParticipant& participant) {
+    return exchange_in_charge(execution, participant.exchange()) == home;
+  };
+  if (participant_status(clearing, venue.exchange) != proto::PARTICIPANT_STATUS_UNSPECIFIED &&
+      std::ranges::any_of(clearing.participants(), is_home))
+    return {};
+  return require_trading_account(execution, oid, venue, field);
+}
+
+Result<void> require_trading_account(Execution& execution, std::string_view oid, const Venue& venue,
+                                     std::string_view field) {
+  CIRCULA_TRY(const std::string home, home_of_guest(execution, oid, venue.exchange, field));
+  if (home.empty()) return {};
+  std::string detail = fmt::format("{} has its accounts at {}, not at {}", oid, home, venue.exchange);
+  if (execution.rules().has(Feature::kClearing)) {
+    const proto::ClearingState clearing = clearing_of(execution, venue.currency);
+    auto joined = check_participates(clearing, {home, venue.currency}, field);
+    if (joined) joined = check_participates(clearing, venue, field);
+    if (joined) return {};
+    detail += "; " + joined.error().detail;
+  }
+  return error(Code::E_CROSS_EXCHANGE, detail, std::string(field));
 }
 
 Result<proto::BankState> settlement_bank(Execution& execution, std::string_view exchange,

@@ -19,7 +19,7 @@ extern const Family kAccountFamily;
 inline constexpr std::uint16_t kEffectBankAppointed = 6;
 inline constexpr std::uint16_t kEffectPosted = 7;
 
-// What an account belongs to. All postings of a record are in one venue.
+// What an account belongs to.
 struct Venue {
   std::string exchange;  // oid
   std::string currency;
@@ -27,9 +27,13 @@ struct Venue {
 [[nodiscard]] SubjectKey account_key(AccountKind kind, std::string_view oid, const Venue& venue);
 [[nodiscard]] SubjectKey bank_key(const Venue& venue);
 
-// E_NOT_FOUND without the organisation, E_CROSS_EXCHANGE without an account at the exchange.
-[[nodiscard]] Result<void> require_account(Execution& execution, std::string_view oid,
-                                           std::string_view exchange, std::string_view field);
+// E_NOT_FOUND without the organisation, E_CROSS_EXCHANGE without an account at the exchange. A guest has one if both
+// that exchange and its home exchange have ever joined clearing.
+[[nodiscard]] Result<void> require_account(Execution& execution, std::string_view oid, const Venue& venue,
+                                           std::string_view field);
+// The same for a new deal, for which neither exchange may have left clearing.
+[[nodiscard]] Result<void> require_trading_account(Execution& execution, std::string_view oid,
+                                                   const Venue& venue, std::string_view field);
 
 [[nodiscard]] bool is_former_member(Execution& execution, const std::string& oid);
 

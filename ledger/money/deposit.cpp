@@ -3,7 +3,9 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/money/position.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
 
@@ -43,9 +45,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   // Of one owner only the difference moves: it may have spent the rest, which is its own.
   const std::int64_t kept_minor = same_owner ? std::min(before_minor, after_minor) : 0;
   if (after_minor > kept_minor) {
-    if (auto may =
-            check_depositor(execution, body.oid(), venue.exchange, body.guarantee_fund(), "correct.oid");
-        !may)
+    if (auto may = check_depositor(execution, body.oid(), venue, body.guarantee_fund(), "correct.oid"); !may)
       return may;
   }
 
@@ -63,6 +63,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   deposit->set_guarantee_fund(body.guarantee_fund());
   deposit->set_amount_minor(after_minor - kept_minor);
   if (after_minor > kept_minor) pay_in(postings, *deposit, key, key);
+  CIRCULA_TRY(check_cash_covers(execution, postings, "correct.amount_minor"));
   deposit->set_amount_minor(after_minor);
   execution.change(key, kEffectDepositCorrected, body, *deposit);
   return postings.commit();
@@ -88,14 +89,14 @@ constexpr SubjectFields kDepositSubjects[] = {
 
 const Family kDepositFamily = {"deposit", kDepositRecords, kDepositEffects, kDepositSubjects, {}};
 
-Result<void> check_depositor(Execution& execution, const std::string& oid, const std::string& exchange,
+Result<void> check_depositor(Execution& execution, const std::string& oid, const Venue& venue,
                              bool guarantee_fund, const std::string& field) {
-  if (auto has = require_account(execution, oid, exchange, field); !has) return has;
+  CIRCULA_TRY(require_account(execution, oid, venue, field));
   const auto owner = execution.read<proto::OrgState>(org_key(oid));
   if (owner && owner->status() == proto::ORG_STATUS_EXITED)
     return error(Code::E_STATE, fmt::format("{} is no longer a member; the bank must return the money", oid),
                  field);
-  if (guarantee_fund && oid != exchange)
+  if (guarantee_fund && oid != venue.exchange)
     return error(Code::E_ROLE, "only the exchange can pay into its guarantee fund", field);
   return {};
 }

@@ -18,9 +18,8 @@ inline constexpr std::uint16_t kEffectDepositCorrected = 1802;
 
 // Who may be given money that comes in: E_NOT_FOUND, E_CROSS_EXCHANGE, E_STATE, and E_ROLE for the guarantee
 // fund.
-[[nodiscard]] Result<void> check_depositor(Execution& execution, const std::string& oid,
-                                           const std::string& exchange, bool guarantee_fund,
-                                           const std::string& field);
+[[nodiscard]] Result<void> check_depositor(Execution& execution, const std::string& oid, const Venue& venue,
+                                           bool guarantee_fund, const std::string& field);
 
 // Money comes in for the deposit's owner, or for the fund. The counter-accounts of the bank and of the
 // owner.

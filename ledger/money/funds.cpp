@@ -10,6 +10,7 @@
 #include "ledger/money/payout_accounts.h"
 #include "ledger/money/payout_bank.h"
 #include "ledger/money/payout_limit.h"
+#include "ledger/money/position.h"
 #include "ledger/money/posting.h"
 #include "ledger/state/task.h"
 #include "ledger/values/amount_text.h"
@@ -25,7 +26,7 @@ Result<void> receive(Execution& execution, const proto::FundsIn& body) {
     return bank;
   if (auto good = check_bank_reference(execution, body.bank_reference(), venue, "bank_reference"); !good)
     return good;
-  if (auto may = check_depositor(execution, body.oid(), body.exchange(), body.guarantee_fund(), "oid"); !may)
+  if (auto may = check_depositor(execution, body.oid(), venue, body.guarantee_fund(), "oid"); !may)
     return may;
   if (body.value_date_s() > execution.time_s())
     return error(Code::E_TIME, "the value date must not be later than ledger time", "value_date_s");
@@ -110,6 +111,7 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
     state->set_ended_at_s(execution.time_s());
     --open_items[state->payee()];
     discharge_payout_bank(execution, id, open_items);
+    release_cash(execution, *state);
   }
   state->set_status(status);
   proto::PayoutEnded effect;
@@ -175,7 +177,7 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
   const Venue venue{body.exchange(), body.currency()};
   if (auto good = check_amount(body.amount_minor(), "order.amount_minor"); !good) return good;
   if (auto good = check_data_digest(body.account(), "order.account"); !good) return good;
-  if (auto has = require_account(execution, body.payee(), body.exchange(), "order.payee"); !has) return has;
+  CIRCULA_TRY(require_account(execution, body.payee(), venue, "order.payee"));
   if (auto signed_by = require_finance_for_order(execution, body); !signed_by) return signed_by;
   // Somebody must be able to pay it.
   CIRCULA_TRY(const auto bank,
@@ -193,8 +195,10 @@ Result<void> order_payout(Execution& execution, const proto::PayoutOrder& body, 
                  "order.payee");
   }
   const SubjectKey key = payout_key(execution.new_id());
-  if (auto taken = postings.take(body.payee(), body.amount_minor(), key, "order.amount_minor"); !taken)
-    return taken;
+  CIRCULA_TRY(
+      take_or_name_move(execution, postings, body.payee(), body.amount_minor(), key, "order.amount_minor"));
+  CIRCULA_TRY(check_guest_payout(execution, body));
+  CIRCULA_TRY(reserve_cash(execution, body, "order.amount_minor"));
 
   auto open_items = open_payout(execution, body, bank.bank());
   if (execution.rules().has(Feature::kDailyPayoutThreshold)) count_order(execution, body);

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/money/payout_request.h"
 #include "ledger/values/calendar.h"
@@ -107,8 +108,7 @@ Result<void> register_payout_account(Execution& execution, const proto::PayoutAc
   if (!is_last_four(body.last_four()))
     return error(Code::E_FORMAT, "expected the last 4 digits or capital letters of the account number",
                  "register.last_four");
-  if (auto has = require_account(execution, body.payee(), body.exchange(), "register.payee"); !has)
-    return has;
+  CIRCULA_TRY(require_account(execution, body.payee(), venue_of(body), "register.payee"));
   if (auto signed_by = execution.require(body.payee(), kOfficer, "register.payee"); !signed_by)
     return signed_by;
   if (auto bank = settlement_bank(execution, body.exchange(), body.currency(), "register.exchange"); !bank)

@@ -9,6 +9,7 @@
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_accounts.h"
 #include "ledger/money/payout_bank.h"
+#include "ledger/money/position.h"
 #include "ledger/money/posting.h"
 #include "ledger/values/object_id.h"
 
@@ -80,6 +81,7 @@ Result<void> order_residual_payout(Execution& execution, const proto::ResidualPa
   CIRCULA_TRY(postings.take(body.payee(), body.amount_minor(), payout_key(execution.new_id()),
                             "residual.amount_minor",
                             body.guarantee_fund() ? AccountKind::kFund : AccountKind::kSuspense));
+  CIRCULA_TRY(reserve_cash(execution, order, "residual.amount_minor"));
   return postings.commit(open_payout(execution, order, bank.bank()));
 }
 

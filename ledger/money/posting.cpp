@@ -46,7 +46,7 @@ void Postings::post(AccountKind kind, std::string_view oid, std::int64_t amount_
     overflowed_ = true;
     return;
   }
-  assert(after >= 0 && "every move looks at the balance first");
+  assert((after >= 0 || kind == AccountKind::kBank) && "every move looks at the balance first");
   account.state.set_balance_minor(after);
   proto::PostingLine& line = *account.effect.add_lines();
   line.set_amount_minor(amount_minor);
@@ -272,6 +272,10 @@ Result<void> Postings::write(std::map<std::string, int>& open_items) {
   if (overflowed_) return error(Code::E_AMOUNT, "an account balance would overflow", "amount_minor");
   for (auto& [subject, account] : accounts_) {
     if (account.effect.lines().empty()) continue;
+    if (account.state.balance_minor() < 0)
+      return error(Code::E_FUNDS, fmt::format("the bank account of {} would be overdrawn; first record its "
+                                              "incoming payments with `clearing received`",
+                                              venue_.exchange));
     account.state.set_lines(account.state.lines() + static_cast<std::uint64_t>(account.effect.lines_size()));
     account.effect.set_cause(cause_);
     account.effect.set_reference(bytes_of(reference_));

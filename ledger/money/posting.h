@@ -40,6 +40,7 @@ class Postings {
   Postings(Execution& execution, Venue venue, proto::MoneyCause cause, const ShortId& reference)
       : execution_(execution), venue_(std::move(venue)), cause_(cause), reference_(reference) {}
 
+  [[nodiscard]] const Venue& venue() const { return venue_; }
   [[nodiscard]] std::int64_t balance(AccountKind kind, std::string_view oid);
 
   // Money that came in at the bank, or went out of it again; the other account is the next call's.
@@ -90,7 +91,8 @@ class Postings {
   [[nodiscard]] const CreditParts& credited(const std::string& oid) { return credited_[oid]; }
 
   // Writes each account that moved, and counts in `open_items` those that began or ceased to hold something:
-  // an organisation with a balance cannot leave. E_AMOUNT when a balance would leave its bounds.
+  // an organisation with a balance cannot leave. E_AMOUNT when a balance would leave its bounds; E_FUNDS
+  // when the bank account would be overdrawn, which is possible only while other exchanges owe this one money.
   [[nodiscard]] Result<void> write(std::map<std::string, int>& open_items);
   // write(), followed by the record's only adjust_open_items().
   [[nodiscard]] Result<void> commit(std::map<std::string, int> open_items = {});

@@ -95,7 +95,7 @@ Result<void> check_parties(Execution& execution, const proto::OrderState& order)
     return signed_by;
   if (order.total_minor() == 0) return {};
   for (const std::string* oid : {&order.seller(), &order.buyer()}) {
-    if (auto has = require_account(execution, *oid, order.exchange(), "sign.order"); !has) return has;
+    CIRCULA_TRY(require_trading_account(execution, *oid, {order.exchange(), order.currency()}, "sign.order"));
   }
   if (auto bank = settlement_bank(execution, order.exchange(), order.currency(), "sign.order"); !bank)
     return bank.error();
@@ -125,7 +125,8 @@ Result<void> pin_cascade(Execution& execution, const proto::OrderState& order, p
     assert(version != nullptr && "the cascade is resolved");
     // As the listing asked: of the product's own sale, and of royalties below it.
     for (const std::string& payee : payees_of(with_list(*version, name != terms->id))) {
-      if (auto has = require_account(execution, payee, order.exchange(), "sign.order"); !has) return has;
+      CIRCULA_TRY(
+          require_trading_account(execution, payee, {order.exchange(), order.currency()}, "sign.order"));
     }
     state.add_agreements(std::string(agreement_of(name).text()));
     state.add_versions(static_cast<std::uint32_t>(version->version));

@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/money/position.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/amount_text.h"
@@ -64,7 +65,7 @@ Result<void> place(Execution& execution, const proto::HoldPlace& body) {
 
   const SubjectKey key = hold_key(contract->id, body.milestone());
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD, contract->id);
-  if (auto taken = postings.take(buyer, body.amount_minor(), key, "place.amount_minor"); !taken) return taken;
+  CIRCULA_TRY(take_or_name_move(execution, postings, buyer, body.amount_minor(), key, "place.amount_minor"));
   proto::HoldState state;
   state.set_buyer(buyer);
   state.set_exchange(contract->state.exchange());
