@@ -231,7 +231,8 @@ ledger::Result<RouteTable> Api::routes() const {
        {&submission_routes, &record_routes,       &subject_routes,  &related_routes,     &market_routes,
         &search_routes,     &proof_routes,        &log_routes,      &event_routes,       &status_routes,
         &nodes_routes,      &rules_routes,        &session_routes,  &restriction_routes, &export_total_routes,
-        &report_routes,     &asset_report_routes, &coverage_routes, &task_routes,        &duty_routes}) {
+        &report_routes,     &asset_report_routes, &coverage_routes, &task_routes,        &duty_routes,
+        &dcat_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

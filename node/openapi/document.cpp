@@ -79,6 +79,8 @@ bool has_content(std::uint16_t status) { return status != 204 && status != 304; 
 json::object answer_content(const Route& route) {
   const std::string& answer = route.operation.answer;
   if (answer == "application/octet-stream") return content(answer, bytes());
+  if (answer == "application/ld+json")
+    return content(answer, Schema{{"type", "object"}, {"additionalProperties", true}});
   if (answer.find('/') != std::string::npos) return content(answer, text());
   json::object answers = content("application/json", named(answer));
   // What is still to come can be waited for, or be streamed.

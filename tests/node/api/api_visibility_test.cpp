@@ -118,6 +118,7 @@ class ApiVisibility : public testing::ApiServer {
         {"POST /v1/dryrun", {"/v1/dryrun", kMalformed}},
         {"GET /v1/subjects", {"/v1/subjects?prefix=org/", kEverybody}},
         {"GET /v1/search", {"/v1/search?q=buyer", kEverybody}},
+        {"GET /v1/catalogue", {"/v1/catalogue", kEverybody}},
         {"GET /v1/market", {"/v1/market", kEverybody}},
         {"GET /v1/market/lines", {"/v1/market/lines?figure=sales", kEverybody}},
         {"GET /v1/related", {"/v1/related?to=config/voters", kEverybody}},
