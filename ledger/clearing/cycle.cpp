@@ -36,9 +36,9 @@ void close_position(Execution& execution, const Venue& venue, Seconds due_s) {
     position.set_receivable_minor(position.receivable_minor() + position.position_minor());
   } else {
     auto& payables = *position.mutable_payables();
-    const auto found = std::ranges::find(payables, due_s, &proto::ClearingDebt::due_s);
+    const auto found = std::ranges::find(payables, due_s, &proto::ClearingDebt::pay_by_s);
     proto::ClearingDebt& debt = found == payables.end() ? *payables.Add() : *found;
-    debt.set_due_s(due_s);
+    debt.set_pay_by_s(due_s);
     debt.set_amount_minor(debt.amount_minor() - position.position_minor());
   }
   position.clear_position_minor();
@@ -110,7 +110,7 @@ Result<ReportedPayment> report_payment(Execution& execution, const proto::Cleari
   const ShortId id = short_id(body.cycle());
   execution.change(cycle_key(id), side.effect, effect, cycle);
   take_bank_reference(execution, body.bank_reference(), venue, cycle_key(id));
-  return ReportedPayment{id, venue, payment->amount_minor(), cycle.due_s()};
+  return ReportedPayment{id, venue, payment->amount_minor(), cycle.pay_by_s()};
 }
 
 // --- tasks and duties
@@ -144,7 +144,7 @@ void add_payment_duties(Execution& execution, const proto::CycleState& cycle, Ta
                                               : bank,
                            .owed_to = payment.to(),
                            .occasion = std::to_string(++number),
-                           .due_s = cycle.due_s(),
+                           .due_s = cycle.pay_by_s(),
                            .done_s = payment.paid_at_s(),
                            .evidence = is_paid ? list.key : SubjectKey()});
   }
@@ -205,12 +205,12 @@ Result<void> cut_cycle(Execution& execution, const proto::ClearingCut& body) {
   cycle.set_currency(body.currency());
   cycle.set_cut_by(author);
   cycle.set_cut_at_s(execution.time_s());
-  cycle.set_due_s(work_calendar(execution.parameters())
-                      .deadline(execution.time_s(), chain_terms(execution).clearing_working_days()));
+  cycle.set_pay_by_s(work_calendar(execution.parameters())
+                         .deadline(execution.time_s(), chain_terms(execution).clearing_working_days()));
   for (proto::CyclePayment& payment : net_positions(positions)) *cycle.add_payments() = std::move(payment);
   execution.change(key, kEffectCycleCut, cycle, cycle);
   for (const auto& [exchange, amount] : positions)
-    close_position(execution, {exchange, body.currency()}, cycle.due_s());
+    close_position(execution, {exchange, body.currency()}, cycle.pay_by_s());
   clearing.set_cut_at_s(execution.time_s());
   execution.change(clearing_key(body.currency()), kEffectParticipants, clearing, clearing);
   return {};
@@ -220,7 +220,7 @@ Result<void> record_cycle_paid(Execution& execution, const proto::ClearingReport
   CIRCULA_TRY(const auto payment, report_payment(execution, body, kDebtorSide));
   proto::PositionState position = position_of(execution, payment.venue);
   auto& payables = *position.mutable_payables();
-  const auto debt = std::ranges::find(payables, payment.due_s, &proto::ClearingDebt::due_s);
+  const auto debt = std::ranges::find(payables, payment.due_s, &proto::ClearingDebt::pay_by_s);
   assert(debt != payables.end() && "an unpaid payment is part of a payable");
   debt->set_amount_minor(debt->amount_minor() - payment.amount_minor);
   if (debt->amount_minor() == 0) payables.erase(debt);

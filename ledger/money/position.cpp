@@ -76,7 +76,9 @@ Result<void> check_move_route(Execution& execution, const Venue& from, const Ven
 Result<void> check_move_capacity(Execution& execution, const Venue& from, const Venue& to,
                                  std::int64_t amount_minor) {
   const proto::PositionState source = position_of(execution, from), target = position_of(execution, to);
-  const auto is_overdue = [&](const proto::ClearingDebt& debt) { return debt.due_s() <= execution.time_s(); };
+  const auto is_overdue = [&](const proto::ClearingDebt& debt) {
+    return debt.pay_by_s() <= execution.time_s();
+  };
   if (std::ranges::any_of(source.payables(), is_overdue))
     return error(Code::E_LIMIT,
                  fmt::format("{} is late with a clearing payment; its settlement bank must first record "
