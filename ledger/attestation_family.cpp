@@ -6,6 +6,7 @@
 #include "ledger/security/exports.h"
 #include "ledger/security/personal_data.h"
 #include "ledger/security/risk.h"
+#include "ledger/sharing/share_duties.h"
 
 namespace circula::ledger {
 namespace {
@@ -14,17 +15,18 @@ constexpr const AttestationRule* kAttestationRules[] = {
     &kCredentialRule, &kCdoRule,        &kConformityRule,       &kQualityRule,
     &kComplianceRule, &kValuationRule,  &kDeidentificationRule, &kBasisRule,
     &kRiskRule,       &kYearlyRiskRule, &kExportRule,           &kErasureRule,
+    &kUseRule,
 };
 
 Result<void> attest_any_kind(Execution& execution, const proto::Attest& body) {
   return apply_attest(execution, kAttestationRules, body);
 }
 
-// A suspended licensee must still be able to report an erasure.
-bool reports_erasure(const proto::Attest& body) { return body.has_erasure(); }
+// A suspended licensee must still be able to report an erasure or its use.
+bool fulfils_duty(const proto::Attest& body) { return body.has_erasure() || body.has_use(); }
 
 constexpr RecordType kAttestRecords[] = {
-    record_type<proto::Attest, attest_any_kind, reports_erasure>(kRecordAttest, 1, "ATTEST")};
+    record_type<proto::Attest, attest_any_kind, fulfils_duty>(kRecordAttest, 1, "ATTEST")};
 constexpr EffectType kAttestEffects[] = {
     effect_type<proto::AttestationState>(kEffectAttested, "attestation issued"),
     effect_type<proto::AttestationState>(kEffectAttestationRevoked, "attestation revoked")};

@@ -49,6 +49,7 @@
 #include "ledger/pledges/encumbrance.h"
 #include "ledger/pledges/pledge.h"
 #include "ledger/security/security.h"
+#include "ledger/sharing/share.h"
 #include "ledger/storage/directory.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/bill.h"
@@ -112,6 +113,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kPledgeFamily, Feature::kPledges},
     {&kEncumbranceFamily, Feature::kPledges},
     {&kClearingFamily, Feature::kClearing},
+    {&kShareFamily, Feature::kSharing},
 };
 
 template <std::uint16_t version>

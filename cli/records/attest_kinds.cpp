@@ -28,6 +28,7 @@ Result<void> set_attested_target(Making& making) {
   if (id.starts_with("ct-")) id.replace(0, 2, "lc");  // a purchased licence has its contract's id
   attested_scope(making)[id.starts_with("lc-")   ? "licence"
                          : id.starts_with("gr-") ? "grant"
+                         : id.starts_with("sh-") ? "share"
                                                  : "subject"] = id;
   return {};
 }
@@ -91,7 +92,8 @@ constexpr Field kAttestClient = {
 
 constexpr Field kCredentialFields[] = {
     {"ORG", "", "Organisation to accredit", "/scope.organisation", Form::kOrganisation, kNeeded},
-    {"--for", "ACTIVITIES", "Activities: conformity, quality, compliance, valuation, deidentification, risk",
+    {"--for", "ACTIVITIES",
+     "Activities: conformity, quality, compliance, valuation, deidentification, risk, department, operator",
      "activities", Form::kEnums, kNeeded},
     kAttestDocument,
     kAttestFrom,
@@ -152,10 +154,11 @@ constexpr Field kAttestRevokeFields[] = {
     derived("/scope.organisation", Form::kOrganisation),
     derived("/scope.licence"),
     derived("/scope.grant"),
+    derived("/scope.share"),
     kAttestedVersion,
     {"--for", "ACTIVITY", "Activity of a credential", "/scope.activity"},
     {"--standard", "CODE", "Standard of a conformity assessment", "/scope.standard", Form::kName},
-    {"--year", "YEAR", "Year of a yearly risk assessment", "/scope.year", Form::kNumber},
+    {"--year", "YEAR", "Year of a yearly assessment or report", "/scope.year", Form::kNumber},
     kAttestClient,
     {"--recipient", "@ORG", "Recipient in a risk assessment or export filing", "/scope.recipient",
      Form::kOrganisation},
@@ -165,8 +168,8 @@ constexpr Field kAttestRevokeFields[] = {
     {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded}};
 
 constexpr RecordKind kAttestKinds[] = {
-    {"attest credential", "Accredit an assessor (regulator)", 10, "credential", kOfficerFirst,
-     kCredentialFields, "@assessor --for quality,conformity,valuation --document licence.pdf"},
+    {"attest credential", "Accredit an assessor, department or operator (regulator)", 10, "credential",
+     kOfficerFirst, kCredentialFields, "@assessor --for quality,conformity,valuation --document licence.pdf"},
     {"attest cdo", "Appoint a Chief Data Officer (officer and CDO)", 10, "cdo", kOfficerFirst,
      kCdoAppointmentFields, "--document appointment.pdf --to 2028-12-31", &complete_cdo_appointment},
     {"attest conformity", "Attest conformity to a standard (assessor)", 10, "conformity", kOfficerFirst,

@@ -21,13 +21,14 @@ Result<void> complete_erasure(Making& making) {
   boost::json::object scope;
   CIRCULA_TRY(const auto licence, making.names.object(making.arguments.text("LICENCE")));
   CIRCULA_TRY(const auto kind, subject_kind(licence));
-  if (kind == "grant") {
-    scope["grant"] = licence;
+  if (kind == "grant" || kind == "share") {
+    scope[kind] = licence;
   } else if (kind == "licence" || kind == "contract") {
     scope["licence"] = "lc" + licence.substr(licence.find('-'));  // a contract's licence has the same id
   } else {
     return error(Code::E_USAGE,
-                 fmt::format("{} is not a licence or contract (lc-…, gr-…, ct-…)", short_id(licence)));
+                 fmt::format("{} is not a licence, contract or sharing request (lc-…, gr-…, ct-…, sh-…)",
+                             short_id(licence)));
   }
   if (making.arguments.has("after")) {
     CIRCULA_TRY(const auto cause, making.names.object(making.arguments.text("after")));
@@ -62,12 +63,13 @@ constexpr Field kSeizeFields[] = {
     kWrittenOrder,
 };
 constexpr Field kErasureFields[] = {
-    {"LICENCE", "", "Licence or contract that provided the data (lc-…, gr-…, ct-…)", "", Form::kText,
-     kNeeded},
+    {"LICENCE", "", "Licence, contract or sharing request that provided the data (lc-…, gr-…, ct-…, sh-…)",
+     "", Form::kText, kNeeded},
     {"--after", "ID",
      "Recall (ro-…), or asset whose consent was withdrawn (as-…) (default: the licence's end)"},
     derived("/scope.licence", Form::kObject),
     derived("/scope.grant", Form::kObject),
+    derived("/scope.share", Form::kObject),
     derived("/scope.reg_order", Form::kObject),
     derived("/scope.asset", Form::kObject),
     kAttestDocument,

@@ -82,6 +82,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup licence_kinds();
 [[nodiscard]] KindGroup purchased_licence_kinds();
 [[nodiscard]] KindGroup pledge_kinds();
+[[nodiscard]] KindGroup share_kinds();
 [[nodiscard]] KindGroup market_kinds();
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();

@@ -47,6 +47,8 @@ std::string object_made(const std::string& receipt, const std::string& record_id
   if (!id || !read || !record.ParseFromString(std::string(crypto::as_text(read->receipt.record)))) return {};
   std::string other;  // a transfer that waits for the registrar is a request, which is of another type
   for (const ledger::Receipt::Effect& effect : read->receipt.effects) {
+    if (effect.subject.starts_with("catalogue/"))
+      return ledger::shown_key(effect.subject);  // has a derived id
     const std::size_t slash = effect.subject.find('/');
     if (slash == std::string::npos || effect.subject.substr(slash + 1) != own) continue;
     if (effect.subject.starts_with("protection/")) continue;  // can belong to an asset or a product

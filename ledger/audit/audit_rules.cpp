@@ -17,6 +17,7 @@
 #include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/audit/audit_seizures.h"
+#include "ledger/audit/audit_sharing.h"
 
 namespace circula::ledger {
 namespace {
@@ -165,6 +166,7 @@ AuditRules audit_rules() {
   rules.push_back(make_seizures_rule());
   rules.push_back(make_overdue_duties_rule());
   rules.push_back(make_pledges_rule());
+  rules.push_back(make_sharing_rule());
   return rules;
 }
 

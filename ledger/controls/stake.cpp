@@ -13,6 +13,7 @@
 #include "ledger/money/payout_limit.h"
 #include "ledger/money/position.h"
 #include "ledger/pledges/pledge.pb.h"
+#include "ledger/sharing/share.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/lending.pb.h"
 
@@ -20,12 +21,13 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 29, 30};
-constexpr std::uint32_t kTypesWithGrade[] = {6, 7, 8, 11, 12, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 24};
+constexpr std::uint32_t kTypesWithGrade[] = {6, 7, 8, 11, 12, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 24, 31};
 
 struct StakeItem {
   std::string title = {};  // 16 bytes, or empty
   std::string currency = {};
   std::int64_t amount_minor = 0;
+  std::uint32_t grade = 0;  // of data that has no title
 };
 
 ShortId first_id_in(const SubjectKey& key) {
@@ -57,6 +59,12 @@ StakeItem position_stake(Execution& execution, BlockState& state, const SubjectK
                                   ? after.limit_minor()
                                   : std::abs(clearing_balance(after) - clearing_balance(before));
   return amount == 0 ? StakeItem() : StakeItem{{}, key.substr(key.rfind('/') + 1), amount};
+}
+
+// The published grade applies until a regulator has approved a lower one.
+StakeItem catalogue_stake(Execution& execution, const SubjectKey& key) {
+  const auto entry = *execution.read<proto::CatalogueState>(key);
+  return {.grade = std::max(entry.content().grade(), entry.proposed().grade())};
 }
 
 StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& key) {
@@ -94,6 +102,10 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
       const auto pledge = *execution.read<proto::PledgeState>(key);
       return {pledge.subject(), pledge.currency(), pledge.secured_minor()};
     }
+    case SubjectKind::kCatalogue:
+      return catalogue_stake(execution, key);
+    case SubjectKind::kShare:
+      return {.grade = execution.read<proto::ShareState>(key)->grade()};
     case SubjectKind::kMandate: {
       const auto terms = execution.read<proto::MandateState>(key)->terms();
       return {{}, terms.currency(), terms.total_limit_minor()};
@@ -119,6 +131,10 @@ Stake stake_of(Execution& execution, BlockState& state) {
     const StakeItem item = stake_item(execution, state, effect.subject);
     if (!item.currency.empty() && item.amount_minor >= stake.amount_minor)
       stake = {effect.subject, item.currency, item.amount_minor, stake.grade};
+    if (item.grade > stake.grade) {
+      stake.subject = effect.subject;
+      stake.grade = item.grade;
+    }
     if (item.title.empty()) continue;
     if (const auto title = read_registered(execution, short_id(item.title))) {
       stake.grade = std::max(stake.grade, title->grade());

@@ -10,6 +10,7 @@
 #include "ledger/duties/received_data.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/terms.h"
+#include "ledger/sharing/share_duties.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/lending.pb.h"
 
@@ -104,6 +105,7 @@ std::optional<ReceivedData> data_in_scope(Execution& execution, const proto::Att
 
 Result<void> file_erasure(Execution& execution, const proto::AttestationState* /*previous*/,
                           proto::AttestationState& state) {
+  if (!state.scope().share().empty()) return file_share_erasure(execution, state);
   const auto data = data_in_scope(execution, state.scope());
   // One refusal for both cases, because contracts are private.
   if (!data || data->recipient != state.issuer())
@@ -198,7 +200,7 @@ const Family kErasureFamily = {"erasure", {}, {}, {}, {}, {}, erasure_duties};
 const AttestationRule kErasureRule = {
     .kind = proto::ATTESTATION_KIND_ERASURE,
     .scopes = {kScopeLicence, kScopeLicence | kScopeRegOrder, kScopeLicence | kScopeAsset, kScopeGrant,
-               kScopeGrant | kScopeRegOrder, kScopeGrant | kScopeAsset},
+               kScopeGrant | kScopeRegOrder, kScopeGrant | kScopeAsset, kScopeShare},
     .issuer = Issuer::kCustom,
     .on_issue = file_erasure};
 

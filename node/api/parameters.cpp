@@ -66,6 +66,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   if (is_attested(kind) && ledger::check_oid(text)) return std::string(text);
   if (is_attested(kind) && text.starts_with("lc-")) kind = "licence";
   if (is_attested(kind) && text.starts_with("gr-")) kind = "grant";
+  if (is_attested(kind) && text.starts_with("sh-")) kind = "share";
   if (is_of_either(kind) && text.starts_with("pd-")) kind = "product";
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
@@ -211,6 +212,7 @@ std::string display_id(const Backend& backend, const SubjectKey& key) {
   std::string rest = key.substr(slash + 1);
   std::optional<ObjectKind> object = ledger::object_of(kind);
   if (!object || (is_attested(kind) && rest.find("/erasure") != std::string::npos)) return rest;
+  if (kind == "filing" && rest.find("/use/") != std::string::npos) object = ObjectKind::kShare;
   const std::string first = rest.substr(0, rest.find('/'));
   if (is_of_either(kind)) {
     const auto product = backend.subject("product/" + first);

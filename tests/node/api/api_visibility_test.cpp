@@ -90,6 +90,7 @@ class ApiVisibility : public testing::ApiServer {
         {"frozen", {member, proof ? kEverybody : kNotThere}},
         {"seizure", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"pledge", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"share", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"withdrawal", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"custody", {hex + "/" + member, proof ? kParty : kPartyNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},
