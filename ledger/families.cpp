@@ -26,6 +26,7 @@
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/decisions/resolution.h"
+#include "ledger/disputes/dispute.h"
 #include "ledger/duties/erasure.h"
 #include "ledger/duties/recall.h"
 #include "ledger/duties/yearly_risk.h"
@@ -112,6 +113,7 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kBillFamily, Feature::kBills},
     {&kPledgeFamily, Feature::kPledges},
     {&kEncumbranceFamily, Feature::kPledges},
+    {&kDisputeFamily, Feature::kDisputes},
     {&kClearingFamily, Feature::kClearing},
     {&kShareFamily, Feature::kSharing},
 };

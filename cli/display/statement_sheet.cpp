@@ -188,6 +188,7 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
     // Before rules 2 a deposit was no object.
     if (is_deposit && one.counter().starts_with("deposit/")) words.reference = ObjectKind::kDeposit;
     if (one.counter().starts_with("seizure/")) words = {"seizure", "seizures", ObjectKind::kSeizure};
+    if (one.counter().starts_with("waiver/")) words = {"debt waived", "waivers", ObjectKind::kWaiver};
     SheetLine line;
     line.entry = entry.log_index;
     line.posted_ms = entry.time_ms;

@@ -28,6 +28,7 @@ std::optional<AccountKey> account_in(std::string_view subject) {
 // What is owed grows when a deposit is taken back; money becomes less.
 std::string cause_name(const AccountKey& account, proto::MoneyCause cause, const proto::PostingLine& line) {
   if (line.counter().starts_with("seizure/")) return "seizure";
+  if (line.counter().starts_with("waiver/")) return "waiver";
   const bool is_debt = account.kind == "claw" || account.kind == "due";
   const bool is_taken_back = cause == proto::MONEY_CAUSE_FUNDS_IN && (line.amount_minor() < 0) != is_debt;
   return is_taken_back ? "funds_back" : enum_name(cause, proto::MoneyCause_descriptor());

@@ -87,6 +87,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();
 [[nodiscard]] KindGroup income_kinds();
+[[nodiscard]] KindGroup dispute_kinds();
 [[nodiscard]] KindGroup money_kinds();
 [[nodiscard]] KindGroup member_kinds();
 [[nodiscard]] KindGroup control_kinds();

@@ -21,6 +21,7 @@ std::string counter_text(const std::string& key) {
                                      std::pair(std::string("payout/"), ObjectKind::kPayout),
                                      std::pair(std::string("deposit/"), ObjectKind::kDeposit),
                                      std::pair(std::string("seizure/"), ObjectKind::kSeizure),
+                                     std::pair(std::string("waiver/"), ObjectKind::kWaiver),
                                      std::pair(std::string("event/"), ObjectKind::kEvent)}) {
     if (!key.starts_with(prefix)) continue;
     const auto id = crypto::fixed_from_hex<ledger::ObjectId>(key.substr(prefix.size(), kHexCharacters));

@@ -68,6 +68,7 @@ std::string other_account(const StatementSheet& sheet, const SheetLine& line, bo
   if (sheet.account.empty()) return "income:" + line.kind;
   if (line.kind == "deposits" || line.kind.starts_with("payouts")) return "assets:bank transfers";
   if (line.kind == "seizures") return "equity:seizures";
+  if (line.kind == "waivers") return sheet.account == "claw" ? "income:waivers" : "expenses:waivers";
   if (is_refund_to_buyer(sheet, line)) return kPurchasesAccount;
   // With the holds, hold_transaction() takes released money out of the reserve.
   if (sheet.account == "avail" && line.kind.starts_with("reserv") && (line.amount_minor < 0 || !has_holds))

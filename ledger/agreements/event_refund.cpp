@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
 #include "ledger/assets/joint_signatures.h"
@@ -16,13 +17,15 @@ namespace {
 
 // The buyer is credited with what is there; the rest is owed to it.
 Result<MoneyByPayee> move_money(Execution& execution, const ShortId& id, const proto::EventState& event,
-                                const std::map<std::string, std::int64_t>& payees) {
+                                const std::map<std::string, std::int64_t>& payees,
+                                RefundShortfall shortfall) {
   Postings postings(execution, {event.exchange(), event.currency()}, proto::MONEY_CAUSE_REFUND,
                     execution.new_id());
+  postings.set_claims_max(shortfall.claims_max);
   // The fund of an exchange that has left is not for its successor to spend.
   const bool has_left = exchange_in_charge(execution, event.exchange()) != event.exchange();
   const auto owed = postings.give_back(payees, event.buyer(), event_key(id), execution.new_id(),
-                                       has_left ? Postings::Fund::kKeeps : Postings::Fund::kAdvances);
+                                       has_left ? Postings::Fund::kKeeps : shortfall.fund);
   if (!owed) return owed.error();
   MoneyByPayee money;
   for (const auto& [payee, minor] : *owed) money[payee].owed_minor = minor;
@@ -38,7 +41,7 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   if (body.reason() == proto::REFUND_REASON_UNSPECIFIED)
     return error(Code::E_FORMAT, "a refund requires a reason", "reason");
   const ShortId event = ShortId::from(crypto::as_bytes(body.event()));
-  auto state = execution.read<proto::EventState>(event_key(event));
+  const auto state = execution.read<proto::EventState>(event_key(event));
   if (!state)
     return error(Code::E_UNKNOWN_EVENT, fmt::format("{} does not exist", event_key(event)), "event");
   // Off the exchange both sides agree; on it the exchange, which moves the money, stands for the buyer.
@@ -49,7 +52,24 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   if (auto signed_by = require_each(execution, {state->seller(), other}, kBusiness, "event", Code::E_POLICY);
       !signed_by)
     return signed_by;
+  if (posts) {
+    CIRCULA_TRY(execution.permit(
+        Action::kPayOrRepay, Target::of_milestone(short_id(state->contract()), state->milestone()), "event"));
+  }
+  return execute_refund(execution, body);
+}
 
+constexpr RecordType kEventRefundRecords[] = {record_type<proto::Refund, give_back>(24, 1, "REFUND")};
+constexpr EffectType kEventRefundEffects[] = {
+    effect_type<proto::EventRefunded>(kEffectEventRefunded, "refunded")};
+
+}  // namespace
+
+const Family kRefundFamily = {"refund", kEventRefundRecords, kEventRefundEffects, {}, {}};
+
+Result<void> execute_refund(Execution& execution, const proto::Refund& body, RefundShortfall shortfall) {
+  const ShortId event = short_id(body.event());
+  auto state = execution.read<proto::EventState>(event_key(event));
   const std::vector<IncomeNode> nodes = read_nodes(execution, event);
   const LedgerAgreements agreements(execution);
   const LedgerBook book(execution, origin_at(state->exchange()));
@@ -70,7 +90,8 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   execution.change(event_key(event), kEffectEventRefunded, effect, *state);
   count_operation_income(execution, short_id(state->product()), -effect.amount_minor());
   Result<MoneyByPayee> money = MoneyByPayee();
-  if (posts) money = move_money(execution, event, *state, sums_by_payee(*reversed, nodes));
+  if (!state->exchange().empty())
+    money = move_money(execution, event, *state, sums_by_payee(*reversed, nodes), shortfall);
   if (!money) return money.error();
   return write_refund(execution,
                       {.cause = proto::INCOME_CAUSE_REFUND,
@@ -82,13 +103,5 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
                        .exchange = state->exchange()},
                       *reversed, nodes, std::move(*money));
 }
-
-constexpr RecordType kEventRefundRecords[] = {record_type<proto::Refund, give_back>(24, 1, "REFUND")};
-constexpr EffectType kEventRefundEffects[] = {
-    effect_type<proto::EventRefunded>(kEffectEventRefunded, "refunded")};
-
-}  // namespace
-
-const Family kRefundFamily = {"refund", kEventRefundRecords, kEventRefundEffects, {}, {}};
 
 }  // namespace circula::ledger

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "ledger/agreements/event.pb.h"
+#include "ledger/money/posting.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -14,5 +15,15 @@ namespace circula::ledger {
 extern const Family kRefundFamily;
 
 inline constexpr std::uint16_t kEffectEventRefunded = 2401;
+
+// The treatment of amounts that the payees cannot return at once.
+struct RefundShortfall {
+  Postings::Fund fund = Postings::Fund::kAdvances;
+  int claims_max = kClaimsMax;
+};
+
+// Refunds without checking signatures or guards, and adjusts the open items. REQUIRES: the event exists.
+[[nodiscard]] Result<void> execute_refund(Execution& execution, const proto::Refund& body,
+                                          RefundShortfall shortfall = {});
 
 }  // namespace circula::ledger

@@ -11,6 +11,7 @@
 #include "ledger/audit/audit_memory.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
+#include "ledger/disputes/dispute.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/funds.pb.h"
@@ -110,6 +111,9 @@ class ControlsAudit final : public AuditRule {
     bool found = false;
     each_effect(entry, {"mandate/", "order/", "contract/"}, [&](const SubjectKey&, const Effect& effect) {
       found = found || std::ranges::count(kEffects, effect.type) != 0;
+    });
+    each_effect(entry, {"dispute/"}, [&](const SubjectKey&, const Effect& effect) {  // opened, or replied in
+      found = found || read_effect<proto::DisputeState>(effect).status() == proto::DISPUTE_STATUS_OPEN;
     });
     return found;
   }

@@ -10,6 +10,7 @@
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
 #include "ledger/audit/audit_controls.h"
+#include "ledger/audit/audit_disputes.h"
 #include "ledger/audit/audit_duties.h"
 #include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
@@ -163,6 +164,7 @@ AuditRules audit_rules() {
   rules.push_back(make_gates_rule());
   rules.push_back(make_assessors_rule());
   rules.push_back(make_controls_rule());
+  rules.push_back(make_disputes_rule());
   rules.push_back(make_seizures_rule());
   rules.push_back(make_overdue_duties_rule());
   rules.push_back(make_pledges_rule());

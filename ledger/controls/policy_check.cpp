@@ -5,6 +5,7 @@
 
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
+#include "ledger/disputes/dispute.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/metering/usage.h"
 #include "ledger/money/payout_accounts.h"
@@ -31,6 +32,8 @@ bool is_exempt_from_policies(Execution& execution, const proto::Record& record) 
   }
   if (proto::Delegate body; record.type() == kRecordDelegate)
     return body.ParseFromString(record.body()) && body.has_revoke();
+  if (proto::Dispute body; record.type() == kRecordDispute)
+    return body.ParseFromString(record.body()) && is_pleading(body);
   if (proto::Order body; record.type() == mandated_record(proto::MANDATE_TYPE_ORDER))
     return body.ParseFromString(record.body()) && (body.has_reject() || body.has_cancel());
   if (proto::Acceptance body; record.type() == mandated_record(proto::MANDATE_TYPE_ACCEPTANCE))

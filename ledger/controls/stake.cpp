@@ -7,6 +7,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/controls/mandate.pb.h"
+#include "ledger/disputes/dispute.pb.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/money/funds.pb.h"
@@ -20,8 +21,9 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 29, 30};
-constexpr std::uint32_t kTypesWithGrade[] = {6, 7, 8, 11, 12, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 24, 31};
+constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 25, 29, 30};
+constexpr std::uint32_t kTypesWithGrade[] = {6,  7,  8,  11, 12, 13, 14, 15, 16,
+                                             17, 19, 20, 21, 22, 23, 24, 25, 31};
 
 struct StakeItem {
   std::string title = {};  // 16 bytes, or empty
@@ -93,6 +95,14 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
       if (key != event_key(first_id_in(key))) return {};
       const auto event = *execution.read<proto::EventState>(key);
       return {event.product(), event.currency(), event.gross_minor()};
+    }
+    case SubjectKind::kDispute: {
+      const auto dispute = *execution.read<proto::DisputeState>(key);
+      return {dispute.product(), dispute.currency(), dispute.amount_minor()};
+    }
+    case SubjectKind::kWaiver: {
+      const auto waiver = *execution.read<proto::WaiverState>(key);
+      return {{}, waiver.currency(), waiver.amount_minor()};
     }
     case SubjectKind::kPayout:
       return payout_stake(execution, key);

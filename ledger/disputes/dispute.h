@@ -19,6 +19,11 @@ inline constexpr std::uint16_t kEffectDisputesListed = 2502;
 inline constexpr std::uint16_t kEffectMilestoneDecided = 2503;
 inline constexpr std::uint16_t kEffectClaimWaived = 2504;
 
+// These operations have deadlines, so neither a suspension nor an approval policy restricts them.
+[[nodiscard]] inline bool is_pleading(const proto::Dispute& body) {
+  return body.has_open() || body.has_reply();
+}
+
 // Opens a dispute in the buyer's name for the price of its own usage count. If one is open, adds the log to it instead.
 // Writes only dispute/ and disputed/. REQUIRES: the milestone has a pinned hold.
 void open_count_dispute(Execution& execution, const LiveContract& contract, std::uint32_t n,

@@ -246,10 +246,17 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, contract->id, "terminate.contract"));
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD_VOIDED, contract->id);
   proto::ContractTerminated effect;
+  Result<void> restricted;
   for (int item = 0; item < contract->state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract->state.mutable_milestones(item);
     if (!can_end(execution, milestone, *contract)) continue;
     const auto n = static_cast<std::uint32_t>(item + 1);
+    if (auto permitted = execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, n),
+                                          "terminate.contract");
+        !permitted) {
+      restricted = std::move(permitted);
+      continue;
+    }
     const auto hold = execution.read<proto::HoldState>(hold_key(contract->id, n));
     if (hold && hold->status() == proto::HOLD_STATUS_LIVE)
       end_hold(execution, contract->id, n, *hold, proto::HOLD_STATUS_VOIDED, 0, postings);
@@ -257,6 +264,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
     effect.add_milestones(n);
   }
   if (effect.milestones().empty()) {
+    if (!restricted) return restricted;
     if (both_signed(execution, contract->state) && any_accepted(contract->state))
       return execution.require(exchange_of(execution, contract->state), kExecutive, "terminate.contract");
     return error(Code::E_STATE, "no milestone remains that can be terminated", "terminate.contract");

@@ -93,6 +93,10 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract,
   }
 }
 
+bool ends_milestone_hold(const Task& task) {
+  return task.action == "end" || task.action.starts_with("settle");
+}
+
 bool is_open_contract(const proto::ContractState& state) {
   return !std::ranges::all_of(state.milestones(), has_ended);
 }
@@ -105,7 +109,11 @@ void add_contract_tasks(Execution& execution, const proto::ContractState& state,
     ++number;
     const std::size_t first = list.tasks.size();
     if (!has_ended(milestone)) add_milestone_tasks(execution, contract, milestone, list);
-    for (Task& task : std::span(list.tasks).subspan(first)) task.milestone = number;
+    for (Task& task : std::span(list.tasks).subspan(first)) {
+      task.milestone = number;
+      if (task.permitted && ends_milestone_hold(task))
+        task.permitted = execution.permit(Action::kPayOrRepay, Target::of_milestone(contract.id, number), {});
+    }
   }
 }
 

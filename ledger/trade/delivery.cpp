@@ -147,6 +147,7 @@ Result<void> terminate(Execution& execution, DeliveryOf& about) {
     return wrong_state("no delivery is in progress");
   const ShortId& id = about.contract.id;
   CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, id, "contract"));
+  CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(id, about.n), "milestone"));
   Postings postings(execution, about.contract.venue(), proto::MONEY_CAUSE_HOLD_VOIDED, id);
   if (const auto hold = live_hold(execution, id, about.n))
     end_hold(execution, id, about.n, *hold, proto::HOLD_STATUS_VOIDED, 0, postings);

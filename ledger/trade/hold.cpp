@@ -121,6 +121,8 @@ Result<void> release(Execution& execution, const proto::HoldRelease& body) {
     return error(Code::E_DELIVERED, "the hold cannot be released because delivery has started",
                  "release.milestone");
   CIRCULA_TRY(permit_on_contract(execution, Action::kReleaseHold, contract->id, "release.contract"));
+  CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, body.milestone()),
+                               "release.milestone"));
   return free_milestone(execution, *contract, body.milestone(), *hold, proto::HOLD_STATUS_VOIDED,
                         proto::MONEY_CAUSE_HOLD_VOIDED);
 }

@@ -41,7 +41,7 @@ bool has_paid_milestone(Execution& execution, const std::string& id) {
   assert(contract && "a licence belongs to an exchange contract");
   return std::ranges::any_of(contract->state.milestones(), [&](const proto::MilestoneState& milestone) {
     if (milestone.status() != proto::CONTRACT_STATUS_SETTLED)
-      return milestone.status() == proto::CONTRACT_STATUS_CLOSED;
+      return contract->is_free() && milestone.status() == proto::CONTRACT_STATUS_CLOSED;
     const auto event = execution.read<proto::EventState>(event_key(short_id(milestone.event())));
     return event && event->refunded_minor() < event->gross_minor();
   });
@@ -68,13 +68,7 @@ Result<void> end_by_agreement(Execution& execution, const proto::LicenceEnd& bod
   if (!std::ranges::all_of(contract.state.milestones(), has_ended))
     return error(Code::E_STATE, "the contract has open milestones; settle or terminate them first", field);
   CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, contract.id, field));
-
-  terminate_licence(execution, contract.id);
-  if (!has_act(licence.terms(), proto::LICENCE_ACT_DERIVE)) return {};
-  proto::PurchaseEnded effect;
-  *effect.mutable_purchase() = purchase_of(licence);
-  execution.change(purchases_key(licence.licensee()), kEffectPurchaseEnded, effect,
-                   other_purchases(execution, licence));
+  end_purchased_licence(execution, contract.id);
   return {};
 }
 
@@ -117,6 +111,16 @@ constexpr Guard kPurchaseGuards[] = {{kPurchaseActions, purchase_guard}};
 
 const Family kPurchasedLicenceFamily = {"purchases", kPurchaseRecords, kPurchaseEffects, kPurchaseSubjects,
                                         {},          kPurchaseGuards};
+
+void end_purchased_licence(Execution& execution, const ShortId& contract) {
+  const auto licence = *execution.read<proto::LicenceState>(licence_key(contract));
+  terminate_licence(execution, contract);
+  if (!has_act(licence.terms(), proto::LICENCE_ACT_DERIVE)) return;
+  proto::PurchaseEnded effect;
+  *effect.mutable_purchase() = purchase_of(licence);
+  execution.change(purchases_key(licence.licensee()), kEffectPurchaseEnded, effect,
+                   other_purchases(execution, licence));
+}
 
 void index_purchase(Execution& execution, const proto::LicenceState& licence) {
   if (!execution.rules().has(Feature::kPurchasedLicences) ||

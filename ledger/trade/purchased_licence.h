@@ -18,6 +18,9 @@ inline constexpr std::uint16_t kEffectPurchaseAdded = 1205;
 inline constexpr std::uint16_t kEffectPurchaseEnded = 1206;
 inline constexpr int kPurchasesMax = 64;  // bounds the contracts and events that one product reads
 
+// Terminates the licence and removes it from the index.
+void end_purchased_licence(Execution& execution, const ShortId& contract);
+
 // Indexes the licence if it permits derivation. A full index evicts its oldest entry, which `claim` can restore.
 void index_purchase(Execution& execution, const proto::LicenceState& licence);
 

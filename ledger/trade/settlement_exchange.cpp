@@ -115,6 +115,8 @@ Result<void> settle_on_exchange(Execution& execution, const proto::Settle& body)
   if (!found) return found.error();
   proto::MilestoneState& milestone = **found;
   if (auto good = check_signature(execution, contract->state, milestone); !good) return good;
+  CIRCULA_TRY(execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, body.milestone()),
+                               "milestone"));
   if (auto good = check_state(execution, body, contract->state, milestone); !good) return good;
   CIRCULA_TRY(permit_settlement(execution, *contract, "contract"));
   const auto hold = live_hold(execution, contract->id, body.milestone());

@@ -35,6 +35,9 @@ std::set<views::Name> private_lists(const Backend& backend, const std::string& o
   // A bank that leaves names no successor: each exchange's next bank completes its payouts.
   if (kind == SubjectKind::kPayout && is_of_kind(backend, oid, proto::ORG_KIND_BANK))
     return {views::Name(views::kWithTasks)};
+  // A dispute does not name the regulators that can replace its forum.
+  if (kind == SubjectKind::kDispute && is_of_kind(backend, oid, proto::ORG_KIND_REGULATOR))
+    return {views::Name(views::kWithTasks)};
   std::set<views::Name> names{oid};
   const auto all =
       read<proto::Successors>(backend, ledger::config_key("successors")).value_or(proto::Successors());

@@ -142,6 +142,8 @@ bool may_see_effect(const Caller& caller, const ledger::SubjectKey& subject, cry
   if (caller.may_read_subject(subject)) return true;
   // Any member can name itself as a lender or purchaser, and would then see the valuation and the debt.
   if (ledger::kind_of(subject) == ledger::SubjectKind::kPledge) return false;
+  // Naming the forum must not disclose a dispute to the forum's own exchange or regulators.
+  if (ledger::kind_of(subject) == ledger::SubjectKind::kDispute) return false;
   if (visibility_of(ledger::kind_of(subject)) != Visibility::party || subject.starts_with("income/"))
     return false;
   const auto decoded = ledger::decode_effect(effect);

@@ -52,6 +52,7 @@ export function accountValues(
 /** What is owed grows when a deposit is taken back; money becomes less. */
 function causeName(account: string, cause: MoneyCause, amountMinor: bigint, counter: string): string {
   if (counter.startsWith("seizure/")) return "seizure";
+  if (counter.startsWith("waiver/")) return "waiver";
   const isDebt = account === "claw" || account === "due";
   return cause === "funds_in" && amountMinor < 0n !== isDebt ? "funds_back" : cause;
 }

@@ -1,0 +1,110 @@
+#include "ledger/disputes/docket.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::ledger {
+namespace {
+
+proto::DisputedState read_docket(Execution& execution, const ShortId& contract) {
+  return execution.read<proto::DisputedState>(disputed_key(contract)).value_or(proto::DisputedState());
+}
+
+// Adds the row if it is missing.
+proto::DisputedMilestone& docket_row(proto::DisputedState& docket, std::uint32_t n) {
+  for (proto::DisputedMilestone& row : *docket.mutable_milestones()) {
+    if (row.milestone() == n) return row;
+  }
+  proto::DisputedMilestone& row = *docket.add_milestones();
+  row.set_milestone(n);
+  return row;
+}
+
+}  // namespace
+
+std::int64_t DisputeCase::replied_at_s() const {
+  const auto reply = std::ranges::find(state.submissions(), respondent(), &proto::DisputeSubmission::by);
+  return reply == state.submissions().end() ? 0 : reply->submitted_at_s();
+}
+
+DisputeCase new_dispute_case(const Execution& execution, const LiveContract& contract, std::uint32_t n,
+                             std::int64_t amount_minor) {
+  proto::DisputeState state;
+  state.set_contract(std::string(contract.id.text()));
+  state.set_milestone(n);
+  state.set_product(contract.state.product());
+  state.set_seller(contract.state.seller());
+  state.set_buyer(contract.state.buyer());
+  state.set_exchange(contract.state.exchange());
+  state.set_currency(contract.state.currency());
+  state.set_amount_minor(amount_minor);
+  state.set_opened_at_s(execution.time_s());
+  return {execution.new_id(), std::move(state)};
+}
+
+Result<DisputeCase> find_dispute(Execution& execution, const std::string& id, const std::string& field) {
+  CIRCULA_TRY(auto state, execution.find_object<proto::DisputeState>(id, field));
+  return DisputeCase{short_id(id), std::move(state)};
+}
+
+Result<void> check_dispute_open(const proto::DisputeState& dispute, const std::string& field) {
+  if (dispute.status() == proto::DISPUTE_STATUS_OPEN) return {};
+  return error(Code::E_STATE, fmt::format("the dispute ended on {}", day_key(dispute.ended_at_s())), field);
+}
+
+Result<void> check_unused_key(Execution& execution, const SubjectKey& key) {
+  if (!execution.exists(key)) return {};
+  return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
+}
+
+std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& contract, std::uint32_t n) {
+  proto::DisputedState docket = read_docket(execution, contract);
+  const std::string& id = docket_row(docket, n).dispute();
+  if (id.empty()) return std::nullopt;
+  return DisputeCase{short_id(id), *execution.read<proto::DisputeState>(dispute_key(short_id(id)))};
+}
+
+bool is_exhausted(Execution& execution, const ShortId& contract, std::uint32_t n,
+                  proto::DisputeEntitlement entitlement) {
+  proto::DisputedState docket = read_docket(execution, contract);
+  return std::ranges::count(docket_row(docket, n).exhausted(), int{entitlement}) != 0;
+}
+
+void write_dispute(Execution& execution, const DisputeCase& dispute,
+                   std::initializer_list<proto::DisputeEntitlement> exhausts) {
+  execution.change(dispute_key(dispute.id), kEffectDispute, dispute.state, dispute.state);
+  const ShortId contract = short_id(dispute.state.contract());
+  proto::DisputedState docket = read_docket(execution, contract);
+  proto::DisputedMilestone& row = docket_row(docket, dispute.state.milestone());
+  const std::string open(dispute.state.status() == proto::DISPUTE_STATUS_OPEN ? dispute.id.text() : "");
+  if (row.dispute() == open) return;  // a reply, or a price agreed without a dispute
+  row.set_dispute(open);
+  for (const proto::DisputeEntitlement one : exhausts) {
+    if (std::ranges::count(row.exhausted(), int{one}) == 0) row.add_exhausted(one);
+  }
+  execution.change(disputed_key(contract), kEffectDisputesListed, docket, docket);
+}
+
+void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status) {
+  dispute.state.set_status(status);
+  dispute.state.set_ended_at_s(execution.time_s());
+  dispute.state.set_ended_by(execution.author_oid());
+  if (status != proto::DISPUTE_STATUS_RULED) return write_dispute(execution, dispute);
+  // Otherwise the losing side could stay the ruling with a dispute of its own.
+  write_dispute(execution, dispute, {proto::DISPUTE_ENTITLEMENT_BUYER, proto::DISPUTE_ENTITLEMENT_SELLER});
+}
+
+std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target) {
+  const auto dispute = pending_dispute(execution, *target.contract, target.milestone);
+  if (!dispute || execution.time_s() >= dispute->state.stay_until_s()) return std::nullopt;
+  return Veto{error(
+      Code::E_DISPUTED,
+      fmt::format("dispute {} stays milestone {} through {}, unless {} rules or the parties agree on a price",
+                  object_text(ObjectKind::kDispute, dispute->id), target.milestone,
+                  day_key(dispute->state.stay_until_s() - 1), dispute->state.forum()))};
+}
+
+}  // namespace circula::ledger

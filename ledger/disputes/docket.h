@@ -1,0 +1,42 @@
+// disputed/<contract> lists each milestone's open dispute and exhausted entitlements. A contract without disputes has no
+// such subject, so the stay costs its records one read.
+#pragma once
+
+#include "ledger/disputes/dispute.h"
+
+namespace circula::ledger {
+
+struct DisputeCase {
+  ShortId id{};
+  proto::DisputeState state;
+
+  [[nodiscard]] const std::string& respondent() const {
+    return state.claimant() == state.buyer() ? state.seller() : state.buyer();
+  }
+  // The time of the respondent's first reply, or 0.
+  [[nodiscard]] std::int64_t replied_at_s() const;
+};
+
+// A case with the record's id, without a claim or a status.
+[[nodiscard]] DisputeCase new_dispute_case(const Execution& execution, const LiveContract& contract,
+                                           std::uint32_t n, std::int64_t amount_minor);
+
+[[nodiscard]] Result<DisputeCase> find_dispute(Execution& execution, const std::string& id,
+                                               const std::string& field);
+[[nodiscard]] Result<void> check_dispute_open(const proto::DisputeState& dispute, const std::string& field);
+// E_DUPLICATE if the record's id collides with that of an existing subject.
+[[nodiscard]] Result<void> check_unused_key(Execution& execution, const SubjectKey& key);
+
+[[nodiscard]] std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& contract,
+                                                         std::uint32_t n);
+[[nodiscard]] bool is_exhausted(Execution& execution, const ShortId& contract, std::uint32_t n,
+                                proto::DisputeEntitlement entitlement);
+
+// Writes the case, and its row in disputed/<contract> if that changes.
+void write_dispute(Execution& execution, const DisputeCase& dispute,
+                   std::initializer_list<proto::DisputeEntitlement> exhausts = {});
+void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status);
+
+[[nodiscard]] std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target);
+
+}  // namespace circula::ledger
