@@ -121,6 +121,7 @@ MoneyWords words_of(proto::MoneyCause cause) {
 // The organisation whose account "account/avail/<oid>@<exchange>/<currency>" is.
 std::string owner_of(const std::string& counter) {
   const auto parts = key_parts_of(counter);
+  if (parts.size() == 3 && parts.front() == "position") return parts[1];  // the other exchange of a move
   if (parts.size() != 4 || parts.front() != "account") return {};
   return parts[2].substr(0, parts[2].find('@'));
 }
@@ -187,6 +188,10 @@ void add_entry(StatementSheet& sheet, const ledger::StatementEntry<proto::Posted
     if (is_deposit && (one.amount_minor() < 0) != sheet.is_debt()) words.what = "deposit corrected";
     // Before rules 2 a deposit was no object.
     if (is_deposit && one.counter().starts_with("deposit/")) words.reference = ObjectKind::kDeposit;
+    if (one.counter().starts_with("position/"))
+      words = {"move between exchanges", "moves between exchanges", {}};
+    if (one.counter().starts_with("cycle/"))
+      words = {"clearing payment", "clearing payments", ObjectKind::kCycle};
     if (one.counter().starts_with("seizure/")) words = {"seizure", "seizures", ObjectKind::kSeizure};
     if (one.counter().starts_with("waiver/")) words = {"debt waived", "waivers", ObjectKind::kWaiver};
     SheetLine line;

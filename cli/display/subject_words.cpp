@@ -127,7 +127,9 @@ std::string object_in(const ledger::SubjectKey& subject) {
 
 std::string currency_in(const ledger::SubjectKey& subject) {
   const auto kind = ledger::find_kind(subject);
-  if (kind != SubjectKind::kIncome && kind != SubjectKind::kAccount && kind != SubjectKind::kBank) return {};
+  if (kind != SubjectKind::kIncome && kind != SubjectKind::kAccount && kind != SubjectKind::kBank &&
+      kind != SubjectKind::kPosition)
+    return {};
   return subject.substr(subject.rfind('/') + 1);
 }
 
@@ -153,6 +155,8 @@ std::string subject_text(const ledger::SubjectKey& subject, const NameOf& name_o
       return right_text(parts[2].front(), name_of(object));
     case SubjectKind::kPledged:
       return tr("Pledges of {}", name_of(object));
+    case SubjectKind::kPosition:
+      return with_remark(tr("Clearing position of {}", name_of(parts[1])), parts[2]);
     case SubjectKind::kIncome:
       return with_remark(tr("Income of {}", name_of(parts[1])), parts[2]);
     case SubjectKind::kAccount:

@@ -27,6 +27,8 @@ std::optional<AccountKey> account_in(std::string_view subject) {
 
 // What is owed grows when a deposit is taken back; money becomes less.
 std::string cause_name(const AccountKey& account, proto::MoneyCause cause, const proto::PostingLine& line) {
+  if (line.counter().starts_with("position/")) return "move";
+  if (line.counter().starts_with("cycle/")) return "clearing";
   if (line.counter().starts_with("seizure/")) return "seizure";
   if (line.counter().starts_with("waiver/")) return "waiver";
   const bool is_debt = account.kind == "claw" || account.kind == "due";
@@ -56,6 +58,10 @@ Result<json::object> account_values(const ledger::BundleVerdict& verdict, const 
                           {"amount", figure(line.amount_minor(), currency)},
                           {"balance", figure(balance_minor, currency)}};
       if (const auto other = account_in(line.counter())) values["party"] = named(other->owner, names);
+      if (cause == "move") {
+        const std::string venue = line.counter().substr(line.counter().find('/') + 1);
+        values["party"] = named(venue.substr(0, venue.find('/')), names);
+      }
       if (const auto time = beside.details.times_ms.find(entry.log_index);
           time != beside.details.times_ms.end())
         values["date"] = day_text(time->second);

@@ -6,6 +6,7 @@
 #include "cli/client/subject_path.h"
 #include "cli/display/document_text.h"
 #include "cli/display/terms.h"
+#include "cli/shell/amount.h"
 #include "cli/shell/end_text.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
@@ -60,6 +61,27 @@ std::string task_rows(Names& names, const std::string& id, const boost::json::ob
   return text + attest_command_row(names.client().shell(), task);
 }
 
+// The payment that a task of a clearing cycle concerns, and the command that records it.
+std::string clearing_payment_rows(Names& names, const boost::json::object& subject,
+                                  const boost::json::object& task) {
+  const std::string id = text_at(subject, "id");
+  if (text_at(subject, "kind") != "cycle" || !ledger::parse_object_name(id)) return {};
+  const boost::json::object& cycle = object_at(subject, "fields");
+  const bool pays = task.contains("occasion");
+  const std::uint64_t number =
+      pays ? number_at(task, "occasion") : number_at(object_at(task, "scope"), "payment");
+  if (number == 0 || number > array_at(cycle, "payments").size()) return {};
+  const boost::json::object& payment = object_in(array_at(cycle, "payments")[number - 1]);
+  const std::string from = text_at(payment, "from"), to = text_at(payment, "to");
+  if (!ledger::check_oid(from) || !ledger::check_oid(to)) return {};
+  const std::string amount =
+      amount_text(signed_at(payment, "amount_minor"), code_text(text_at(cycle, "currency")));
+  const std::string command = names.client().shell().next_command(
+      {"submit", "clearing", pays ? "paid" : "received", id, "--from", from, "--to", to});
+  return "    " + tr("Payment: {} from {} to {}\n", amount, names.described(from), names.described(to)) +
+         "  " + tr("  Next: {}\n", command + " --reference …");
+}
+
 std::string awaited_draft_rows(Names& names, const boost::json::object& subject) {
   if (text_at(subject, "kind") != "approval") return {};
   const boost::json::object& fields = object_at(subject, "fields");
@@ -86,6 +108,7 @@ std::string tasks_text(Names& names, const boost::json::array& subjects) {
       const boost::json::object& task = object_in(item);
       by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
                           task_rows(names, text_at(object_in(subject), "id"), task) +
+                              clearing_payment_rows(names, object_in(subject), task) +
                               awaited_draft_rows(names, object_in(subject)));
     }
   }

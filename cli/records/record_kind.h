@@ -89,6 +89,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup income_kinds();
 [[nodiscard]] KindGroup dispute_kinds();
 [[nodiscard]] KindGroup money_kinds();
+[[nodiscard]] KindGroup clearing_kinds();
 [[nodiscard]] KindGroup member_kinds();
 [[nodiscard]] KindGroup control_kinds();
 [[nodiscard]] KindGroup govern_kinds();

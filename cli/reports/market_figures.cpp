@@ -57,6 +57,7 @@ std::string venue_section(Names& names, const std::string& venue, const boost::j
                         {{tr("Available funds"), amount("available_minor")},
                          {tr("Holds"), amount("held_minor")},
                          {tr("Payouts in transit"), amount("transit_minor")},
+                         {tr("Owed in clearing"), amount("clearing_minor")},
                          {tr("Guarantee fund"), amount("fund_minor")},
                          {tr("Suspense"), amount("suspense_minor")},
                          {tr("Total"), amount("claimed_minor")},

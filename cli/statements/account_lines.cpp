@@ -19,6 +19,7 @@ std::string counter_text(const std::string& key) {
   constexpr std::size_t kHexCharacters = 2 * ledger::ObjectId::kSize;
   for (const auto& [prefix, kind] : {std::pair(std::string("hold/"), ObjectKind::kContract),
                                      std::pair(std::string("payout/"), ObjectKind::kPayout),
+                                     std::pair(std::string("cycle/"), ObjectKind::kCycle),
                                      std::pair(std::string("deposit/"), ObjectKind::kDeposit),
                                      std::pair(std::string("seizure/"), ObjectKind::kSeizure),
                                      std::pair(std::string("waiver/"), ObjectKind::kWaiver),

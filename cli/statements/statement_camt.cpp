@@ -82,7 +82,8 @@ CamtCode camt_code(const SheetLine& line) {
   const bool comes = line.amount_minor >= 0;
   if (line.kind == "deposits") return {"RCDT", "OTHR"};
   if (line.kind == "payouts returned") return {"ICDT", "RRTN"};
-  if (line.kind.starts_with("payouts")) return {comes ? "RCDT" : "ICDT", "OTHR"};
+  if (line.kind.starts_with("payouts") || line.kind == "clearing payments")
+    return {comes ? "RCDT" : "ICDT", "OTHR"};
   if (line.kind.starts_with("reserv")) return {comes ? "MCOP" : "MDOP", "OTHR"};
   return {comes ? "RCDT" : "ICDT", "BOOK"};
 }

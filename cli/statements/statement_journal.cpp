@@ -66,6 +66,8 @@ bool is_refund_to_buyer(const StatementSheet& sheet, const SheetLine& line) {
 
 std::string other_account(const StatementSheet& sheet, const SheetLine& line, bool has_holds) {
   if (sheet.account.empty()) return "income:" + line.kind;
+  if (line.kind == "moves between exchanges") return "assets:moves between exchanges";
+  if (line.kind == "clearing payments") return "assets:bank transfers";
   if (line.kind == "deposits" || line.kind.starts_with("payouts")) return "assets:bank transfers";
   if (line.kind == "seizures") return "equity:seizures";
   if (line.kind == "waivers") return sheet.account == "claw" ? "income:waivers" : "expenses:waivers";

@@ -15,6 +15,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/funds.pb.h"
+#include "ledger/money/position.pb.h"
 #include "ledger/trade/contract_exchange.h"
 
 namespace circula::ledger {
@@ -88,6 +89,11 @@ class ControlsAudit final : public AuditRule {
     Deal deal;
     each_effect(entry, {"asset/", "product/", "right/", "title/"},
                 [&](const SubjectKey& key, const Effect&) { deal.title = id_in_key(key); });
+    each_effect(entry, {"position/"}, [&](const SubjectKey& key, const Effect& effect) {
+      deal = {{},
+              key.substr(key.rfind('/') + 1),
+              std::abs(read_effect<proto::PositionChanged>(effect).change_minor())};
+    });
     each_effect(entry, {"payout/"}, [&](const SubjectKey& key, const Effect&) {
       const auto payout = stored<proto::PayoutState>(entry, key);
       deal = {{}, payout.currency(), payout.amount_minor()};

@@ -9,6 +9,7 @@
 #include "crypto/state_tree.h"
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
+#include "ledger/audit/audit_clearing.h"
 #include "ledger/audit/audit_controls.h"
 #include "ledger/audit/audit_disputes.h"
 #include "ledger/audit/audit_duties.h"
@@ -169,6 +170,7 @@ AuditRules audit_rules() {
   rules.push_back(make_overdue_duties_rule());
   rules.push_back(make_pledges_rule());
   rules.push_back(make_sharing_rule());
+  rules.push_back(make_clearing_rule());
   return rules;
 }
 

@@ -9,6 +9,7 @@
 #include "ledger/money/settlement_banks.h"
 #include "ledger/state/parameters.h"
 #include "ledger/state/task.h"
+#include "ledger/values/amount_text.h"
 
 namespace circula::ledger {
 namespace {
@@ -98,6 +99,11 @@ Result<ReportedPayment> report_payment(Execution& execution, const proto::Cleari
   CIRCULA_TRY(require_finance(execution, execution.author_oid(), payment->amount_minor(), "author"));
   if ((payment->*side.reported_at_s)() != 0)
     return error(Code::E_STATE, "the bank has already recorded this payment", operation);
+  if (body.amount_minor() != 0 && body.amount_minor() != payment->amount_minor())
+    return error(Code::E_AMOUNT,
+                 fmt::format("the payment must be made in full: {}",
+                             amount_text(payment->amount_minor(), cycle.currency())),
+                 operation + ".amount_minor");
   CIRCULA_TRY(check_bank_reference(execution, body.bank_reference(), venue, operation + ".bank_reference"));
 
   (payment->*side.set_reported_at_s)(execution.time_s());
@@ -122,15 +128,23 @@ bool is_open_cycle(const proto::CycleState& cycle) {
 }
 
 void add_receipt_tasks(Execution& execution, const proto::CycleState& cycle, TaskList& list) {
+  int number = 0;
   for (const proto::CyclePayment& payment : cycle.payments()) {
+    ++number;
     if (payment.paid_at_s() == 0 || payment.received_at_s() != 0) continue;
     list.add({.action = "receive_clearing",
               .actors = {clearing_bank(execution, payment.to(), cycle.currency())},
-              .scope = {{"from", payment.from()}, {"to", payment.to()}}});
+              .scope = {{"payment", std::to_string(number)}}});
   }
 }
 
-Obligor debtors_banks(const proto::CycleState& /*cycle*/) { return std::string(); }
+// Every member's task list examines the subjects that have no fixed obligor, so a cycle that was paid on time drops out.
+Obligor debtors_banks(const proto::CycleState& cycle) {
+  const auto is_punctual = [&](const proto::CyclePayment& payment) {
+    return payment.paid_at_s() != 0 && payment.paid_at_s() < cycle.pay_by_s();
+  };
+  return std::ranges::all_of(cycle.payments(), is_punctual) ? Obligor() : std::string();
+}
 
 void add_payment_duties(Execution& execution, const proto::CycleState& cycle, TaskList& list) {
   const proto::BankAppointments appointments = bank_appointments(execution);

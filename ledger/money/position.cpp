@@ -80,19 +80,19 @@ Result<void> check_move_capacity(Execution& execution, const Venue& from, const 
     return debt.pay_by_s() <= execution.time_s();
   };
   if (std::ranges::any_of(source.payables(), is_overdue))
-    return error(Code::E_LIMIT,
-                 fmt::format("{} is late with a clearing payment; its settlement bank must first record "
-                             "`clearing paid`",
-                             from.exchange),
-                 "move.from");
-  const std::int64_t raised = target.position_minor() + amount_minor;
-  if (raised > 0 && raised + target.receivable_minor() > target.limit_minor())
     return error(
         Code::E_LIMIT,
-        fmt::format("the move exceeds the clearing limit of {}; move less, wait until the next cycle "
-                    "is paid, or ask that exchange to raise its limit",
-                    to.exchange),
-        "move.amount_minor");
+        fmt::format(
+            "{} is late with a clearing payment; its settlement bank must first record `clearing paid`",
+            from.exchange),
+        "move.from");
+  const std::int64_t raised = target.position_minor() + amount_minor;
+  if (raised > 0 && raised + target.receivable_minor() > target.limit_minor())
+    return error(Code::E_LIMIT,
+                 fmt::format("the move exceeds the clearing limit of {}; move less, wait until the next "
+                             "cycle is paid, or ask that exchange to raise its limit",
+                             to.exchange),
+                 "move.amount_minor");
   // The part that only reduces a positive position needs no cash.
   return check_cash(execution, from, amount_minor - std::max<std::int64_t>(source.position_minor(), 0),
                     "move.amount_minor");
@@ -131,12 +131,11 @@ Result<void> check_guest_payout(Execution& execution, const proto::PayoutOrder& 
   if (!has_position(execution, host) || position_of(execution, host).position_minor() <= 0) return {};
   CIRCULA_TRY(const std::string home, home_of_guest(execution, order.payee(), host.exchange, "order.payee"));
   if (home.empty() || !can_move(execution, host, {home, host.currency}, order.amount_minor())) return {};
-  return error(
-      Code::E_CROSS_EXCHANGE,
-      fmt::format("this exchange keeps its cash for its own members until the next cut; move {} with "
-                  "`clearing move --from {} --to {}`, and order the payout there",
-                  amount_text(order.amount_minor(), host.currency), host.exchange, home),
-      "order.exchange");
+  return error(Code::E_CROSS_EXCHANGE,
+               fmt::format("this exchange keeps its cash for its own members until the next cut; move {} "
+                           "with `clearing move --from {} --to {}`, and order the payout there",
+                           amount_text(order.amount_minor(), host.currency), host.exchange, home),
+               "order.exchange");
 }
 
 Result<void> reserve_cash(Execution& execution, const proto::PayoutOrder& order, const std::string& field) {

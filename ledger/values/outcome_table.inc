@@ -261,8 +261,8 @@ CIRCULA_CODE(1503, E_ALREADY_LISTED, kExecution, 409, false, 4,
              "Update the existing listing, or delist it first.",
              "Already listed", "产品已挂牌")
 CIRCULA_CODE(1505, E_CROSS_EXCHANGE, kExecution, 422, false, 4,
-             "The organisation's accounts are at another exchange, and money cannot move between exchanges.",
-             "Use the exchange where the buyer, the seller and all payees have their accounts.",
+             "The organisation must use its home exchange, or an exchange has not joined clearing in this currency.",
+             "Use the home exchange, or ask both exchanges to submit `clearing join`.",
              "Accounts at another exchange", "账户属于其他数据交易机构")
 CIRCULA_CODE(1601, E_PRICE_CHANGED, kExecution, 409, false, 4,
              "The purchase order does not refer to the listing's current price version.",

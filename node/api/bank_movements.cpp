@@ -3,6 +3,8 @@
 #include <fmt/core.h>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/clearing/clearing.h"
 #include "ledger/money/account.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/values/calendar.h"
@@ -32,10 +34,13 @@ class MovementReader {
     if (!record) return record.error();
     boost::json::object view{
         {"index", number_text(row.log_index)}, {"posting_date", date_}, {"value_date", date_}};
-    const auto described = posted.cause() == ledger::proto::MONEY_CAUSE_FUNDS_IN
-                               ? describe_deposit(view, posted, std::move(*record))
-                               : describe_payout(view, posted, *record);
-    if (!described) return described.error();
+    if (record->type() == ledger::kRecordClearing) {
+      CIRCULA_TRY(describe_clearing(view, *record));
+    } else if (posted.cause() == ledger::proto::MONEY_CAUSE_FUNDS_IN) {
+      CIRCULA_TRY(describe_deposit(view, posted, std::move(*record)));
+    } else {
+      CIRCULA_TRY(describe_payout(view, posted, *record));
+    }
     for (const ledger::proto::PostingLine& line : posted.lines()) {
       view["amount_minor"] = std::to_string(line.amount_minor());
       rows.push_back(view);
@@ -44,6 +49,17 @@ class MovementReader {
   }
 
  private:
+  ledger::Result<void> describe_clearing(boost::json::object& view,
+                                         const ledger::proto::Record& record) const {
+    ledger::proto::Clearing body;
+    if (!body.ParseFromString(record.body())) return damaged_posting(index_);
+    const ledger::proto::ClearingReport& report = body.has_paid() ? body.paid() : body.received();
+    view["kind"] = "clearing";
+    view["id"] = ledger::object_text(ledger::ObjectKind::kCycle, ledger::short_id(report.cycle()));
+    view["bank_reference"] = hex_text(crypto::as_bytes(report.bank_reference().digest()));
+    return {};
+  }
+
   ledger::Result<void> describe_payout(boost::json::object& view, const ledger::proto::Posted& posted,
                                        const ledger::proto::Record& record) const {
     ledger::proto::Payout payout;

@@ -38,7 +38,7 @@ Schema market_report_schema() {
   const Schema assets = object({has("certified", number()), has("dormant", number())});
   Members venue = has("exchange", text());
   for (const std::string name :
-       {"bank", "claimed", "available", "suspense", "fund", "held", "transit", "owed", "due"})
+       {"bank", "claimed", "available", "suspense", "fund", "held", "transit", "clearing", "owed", "due"})
     venue.push_back({name + "_minor", decimal()});
   return object(
       "Market totals as of one height",

@@ -10,6 +10,7 @@
 #include "ledger/members/identity.pb.h"
 #include "ledger/money/account.pb.h"
 #include "ledger/money/funds.pb.h"
+#include "ledger/money/position.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/hold.pb.h"
 #include "node/views/market_sales.h"
@@ -29,6 +30,7 @@ constexpr VenueField kVenueFields[] = {{"bank_minor", "account/bank/"},
                                        {"fund_minor", "account/fund/", true},
                                        {"held_minor", "hold/", true},
                                        {"transit_minor", "payout/", true},
+                                       {"clearing_minor", "position/", true},
                                        {"owed_minor", "account/claw/"},
                                        {"due_minor", "account/due/"}};
 
@@ -83,6 +85,8 @@ void MarketTotals::add(const ledger::SubjectKey& key, const ledger::Subject& sub
   if (ledger::proto::PayoutState payout;
       is("payout/", payout) && payout.status() == ledger::proto::PAYOUT_STATUS_ORDERED)
     add_funds(payout.exchange() + "/" + payout.currency(), payout.amount_minor());
+  if (ledger::proto::PositionState position; is("position/", position))
+    add_funds(id, -ledger::clearing_balance(position));
 }
 
 void MarketTotals::remove(const ledger::Subjects& subjects) {

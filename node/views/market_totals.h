@@ -13,8 +13,8 @@ namespace circula::node::views {
 
 class MarketTotals {
  public:
-  static constexpr std::string_view kPrefixes[] = {"org/",  "contract/", "event/", "account/",
-                                                   "hold/", "payout/",   "income/"};
+  static constexpr std::string_view kPrefixes[] = {"org/",  "contract/", "event/",    "account/",
+                                                   "hold/", "payout/",   "position/", "income/"};
   [[nodiscard]] static bool includes(const ledger::SubjectKey& key);
 
   void add(const ledger::SubjectKey& key, const ledger::Subject& subject);

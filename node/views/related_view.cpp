@@ -28,7 +28,10 @@ std::vector<RelatedList> concerned_by(const Change& change) {
         return {};
       return {{name, SubjectKind::kPayout, true}};
     case SubjectKind::kBank:
-      return {{name, SubjectKind::kPayout, true}, {name, SubjectKind::kAccount, false}};
+      return {{name, SubjectKind::kPayout, true},
+              {name, SubjectKind::kAccount, false},
+              {name, SubjectKind::kPosition, false},
+              {name, SubjectKind::kCycle, false}};
     default:
       return {};
   }

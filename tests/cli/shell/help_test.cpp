@@ -75,7 +75,7 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
       "Back|Calculate|"
       "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Create|Decide|Decline|Double|Download|Draft|"
       "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
-      "Measure|"
+      "Join|Leave|Measure|"
       "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
       "Refund|"
       "Refuse|Register|Reinstate|Reject|Release|Repay|Replace|Reply|Report|Request|Reserve|Restart|Resume|"

@@ -82,7 +82,8 @@ TEST_F(ApiReports, the_market_report_totals_sales_income_and_funds) {
       json::serialize(market.at("venues").at(exchange + "/CNY")),
       R"({"exchange":")" + exchange +
           R"(","bank_minor":"9907","claimed_minor":"9907","available_minor":"9470","suspense_minor":"0",)"
-          R"("fund_minor":"7","held_minor":"400","transit_minor":"30","owed_minor":"0","due_minor":"0"})");
+          R"("fund_minor":"7","held_minor":"400","transit_minor":"30","clearing_minor":"0",)"
+          R"("owed_minor":"0","due_minor":"0"})");
 }
 
 TEST_F(ApiReports, blocks_during_the_scan_and_the_catch_up_yield_the_report_of_one_height) {

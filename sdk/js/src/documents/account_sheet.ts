@@ -20,7 +20,7 @@ export function accountValues(
     for (const { amount_minor, counter } of booked.lines) {
       sums[amount_minor < 0n ? "out" : "in"] += amount_minor;
       balanceMinor += amount_minor;
-      const other = /^account\/[^/]*\/([^@]*)@/.exec(counter)?.[1];
+      const other = /^(?:account\/[^/]*|position)\/([^@/]*)/.exec(counter)?.[1];
       const postedMs = beside.timesMs.get(entry);
       lines.push({
         what: word(language, "money", causeName(account, booked.cause, amount_minor, counter)),
@@ -51,6 +51,8 @@ export function accountValues(
 
 /** What is owed grows when a deposit is taken back; money becomes less. */
 function causeName(account: string, cause: MoneyCause, amountMinor: bigint, counter: string): string {
+  if (counter.startsWith("position/")) return "move";
+  if (counter.startsWith("cycle/")) return "clearing";
   if (counter.startsWith("seizure/")) return "seizure";
   if (counter.startsWith("waiver/")) return "waiver";
   const isDebt = account === "claw" || account === "due";
