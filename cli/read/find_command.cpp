@@ -57,8 +57,9 @@ Result<int> find(Shell& shell, const Arguments& arguments) {
   if (!limit) return limit.error();
   const auto question = question_of(arguments);
   if (!question) return question.error();
+  const std::string kinds = arguments.has("kind") ? "&kind=" + percent_encoded(arguments.text("kind")) : "";
   auto answer =
-      client->get("/v1/search?q=" + percent_encoded(*question) + "&limit=" + std::to_string(*limit));
+      client->get("/v1/search?q=" + percent_encoded(*question) + kinds + "&limit=" + std::to_string(*limit));
   if (!answer) return answer.error();
   std::string text;
   for (const boost::json::value& row : array_at(*answer, "found")) text += found_rows(object_in(row));

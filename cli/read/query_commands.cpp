@@ -208,6 +208,7 @@ constexpr Option kFindOptions[] = {
     {"WORDS", "", "All or part of a name or id, a certificate number or a national registration number",
      Take::kList},
     {"--file", "FILE", "Find titles to the data in FILE; only its SHA-256 digest is sent"},
+    {"--kind", "KINDS", "Search only these, comma-separated: asset, product, listing, catalogue, org"},
     {"--limit", "N", "Show at most N results, up to 1000 (default: 20)"},
 };
 constexpr Option kHistoryOptions[] = {
@@ -259,7 +260,7 @@ const Command kQueryCommands[] = {
     {"tasks", "List pending actions and their deadlines", kTasksOptions, &show_tasks, "ct-7k2m4q"},
     {"overdue", "List overdue duties, or the erasures for a title or recall", kOverdueOptions, &show_overdue,
      "ro-4h8z2t"},
-    {"find", "Search for titles, organisations and certificates", kFindOptions, &find, "weather 2023"},
+    {"find", "Search titles, listings, entries and organisations", kFindOptions, &find, "weather 2023"},
     {"history", "Show an object's history or a chain of title", kHistoryOptions, &history,
      "as-7k2m4q --right O --as-of 2023-05-01",
      "-o FILE.html writes a printable document that contains its proof; with --as-of, a dated extract."},

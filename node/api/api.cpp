@@ -9,6 +9,8 @@
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/coverage_view.h"
+#include "node/api/browse_view.h"
+#include "node/api/unused_view.h"
 #include "node/api/followed_names.h"
 #include "node/http/header_fields.h"
 #include "node/views/disposals_view.h"
@@ -168,6 +170,8 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, std::
   all.push_back(std::move(followed_names));
   all.push_back(std::make_unique<views::MarketView>());
   all.push_back(std::make_unique<CoverageView>(backend));
+  all.push_back(std::make_unique<UnusedView>(backend));
+  all.push_back(std::make_unique<BrowseView>(backend, words));
   all.push_back(std::make_unique<views::DisposalsView>());
   return all;
 }
@@ -232,7 +236,7 @@ ledger::Result<RouteTable> Api::routes() const {
         &search_routes,     &proof_routes,        &log_routes,      &event_routes,       &status_routes,
         &nodes_routes,      &rules_routes,        &session_routes,  &restriction_routes, &export_total_routes,
         &report_routes,     &asset_report_routes, &coverage_routes, &task_routes,        &duty_routes,
-        &dcat_routes}) {
+        &dcat_routes, &unused_routes, &browse_routes, &sharing_report_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

@@ -7,6 +7,7 @@
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/members/identity.pb.h"
+#include "node/api/entry_search.h"
 #include "node/api/folded_text.h"
 #include "node/api/simplified_chinese.h"
 #include "node/api/stored_fields.h"
@@ -87,6 +88,8 @@ ledger::Result<FoldedName> folded_name(const Backend& backend, const SubjectKey&
                        {},
                        folded_number(product.certificate()),
                        product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
+  if (proto::CatalogueState entry; subject.kind == SubjectKind::kCatalogue && entry.ParseFromString(subject.fields))
+    return with_owner(backend, entry.provider(), {key, folded_text(entry.content().name()), {}, folded_number(entry.content().code()), entry.status() != proto::CATALOGUE_STATUS_PUBLISHED, folded_entry_details(entry.content())});
   if (proto::OrgState organisation;
       subject.kind == SubjectKind::kOrg && organisation.ParseFromString(subject.fields))
     return FoldedName{key,
@@ -122,7 +125,7 @@ std::string_view FollowedNames::version() const {
 bool FollowedNames::follows(SubjectKind kind) const {
   return kind == SubjectKind::kAsset || kind == SubjectKind::kOrg || kind == SubjectKind::kProduct ||
          kind == SubjectKind::kVoucher || kind == SubjectKind::kListing ||
-         kind == SubjectKind::kListingDetails;
+         kind == SubjectKind::kListingDetails || kind == SubjectKind::kCatalogue;
 }
 
 ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::WriteBehind& rows) {
@@ -150,7 +153,7 @@ ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::Wr
 ledger::Result<void> FollowedNames::note_titles_of(const SubjectKey& organisation,
                                                    ledger::WriteBehind& rows) {
   constexpr std::size_t kTitlesAtOnce = 1'000;
-  for (const SubjectKind kind : {SubjectKind::kAsset, SubjectKind::kProduct}) {
+  for (const SubjectKind kind : {SubjectKind::kAsset, SubjectKind::kProduct, SubjectKind::kCatalogue}) {
     const views::RelatedList list{organisation.substr(organisation.find('/') + 1), kind, false};
     std::optional<views::RelatedPlace> after;
     do {

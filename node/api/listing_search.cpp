@@ -3,9 +3,7 @@
 #include <boost/json.hpp>
 
 #include "crypto/try.h"
-#include "ledger/assets/product.pb.h"
 #include "ledger/format/json_field.h"
-#include "ledger/market/listing_details.pb.h"
 #include "ledger/values/object_id.h"
 #include "node/api/folded_text.h"
 #include "node/api/stored_fields.h"
@@ -20,7 +18,7 @@ ledger::Result<ListedProduct> listed_product(const Backend& backend, const ledge
   CIRCULA_TRY(const auto product, stored_fields<proto::ProductState>(backend, ledger::product_key(id)));
   CIRCULA_TRY(const auto version, stored_fields<proto::ProductVersionState>(
                                       backend, ledger::product_key(id, state->product_version())));
-  return product && version ? ListedProduct{version->description().title(), product->maker()}
+  return product && version ? ListedProduct{version->description(), product->maker()}
                             : ListedProduct();
 }
 
@@ -40,6 +38,20 @@ std::string ListingSearch::labelled(const std::string& list, const std::string& 
   return " " + code + (found == labels_.end() ? "" : found->second);
 }
 
+std::string ListingSearch::folded_details(const ledger::proto::ListingState& listing, const ledger::proto::ListingDetails& details) const {
+  namespace proto = ledger::proto;
+  std::string text =
+      details.description() + " " + details.coverage() + labelled("categories", details.category());
+  for (const std::string& item : details.data_items()) text += " " + item;
+  for (const std::string& purpose : listing.purposes()) text += labelled("purposes", purpose);
+  const auto add_term = [&](const google::protobuf::EnumDescriptor* type, int value) {
+    if (value != 0) text += labelled("terms", ledger::enum_text(*type->FindValueByNumber(value)));
+  };
+  add_term(proto::UpdateFrequency_descriptor(), details.update_frequency());
+  for (const int mode : details.modes()) add_term(proto::DeliveryMode_descriptor(), mode);
+  return folded_text(text).substr(0, kFoldedBytesMax);
+}
+
 ledger::Result<std::optional<FoldedName>> ListingSearch::name_of(const Backend& backend,
                                                                  std::string_view id) const {
   namespace proto = ledger::proto;
@@ -51,20 +63,9 @@ ledger::Result<std::optional<FoldedName>> ListingSearch::name_of(const Backend& 
   FoldedName name{key, {}, {}, {}, listing->status() != proto::LISTING_STATUS_LISTED};
   if (name.is_over && listing->status() != proto::LISTING_STATUS_SUSPENDED) return std::optional(name);
 
-  std::string text =
-      details->description() + " " + details->coverage() + labelled("categories", details->category());
-  for (const std::string& item : details->data_items()) text += " " + item;
-  for (const std::string& purpose : listing->purposes()) text += labelled("purposes", purpose);
-  const auto add_term = [&](const google::protobuf::EnumDescriptor* type, int value) {
-    if (value != 0) text += labelled("terms", ledger::enum_text(*type->FindValueByNumber(value)));
-  };
-  add_term(proto::UpdateFrequency_descriptor(), details->update_frequency());
-  for (const int mode : details->modes()) add_term(proto::DeliveryMode_descriptor(), mode);
-  // Folding expands some characters elevenfold, which would overflow the length in a stored row.
-  constexpr std::size_t kFoldedBytesMax = 10'000;
-  name.words = folded_text(text).substr(0, kFoldedBytesMax);
+  name.words = folded_details(*listing, *details);
   CIRCULA_TRY(const auto product, listed_product(backend, key));
-  name.owner = folded_text(product.title);
+  name.owner = folded_text(product.description.title());
   return std::optional(std::move(name));
 }
 

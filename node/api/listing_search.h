@@ -5,13 +5,15 @@
 #include <string>
 #include <string_view>
 
+#include "ledger/assets/product.pb.h"
+#include "ledger/market/listing_details.pb.h"
 #include "node/api/backend.h"
 #include "node/api/name_index.h"
 
 namespace circula::node::api {
 
 struct ListedProduct {
-  std::string title;  // of the listed version, so it never changes
+  ledger::proto::ProductDescription description;  // of the listed version, so it never changes
   std::string maker;
 };
 [[nodiscard]] ledger::Result<ListedProduct> listed_product(const Backend& backend,
@@ -25,10 +27,11 @@ class ListingSearch {
   // Empty if the listing has no details. The name of an ended listing matches no query.
   [[nodiscard]] ledger::Result<std::optional<FoldedName>> name_of(const Backend& backend,
                                                                   std::string_view id) const;
-
- private:
+  [[nodiscard]] std::string folded_details(const ledger::proto::ListingState& listing, const ledger::proto::ListingDetails& details) const;
+  // The code and its labels, each after a space.
   [[nodiscard]] std::string labelled(const std::string& list, const std::string& code) const;
 
+ private:
   std::map<std::pair<std::string, std::string>, std::string> labels_;  // by list and code
 };
 

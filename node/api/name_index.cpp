@@ -126,9 +126,10 @@ std::optional<NamePlace::How> how_in_number(const Wanted& wanted, std::string_vi
 // The best places that were seen, at most as many as are wanted.
 class BestPlaces {
  public:
-  BestPlaces(const std::optional<NamePlace>& after, std::size_t limit) : after_(after), limit_(limit) {}
+  BestPlaces(const std::optional<NamePlace>& after, std::size_t limit, const std::vector<std::string>& kinds) : after_(after), limit_(limit), kinds_(kinds) {}
 
   void see(const Wanted& wanted, const NameView& name) {
+    if (!kinds_.empty() && std::ranges::count(kinds_, split_once(name.key, '/').first) == 0) return;
     auto by_words = how_in_name(wanted, name);
     if (by_words && name.key.starts_with("listing/")) by_words = NamePlace::How::kDetails;
     const auto by_number = how_in_number(wanted, name.number);
@@ -165,6 +166,7 @@ class BestPlaces {
   };
   const std::optional<NamePlace>& after_;
   const std::size_t limit_;
+  const std::vector<std::string>& kinds_;
   std::vector<Rank> found_;  // a heap, the worst first
 };
 
@@ -303,10 +305,10 @@ void NameIndex::take() {
 }
 
 std::vector<NamePlace> NameIndex::find(std::string_view text, const std::optional<NamePlace>& after,
-                                       std::size_t limit, bool in_pairs) const {
+                                       std::size_t limit, bool in_pairs, const std::vector<std::string>& kinds) const {
   const Wanted wanted(text, in_pairs);
   if (wanted.words.empty() || limit == 0) return {};
-  BestPlaces best(after, limit);
+  BestPlaces best(after, limit, kinds);
   for (const Chunk& chunk : chunks_) chunk.find(wanted, best);
   return best.take();
 }

@@ -40,7 +40,7 @@ struct FoldedName {
   std::string owner;  // the name of who applied for the title, or made the product; a listing's product
   std::string number;
   bool is_over = false;
-  std::string summary{};  // of an asset
+  std::string summary{};  // of an asset or a catalogue entry
   bool operator==(const FoldedName&) const = default;
 };
 
@@ -56,9 +56,9 @@ class NameIndex {
   void take();
 
   // The best `limit` places after `after`. Chinese has no blanks between words: `in_pairs` takes each two
-  // characters for one.
+  // characters for one. Unless `kinds` is empty, it restricts the search to those subject kinds.
   [[nodiscard]] std::vector<NamePlace> find(std::string_view text, const std::optional<NamePlace>& after,
-                                            std::size_t limit, bool in_pairs = false) const;
+                                            std::size_t limit, bool in_pairs = false, const std::vector<std::string>& kinds = {}) const;
 
  private:
   class Chunk;

@@ -2,11 +2,13 @@
 //
 // A number, an id or a digest that fits is the whole answer. Anything else are words of names (name_index.h),
 // which the node keeps with its views.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 #include <boost/url/encode.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
+#include <sstream>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -162,16 +164,18 @@ ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey
     put("title", description->get_object(), "title");
   if (const auto* profile = fields.if_contains("profile"); profile && profile->is_object())
     put("name", profile->get_object(), "name");
+  if (const auto* content = fields.if_contains("content"); content && content->is_object())
+    put("title", content->get_object(), "name");
   put("status", fields, "status");
   put("certificate", fields, "certificate");
   put("valid_to_s", fields, "valid_to_s");
   if (subject.kind == ledger::SubjectKind::kListing) {
     CIRCULA_TRY(const auto product, listed_product(backend, key));
-    view["title"] = product.title;
+    view["title"] = product.description.title();
     view["oid"] = product.maker;
     CIRCULA_TRY(view["name"], organisation_name(backend, product.maker));
   }
-  for (const char* by : {"applicant", "maker"}) {
+  for (const char* by : {"applicant", "maker", "provider"}) {
     const json::value* oid = fields.if_contains(by);
     if (oid == nullptr || !oid->is_string()) continue;
     view["oid"] = *oid;
@@ -243,7 +247,20 @@ struct Question {
   std::string text;
   std::size_t limit = 0;
   std::optional<PageEnd> cursor;
+  std::vector<std::string> kinds;  // empty: all
 };
+
+ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) {
+  constexpr std::string_view kKinds[] = {"asset", "product", "listing", "catalogue", "org"};
+  std::vector<std::string> kinds;
+  std::istringstream list(request.query_value("kind").value_or(""));
+  for (std::string kind; std::getline(list, kind, ',');) {
+    if (std::ranges::count(kKinds, kind) == 0)
+      return error(Code::E_REQUEST, "each kind must be asset, product, listing, catalogue or org", "kind");
+    if (std::ranges::count(kinds, kind) == 0) kinds.push_back(kind);
+  }
+  return kinds;
+}
 
 ledger::Result<Question> read_question(const Request& request) {
   Question question;
@@ -259,6 +276,7 @@ ledger::Result<Question> read_question(const Request& request) {
   auto cursor = read_cursor(request, question.text);
   if (!cursor) return cursor.error();
   question.cursor = std::move(*cursor);
+  CIRCULA_TRY(question.kinds, searched_kinds(request));
   return question;
 }
 
@@ -267,10 +285,11 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   const auto& cursor = question.cursor;
   const std::optional<NamePlace> after = cursor ? std::optional(cursor->place) : std::nullopt;
   bool in_pairs = cursor && cursor->in_pairs;
-  std::vector<NamePlace> places = names.find(question.text, after, question.limit + 1, in_pairs);
+  std::vector<NamePlace> places =
+      names.find(question.text, after, question.limit + 1, in_pairs, question.kinds);
   if (places.empty() && !cursor) {
     in_pairs = true;
-    places = names.find(question.text, after, question.limit + 1, in_pairs);
+    places = names.find(question.text, after, question.limit + 1, in_pairs, question.kinds);
   }
   const bool more = places.size() > question.limit;
   if (more) places.pop_back();
@@ -281,6 +300,7 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   json::object answer{{"found", std::move(*rows)}};
   if (more) {
     answer["next"] = "/v1/search?q=" + boost::urls::encode(question.text, boost::urls::unreserved_chars) +
+                     (question.kinds.empty() ? "" : fmt::format("&kind={}", fmt::join(question.kinds, ","))) +
                      "&limit=" + std::to_string(question.limit) +
                      "&cursor=" + write_cursor(question.text, places.back(), in_pairs);
   }
@@ -323,6 +343,7 @@ Routes search_routes(const ContextPtr& context) {
          "words of a title or an organisation, a certificate or voucher number, an id or its beginning, "
          "the SHA-256 of a file",
          "", true},
+        {"kind", "comma-separated kinds to search by words: asset, product, listing, catalogue, org"},
         {"limit", "how many", "Limit"},
         {"cursor", "of the page before"}},
        {},

@@ -11,6 +11,7 @@ namespace circula::node::openapi {
 [[nodiscard]] Schemas log_schemas();
 [[nodiscard]] Schemas node_schemas();
 [[nodiscard]] Schemas market_schemas();
+[[nodiscard]] Schemas discovery_schemas();
 [[nodiscard]] Schemas session_schemas();
 [[nodiscard]] Schemas file_schemas();
 

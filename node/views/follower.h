@@ -3,12 +3,14 @@
 // kind.
 //
 // Rows, in the store views/ of the node's directory
+//   'b' || ...  cards of listings and catalogue entries (browse_rows.h)
 //   'c'         the cursor: how far it has read, in which chain, for which views
 //   'h' || ...  former holdings (disposals_view.h)
 //   'm' || ...  the market in monthly figures (market_rows.h)
 //   'n' || ...  names that people look for (node/api/followed_names.h)
 //   'r' || ...  what names an organisation or an object (related_lists.h)
 //   's' || ...  coverage of standards and Chief Data Officers (coverage_rows.h)
+//   'u' || ...  unused data (unused_rows.h)
 //
 // Invariants
 //  1. rows and cursor are written in one batch, so they always fit each other. That happens every few

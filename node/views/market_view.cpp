@@ -53,13 +53,6 @@ Result<std::string> first_month(const Change& change) {
   return month_of(change.index, rows.empty() ? change.subject.newest_entry : rows.front().log_index);
 }
 
-template <class Message>
-Message fields_of(const Change& change) {
-  Message message;
-  message.ParseFromString(change.subject.fields);
-  return message;
-}
-
 bool has_parts(const SubjectKey& key, std::ptrdiff_t parts) { return std::ranges::count(key, '/') == parts; }
 
 void add_span(proto::MarketSpans& spans, const std::string& figure, const std::string& from,
@@ -73,7 +66,7 @@ void add_span(proto::MarketSpans& spans, const std::string& figure, const std::s
 
 Result<void> count_organisation(const Change& change, WriteBehind& rows) {
   CIRCULA_TRY(const auto month, first_month(change));
-  const auto organisation = fields_of<ledger::proto::OrgState>(change);
+  const auto organisation = change.fields<ledger::proto::OrgState>();
   proto::MarketSpans spans;
   for (const int kind : organisation.kinds())
     add_span(spans, named(kInstitutions, std::to_string(kind)), month);
@@ -81,7 +74,7 @@ Result<void> count_organisation(const Change& change, WriteBehind& rows) {
 }
 
 Result<void> count_listing(const Change& change, WriteBehind& rows) {
-  const auto state = fields_of<ledger::proto::ListingState>(change);
+  const auto state = change.fields<ledger::proto::ListingState>();
   const bool is_live = state.status() == ledger::proto::LISTING_STATUS_LISTED ||
                        state.status() == ledger::proto::LISTING_STATUS_SUSPENDED;
   CIRCULA_TRY(const auto from, first_month(change));
@@ -140,7 +133,7 @@ Result<std::string> certified_since(const Change& change, const WriteBehind& row
 }
 
 Result<void> note_asset(const Change& change, WriteBehind& rows) {
-  const auto state = fields_of<ledger::proto::AssetState>(change);
+  const auto state = change.fields<ledger::proto::AssetState>();
   CIRCULA_TRY(note_sources(change, state, rows));
   if (state.certificate().empty()) return {};
   CIRCULA_TRY(const auto from, certified_since(change, rows));
@@ -154,7 +147,7 @@ Result<void> note_asset(const Change& change, WriteBehind& rows) {
 Result<void> note_agreement(const Change& change, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
   CIRCULA_TRY(const auto month, first_month(change));
-  return note_use(rows, fields_of<ledger::proto::AgreementState>(change).product(), month);
+  return note_use(rows, change.fields<ledger::proto::AgreementState>().product(), month);
 }
 
 Result<void> note_product(const Change& change, WriteBehind& rows) {
@@ -164,7 +157,7 @@ Result<void> note_product(const Change& change, WriteBehind& rows) {
     add_span(spans, std::string(kProducts), month);
     return count_as(rows, change.key, spans);
   }
-  const auto version = fields_of<ledger::proto::ProductVersionState>(change);
+  const auto version = change.fields<ledger::proto::ProductVersionState>();
   for (const auto& input : version.description().inputs()) {
     CIRCULA_TRY(note_use(rows, input.subject(), month));
   }
@@ -202,7 +195,7 @@ Result<void> note_sale(const Change& change, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
   CIRCULA_TRY(const auto counted, is_counted(rows, change.key));
   if (counted) return {};
-  const auto event = fields_of<ledger::proto::EventState>(change);
+  const auto event = change.fields<ledger::proto::EventState>();
   CIRCULA_TRY(const auto name, first_month(change));
   CIRCULA_TRY(const auto sale, parts_of(change, event));
   return count_sale(rows, change.key, event.currency(), name, sale,

@@ -35,6 +35,13 @@ struct Change {
 
   // Ledger time of its newest entry; reads two rows of index/.
   [[nodiscard]] ledger::Result<std::uint64_t> time_ms() const;
+
+  template <class Message>
+  [[nodiscard]] Message fields() const {
+    Message message;
+    message.ParseFromString(subject.fields);
+    return message;
+  }
 };
 
 class View {

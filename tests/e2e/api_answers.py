@@ -128,6 +128,11 @@ def search(caller):
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
         caller.call("listAssetCandidates", f"?holder={organisation}&before=2027-01-01")
+    for group in caller.call("listUnused", "?limit=10")["groups"]:
+        caller.call("listUnusedItems", "?holder={holder}&kind={kind}&province={province}".format(**group))
+    for kind in "listing", "catalogue":
+        caller.call("browse", f"?kind={kind}&all=1")
+    caller.call("getSharingReport", client="regulator")
     caller.call("getCoverage", "?limit=1")
     caller.call("listCoverageItems", "?figure=members&limit=1")
     for figure in "institutions&limit=1", "certified&of=35", "sales":

@@ -1,0 +1,99 @@
+#include "node/api/unused_view.h"
+
+#include <algorithm>
+
+#include "crypto/try.h"
+#include "ledger/agreements/agreement.pb.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/assets/rights.pb.h"
+#include "ledger/sharing/catalogue_content.h"
+#include "ledger/sharing/share.pb.h"
+#include "ledger/trade/lending.pb.h"
+#include "node/api/stored_fields.h"
+#include "node/views/unused_rows.h"
+
+namespace circula::node::api {
+namespace {
+
+using ledger::Result;
+using ledger::SubjectKind;
+using ledger::WriteBehind;
+
+// The id can be a product's; its mark is then never read.
+Result<void> mark_asset_used(WriteBehind& rows, const std::string& id) {
+  return id.empty() ? Result<void>() : views::mark_used(rows, ledger::asset_key(ledger::short_id(id)));
+}
+
+// The largest holder of the first right that the certificate includes.
+Result<std::string> largest_holder(const Backend& backend, const std::string& id) {
+  for (const char right : {'H', 'U', 'O'}) {
+    CIRCULA_TRY(const auto table, stored_fields<ledger::proto::RightState>(backend, ledger::right_key(id, right)));
+    if (table && !table->holders().empty())
+      return std::ranges::max_element(table->holders(), {}, &ledger::proto::Holder::ppm)->oid();
+  }
+  return std::string();
+}
+
+Result<void> group_asset(const Backend& backend, const std::string& id, const ledger::proto::AssetState& asset,
+                         WriteBehind& rows) {
+  for (const auto& source : asset.description().sources()) {
+    CIRCULA_TRY(mark_asset_used(rows, source.asset()));
+  }
+  if (asset.certificate().empty()) return {};
+  std::optional<views::UnusedGroup> group;
+  if (asset.status() == ledger::proto::ASSET_STATUS_CERTIFIED) {
+    CIRCULA_TRY(auto holder, largest_holder(backend, id));
+    group = {std::move(holder), "asset", asset.description().region().substr(0, 2)};
+  }
+  return views::set_unused_group(rows, ledger::asset_key(id), group);
+}
+
+// The ledger records the use of an entry only if departments can request it.
+Result<void> group_entry(const views::Change& change, WriteBehind& rows) {
+  const auto entry = change.fields<ledger::proto::CatalogueState>();
+  std::optional<views::UnusedGroup> group;
+  if (entry.status() == ledger::proto::CATALOGUE_STATUS_PUBLISHED && ledger::is_shareable(entry.content()))
+    group = {entry.provider(), "catalogue", {}};
+  return views::set_unused_group(rows, change.key, group);
+}
+
+Result<void> mark_used_by(const views::Change& change, WriteBehind& rows) {
+  namespace proto = ledger::proto;
+  const SubjectKind kind = change.subject.kind;
+  const bool is_version = std::ranges::count(change.key, '/') > 1;
+  if (kind == SubjectKind::kGrant) return mark_asset_used(rows, change.fields<proto::GrantState>().subject());
+  if (kind == SubjectKind::kAgreement && !is_version)
+    return mark_asset_used(rows, change.fields<proto::AgreementState>().product());
+  if (kind == SubjectKind::kProduct && is_version) {
+    const auto version = change.fields<proto::ProductVersionState>();
+    for (const auto& input : version.description().inputs()) {
+      CIRCULA_TRY(mark_asset_used(rows, input.subject()));
+    }
+  }
+  if (kind != SubjectKind::kShare) return {};
+  const auto share = change.fields<proto::ShareState>();
+  if (share.granted_at_s() == 0) return {};
+  return views::mark_used(rows, ledger::catalogue_key(ledger::short_id(share.catalogue())));
+}
+
+}  // namespace
+
+bool UnusedView::follows(SubjectKind kind) const {
+  using enum SubjectKind;
+  return kind == kAsset || kind == kRight || kind == kAgreement || kind == kProduct || kind == kGrant ||
+         kind == kCatalogue || kind == kShare;
+}
+
+Result<void> UnusedView::note(const views::Change& change, WriteBehind& rows) {
+  using ledger::proto::AssetState;
+  const SubjectKind kind = change.subject.kind;
+  const std::string id = change.key.substr(change.key.find('/') + 1, 2 * ledger::ShortId::kSize);
+  if (kind == SubjectKind::kCatalogue) return group_entry(change, rows);
+  if (kind == SubjectKind::kAsset) return group_asset(backend_, id, change.fields<AssetState>(), rows);
+  if (kind != SubjectKind::kRight) return mark_used_by(change, rows);
+  if (change.subject.count() == 1) return {};  // the certificate that opens a right also changes its asset
+  CIRCULA_TRY(const auto asset, stored_fields<AssetState>(backend_, ledger::asset_key(id)));
+  return asset ? group_asset(backend_, id, *asset, rows) : Result<void>();
+}
+
+}  // namespace circula::node::api

@@ -1,0 +1,25 @@
+// Decides which assets and catalogue entries are in use, and who holds them (node/views/unused_rows.h).
+//
+// The result is public. Its only private input is whether any request for an entry has been granted.
+// Thread rule: the views' thread.
+#pragma once
+
+#include "node/api/backend.h"
+#include "node/views/view.h"
+
+namespace circula::node::api {
+
+class UnusedView final : public views::View {
+ public:
+  // REQUIRES: the backend outlives this.
+  explicit UnusedView(const Backend& backend) : backend_(backend) {}
+
+  [[nodiscard]] std::string_view version() const override { return "unused 1"; }
+  [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
+  [[nodiscard]] ledger::Result<void> note(const views::Change& change, ledger::WriteBehind& rows) override;
+
+ private:
+  const Backend& backend_;
+};
+
+}  // namespace circula::node::api
