@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <charconv>
 #include <utility>
 
 namespace circula::cli {
@@ -31,11 +32,37 @@ constexpr std::pair<std::string_view, Bilingual> kInstitutionBusinesses[] = {
     {"broker", {"Brokers", "经纪"}},
     {"assessor", {"Appraisal", "评估"}},
     {"arbitrator", {"Arbitration", "仲裁院"}},
-    {"department", {"Statistics", "统计局"}},
     {"tax-authority", {"Tax Bureau", "税务局"}},
 };
 
+constexpr FictionalDepartment kDepartmentNames[kFictionalDepartments] = {
+    {{"Statistics", "统计局"}, {"Survey unit", "调查单位"}},
+    {{"Civil Affairs", "民政局"}, {"Care home", "养老机构"}},
+    {{"Market Regulation", "市监局"}, {"Company", "企业"}},
+    {{"Education", "教育局"}, {"School", "学校"}},
+    {{"Health", "卫健委"}, {"Clinic", "诊所"}},
+    {{"Employment", "人社局"}, {"Training centre", "培训机构"}},
+    {{"Housing", "住建局"}, {"Building permit", "施工许可"}},
+    {{"Transport", "交通局"}, {"Haulage permit", "道路运输许可"}},
+    {{"Environment", "生态环境局"}, {"Discharge permit", "排污许可"}},
+    {{"Natural Resources", "自然资源局"}, {"Land parcel", "宗地"}},
+    {{"Agriculture", "农业农村局"}, {"Cooperative", "合作社"}},
+    {{"Water", "水利局"}, {"Reservoir", "水库"}},
+    {{"Emergencies", "应急局"}, {"Shelter", "避难场所"}},
+    {{"Commerce", "商务局"}, {"Exporter", "外贸企业"}},
+    {{"Culture", "文旅局"}, {"Museum", "博物馆"}},
+    {{"Justice", "司法局"}, {"Law firm", "律师事务所"}},
+    {{"Finance", "财政局"}, {"Procurement", "政府采购"}},
+    {{"Science", "科技局"}, {"Laboratory", "实验室"}},
+    {{"Medical Security", "医保局"}, {"Pharmacy", "定点药店"}},
+    {{"Sport", "体育局"}, {"Sports venue", "体育场馆"}},
+};
+
 }  // namespace
+
+const FictionalDepartment& fictional_department(std::size_t number) {
+  return kDepartmentNames[number % kFictionalDepartments];
+}
 
 FictionalPlace fictional_place(std::size_t number) {
   const Bilingual& first = kFirstSyllables[number % std::size(kFirstSyllables)];
@@ -50,6 +77,11 @@ std::string fictional_name(std::size_t place, const Bilingual& business) {
 }
 
 std::string fictional_institution(std::size_t place, std::string_view alias) {
+  if (alias.starts_with("department")) {
+    std::size_t number = 1;  // the first alias has no digits
+    std::from_chars(alias.data() + alias.size() - 2, alias.data() + alias.size(), number);
+    return fictional_name(place, fictional_department(number - 1).name);
+  }
   const auto* found = std::ranges::find_if(kInstitutionBusinesses,
                                            [&](const auto& row) { return alias.starts_with(row.first); });
   assert(found != std::end(kInstitutionBusinesses));

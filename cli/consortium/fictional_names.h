@@ -17,6 +17,14 @@ struct FictionalPlace {
   std::string chinese;
 };
 
+struct FictionalDepartment {
+  Bilingual name;
+  Bilingual topic;  // of its data
+};
+inline constexpr std::size_t kFictionalDepartments = 20;
+// `number` counts from 0.
+[[nodiscard]] const FictionalDepartment& fictional_department(std::size_t number);
+
 // An invented town. The names repeat after 156.
 [[nodiscard]] FictionalPlace fictional_place(std::size_t number);
 // "岚岫港务 Lanxiu Ports (demo)"

@@ -62,10 +62,25 @@ void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& w
   const auto duties = client.get_all("/v1/duties?limit=1000&status=" + what.id, "duties");
   if (!duties) return demo.report.fail(what, duties.error());
   std::vector<std::string> owed_by;
-  for (const boost::json::value& duty : *duties) owed_by.push_back(text_at(object_in(duty), "owed_by"));
+  for (const boost::json::value& duty : *duties) {
+    if (!text_at(object_in(duty), "subject").starts_with("share/"))  // see check_late_department()
+      owed_by.push_back(text_at(object_in(duty), "owed_by"));
+  }
   const std::vector<std::string> expected = demo.truth.hidden(what.id);
   demo.report.compare(what, fmt::to_string(fmt::join(owed_by, ", ")),
                       fmt::to_string(fmt::join(expected, ", ")));
+}
+
+void check_late_department(DemoSubject& demo, NodeClient& client) {
+  const CheckName what{"late department", tr("Only one of the 20 departments misses sharing deadlines")};
+  const auto report = client.get("/v1/reports/sharing");
+  if (!report) return demo.report.fail(what, report.error());
+  std::vector<std::string> late;
+  for (const boost::json::value& department : array_at(*report, "departments")) {
+    const boost::json::object& row = object_in(department);
+    if (number_at(row, "overdue") + number_at(row, "answered_late") > 0) late.push_back(text_at(row, "oid"));
+  }
+  demo.report.compare(what, fmt::to_string(fmt::join(late, ", ")), fmt::to_string(fmt::join(demo.truth.hidden(what.id), ", ")));
 }
 
 Result<bool> has_draft_to_sign(DemoSubject& demo, const ClusterMember& member) {
@@ -94,8 +109,9 @@ void check_governance(DemoSubject& demo) {
   auto regulator = client_of(demo, demo.cluster.nodes.back(), "regulator");
   if (!regulator) return demo.report.fail({"governance", tr("Regulator can sign in")}, regulator.error());
   check_governed_subjects(demo, *regulator);
-  check_duty_status(demo, *regulator, {"overdue", tr("Only the buyer that ignored the recall is overdue")});
+  check_duty_status(demo, *regulator, {"overdue", tr("The buyer that ignored the recall is overdue")});
   check_duty_status(demo, *regulator, {"late", tr("One erasure was reported late")});
+  check_late_department(demo, *regulator);
   check_inboxes(demo);
 }
 

@@ -27,6 +27,7 @@ constexpr DemoRole kDemoRoles[] = {
     {"registrar", "Registrar: issue a certificate", "cdo"},
     {"bank", "Bank: confirm a payout", "finance"},
     {"exchange-a", "Exchange: settle a sale", "finance"},
+    {"department", "Department: answer a sharing request", "cdo"},
     {"regulator", "Regulator: decide an overdue objection, or approve an export", "officer"},
 };
 
@@ -60,6 +61,7 @@ std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, c
       {tr("Show the vendor's income for a month:"),
        {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
       {tr("Find the buyer that ignored a recall:"), {"overdue", "--home", cluster.home("regulator")}},
+      {tr("Find the department that answers late:"), {"report", "sharing", "--home", cluster.home("regulator")}},
       {tr("Report the vendor's titles, valuations and pledges:"),
        {"report", "assets", "--year", "2023", "--home", cluster.home("vendor-b")}},
       {tr("Verify a receipt offline:"),

@@ -12,6 +12,7 @@
 #include "cli/generator/generator_diary.h"
 #include "cli/generator/generator_pledges.h"
 #include "cli/generator/generator_security.h"
+#include "cli/generator/generator_sharing.h"
 #include "cli/generator/generator_tasks.h"
 #include "cli/generator/generator_titles.h"
 #include "ledger/members/clock.pb.h"
@@ -232,6 +233,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   plan_tasks(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
+  if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
   if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);
   if (has_feature(plan.rules, ledger::Feature::kPledges)) plan_pledges(year);
