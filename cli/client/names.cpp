@@ -135,6 +135,10 @@ std::string Names::recorded(const std::string& id) {
   const auto state = fields(kind ? *kind + "/" + id : "org/" + id);
   if (!state) return {};
   if (!kind) return known->second = text_at(object_at(*state, "profile"), "name");
+  if (*kind == "share") return known->second = text_at(*state, "name");
+  if (*kind == "catalogue")
+    return known->second =
+               text_at(object_at(*state, state->contains("content") ? "content" : "proposed"), "name");
   const std::string title = text_at(*state, "title");
   // An asset has its title in what its applicant said of it.
   return known->second = title.empty() ? text_at(object_at(*state, "description"), "title") : title;

@@ -232,12 +232,20 @@ Result<void> answer_share_defect(Execution& execution, const proto::ShareReason&
   return {};
 }
 
+Result<void> authorise_over_suspension(Execution& execution, const proto::ShareState& share) {
+  // The receiver's own regulator cannot override the provider.
+  if (share.suspended_by() == share.provider() && execution.author_oid() != share.provider()) {
+    CIRCULA_TRY(require_share_regulator(execution, share));
+  }
+  return check_share_precedence(execution, share, share.suspended_by());
+}
+
 // A regulator can take over a suspension; otherwise, suspending first would keep the right to resume.
 Result<void> suspend_share(Execution& execution, const proto::ShareReason& body, proto::ShareState& share) {
   CIRCULA_TRY(check_share_provided(execution, share));
   if (share.suspended_by() == execution.author_oid())
     return error(Code::E_STATE, "the sharing is already suspended");
-  CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
+  CIRCULA_TRY(authorise_over_suspension(execution, share));
   share.set_status(proto::SHARE_STATUS_SUSPENDED);
   share.set_reason(body.reason());
   share.set_suspended_by(execution.author_oid());
@@ -247,11 +255,7 @@ Result<void> suspend_share(Execution& execution, const proto::ShareReason& body,
 Result<void> resume_share(Execution& execution, const proto::ShareResume& /*body*/,
                           proto::ShareState& share) {
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_SUSPENDED}));
-  // The receiver's own regulator cannot override the provider.
-  if (share.suspended_by() == share.provider() && execution.author_oid() != share.provider()) {
-    CIRCULA_TRY(require_share_regulator(execution, share));
-  }
-  CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
+  CIRCULA_TRY(authorise_over_suspension(execution, share));
   CIRCULA_TRY(check_share_departments(execution, share, "resume.share"));
   share.set_status(proto::SHARE_STATUS_GRANTED);
   share.clear_reason();

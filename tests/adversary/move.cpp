@@ -44,9 +44,10 @@ const std::map<std::string, RecordOperation>& record_operations() {
 const Moves& all_moves() {
   static const Moves moves = [] {
     Moves all;
-    for (const Moves& group : {member_moves(), governance_moves(), title_moves(), attestation_moves(),
-                               rights_moves(), pledge_moves(), security_moves(), recall_moves(),
-                               agreement_moves(), trade_moves(), money_moves(), control_moves()})
+    for (const Moves& group :
+         {member_moves(), governance_moves(), title_moves(), attestation_moves(), rights_moves(),
+          pledge_moves(), share_moves(), security_moves(), recall_moves(), agreement_moves(), trade_moves(),
+          money_moves(), control_moves()})
       all.insert(all.end(), group.begin(), group.end());
     return all;
   }();

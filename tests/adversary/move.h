@@ -98,6 +98,7 @@ using Moves = std::vector<Move>;
 [[nodiscard]] Moves attestation_moves();
 [[nodiscard]] Moves rights_moves();
 [[nodiscard]] Moves pledge_moves();
+[[nodiscard]] Moves share_moves();
 [[nodiscard]] Moves recall_moves();
 [[nodiscard]] Moves security_moves();
 [[nodiscard]] Moves agreement_moves();

@@ -26,6 +26,7 @@ const Workflow kMilestone{"HOLD place", "DELIVERY start", "DELIVERY complete", "
 const Workflow kPurchase = Workflow{"ORDER place", "ORDER accept", "CONTRACT sign", "FUNDS_IN"} + kMilestone;
 const Workflow kSale = Workflow{"LISTING list"} + kPurchase;
 const Workflow kPledging{"ATTEST credential", "ATTEST valuation", "PLEDGE open"};
+const Workflow kSharing{"SHARE enter", "SHARE publish", "SHARE request"};
 const std::vector<Workflow> kWorkflows{
     kNewAsset,
     kNewProduct + kReportedDeal,
@@ -43,6 +44,10 @@ const std::vector<Workflow> kWorkflows{
     {"POLICY set", "POLICY cancel"},
     kPledging + Workflow{"RIGHTS transfer", "LICENCE grant", "PLEDGE release"},
     kPledging + Workflow{"PLEDGE enforce"},
+    kSharing + Workflow{"SHARE ask", "SHARE complete", "SHARE extend", "SHARE refuse", "SHARE change",
+                        "SHARE return"},
+    kSharing + Workflow{"SHARE grant", "SHARE provided", "SHARE correct", "SHARE corrected", "SHARE suspend",
+                        "SHARE resume", "SHARE end", "ATTEST use"},
     {"LICENCE grant", "REG_ORDER recall", "ATTEST erasure", "REG_ORDER seize", "REG_ORDER unfreeze"},
     {"GOVERN propose members", "GOVERN vote", "GOVERN enact"},
 };

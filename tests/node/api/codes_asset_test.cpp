@@ -6,6 +6,7 @@
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/pledge_records.h"
 #include "tests/ledger/security_records.h"
+#include "tests/ledger/share_records.h"
 #include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
 #include "tests/node/codes.h"
@@ -98,6 +99,15 @@ TEST_F(Codes, E_CRED) {
   const ShortId asset = certified(chain, "provider", asset_body("a"));
   refuses(spec("broker", ledger::kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}),
           "author");
+}
+
+TEST_F(Codes, E_NOT_SHARED) {
+  chain.upgrade_to(3);
+  for (const char* name : {"department", "tax"})
+    require_ok(chain.submit(department_credential_spec(chain.oid(name))));
+  const ShortId entry =
+      published_entry(chain, "department", entry_content("A", bodies::SHARING_ATTRIBUTE_NOT_SHARED));
+  refuses(share_spec("tax", share_request_body(entry, chain.now_s() + 1000)), "body.request.catalogue");
 }
 
 TEST_F(Codes, E_ASSESS_MISSING) {
