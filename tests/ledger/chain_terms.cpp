@@ -38,6 +38,12 @@ void set_term(TestChain& chain, const std::string& field, std::int64_t value) {
   enact_unanimously(chain, parameter(field, before, value));
 }
 
+void admit_by_resolution(TestChain& chain, const proto::GenesisOrganisation& organisation) {
+  proto::Proposal proposal;
+  *proposal.mutable_admit() = organisation;
+  enact_unanimously(chain, proposal);
+}
+
 void load_official_calendar(TestChain& chain) {
   const DayNumber today = day_of(static_cast<Seconds>(chain.time_ms() / 1000));
   const auto future = [today](const std::set<DayNumber>& all) {

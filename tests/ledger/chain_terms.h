@@ -15,4 +15,7 @@ inline void turn_on(TestChain& chain, const std::string& field) { set_term(chain
 // Adds the official holidays and make-up working days after the current day. REQUIRES: the calendar is empty.
 void load_official_calendar(TestChain& chain);
 
+// Takes a TestChain::organisation_entry().
+void admit_by_resolution(TestChain& chain, const proto::GenesisOrganisation& organisation);
+
 }  // namespace circula::ledger::testing
