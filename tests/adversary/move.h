@@ -103,6 +103,7 @@ using Moves = std::vector<Move>;
 [[nodiscard]] Moves security_moves();
 [[nodiscard]] Moves agreement_moves();
 [[nodiscard]] Moves trade_moves();
+[[nodiscard]] Moves dispute_moves();
 [[nodiscard]] Moves money_moves();
 [[nodiscard]] const Moves& all_moves();
 

@@ -37,6 +37,8 @@ const std::vector<Workflow> kWorkflows{
     kSale,
     kPurchase,
     kMilestone,
+    kSale + Workflow{"DISPUTE open", "DISPUTE reply", "DISPUTE rule", "DISPUTE waive"},
+    {"HOLD place", "DISPUTE open", "DISPUTE withdraw", "DISPUTE open", "DISPUTE agree", "SETTLE"},
     Workflow{"AGREEMENT register"} + kReportedDeal,
     Workflow{"PRODUCT version"} + kReportedDeal,
     {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},

@@ -25,7 +25,7 @@ constexpr CodeVersions kCodeVersions[] = {
     {Code::E_RIGHT_SOURCE, 2},      {Code::E_ROYALTY_BELOW, 2}, {Code::E_STANDING, 2},
     {Code::E_STOPPED, 2},           {Code::E_EXPORT, 3},        {Code::E_ROUTE, 3},
     {Code::E_ASSESSOR_ROTATION, 3}, {Code::E_CRED, 3},          {Code::E_ASSESS_MISSING, 3},
-    {Code::E_ENCUMBERED, 3},        {Code::E_NOT_SHARED, 3},
+    {Code::E_ENCUMBERED, 3},        {Code::E_DISPUTED, 3},      {Code::E_NOT_SHARED, 3},
 };
 
 constexpr const char* kConfigurationCase = "block configuration";

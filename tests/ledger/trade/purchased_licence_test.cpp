@@ -1,5 +1,6 @@
 // A contract's licence as the basis of a product, and LICENCE version 2.
 #include "ledger/trade/purchased_licence.h"
+#include "tests/ledger/dispute_records.h"
 #include "tests/ledger/licence_safeguards.h"
 
 namespace circula::ledger::testing {
@@ -55,6 +56,16 @@ TEST_P(PurchasedLicences, are_a_basis_only_while_paid_for) {
   chain.must(chain.exchange_refund_spec("provider", event, 999));
   EXPECT_EQ(use(), "E_OK");
   chain.must(chain.exchange_refund_spec("provider", event, 1));
+  EXPECT_EQ(use(), "E_INPUT_BASIS");
+}
+
+TEST_P(PurchasedLicences, are_not_paid_for_by_a_price_of_0) {
+  upgrade();
+  const ShortId contract = buy("provider", sale);
+  chain.fund("buyer", 1'000);
+  chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
+  chain.deliver("provider", contract, 1);
+  chain.must(spec("buyer", kRecordDispute, dispute_agree_body(contract, 1, 0), {"provider", "exchange"}));
   EXPECT_EQ(use(), "E_INPUT_BASIS");
 }
 

@@ -1,4 +1,5 @@
 // Codes of deals and of their money (records 17 to 20, 22 to 24, 29).
+#include "tests/ledger/dispute_records.h"
 #include "tests/node/codes.h"
 
 namespace circula::node {
@@ -143,6 +144,13 @@ TEST_F(Codes, E_NOT_ACCEPTED) {
   bodies::Settle reported = chain.settle_body(reported_deal(), 1, 1'000);
   reported.set_accepted_at_s(chain.now_s() + 1);
   refuses(chain.settle_spec("vendor-b", "buyer", reported), "body.accepted_at_s");
+}
+
+TEST_F(Codes, E_DISPUTED) {
+  chain.upgrade_to(3);
+  const ShortId contract = accepted_deal();
+  chain.must(spec("buyer", ledger::kRecordDispute, dispute_open_body(contract, 1, 0)));
+  refuses(chain.exchange_settle_spec("exchange", contract, 1, 1'000), "body.milestone");
 }
 
 TEST_F(Codes, E_EXCEEDS_HOLD) {

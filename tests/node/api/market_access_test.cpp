@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "node/api/access.h"
+#include "tests/ledger/dispute_records.h"
 #include "tests/ledger/trade_chain.h"
 #include "tests/node/fake_backend.h"
 
@@ -80,6 +81,23 @@ TEST_F(MarketAccess, a_deal_is_for_its_sides_and_its_exchange) {
   EXPECT_EQ(readers(ledger::licence_key(contract)), sides);
   EXPECT_EQ(readers(ledger::hold_key(contract, 1)), sides);
   EXPECT_EQ(readers(ledger::hold_key(contract, 2)), sides) << "also while it is not there";
+}
+
+TEST_F(MarketAccess, only_a_dispute_opens_a_deal_to_its_forum) {
+  chain.upgrade_to(3);
+  Names expected = supervised({"buyer", "exchange", "provider"});
+  const ShortId agreed = chain.made_by(
+      spec("buyer", ledger::kRecordDispute, dispute_agree_body(contract, 1, 500), {"provider", "exchange"}));
+  EXPECT_EQ(readers(ledger::dispute_key(agreed)), expected);
+  EXPECT_EQ(readers(ledger::contract_key(contract)), expected);
+  const ShortId dispute =
+      chain.made_by(spec("buyer", ledger::kRecordDispute, dispute_open_body(contract, 1, 0)));
+  expected.insert("arbitrator");
+  for (const SubjectKey& key :
+       {ledger::dispute_key(dispute), ledger::contract_key(contract), ledger::licence_key(contract),
+        ledger::usage_key(contract, 1), ledger::bill_key(contract, 2)})
+    EXPECT_EQ(readers(key), expected) << key;
+  EXPECT_FALSE(readers(ledger::event_key(event)).contains("arbitrator"));
 }
 
 TEST_F(MarketAccess, an_event_is_also_for_those_who_share_its_income) {
