@@ -17,6 +17,7 @@
 #include "ledger/values/currency.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
+#include "ledger/values/unit_price.h"
 
 namespace circula::cli {
 namespace {
@@ -182,7 +183,7 @@ WordsFor field_words(std::string currency, NameOf name_of) {
     const auto without = [name](std::size_t suffix) {
       return std::string(name.substr(0, name.size() - suffix));
     };
-    constexpr std::string_view kMinor = "_minor", kPpm = "ppm";
+    constexpr std::string_view kMinor = "_minor", kMicros = "_micros", kPpm = "ppm";
     if (const std::string holders = holders_in(value, name_of); !holders.empty())
       return FieldWords{std::string(name), holders};
     if (const std::string labels = labelled_codes(name, value); !labels.empty())
@@ -195,6 +196,10 @@ WordsFor field_words(std::string currency, NameOf name_of) {
     if (is_exclusive_end(name) && text->ends_with("+08:00")) {
       if (const auto end = ledger::parse_time(std::string_view(*text)))
         return FieldWords{std::string(name), end_instant_text(*end)};
+    }
+    if (name.ends_with(kMicros) && ledger::currency_decimals(currency)) {
+      const std::int64_t micros = std::strtoll(text->c_str(), nullptr, 10);
+      return FieldWords{without(kMicros.size()), ledger::unit_price_text(micros, currency)};
     }
     if (name.ends_with(kMinor) && ledger::currency_decimals(currency)) {
       const bool is_negative = text->starts_with('-');

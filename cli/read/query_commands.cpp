@@ -246,6 +246,7 @@ constexpr Option kStatementOptions[] = {
      "Write text, csv, camt053 (accounts only), hledger or html (default: from the extension of -o FILE)"},
     {"--proof", "FILE", "Also write a proof bundle for `circula verify`"},
     {"--recompute", "", "Recompute every line from the revenue agreements and compare", Take::kFlag},
+    {"--calls", "", "Trace metered income to its bills and calls, in text or JSON", Take::kFlag},
 };
 
 const Command kQueryCommands[] = {

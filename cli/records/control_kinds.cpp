@@ -32,7 +32,7 @@ constexpr Field kPolicySetFields[] = {
 };
 constexpr Field kMandateGrantFields[] = {
     {"AGENT", "", "Agent, who must also sign", "agent", Form::kOrganisation, kNeeded},
-    {"--types", "TYPES", "Records that the agent may sign: order, contract, delivery, acceptance",
+    {"--types", "TYPES", "Records that the agent may sign: order, contract, delivery, acceptance, usage",
      "record_types", Form::kEnums, kNeeded},
     {"--each-minor", "N", "Limit per deal in minor units", "deal_limit_minor", Form::kNumber, kNeeded},
     {"--total-minor", "N", "Limit for all deals in minor units", "total_limit_minor", Form::kNumber, kNeeded},

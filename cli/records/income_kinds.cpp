@@ -1,4 +1,6 @@
 // Records 26 AGREEMENT, 23 SETTLE, 24 REFUND and 28 PERIOD_CLOSE.
+#include <fmt/core.h>
+
 #include "cli/records/record_kind.h"
 
 namespace circula::cli {
@@ -10,12 +12,26 @@ std::uint32_t agreement_version_for(const boost::json::object& body) {
   return fields.contains("confidential") || fields.contains("guarantee_period") ? 2 : 1;
 }
 
+Result<void> default_to_bill(Making& making) {
+  if (making.body.contains("amount_minor")) return {};
+  const auto bill = making.names.fields(
+      fmt::format("bill/{}/{}", text_at(making.body, "contract"), number_at(making.body, "milestone")));
+  if (!bill && bill.error().code != Code::E_NOT_FOUND) return bill.error();
+  if (!bill)
+    return error(Code::E_USAGE,
+                 "the amount is missing, and the milestone has no bill; use --amount 12000.00, or "
+                 "--amount-minor in minor units");
+  making.body["amount_minor"] = number_at(*bill, "amount_minor");
+  return {};
+}
+
 constexpr Field kAgreementFields[] = {
     {"FILE", "", "JSON file with the record body; an @alias can replace an oid", "", Form::kBody, kNeeded}};
 constexpr Field kSettleFields[] = {
     {"CONTRACT", "", "Contract id (ct-…)", "contract", Form::kAnyObject, kNeeded},
-    {"--amount-minor", "N", "Amount in minor units, up to the milestone's amount", "amount_minor",
-     Form::kNumber, kNeeded},
+    {"--amount-minor", "N",
+     "Amount in minor units, up to the milestone's amount (default: its bill, if it has one)", "amount_minor",
+     Form::kNumber, kChecked},
     {"--accepted-at", "TIME", "Time of acceptance, which dates the revenue event (reported deals only)",
      "accepted_at", Form::kTime},
     {"--milestone", "N", "Milestone number (default: 1)", "milestone", Form::kNumber, "1"},
@@ -44,7 +60,7 @@ constexpr RecordKind kIncomeKinds[] = {
     {"split": {"payees": [{"party": "@a", "share_ppm": 1000000}]}}]}}})",
      &agreement_version_for},
     {"settle", "Settle a milestone and share its revenue", 23, "", kFinanceFirst, kSettleFields,
-     "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", nullptr,
+     "ct-4h8d2x --amount 10000.00 --invoice invoice.pdf", &default_to_bill,
      "The exchange settles its own trades, using the acceptance time on the ledger. For a reported deal, "
      "both parties confirm that time with --accepted-at."},
     {"refund", "Refund all or part of a revenue event", 24, "", kFinanceFirst, kRefundFields,

@@ -6,16 +6,20 @@
 #include <limits>
 #include <set>
 
+#include "cli/records/deal_amount.h"
+#include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/shell.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/market/delivery_mode.pb.h"
+#include "ledger/market/price_cap.h"
 
 namespace circula::cli {
 namespace {
 
 constexpr std::uint64_t kWholePpm = 1'000'000;
+constexpr std::uint64_t kDefaultTolerancePpm = 10'000;
 
 struct Input {
   std::string id;           // as-… or pd-…, whole
@@ -149,7 +153,7 @@ constexpr Field kDescribeFields[] = {
 };
 constexpr auto kDetailFields = std::span(kDescribeFields).subspan<1>();
 
-// A listing without details stays at version 1, which all rules accept.
+// A listing without details or a tariff stays at version 1, which all rules accept.
 Result<void> add_listing_details(Making& making) {
   boost::json::object details;
   for (const Field& field : kDetailFields) {
@@ -158,8 +162,15 @@ Result<void> add_listing_details(Making& making) {
     CIRCULA_TRY(details[field.fills.substr(field.fills.find('.') + 1)],
                 field_value(field, type, making.arguments, making.names));
   }
-  if (details.empty()) return {};
-  boost::json::object list{{"offer", std::move(making.body)}, {"details", std::move(details)}};
+  boost::json::object list;
+  if (!details.empty()) list["details"] = std::move(details);
+  if (making.arguments.has("tariff")) {
+    CIRCULA_TRY(list["tariff"],
+                tariff_option(making.arguments, text_at(making.body, "currency"), kDefaultTolerancePpm));
+    making.body["model"] = "tiered";
+  }
+  if (list.empty()) return {};
+  list["offer"] = std::move(making.body);
   making.record.version = 2;
   making.record.body = {{"list", std::move(list)}};
   return {};
@@ -167,6 +178,9 @@ Result<void> add_listing_details(Making& making) {
 
 // The newest version, unless --version says another; what has no price is free.
 Result<void> complete_offer(Making& making) {
+  CIRCULA_TRY(at_most_one(making.arguments, {"--tariff", "--price", "--price-minor"}));
+  if (making.arguments.has("tolerance-ppm") && !making.arguments.has("tariff"))
+    return error(Code::E_USAGE, "--tolerance-ppm requires --tariff");
   CIRCULA_TRY(const auto product, making.names.fields("product/" + text_at(making.body, "product")));
   if (!making.body.contains("product_version"))
     making.body["product_version"] = number_at(product, "versions");
@@ -174,9 +188,25 @@ Result<void> complete_offer(Making& making) {
   return add_listing_details(making);
 }
 
+Result<void> put_budget(Making& making, const boost::json::object& listing) {
+  CIRCULA_TRY(at_most_one(making.arguments, {"--budget", "--total", "--total-minor"}));
+  const bool has_tariff = text_at(listing, "model") == "tiered";
+  if (!making.arguments.has("budget")) {
+    if (!has_tariff || making.body.contains("total_minor") ||
+        ledger::is_public_purpose(text_at(making.body, "purpose")))
+      return {};
+    return error(Code::E_USAGE, "the listing charges per call; specify a budget, such as --budget 1500.00");
+  }
+  if (!has_tariff) return error(Code::E_USAGE, "--budget applies only to a listing with a tariff");
+  CIRCULA_TRY(making.body["total_minor"],
+              amount_of_deal(making.names, text_at(making.body, "listing"), making.arguments.text("budget")));
+  return {};
+}
+
 // What the order is placed at: the present price, or what the buyer says that it saw.
 Result<void> put_price(Making& making) {
   CIRCULA_TRY(const auto listing, making.names.fields("listing/" + text_at(making.body, "listing")));
+  CIRCULA_TRY(put_budget(making, listing));
   std::uint64_t total = 0;
   if (__builtin_mul_overflow(number_at(listing, "price_minor"), number_at(making.body, "quantity"), &total) ||
       total > static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max()))
@@ -228,6 +258,12 @@ constexpr Field kOfferFields[] = {
      kNeeded},
     {"--offer", "FILE", "Offer document; the ledger stores only its digest", "offer", Form::kFile, kNeeded},
     {"--price-minor", "N", "Unit price in minor units (default: free)", "price_minor", Form::kNumber},
+    {"--tariff", "FILE",
+     "Charge per call, with the monthly tiers in this CSV file or workbook (columns: up_to, price). Requires "
+     "rules 3"},
+    {"--tolerance-ppm", "N",
+     "Bill the buyer's count if it is at most N ppm below the seller's (default: 10000, which is 1%)", "",
+     Form::kNumber},
     {"--currency", "CCY", "Currency, which must match the agreement (default: CNY)", "currency", Form::kText,
      "CNY"},
     {"--version", "N", "Product version (default: the latest)", "product_version", Form::kNumber},
@@ -258,6 +294,7 @@ constexpr Field kPlaceFields[] = {
     {"--open-until", "TIME", "Deadline for accepting the order and signing the contract", "open_until",
      Form::kTime, kNeeded},
     {"--quantity", "N", "Number of units (default: 1)", "quantity", Form::kNumber, "1"},
+    {"--budget", "AMOUNT", "Maximum cost of all months together, if the listing has a tariff"},
     {"--purpose", "CODE",
      "Purpose, as a code such as traffic-planning (1 to 32 characters from a-z0-9._-). If the listing "
      "specifies purposes, choose one of them",

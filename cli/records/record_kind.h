@@ -86,6 +86,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup market_kinds();
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();
+[[nodiscard]] KindGroup metering_kinds();
 [[nodiscard]] KindGroup income_kinds();
 [[nodiscard]] KindGroup dispute_kinds();
 [[nodiscard]] KindGroup money_kinds();

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/records/deal_amount.h"
+#include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
@@ -30,6 +31,10 @@ Result<std::uint64_t> milestone_amount(Names& names, const std::string& deal, co
 
 // "--milestone 6000.00@2023-06-01", or 600000 minor units, in their order; and their sum as `total_minor`.
 Result<void> put_schedule(Making& making, const std::string& deal) {
+  if (making.arguments.has("milestone") == making.arguments.has("monthly"))
+    return error(Code::E_USAGE,
+                 "specify either --milestone AMOUNT@DATE or, for a deal with a tariff, --monthly MONTHS");
+  if (making.arguments.has("monthly")) return put_monthly_schedule(making, deal);
   boost::json::array milestones;
   std::uint64_t total = 0;
   for (const std::string& text : making.arguments.list("milestone")) {
@@ -50,6 +55,7 @@ Result<void> put_schedule(Making& making, const std::string& deal) {
 Result<void> put_terms(Making& making) {
   boost::json::object& licence = making.body["licence"].as_object();
   licence["exclusivity"] = "none";
+  if (making.typed.has("monthly") && !making.typed.has("modes")) licence["modes"] = boost::json::array{"api"};
   if (!licence.contains("purposes")) {
     CIRCULA_TRY(const auto order, making.names.fields("order/" + text_at(making.body, "order")));
     licence["purposes"] = boost::json::array{text_at(order, "purpose")};
@@ -74,7 +80,12 @@ constexpr Field kSchedule =
     custom({"--milestone", "AMOUNT@DATE",
             "Amount (6000.00, or 600000 in minor units) and exclusive delivery deadline; "
             "repeat for each milestone, in order",
-            "milestones", Form::kTexts, kNeeded});
+            "milestones", Form::kTexts, kChecked});
+constexpr Field kMonthly = {
+    "--monthly", "MONTHS",
+    "Meter these months instead, with the delivery mode api: 2026-03 or 2026-03..2026-05 shares the total "
+    "equally, and 1500.00@2026-03 sets a month's budget",
+    "", Form::kTexts};
 // Deliveries and acceptances name them beside their operation.
 constexpr Field kTheContract = {"CONTRACT", "", "Contract id (ct-…)", "/contract", Form::kObject, kNeeded};
 constexpr Field kTheMilestone = {"--milestone", "N",           "Milestone number (default: 1)",
@@ -88,6 +99,7 @@ constexpr Field kSignFields[] = {
      "licence.acts", Form::kEnums, kNeeded},
     {"--to", "TIME", "End of the licence, exclusive", "licence.to", Form::kTime, kNeeded},
     kSchedule,
+    kMonthly,
     {"--acceptance-days", "N", "Treat a delivery as accepted after N days (1 to 90)", "acceptance_days",
      Form::kNumber, kNeeded},
     {"--forum", "@ORG", "Arbitrator for disputes", "forum", Form::kOrganisation, kNeeded},
@@ -111,7 +123,7 @@ constexpr Field kSignFields[] = {
     derived("total_minor"),
     derived("licence.exclusivity", Form::kText, "none"),
 };
-constexpr Field kAmendFields[] = {kContract, kSchedule, derived("total_minor")};
+constexpr Field kAmendFields[] = {kContract, kSchedule, kMonthly, derived("total_minor")};
 constexpr Field kTerminateFields[] = {kContract};
 constexpr Field kStartFields[] = {
     kTheContract,

@@ -15,11 +15,13 @@
 #include "cli/shell/local_file.h"
 #include "cli/statements/proven_statement.h"
 #include "cli/statements/recomputed_income.h"
+#include "cli/statements/statement_calls.h"
 #include "cli/statements/statement_camt.h"
 #include "cli/statements/statement_csv.h"
 #include "cli/statements/statement_journal.h"
 #include "cli/statements/statement_period.h"
 #include "cli/statements/statement_subjects.h"
+#include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
 namespace circula::cli {
@@ -77,6 +79,8 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
 }
 
 Result<void> check_format(StatementFormat format, const Arguments& arguments) {
+  if (arguments.has("calls") && (format != StatementFormat::kText || arguments.has("account")))
+    return error(Code::E_USAGE, "--calls applies only to --income, as text or JSON");
   if (format != StatementFormat::kCamt053) return {};
   if (!arguments.has("account"))
     return error(Code::E_USAGE, "camt.053 requires --account; for income, use csv or hledger");
@@ -123,10 +127,22 @@ std::vector<StatementSheet> sheets_of(const std::vector<ProvenStatement>& statem
 }
 
 struct StatementAnswer {
-  std::vector<ProvenStatement> statements;  // the first currency, and the others
-  std::vector<std::size_t> recomputed;      // lines of each, with --recompute
-  HoldsByCurrency holds;                    // for a journal
+  std::vector<ProvenStatement> statements;        // the first currency, and the others
+  std::vector<std::size_t> recomputed;            // lines of each, with --recompute
+  std::vector<std::vector<MeteredIncome>> calls;  // of each, with --calls
+  HoldsByCurrency holds;                          // for a journal
 };
+
+Result<void> add_income_details(NodeClient& client, const Arguments& arguments, const crypto::Policy* policy,
+                                const ProvenStatement& statement, StatementAnswer& answer) {
+  if (arguments.has("recompute")) {
+    CIRCULA_TRY(answer.recomputed.emplace_back(), recompute_income(client, statement));
+  }
+  if (arguments.has("calls")) {
+    CIRCULA_TRY(answer.calls.emplace_back(), metered_income(client, statement.sheet, policy));
+  }
+  return {};
+}
 
 Result<void> add_journal_holds(Shell& shell, NodeClient& client, const crypto::Policy* policy,
                                StatementAnswer& answer) {
@@ -159,6 +175,7 @@ std::string text_of(const StatementAnswer& answer, const NameOf& name_of, std::s
     if (!answer.recomputed.empty())
       text += tr("Recomputed {}: no differences from the revenue agreements.\n",
                  counted_lines(answer.recomputed[at]));
+    if (!answer.calls.empty()) text += metered_income_text(answer.calls[at], name_of);
   }
   return text;
 }
@@ -171,6 +188,7 @@ Result<boost::json::object> json_of(const StatementAnswer& answer, const ledger:
     auto object = statement_json(answer.statements[at], kind_of);
     if (!object) return object.error();
     if (!answer.recomputed.empty()) (*object)["recomputed"] = {{"lines", answer.recomputed[at]}};
+    if (!answer.calls.empty()) (*object)["calls"] = metered_income_json(answer.calls[at]);
     if (at == 0) {
       first = std::move(*object);
     } else {
@@ -266,11 +284,7 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
     auto made = proven_statement(*client, subject, *period, *policy ? &**policy : nullptr, kind_of);
     if (!made) return made.error();
     if (!answer.statements.empty() && !made->proven.is_there) continue;  // another currency, never used
-    if (arguments.has("recompute")) {
-      auto lines = recompute_income(*client, *made);
-      if (!lines) return lines.error();
-      answer.recomputed.push_back(*lines);
-    }
+    CIRCULA_TRY(add_income_details(*client, arguments, *policy ? &**policy : nullptr, *made, answer));
     answer.statements.push_back(std::move(*made));
   }
   if (*format == StatementFormat::kHledger) {

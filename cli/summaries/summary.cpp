@@ -18,6 +18,7 @@
 #include "ledger/message_view.h"
 #include "ledger/values/currency.h"
 #include "ledger/values/organisation_code.h"
+#include "ledger/values/unit_price.h"
 
 namespace circula::cli {
 namespace {
@@ -118,15 +119,17 @@ struct SummaryRenderer {
     if (name == "org") return organisation(text);
     if (name == "id") return object(text);
     if (name == "money") return money(number);
+    if (name == "unit_price") return money(number, "micros", ledger::unit_price_text);
     if (name == "yuan") return SummaryRenderer{source, "CNY"}.money(number);
     if (name == "percent") return fmt::format("{}%", static_cast<double>(number) / 10'000);
     if (name == "duration") return duration(number);
     static const RE2 date(R"(\d{4}-\d\d-\d\d)");
     if (name == "date") return RE2::FullMatch(text, date) ? date_text(text) : quoted_text(text);
-    if (name == "time" || name == "time_ms" || name == "end") {
+    if (name == "time" || name == "time_ms" || name == "end" || name == "month") {
       constexpr std::int64_t kYear2000 = 946'684'800, kYear10000 = 253'402'271'999;
       const std::int64_t seconds = name == "time_ms" ? number / 1000 : number;
       if (seconds < kYear2000 || seconds > kYear10000) return format("number", value);
+      if (name == "month") return ledger::month_key(seconds);
       const std::string iso = name == "end" ? last_valid_text(seconds) : ledger::format_time(seconds);
       return date_text(name == "time" ? iso.substr(0, iso.find("T00:00:00")) : iso);
     }
@@ -198,11 +201,11 @@ struct SummaryRenderer {
     return short_id(id);
   }
 
-  [[nodiscard]] std::string money(std::int64_t minor) const {
-    std::string count =
-        phrase("minor_units", {{"count", minor}, {"currency", currency_unverified ? "" : currency}});
+  [[nodiscard]] std::string money(std::int64_t minor, std::string_view unit = "minor_units",
+                                  decltype(amount_text)* to_text = amount_text) const {
+    std::string count = phrase(unit, {{"count", minor}, {"currency", currency_unverified ? "" : currency}});
     if (!ledger::currency_decimals(currency)) return count;
-    const std::string text = amount_text(minor, currency);
+    const std::string text = to_text(minor, currency);
     const std::string amount =
         phrase("amount", {{"figure", text.substr(0, text.find(' '))}, {"currency", currency}});
     return currency_unverified ? phrase("unverified", {{"signed", count}, {"reported", amount}}) : amount;
@@ -236,6 +239,7 @@ Summary words_of(const ledger::proto::Record& record, const SummarySource& sourc
   if (entry.empty() || !view.contains("fields")) return {};
 
   SummaryRenderer renderer{source, text_at(fields, "currency")};
+  if (renderer.currency.empty()) renderer.currency = text_at(object_at(fields, "offer"), "currency");
   const std::string about = text_at(entry, "about");
   const auto id = ledger::parse_object_name(text_at(fields, about));
   const SubjectState related = id ? renderer.state(subject_of_object(id->kind, id->id)) : SubjectState();

@@ -124,6 +124,15 @@ class ControlsAudit final : public AuditRule {
     return found;
   }
 
+  // The contract of a usage count; empty for other records.
+  static proto::ContractState counted_contract(const AuditedEntry& entry) {
+    proto::ContractState contract;
+    each_effect(entry, {"usage/"}, [&](const SubjectKey& key, const Effect&) {
+      contract = stored<proto::ContractState>(entry, contract_key(id_in_key(key)));
+    });
+    return contract;
+  }
+
   void check(const AuditedEntry& entry, AuditFindings& findings) {
     const proto::Record& record = entry.record->fields;
     const proto::KeyState author = key_state(entry, record.author());
@@ -133,8 +142,10 @@ class ControlsAudit final : public AuditRule {
       const proto::KeyState signer = key_state(entry, key);
       ++signers[signer.oid()][signer.usage()];
     }
+    const bool is_buyers_count =
+        counted_contract(entry).buyer() == (record.on_behalf().empty() ? author.oid() : record.on_behalf());
     for (auto& [oid, keys] : signers) {
-      if (!meets_policy(entry, oid, keys))
+      if (!is_buyers_count && !meets_policy(entry, oid, keys))
         findings.add("I42", entry.height,
                      fmt::format("the signatures do not meet the approval policy of {}", oid), entry.index);
     }
@@ -169,7 +180,8 @@ class ControlsAudit final : public AuditRule {
     const auto found = mandates_.find(record.delegation());
     if (found == mandates_.end()) return false;
     proto::MandateTerms& terms = found->second;
-    const Deal deal = deal_of(entry);
+    Deal deal = deal_of(entry);
+    if (deal.title.empty()) deal.title = id_in_field(counted_contract(entry).product());
     if (deal.added_minor > terms.total_limit_minor()) return false;
     terms.set_total_limit_minor(terms.total_limit_minor() - deal.added_minor);
     return terms.agent() == agent && terms.principal() == record.on_behalf() &&

@@ -27,7 +27,7 @@ class DisputeAudit final : public AuditRule {
         faults.push_back(fmt::format("the outcome of {} was not executed at its price", key));
     });
     each_effect(entry, {"bill/"}, [&](const SubjectKey& key, const Effect& effect) {
-      const proto::BillBasis basis = read_effect<proto::BillState>(effect).basis();
+      const proto::BillBasis basis = read_effect<proto::BillState>(effect).priced_by();
       if ((basis == proto::BILL_BASIS_AGREED_PRICE || basis == proto::BILL_BASIS_RULING) &&
           key != "bill/" + decided)
         faults.push_back(fmt::format("{} was set without the outcome of a dispute", key));

@@ -9,6 +9,7 @@
 #include "crypto/state_tree.h"
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
+#include "ledger/audit/audit_bills.h"
 #include "ledger/audit/audit_clearing.h"
 #include "ledger/audit/audit_controls.h"
 #include "ledger/audit/audit_disputes.h"
@@ -168,6 +169,7 @@ AuditRules audit_rules() {
   rules.push_back(make_disputes_rule());
   rules.push_back(make_seizures_rule());
   rules.push_back(make_overdue_duties_rule());
+  rules.push_back(make_bills_rule());
   rules.push_back(make_pledges_rule());
   rules.push_back(make_sharing_rule());
   rules.push_back(make_clearing_rule());

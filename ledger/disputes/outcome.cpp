@@ -26,8 +26,8 @@ Result<void> bill_outcome(Execution& execution, LiveContract& contract, const Di
   milestone.set_suspended(false);
   proto::BillState bill;
   bill.set_amount_minor(price_minor);
-  bill.set_basis(dispute.state.status() == proto::DISPUTE_STATUS_RULED ? proto::BILL_BASIS_RULING
-                                                                       : proto::BILL_BASIS_AGREED_PRICE);
+  bill.set_priced_by(dispute.state.status() == proto::DISPUTE_STATUS_RULED ? proto::BILL_BASIS_RULING
+                                                                           : proto::BILL_BASIS_AGREED_PRICE);
   OpenItems open_items;
   CIRCULA_TRY(write_bill(execution, contract, n, bill, open_items));
   proto::MilestoneDecided effect;

@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
+#include "ledger/disputes/dispute.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/market/tariff.h"
@@ -98,7 +99,7 @@ Result<void> bill_reading(Execution& execution, MeteredMonth& month, const proto
   }
   proto::BillState bill;
   bill.set_amount_minor(reading.cost_minor());
-  bill.set_basis(basis);
+  bill.set_priced_by(basis);
   proto::BilledUsage& metered = *bill.mutable_metered();
   metered.set_month(month.counts.month());
   metered.set_units(reading.units());
@@ -146,11 +147,10 @@ Result<void> complete_month(Execution& execution, MeteredMonth& month) {
   milestone.set_cure_until_s(0);
   month.counts.set_remaining_units(0);
   CIRCULA_TRY(bill_reading(execution, month, month.counts.seller_count(), proto::BILL_BASIS_SELLER_COUNT));
-  proto::DeliveryCompleted effect;
+  proto::MonthCounted effect;
   effect.set_n(month.n);
-  *effect.mutable_complete()->mutable_content() = month.counts.seller_count().log();
   effect.set_accept_until_s(milestone.accept_until_s());
-  write_contract(execution, month.contract, kEffectDeliveryCompleted, effect, month.open_items);
+  write_contract(execution, month.contract, kEffectMonthCounted, effect, month.open_items);
   return {};
 }
 
@@ -184,6 +184,8 @@ Result<void> count_as_buyer(Execution& execution, MeteredMonth& month, const pro
       shortfall * kWholePpm <= static_cast<Wide>(sellers.units()) * month.tariff.tolerance_ppm();
   if (shortfall > 0 && is_tolerated) {
     CIRCULA_TRY(bill_reading(execution, month, reading, proto::BILL_BASIS_BUYER_COUNT));
+  } else if (reading.cost_minor() < sellers.cost_minor()) {
+    open_count_dispute(execution, month.contract, month.n, reading.cost_minor(), reading.log());
   }
   proto::MilestoneAccepted effect;
   effect.set_n(month.n);
@@ -217,7 +219,10 @@ bool may_count_while_suspended(const proto::Usage& body) { return body.has_count
 
 constexpr RecordType kUsageRecords[] = {
     record_type<proto::Usage, apply_usage, may_count_while_suspended>(kRecordUsage, 1, "USAGE")};
-constexpr EffectType kUsageEffects[] = {effect_type<proto::UsageState>(kEffectUsageCounted, "usage counted")};
+constexpr EffectType kUsageEffects[] = {
+    effect_type<proto::UsageState>(kEffectUsageCounted, "usage counted"),
+    effect_type<proto::MonthCounted>(kEffectMonthCounted, "month counted"),
+};
 constexpr SubjectFields kUsageSubjects[] = {subject_fields<proto::UsageState>(SubjectKind::kUsage, "usage/")};
 
 }  // namespace

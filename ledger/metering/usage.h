@@ -1,7 +1,7 @@
 // Record 21 USAGE: both sides of a metered contract count a month's units, and their final counts set the bill.
 //
-// The counts replace DELIVERY and ACCEPTANCE, and have the same effects on the contract: the seller's first count starts
-// the delivery, its final count completes it, and the buyer's final count accepts it.
+// The counts replace DELIVERY and ACCEPTANCE: the seller's first count starts the delivery, its final count completes
+// it, and the buyer's final count accepts it.
 //
 // Invariants (I43): 1. a final count never changes; 2. a count's bill is the tariff's price, capped at the hold.
 #pragma once
@@ -15,5 +15,6 @@ extern const Family kUsageFamily;
 
 inline constexpr std::uint16_t kRecordUsage = 21;
 inline constexpr std::uint16_t kEffectUsageCounted = 2101;
+inline constexpr std::uint16_t kEffectMonthCounted = 2103;
 
 }  // namespace circula::ledger

@@ -19,6 +19,7 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint16_t kEffectDeliverySuspended = 2002;
+constexpr std::uint16_t kEffectDeliveryCompleted = 2003;
 constexpr std::uint16_t kEffectDeliveryAcknowledged = 2004;
 constexpr std::uint16_t kEffectDeliveryTerminated = 2005;
 

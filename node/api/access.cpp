@@ -1,6 +1,7 @@
 #include "node/api/access.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "crypto/encoding.h"
 #include "ledger/assets/rights.pb.h"
@@ -193,6 +194,16 @@ void add_filing_parties(const Backend& backend, const SubjectKey& key, Oids& fou
     add_named_in(backend, ledger::right_key(part(key, 1), right), found);
 }
 
+// The revenue event that paid a bill; empty for an unpaid bill and for other subjects.
+SubjectKey event_of_bill(const Backend& backend, const SubjectKey& key) {
+  if (ledger::kind_of(key) != SubjectKind::kBill) return {};
+  const auto contract = read<ledger::proto::ContractState>(backend, ledger::contract_key(part(key, 1)));
+  const auto n = crypto::u64_from_decimal(part(key, 2));
+  if (!contract || !n || *n == 0 || std::cmp_greater(*n, contract->milestones_size())) return {};
+  const std::string& event = contract->milestones(static_cast<int>(*n) - 1).event();
+  return event.empty() ? SubjectKey() : ledger::event_key(ledger::short_id(event));
+}
+
 bool runs_node(const ledger::proto::Configuration& configuration, const std::string& oid) {
   return std::any_of(configuration.members().begin(), configuration.members().end(),
                      [&](const ledger::proto::Member& member) { return member.oid() == oid; });
@@ -372,6 +383,8 @@ bool Caller::may_read_terms(const SubjectKey& key) const {
 
 bool Caller::may_read_private(const SubjectKey& key) const {
   if (ledger::kind_of(key) == SubjectKind::kTerms) return may_read_terms(key);
+  if (const SubjectKey event = event_of_bill(*backend_, key); !event.empty() && may_read_private(event))
+    return true;
   return (may_read(parties_of_subject(*backend_, key)) || is_agent_in_deal(*backend_, oid_, key) ||
           is_forum_for(*backend_, oid_, key)) &&
          std::ranges::all_of(terms_disclosed_by(*backend_, key),

@@ -138,6 +138,10 @@ class Player {
                                                       {Code::E_EXPORT, "ATTEST export"},
                                                       {Code::E_CRED, "ATTEST credential"}};
     if (play(versions_of(operation), focus)) return true;
+    // In a metered contract, one count replaces each step of the delivery.
+    if (last_outcome_ == Code::E_TERMS &&
+        (operation.starts_with("DELIVERY") || operation.starts_with("ACCEPTANCE")))
+      return play_through_gates("USAGE count", focus, retries);
     const auto remedy = remedies.find(last_outcome_);
     return retries > 0 && remedy != remedies.end() &&
            play_through_gates(remedy->second, focus, retries - 1) &&

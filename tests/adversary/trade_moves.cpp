@@ -1,12 +1,14 @@
-// LISTING, ORDER, CONTRACT, HOLD, DELIVERY, ACCEPTANCE and SETTLE.
+// LISTING, ORDER, CONTRACT, HOLD, DELIVERY, USAGE, ACCEPTANCE and SETTLE.
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/listing_details.pb.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/trade/bill.pb.h"
 #include "ledger/trade/delivery.pb.h"
 #include "ledger/trade/hold.pb.h"
 #include "ledger/trade/settlement.pb.h"
 #include "tests/adversary/move.h"
+#include "tests/ledger/usage_records.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -36,9 +38,25 @@ void listing_price(Turn& t, proto::ListingPrice& op) {
   op.set_price_minor(t.amount());
 }
 
+proto::Tariff drawn_tariff(Turn& t) {
+  proto::Tariff tariff =
+      tariff_with({{100, 0}, {1'000, t.one_of({70'000, 9'500'001})}, {t.one_of({0U, 5'000U}), 1'234'567}});
+  if (t.one_in(3)) tariff.clear_tolerance_ppm();
+  return tariff;
+}
+
+void listing_tariff(Turn& t, proto::ListingTariff& op) {
+  listing_change(t, op);
+  *op.mutable_tariff() = drawn_tariff(t);
+}
+
 void listing_open_2(Turn& t, proto::DetailedListingOpen& op) {
   listing_open(t, *op.mutable_offer());
   op.mutable_details()->set_description("Daily figures");
+  if (t.one_in(3)) return;
+  op.mutable_offer()->set_model(proto::PRICING_MODEL_TIERED);
+  op.mutable_offer()->clear_price_minor();
+  *op.mutable_tariff() = drawn_tariff(t);
 }
 
 void listing_describe(Turn& t, proto::ListingDescribe& op) {
@@ -52,7 +70,7 @@ void order_place(Turn& t, proto::OrderPlace& op) {
   op.set_listing(t.id);
   op.set_price_version(listing.price_version());
   op.set_quantity(1);
-  op.set_total_minor(listing.price_minor());
+  op.set_total_minor(listing.model() == proto::PRICING_MODEL_TIERED ? t.amount() : listing.price_minor());
   op.set_open_until_s(t.in_days(60));
 }
 
@@ -86,6 +104,9 @@ void contract_sign(Turn& t, proto::ContractSign& op) {
   *op.mutable_licence() = t.licence_terms();
   if (t.one_in(3)) add_milestone(op, order.total_minor() / 2, t.in_days(10));
   add_milestone(op, order.total_minor() - op.total_minor(), t.in_days(20));
+  if (order.total_minor() != 0 &&
+      t.read<proto::ListingState>("listing", order.listing()).model() == proto::PRICING_MODEL_TIERED)
+    make_monthly(op, t.in_days(0));
   op.set_acceptance_days(7);
   op.set_forum(t.named({"arbitrator"}));
   *op.mutable_text() = t.new_digest();
@@ -165,6 +186,20 @@ void delivery_judge(Turn& t, proto::Acceptance& body) {
   if (body.has_reject()) *body.mutable_findings() = t.new_digest();
 }
 
+// Usually the count that the month awaits, with the buyer's close to the seller's.
+void usage_count(Turn& t, proto::UsageCount& op) {
+  const proto::ContractState contract = name_milestone(t, op);
+  const proto::MilestoneState& month = contract.milestones(static_cast<int>(op.milestone()) - 1);
+  const auto counts = t.read<proto::UsageState>(usage_key(short_id(t.id), op.milestone()));
+  const bool by_buyer = counts.seller_count().final() != t.one_in(12);
+  t.signer(by_buyer ? contract.buyer() : contract.seller());
+  op.set_units(by_buyer ? counts.seller_count().units() * t.one_of({50U, 99U, 100U, 101U}) / 100
+                        : t.one_of({0U, 900U, 3'000U, 2'000'000U}));
+  op.set_final(counts.has_seller_count() != t.one_in(12));
+  *op.mutable_log() = t.new_digest();
+  if (counts.has_seller_count() && !t.one_in(4)) t.world.wait_until(month.due_s() + 1);
+}
+
 void milestone_settle(Turn& t, proto::Settle& body) {
   const proto::ContractState contract = name_milestone(t, body);
   t.signer(contract.seller());
@@ -174,7 +209,10 @@ void milestone_settle(Turn& t, proto::Settle& body) {
   } else if (!t.one_in(4)) {
     t.signer(contract.exchange());
   }
-  const std::int64_t due_minor = contract.milestones(static_cast<int>(body.milestone()) - 1).amount_minor();
+  const auto bill = t.world.chain.read<proto::BillState>(bill_key(short_id(t.id), body.milestone()));
+  const std::int64_t due_minor =
+      bill ? bill->amount_minor()
+           : contract.milestones(static_cast<int>(body.milestone()) - 1).amount_minor();
   body.set_amount_minor(t.one_in(6) ? t.amount() : due_minor);
   *body.mutable_invoice() = t.new_digest();
 }
@@ -191,6 +229,7 @@ Moves trade_moves() {
       {"LISTING 1 delist", "listing", 1, listing_change<proto::ListingDelist>},
       {"LISTING 2 list", "product", 1, listing_open_2},
       {"LISTING 2 describe", "listing", 1, listing_describe},
+      {"LISTING 2 price", "listing", 1, listing_tariff},
       {"ORDER 1 place", "listing", 2, order_place},
       {"ORDER 1 accept", "order", 1, order_answer<proto::OrderAccept>},
       {"ORDER 1 reject", "order", 1, order_answer<proto::OrderReject>},
@@ -206,6 +245,7 @@ Moves trade_moves() {
       {"DELIVERY 1 complete", "licence", 2, delivery_step},
       {"DELIVERY 1 acknowledge", "licence", 2, delivery_step},
       {"DELIVERY 1 terminate", "licence", 2, delivery_step},
+      {"USAGE 1 count", "licence", 4, usage_count},
       {"ACCEPTANCE 1 accept", "licence", 2, delivery_judge},
       {"ACCEPTANCE 1 reject", "licence", 3, delivery_judge},
       {"SETTLE 1", "contract", 8, milestone_settle},

@@ -62,6 +62,37 @@ class Market:
         self.recall(*self.sell_personal_data())
         self.dispute(asset)
         self.close_month(agreement)
+        self.meter(asset)
+
+    def meter(self, asset):
+        """A month of calls, billed by the buyer's count and traced from the vendor's statement."""
+        product = self.submit("provider", "product", "--title", "Arrivals", "--kind", "api", "--input", asset,
+                              "--process", self.file("arrivals"))
+        self.certify(product)
+        payees = [{"party": "@provider", "share_ppm": 600_000}, {"party": "@vendor-b", "share_ppm": 400_000}]
+        agreement = self.agree(["provider", "vendor-b"], "agreement", self.file({"register": {
+            "version": 1, "product": product, "currency": "CNY",
+            "terms": {"rounding": "largest_remainder", "steps": [{"split": {"payees": payees}}]}}}))
+        listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
+                             "--agreement", agreement, "--tariff", self.file("up_to,price\n,0.02"), "--offer",
+                             self.file("offer"))
+        self.agree(["provider", "exchange-a"], "listing", "tariff", listing, "--tariff",
+                   self.file("up_to,price\n,0.01"))
+        order = self.submit("buyer", "order", "place", listing, "--budget", "40.01", "--purpose", "research",
+                            "--open-until", "2030-01-01")
+        self.submit("provider", "order", "accept", order)
+        month = self.run("provider", "clock")["ledger_time"][:7]
+        contract = self.agree(["provider", "buyer", "exchange-a"], "contract", "sign", order, "--acts", "query",
+                              "--to", "2030-01-01", "--monthly", month, "--monthly", "2029-01", "--acceptance-days", 5,
+                              "--forum", "@arbitrator", "--text", self.file("contract"))
+        self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
+        self.submit("provider", "usage", "count", contract, "--units", 0)
+        self.run("exchange-a", "clock", "advance", "--by", "31d")
+        for side, units in ("provider", 1000), ("buyer", 990):
+            self.submit(side, "usage", "count", contract, "--units", units, "--final", "--log", self.file(side))
+        self.submit("exchange-a", "settle", contract, "--invoice", self.file("invoice"))
+        [calls] = self.run("vendor-b", "statement", "--calls")["calls"]
+        assert (calls["income_minor"], calls["bill"]["metered"]["units"]) == ("396", "990"), calls
 
     def assess(self, asset):
         report = ["--document", self.file("report")]

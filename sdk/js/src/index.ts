@@ -128,6 +128,7 @@ export { checkOrganisationCode, isOrganisationCode } from "./values/organisation
 export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
+export { parseUnitPrice, unitPriceText } from "./values/unit_price.ts";
 export { assetWords, effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";

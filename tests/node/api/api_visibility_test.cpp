@@ -92,6 +92,8 @@ class ApiVisibility : public testing::ApiServer {
         {"approval_quota", {member, proof ? kParty : kPartyNotThere}},
         {"frozen", {member, proof ? kEverybody : kNotThere}},
         {"seizure", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"usage", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
+        {"bill", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"pledge", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"share", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"withdrawal", {hex, proof ? kNoPartyAbsence : kNoParty}},

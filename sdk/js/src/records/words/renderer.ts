@@ -7,6 +7,7 @@ import { amountText } from "../../values/amount.ts";
 import { objectText, parseObjectId } from "../../values/object_id.ts";
 import { isOrganisationCode } from "../../values/organisation_code.ts";
 import { lastValidText, timeText } from "../../values/time.ts";
+import { unitPriceText } from "../../values/unit_price.ts";
 import { termWord, wordOr } from "../../values/words.ts";
 import { isJsonObject, type Json, type JsonObject } from "../../wire/json_text.ts";
 import { codeText, quotedText } from "./quoted.ts";
@@ -92,7 +93,7 @@ export class Renderer {
   }
 
   entry(entry: Entry, scope: Value): string {
-    const own = scalarOf(valueAt(scope, "currency"));
+    const own = scalarOf(valueAt(scope, "currency") ?? valueAt(scope, "offer.currency"));
     return (own ? new Renderer(this.#options, own) : this).#render(entry[this.#language] ?? entry.en, scope);
   }
 
@@ -126,8 +127,8 @@ export class Renderer {
     }
     const text = scalarOf(value);
     const number = /^-?\d+$/.test(text) ? BigInt(text) : 0n;
-    const time = (seconds: bigint, iso: (seconds: bigint) => string) =>
-      seconds < year2000 || seconds > year10000 ? this.#format("number", value) : this.#date(iso(seconds));
+    const time = (seconds: bigint, iso: (seconds: bigint) => string, show = this.#date.bind(this)) =>
+      seconds < year2000 || seconds > year10000 ? this.#format("number", value) : show(iso(seconds));
     const formats: Record<string, () => string> = {
       "": () => this.#quoted(text),
       raw: () => text,
@@ -140,11 +141,13 @@ export class Renderer {
       org: () => this.#organisation(text),
       id: () => this.#object(text),
       money: () => this.#amount(number, this.#currency, this.#currencyUnverified),
+      unit_price: () => this.#amount(number, this.#currency, this.#currencyUnverified, "micros"),
       yuan: () => this.#amount(number, "CNY", false),
       percent: () => `${Number(number) / 10_000}%`,
       duration: () => this.#duration(number),
       date: () => (/^\d{4}-\d\d-\d\d$/.test(text) ? this.#date(text) : this.#quoted(text)),
       time: () => time(number, (seconds) => timeText(seconds).replace(/T00:00:00.*/, "")),
+      month: () => time(number, timeText, (iso) => iso.slice(0, 7)),
       time_ms: () => time(number / 1000n, timeText),
       end: () => time(number, lastValidText),
       digest: () => this.phrase("hashed", value),
@@ -213,17 +216,18 @@ export class Renderer {
   }
 
   /** An amount is one value, so its currency gets no placeholder of its own. */
-  #amount(minor: bigint, currency: string, unverified: boolean): string {
+  #amount(minor: bigint, currency: string, unverified: boolean, unit = "minor_units"): string {
     return this.#marked(
       "amount",
-      new Renderer({ language: this.#language }).#money(minor, currency, unverified),
+      new Renderer({ language: this.#language }).#money(minor, currency, unverified, unit),
     );
   }
 
-  #money(minor: bigint, currency: string, unverified: boolean): string {
-    const count = this.phrase("minor_units", { count: `${minor}`, currency: unverified ? "" : currency });
+  #money(minor: bigint, currency: string, unverified: boolean, unit: string): string {
+    const count = this.phrase(unit, { count: `${minor}`, currency: unverified ? "" : currency });
     if (!Object.hasOwn(currencyDecimals, currency)) return count;
-    const amount = this.phrase("amount", { figure: split(amountText(minor, currency), " ")[0], currency });
+    const text = (unit === "micros" ? unitPriceText : amountText)(minor, currency);
+    const amount = this.phrase("amount", { figure: split(text, " ")[0], currency });
     return unverified ? this.phrase("unverified", { signed: count, reported: amount }) : amount;
   }
 

@@ -1,0 +1,103 @@
+#include "cli/records/metering_options.h"
+
+#include <fmt/core.h>
+#include <re2/re2.h>
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "cli/records/deal_amount.h"
+#include "cli/records/tariff_file.h"
+#include "cli/shell/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/trade/monthly.h"
+
+namespace circula::cli {
+namespace {
+
+struct MonthlyBudget {
+  ledger::Seconds due_s = 0;
+  std::uint64_t amount_minor = 0;  // 0: not specified
+};
+
+Result<void> add_months(Names& names, const std::string& deal, const std::string& text,
+                        std::vector<MonthlyBudget>& months) {
+  static const RE2 form(R"((?:(.+)@)?(\d{4}-\d\d)(?:\.\.(\d{4}-\d\d))?)");
+  std::string amount, from, to;
+  RE2::FullMatch(text, form, &amount, &from, &to);
+  const auto first = ledger::parse_period(from), last = ledger::parse_period(to.empty() ? from : to);
+  if (!first || !last || last->from < first->from)
+    return error(
+        Code::E_USAGE,
+        fmt::format("--monthly must have the form 2026-03, 2026-03..2026-05 or 1500.00@2026-03, not \"{}\"",
+                    text));
+  std::uint64_t minor = 0;
+  if (!amount.empty()) {
+    CIRCULA_TRY(minor, amount_of_deal(names, deal, amount));
+  }
+  for (ledger::Seconds start = first->from; start < last->to; start = months.back().due_s + 1) {
+    if (std::ssize(months) == ledger::kMilestonesMax)
+      return error(Code::E_USAGE,
+                   fmt::format("--monthly can name at most {} months", ledger::kMilestonesMax));
+    months.push_back({ledger::month_around(start).to - 1, minor});
+  }
+  return {};
+}
+
+// The first months get the remainder.
+Result<void> share_budget(Names& names, const std::string& deal, std::vector<MonthlyBudget>& months) {
+  CIRCULA_TRY(const auto kind, subject_kind(deal));
+  CIRCULA_TRY(const auto fields, names.fields(kind + "/" + deal));
+  const std::uint64_t total = number_at(fields, "total_minor");
+  for (std::size_t at = 0; at < months.size(); ++at) {
+    if (months[at].amount_minor != 0)
+      return error(Code::E_USAGE, "specify an amount either in every --monthly or in none");
+    months[at].amount_minor = total / months.size() + (at < total % months.size() ? 1 : 0);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<boost::json::object> tariff_option(const Arguments& arguments, const std::string& currency,
+                                          std::uint64_t default_tolerance_ppm) {
+  constexpr std::size_t kTariffBytesMax = 1 << 20;
+  const std::string path = arguments.text("tariff"),
+                    typed = arguments.text("tolerance-ppm", std::to_string(default_tolerance_ppm));
+  const auto tolerance = crypto::u64_from_decimal(typed);
+  if (!tolerance)
+    return error(Code::E_USAGE,
+                 fmt::format("--tolerance-ppm must be a number such as 10000 (1%), not \"{}\"", typed));
+  CIRCULA_TRY(const auto bytes, read_text(path, kTariffBytesMax));
+  const auto tariff = read_tariff(bytes, currency);
+  if (!tariff) return error(Code::E_FORMAT, path + ": " + tariff.error().detail);
+  boost::json::array tiers;
+  for (const ledger::proto::TariffTier& tier : tariff->tiers())
+    tiers.push_back(
+        boost::json::object{{"up_to_units", tier.up_to_units()}, {"price_micros", tier.price_micros()}});
+  return boost::json::object{{"tiers", std::move(tiers)}, {"tolerance_ppm", *tolerance}};
+}
+
+Result<void> put_monthly_schedule(Making& making, const std::string& deal) {
+  std::vector<MonthlyBudget> months;
+  for (const std::string& text : making.arguments.list("monthly")) {
+    CIRCULA_TRY(add_months(making.names, deal, text, months));
+  }
+  if (std::ranges::any_of(months, [](const MonthlyBudget& month) { return month.amount_minor == 0; })) {
+    CIRCULA_TRY(share_budget(making.names, deal, months));
+  }
+  boost::json::array milestones;
+  std::uint64_t total = 0;  // the ledger refuses amounts that could overflow it
+  for (const MonthlyBudget& month : months) {
+    total += month.amount_minor;
+    milestones.push_back(boost::json::object{{"n", milestones.size() + 1},
+                                             {"amount_minor", month.amount_minor},
+                                             {"trigger", "usage"},
+                                             {"due_s", month.due_s}});
+  }
+  making.body["milestones"] = std::move(milestones);
+  making.body["total_minor"] = total;
+  return {};
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,99 @@
+#include "cli/statements/statement_calls.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <map>
+
+#include "cli/client/names.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/columns.h"
+#include "cli/shell/language.h"
+#include "cli/shell/quoted_text.h"
+#include "crypto/try.h"
+#include "ledger/format/canonical.h"
+#include "ledger/trade/bill.h"
+#include "ledger/trade/settlement.h"
+
+namespace circula::cli {
+namespace {
+
+template <class Fields>
+Result<Fields> effect_in_row(const ledger::StatementRow& row, std::uint16_t type) {
+  CIRCULA_TRY(const auto bytes, ledger::fields_of_row(row, type));
+  return ledger::parse_canonical<Fields>(crypto::as_bytes(bytes));
+}
+
+// The bill stays empty if the milestone has none.
+Result<MeteredIncome> trace_to_bill(NodeClient& client, const SheetLine& line, const crypto::Policy* policy) {
+  CIRCULA_TRY(const auto event, ledger::parse_object_id(ledger::ObjectKind::kEvent, line.reference, {}));
+  CIRCULA_TRY(const auto contract, ledger::parse_object_id(ledger::ObjectKind::kContract, line.contract, {}));
+  CIRCULA_TRY(const auto history, proven_rows(client, ledger::event_key(event), {}, policy));
+  if (history.rows.empty()) return error(Code::E_PROOF, fmt::format("event {} has no sale", line.reference));
+  CIRCULA_TRY(const auto sale,
+              effect_in_row<ledger::proto::EventSettled>(history.rows.front(), ledger::kEffectEventSettled));
+  CIRCULA_TRY(const auto bills,
+              proven_rows(client, ledger::bill_key(contract, sale.milestone()), {}, policy));
+  MeteredIncome income{
+      line.reference, line.product, fmt::format("bill/{}/{}", line.contract, sale.milestone()), {}};
+  if (bills.rows.empty()) return income;
+  CIRCULA_TRY(income.bill, effect_in_row<ledger::proto::BillState>(bills.rows.back(), ledger::kEffectBilled));
+  return income;
+}
+
+std::string bill_basis_text(ledger::proto::BillBasis basis) {
+  if (basis == ledger::proto::BILL_BASIS_SELLER_COUNT) return tr("the seller's count");
+  if (basis == ledger::proto::BILL_BASIS_BUYER_COUNT) return tr("the buyer's count");
+  return basis == ledger::proto::BILL_BASIS_RULING ? tr("a ruling") : tr("an agreed price");
+}
+
+}  // namespace
+
+Result<std::vector<MeteredIncome>> metered_income(NodeClient& client, const StatementSheet& sheet,
+                                                  const crypto::Policy* policy) {
+  std::vector<MeteredIncome> events;
+  std::map<std::string, std::size_t> positions;
+  for (const SheetLine& line : sheet.lines) {
+    if (line.contract.empty() || line.exchange.empty()) continue;
+    if (positions.try_emplace(line.reference, events.size()).second) {
+      CIRCULA_TRY(auto traced, trace_to_bill(client, line, policy));
+      events.push_back(std::move(traced));
+    }
+    events[positions[line.reference]].income_minor += line.amount_minor;
+  }
+  std::erase_if(events, [](const MeteredIncome& event) { return !event.bill.has_metered(); });
+  return events;
+}
+
+boost::json::array metered_income_json(std::span<const MeteredIncome> events) {
+  boost::json::array all;
+  for (const MeteredIncome& one : events) {
+    all.push_back(boost::json::object{{"event", one.event},
+                                      {"income_minor", std::to_string(one.income_minor)},
+                                      {"subject", one.bill_key},
+                                      {"bill", ledger::json_view(one.bill)}});
+  }
+  return all;
+}
+
+std::string metered_income_text(std::span<const MeteredIncome> events, const NameOf& name_of) {
+  if (events.empty()) return tr("None of this income is from metered use.\n");
+  std::string text;
+  for (const MeteredIncome& one : events) {
+    const ledger::proto::BilledUsage& usage = one.bill.metered();
+    const std::string& currency = one.bill.currency();
+    const boost::json::object shown = ledger::json_view(usage);
+    text += "\n" + tr("Calls behind {}, {}\n", short_id(one.event), name_of(one.product));
+    text += aligned_rows({
+        {tr("Metered use"), tr("{} calls in {}", usage.units(), code_text(usage.month()))},
+        {tr("Tariff"),
+         fmt::format("tariff/{}/{}", short_id(text_at(shown, "listing")), usage.price_version())},
+        {tr("Bill"), tr("{}, based on {}", amount_text(one.bill.amount_minor(), currency),
+                        bill_basis_text(one.bill.priced_by()))},
+        {tr("Income"), amount_text(one.income_minor, currency)},
+        {tr("Log digest"), text_at(object_at(shown, "log"), "digest")},
+    });
+  }
+  return text;
+}
+
+}  // namespace circula::cli
