@@ -50,6 +50,9 @@ void check_governed_subjects(DemoSubject& demo, NodeClient& client) {
   check_labelled(
       demo, client, {"seizure", tr("Regulator seized a right to the recalled data")},
       [](const auto& seizure) { return number_at(object_at(seizure, "seize"), "ppm") == ledger::kWholePpm; });
+  check_labelled(demo, client, {"ruled", tr("Ruling refunds 2,500 yuan")},
+                 [](const auto& dispute) { return number_at(dispute, "refunded_minor") == 250'000; });
+  check_labelled(demo, client, {"disputed", tr("Second dispute awaits its ruling")}, has_status("open"));
   check_labelled(demo, client, {"released", tr("Pledge for a repaid loan is released")},
                  has_status("released"));
   check_labelled(demo, client, {"enforced", tr("Pledge for a defaulted loan is enforced")},
@@ -80,7 +83,8 @@ void check_late_department(DemoSubject& demo, NodeClient& client) {
     const boost::json::object& row = object_in(department);
     if (number_at(row, "overdue") + number_at(row, "answered_late") > 0) late.push_back(text_at(row, "oid"));
   }
-  demo.report.compare(what, fmt::to_string(fmt::join(late, ", ")), fmt::to_string(fmt::join(demo.truth.hidden(what.id), ", ")));
+  demo.report.compare(what, fmt::to_string(fmt::join(late, ", ")),
+                      fmt::to_string(fmt::join(demo.truth.hidden(what.id), ", ")));
 }
 
 Result<bool> has_draft_to_sign(DemoSubject& demo, const ClusterMember& member) {

@@ -87,24 +87,6 @@ std::int64_t tomorrow(const GeneratorYearPlan& year) {
   return ledger::start_of_day(ledger::day_of(year.diary.now_s()) + 1);
 }
 
-void register_version(GeneratorYearPlan& year, GeneratedAsset& asset, const proto::AgreementTerms& terms) {
-  const std::int64_t from_s = tomorrow(year);
-  const Signers signers = agreement_signers(year, asset, terms);
-  const crypto::Digest record =
-      year.diary.write(26, version_body(asset, terms, asset.versions + 1, from_s), signers);
-  if (asset.versions == 0) {
-    asset.agreement = object_of(record);
-    asset.income_from_s = from_s;
-  }
-  ++asset.versions;
-  asset.terms = terms;
-  for (ledger::RevenueScenario* scenario : {&year.posted, &year.reported}) {
-    [[maybe_unused]] const auto added = scenario->add_agreement(engine_terms(asset, from_s));
-    assert(added && "generated agreements follow one another");
-  }
-  ++year.truth.counts["agreement versions"];
-}
-
 // Sellers with an account at the exchange.
 std::vector<const GeneratedOrganisation*> sellers_at(const GeneratorYearPlan& year,
                                                      const GeneratedOrganisation& exchange) {
@@ -246,6 +228,24 @@ std::int64_t draw_deal_day(Draw& draw, std::int64_t to_day) {
 }
 
 }  // namespace
+
+void register_version(GeneratorYearPlan& year, GeneratedAsset& asset, const proto::AgreementTerms& terms) {
+  const std::int64_t from_s = tomorrow(year);
+  const Signers signers = agreement_signers(year, asset, terms);
+  const crypto::Digest record =
+      year.diary.write(26, version_body(asset, terms, asset.versions + 1, from_s), signers);
+  if (asset.versions == 0) {
+    asset.agreement = object_of(record);
+    asset.income_from_s = from_s;
+  }
+  ++asset.versions;
+  asset.terms = terms;
+  for (ledger::RevenueScenario* scenario : {&year.posted, &year.reported}) {
+    [[maybe_unused]] const auto added = scenario->add_agreement(engine_terms(asset, from_s));
+    assert(added && "generated agreements follow one another");
+  }
+  ++year.truth.counts["agreement versions"];
+}
 
 std::vector<std::int64_t> cut_milestones(Draw& draw, std::int64_t total_minor, bool metered) {
   std::vector<std::int64_t> weights;

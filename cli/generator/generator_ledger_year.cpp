@@ -10,6 +10,7 @@
 #include "cli/generator/generator_controls.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_diary.h"
+#include "cli/generator/generator_disputes.h"
 #include "cli/generator/generator_pledges.h"
 #include "cli/generator/generator_security.h"
 #include "cli/generator/generator_sharing.h"
@@ -38,8 +39,9 @@ ledger::Result<void> require_kinds(const GeneratedWorld& world) {
     if (all_of_kind(world, kind).empty())
       return ledger::error(Code::E_NOT_FOUND, "genesis has no " + proto::OrgKind_Name(kind));
   }
-  for (const std::string name : {"provider", "vendor-b", "merchant", "buyer", "broker", "assessor", "bank",
-                                 "regulator", "department", "exchange-a", "exchange-b", "exchange-c"}) {
+  for (const std::string name :
+       {"provider", "vendor-b", "merchant", "buyer", "broker", "assessor", "arbitrator", "bank", "regulator",
+        "department", "exchange-a", "exchange-b", "exchange-c"}) {
     if (find_named(world, name) == nullptr) return ledger::error(Code::E_NOT_FOUND, "genesis has no " + name);
   }
   return {};
@@ -235,6 +237,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
   if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
+  if (has_feature(plan.rules, ledger::Feature::kDisputes)) plan_disputes(year);
   if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);
   if (has_feature(plan.rules, ledger::Feature::kPledges)) plan_pledges(year);
   year.at_day(kGeneratedLastDay, [&year] { move_clock(year); });

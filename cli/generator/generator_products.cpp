@@ -3,6 +3,7 @@
 #include "cli/generator/generator_assessments.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_listings.h"
+#include "cli/generator/generator_titles.h"
 #include "ledger/assets/certificate.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/market/listing.pb.h"
@@ -74,7 +75,6 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   product.price_version = 1;
   if (++year.truth.counts["listings"] % 8 == 1)
     year.diary.write(15, body, both, Code::E_ALREADY_LISTED, "a product listed twice");
-  register_level(year, product.item, *product.exchange, product.sample->depth + 1);
 }
 
 void certify_product(GeneratorYearPlan& year, GeneratedProduct& product) {
@@ -94,7 +94,10 @@ void certify_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   ++year.truth.counts["certificates"];
   year.days_later(1, [&year, &product] {
     agree_on_product(year, product.item, *product.exchange);
-    year.days_later(2, [&year, &product] { list_product(year, product); });
+    year.days_later(2, [&year, &product] {
+      list_product(year, product);
+      register_level(year, product.item, *product.exchange, product.sample->depth + 1);
+    });
   });
 }
 
@@ -132,6 +135,25 @@ void register_product(GeneratorYearPlan& year, const GeneratedAsset& source,
 
 void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   register_level(year, asset, *asset.home, 1);
+}
+
+void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title) {
+  GeneratedAsset& item = product.item;
+  const proto::AssetDescription source = plain_description(year.seed, sample_title(asset_title));
+  product.price_minor = product.regular_price_minor();
+  item.title = sample_title(product.sample->title);
+  item.grade = source.grade();
+  item.sources = {apply_for_title(year, *item.applicant, source)};
+  certify_after_notice(year, item.sources.front(), *item.applicant, [&year, &product, &item] {
+    item.id = object_of(year.diary.write(14, register_body(year, product), {&item.applicant->cdo()}));
+    ++year.truth.counts["products"];
+    certify_after_notice(year, item.id, *item.applicant, [&year, &product, &item] {
+      year.truth.holders[{item.id, 'O'}] = {{item.applicant->oid, ledger::kWholePpm}};
+      year.truth.moves[{item.id, 'O'}] = 1;
+      register_version(year, item, item.terms);
+      year.days_later(2, [&year, &product] { list_product(year, product); });
+    });
+  });
 }
 
 }  // namespace circula::cli

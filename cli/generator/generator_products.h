@@ -10,4 +10,8 @@ namespace circula::cli {
 // top-ups the truth does not follow into accounts).
 void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset);
 
+// Registers a product and its own asset, and lists it after both notice periods. No deal is drawn for it.
+// REQUIRES: the product outlives those days, and has a sample, an exchange, an applicant, a portfolio and terms.
+void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title);
+
 }  // namespace circula::cli

@@ -72,17 +72,6 @@ void pay_in(GeneratorYearPlan& year, const GeneratedOrganisation& buyer,
   year.truth.banks[exchange.oid] += amount_minor;
 }
 
-void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
-             const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
-  if (amount_minor <= 0) return;
-  const ledger::ShortId payout = order_payout(year, payee, exchange, amount_minor);
-  proto::Payout paid;
-  paid.mutable_paid()->set_payout(bytes_of(payout));
-  *paid.mutable_paid()->mutable_bank_reference() = numbered_digest(year, "bank transfers out");
-  year.diary.write(29, paid, money_keys(settlement_bank(year.world, exchange)));
-  year.truth.banks[exchange.oid] -= amount_minor;
-}
-
 // The broker first tries twice the quantity, which exceeds its limit per deal.
 crypto::Digest order_through_broker(GeneratorYearPlan& year, const proto::Order& order) {
   const Signers broker{&year.member("broker").cdo()};
@@ -174,17 +163,11 @@ void give_back(GeneratorYearPlan& year, const Trade& trade, const ledger::ShortI
   const GeneratedOrganisation& exchange = *trade.product->exchange;
   const crypto::Digest record =
       year.diary.write(24, body, {&seller_of(trade).finance(), &exchange.finance()});
-  (void)post_income(year, exchange, [&] {
-    [[maybe_unused]] const auto refunded =
-        year.posted.give_back(bytes_of(object_of(record)), bytes_of(event), amount_minor);
-    assert(refunded && "what is left of the event is more");
-  });
-  account(year, trade.buyer->oid, exchange) += amount_minor;
-  year.truth.refunded_minor += amount_minor;
-  ++year.truth.counts["refunds"];
+  post_refund(year, exchange, *trade.buyer, object_of(record), event, amount_minor);
 }
 
-void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, std::int64_t accepted_at_s) {
+GeneratedSale write_settlement(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone,
+                               std::int64_t accepted_at_s) {
   const GeneratedOrganisation& exchange = *trade.product->exchange;
   const std::int64_t amount_minor = trade.milestones[milestone];
   proto::Settle body;
@@ -198,17 +181,22 @@ void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, 
         bytes_of(event), {ledger::product_name(trade.product->item.id), accepted_at_s, amount_minor});
     assert(sold && "the cascade was checked when the contract was signed");
   });
-  const std::int64_t sellers_part = parts[seller_of(trade).oid];
   year.truth.settled_minor += amount_minor;
   ++year.truth.counts["settlements"];
+  return {trade.contract, event, parts[seller_of(trade).oid]};
+}
+
+void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, std::int64_t accepted_at_s) {
+  const std::int64_t amount_minor = trade.milestones[milestone];
+  const GeneratedSale sale = write_settlement(year, trade, milestone, accepted_at_s);
   const std::uint64_t drawn = year.draw.below(1'000);
   if (drawn < 60) {
     const std::int64_t back_minor = drawn < 15 ? amount_minor : amount_minor / 4;
-    year.days_later(7, [&year, trade, event, back_minor] { give_back(year, trade, event, back_minor); });
+    year.days_later(7, [&year, trade, sale, back_minor] { give_back(year, trade, sale.event, back_minor); });
     return;
   }
-  year.days_later(kPayoutDays, [&year, trade, sellers_part] {
-    pay_out(year, seller_of(trade), *trade.product->exchange, sellers_part);
+  year.days_later(kPayoutDays, [&year, trade, sale] {
+    pay_out(year, seller_of(trade), *trade.product->exchange, sale.sellers_minor);
   });
 }
 
@@ -228,11 +216,11 @@ proto::Delivery start_body(const Trade& trade, std::size_t milestone) {
   return body;
 }
 
-proto::Acceptance accept_body(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
+proto::Acceptance accept_body(const Trade& trade, std::size_t milestone, std::int64_t twentieths) {
   proto::Acceptance body;
   body.set_contract(bytes_of(trade.contract));
   body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
-  body.mutable_accept()->set_score_ppm(static_cast<std::uint32_t>(50'000 * year.draw.between(16, 20)));
+  body.mutable_accept()->set_score_ppm(static_cast<std::uint32_t>(50'000 * twentieths));
   return body;
 }
 
@@ -250,21 +238,26 @@ void deliver(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone)
     return;
   }
   year.days_later(kAcceptDays, [&year, trade, milestone] {
-    year.diary.write(22, accept_body(year, trade, milestone), {&trade.buyer->officer()});
+    year.diary.write(22, accept_body(trade, milestone, year.draw.between(16, 20)), {&trade.buyer->officer()});
     if (trade.open == OpenStep::kSettlement) return;
     const std::int64_t accepted_s = year.diary.now_s();
     year.days_later(1, [&year, trade, milestone, accepted_s] { settle(year, trade, milestone, accepted_s); });
   });
 }
 
-void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
-  const GeneratedOrganisation& exchange = *trade.product->exchange;
-  pay_in(year, *trade.buyer, exchange, trade.milestones[milestone]);
+proto::Hold hold_body(const GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   proto::Hold body;
   body.mutable_place()->set_contract(bytes_of(trade.contract));
   body.mutable_place()->set_milestone(static_cast<std::uint32_t>(milestone + 1));
   body.mutable_place()->set_amount_minor(trade.milestones[milestone]);
   body.mutable_place()->set_expires_s(year.diary.now_s() + 200 * kDay);
+  return body;
+}
+
+void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
+  const GeneratedOrganisation& exchange = *trade.product->exchange;
+  pay_in(year, *trade.buyer, exchange, trade.milestones[milestone]);
+  const proto::Hold body = hold_body(year, trade, milestone);
   if (++year.truth.counts["holds"] % 12 == 1)
     year.diary.write(20, start_body(trade, milestone), {&seller_of(trade).officer()}, Code::E_NOT_FUNDED,
                      "a delivery before the money is held");
@@ -273,7 +266,7 @@ void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   if (year.truth.counts["holds"] % 12 == 2)
     year.diary.write(19, body, money_keys(*trade.buyer), Code::E_HOLD_EXISTS, "money held twice");
   if (year.truth.counts["holds"] % 12 == 3)
-    year.diary.write(22, accept_body(year, trade, milestone), {&trade.buyer->officer()},
+    year.diary.write(22, accept_body(trade, milestone, year.draw.between(16, 20)), {&trade.buyer->officer()},
                      Code::E_NOT_DELIVERED, "an acceptance before the delivery");
   if (trade.open == OpenStep::kDelivery) return;
   year.days_later(kDeliverDays, [&year, trade, milestone] { deliver(year, trade, milestone); });
@@ -307,6 +300,17 @@ crypto::Digest sign_with_cdo(GeneratorYearPlan& year, const Trade& trade, const 
 }
 
 }  // namespace
+
+void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
+             const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
+  if (amount_minor <= 0) return;
+  const ledger::ShortId payout = order_payout(year, payee, exchange, amount_minor);
+  proto::Payout paid;
+  paid.mutable_paid()->set_payout(bytes_of(payout));
+  *paid.mutable_paid()->mutable_bank_reference() = numbered_digest(year, "bank transfers out");
+  year.diary.write(29, paid, money_keys(settlement_bank(year.world, exchange)));
+  year.truth.banks[exchange.oid] -= amount_minor;
+}
 
 ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
                              const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
@@ -371,6 +375,38 @@ bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor) {
   const GeneratedOrganisation& buyer = pick_other(year, buyers, {product.item.applicant->oid});
   (void)trade(year, product, buyer, cut_milestones(year.draw, total_minor, false));
   return true;
+}
+
+void post_refund(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
+                 const GeneratedOrganisation& buyer, const ledger::ShortId& refund,
+                 const ledger::ShortId& event, std::int64_t amount_minor) {
+  (void)post_income(year, exchange, [&] {
+    [[maybe_unused]] const auto refunded =
+        year.posted.give_back(bytes_of(refund), bytes_of(event), amount_minor);
+    assert(refunded && "what is left of the event is more");
+  });
+  account(year, buyer.oid, exchange) += amount_minor;
+  year.truth.refunded_minor += amount_minor;
+  ++year.truth.counts["refunds"];
+}
+
+GeneratedSale sell_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
+                           const GeneratedOrganisation& buyer) {
+  const std::int64_t price_minor = product.regular_price_minor();
+  Trade made{&product, &buyer, {}, {price_minor}, OpenStep::kAcceptance};
+  const ledger::ShortId order = object_of(place_order(year, product, buyer, price_minor, DealControl::kNone));
+  proto::Order accept;
+  accept.mutable_accept()->set_order(bytes_of(order));
+  year.diary.write(16, accept, {&seller_of(made).cdo()});
+  made.contract = object_of(
+      year.diary.write(17, contract_body(year, product, order, made.milestones),
+                       {&seller_of(made).officer(), &buyer.officer(), &product.exchange->officer()}));
+  pay_in(year, buyer, *product.exchange, price_minor);
+  year.diary.write(19, hold_body(year, made, 0), money_keys(buyer));
+  account(year, buyer.oid, *product.exchange) -= price_minor;
+  deliver(year, made, 0);
+  year.diary.write(22, accept_body(made, 0, 16), {&buyer.officer()});
+  return write_settlement(year, made, 0, year.diary.now_s());
 }
 
 }  // namespace circula::cli

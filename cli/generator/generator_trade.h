@@ -27,4 +27,19 @@ ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisatio
 // Any listed product to any buyer, if one fits the total; says whether the deal was made.
 bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor);
 
+struct GeneratedSale {
+  ledger::ShortId contract{}, event{};
+  std::int64_t sellers_minor = 0;
+};
+// Sells one unit, from the order to the settlement, today and without drawing from the year's random numbers.
+GeneratedSale sell_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
+                           const GeneratedOrganisation& buyer);
+// A payout and the bank's confirmation.
+void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
+             const GeneratedOrganisation& exchange, std::int64_t amount_minor);
+// Books a refund in the truth, assuming that every payee has the money.
+void post_refund(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
+                 const GeneratedOrganisation& buyer, const ledger::ShortId& refund,
+                 const ledger::ShortId& event, std::int64_t amount_minor);
+
 }  // namespace circula::cli

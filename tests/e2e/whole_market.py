@@ -132,6 +132,7 @@ class Market:
         self.submit("bank", "funds-in", "@buyer", "--exchange", "@exchange-a", "--amount", "20000.00", "--reference",
                     "T-1", "--value-date", "2020-01-01")
         self.perform(contract, "10000.00")
+        self.arbitrate(contract)
         now = re.sub(r"\.\d+", "", self.run("provider", "clock")["ledger_time"])
         reported = self.agree(["provider", "buyer"], "contract", self.file({"report": {
             "seller": "@provider", "buyer": "@buyer", "product": product, "signed_at": now, "currency": "CNY",
@@ -146,6 +147,22 @@ class Market:
         self.submit("vendor-b", "payout", "order", "--exchange", "@exchange-a", "--amount", "1.00", "--account",
                     "ICBC 4711")
         return asset, agreement
+
+    def arbitrate(self, contract):
+        """A frozen payee cannot return its part of a ruling's refund, and the buyer waives the claim."""
+        paper = self.file("evidence")
+        dispute = self.submit("buyer", "dispute", "open", contract, "--ground", "quality", "--price", "0.00",
+                              "--evidence", paper)
+        freeze = self.submit("regulator", "freeze", "@vendor-b", "--reason", "an inquiry", "--document", paper)
+        self.submit("arbitrator", "dispute", "rule", dispute, "--price", "7500.00", "--document", paper)
+        waiver = self.submit("buyer", "dispute", "waive", "@vendor-b", "--exchange", "@exchange-a", "--amount", "735.00")
+        self.submit("regulator", "unfreeze", freeze, "--reason", "inquiry closed")
+        statement = ["statement", "--account", "--kind", "due", "--exchange", "@exchange-a"]
+        line = self.run("buyer", *statement)["lines"][-1]
+        assert (line["counter"], line["amount_minor"]) == (f"waiver/{waiver}", "-73500"), line
+        journal = self.directory / "waived.journal"
+        self.text("buyer", *statement, "-o", journal)
+        assert "expenses:waivers  735.00 CNY" in journal.read_text()
 
     def perform(self, contract, amount):
         self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")

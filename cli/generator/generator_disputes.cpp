@@ -1,0 +1,116 @@
+#include "cli/generator/generator_disputes.h"
+
+#include <memory>
+
+#include "cli/generator/generator_trade.h"
+#include "ledger/disputes/dispute.h"
+
+namespace circula::cli {
+namespace {
+
+namespace proto = ledger::proto;
+using ledger::ShortId;
+
+constexpr SampleProduct kDisputedSample = {
+    {"Container dwell times", "集装箱堆存时长"},
+    proto::PRODUCT_KIND_DATASET,
+    proto::PRODUCT_UNIT_MONTH,
+    10'000,
+    1,
+    {"Time from discharge to collection, by terminal.", "各码头集装箱自卸船至提箱的时长。"},
+    {"Dwell time", "堆存时长"}};
+
+// Each public function is one day of the story. The broker shares the revenue, and has no other income.
+class DisputeStory {
+ public:
+  explicit DisputeStory(GeneratorYearPlan& year) : year_(year) {}
+
+  void list() {
+    product_.sample = &kDisputedSample;
+    product_.exchange = &exchange_;
+    product_.item.applicant = &seller_;
+    product_.item.portfolio = kProviderPortfolio;
+    proto::PercentStep& fee = *product_.item.terms.add_steps()->mutable_percent();
+    fee.set_payee(exchange_.oid);
+    fee.set_rate_ppm(20'000);
+    fee.set_base(proto::SHARE_BASE_GROSS);
+    proto::SplitStep& split = *product_.item.terms.add_steps()->mutable_split();
+    for (const GeneratedOrganisation* party : {&seller_, &broker_}) {
+      auto& payee = *split.add_payees();
+      payee.set_party(party->oid);
+      payee.set_share_ppm(party == &seller_ ? 700'000 : 300'000);
+    }
+    product_.item.terms.set_rounding(proto::ROUNDING_LARGEST_REMAINDER);
+    list_story_product(year_, product_, {"Terminal gate logs", "码头闸口记录"});
+  }
+
+  void sell() {
+    pending_ = sell_at_once(year_, product_, year_.member("merchant"));
+    ruled_ = sell_at_once(year_, product_, buyer_);
+    pay_out(year_, broker_, exchange_, year_.truth.accounts[{broker_.oid, exchange_.oid}]);
+  }
+
+  void open_first() { open(ruled_, buyer_, "ruled"); }
+  void open_second() { open(pending_, year_.member("merchant"), "disputed"); }
+
+  void reply() {
+    proto::Dispute body;
+    body.mutable_reply()->set_dispute(bytes_of(dispute_));
+    *body.mutable_reply()->mutable_evidence() = generated_digest("logs");
+    year_.diary.write(ledger::kRecordDispute, body, {&seller_.officer()});
+  }
+
+  void rule() {
+    constexpr std::int64_t kRefundMinor = 250'000;
+    proto::Dispute body;
+    body.mutable_rule()->set_dispute(bytes_of(dispute_));
+    body.mutable_rule()->set_price_minor(product_.price_minor - kRefundMinor);
+    *body.mutable_rule()->mutable_document() = generated_digest("award");
+    const crypto::Digest record =
+        year_.diary.write(ledger::kRecordDispute, body, {&year_.member("arbitrator").officer()});
+    post_refund(year_, exchange_, buyer_, object_of(record), ruled_.event, kRefundMinor);
+    // The broker's negative balance is a claim, which the buyer has not received.
+    auto& accounts = year_.truth.accounts;
+    accounts[{buyer_.oid, exchange_.oid}] += std::exchange(accounts[{broker_.oid, exchange_.oid}], 0);
+  }
+
+ private:
+  void open(const GeneratedSale& sale, const GeneratedOrganisation& claimant, const char* label) {
+    proto::Dispute body;
+    proto::DisputeOpen& claim = *body.mutable_open();
+    claim.set_contract(bytes_of(sale.contract));
+    claim.set_milestone(1);
+    claim.set_ground(proto::DISPUTE_GROUND_QUALITY);
+    claim.set_price_minor(600'000);
+    *claim.mutable_evidence() = generated_digest("tests");
+    dispute_ = object_of(year_.diary.write(ledger::kRecordDispute, body, {&claimant.officer()}));
+    year_.truth.labels[label].push_back(ledger::dispute_key(dispute_));
+  }
+
+  GeneratorYearPlan& year_;
+  const GeneratedOrganisation& exchange_ = year_.member("exchange-a");
+  const GeneratedOrganisation& seller_ = year_.member("provider");
+  const GeneratedOrganisation& buyer_ = year_.member("buyer");
+  const GeneratedOrganisation& broker_ = year_.member("broker");
+  GeneratedProduct product_;
+  GeneratedSale ruled_, pending_;
+  ShortId dispute_{};  // the newest
+};
+
+}  // namespace
+
+void plan_disputes(GeneratorYearPlan& year) {
+  const auto story = std::make_shared<DisputeStory>(year);
+  const auto on_day = [&](std::int64_t day, void (DisputeStory::*step)()) {
+    year.at_day(day, [story, step] { (*story.*step)(); });
+  };
+  on_day(270, &DisputeStory::list);
+  on_day(333, &DisputeStory::sell);
+  on_day(340, &DisputeStory::open_first);
+  on_day(347, &DisputeStory::reply);
+  on_day(357, &DisputeStory::rule);
+  on_day(361, &DisputeStory::open_second);
+  on_day(368, &DisputeStory::reply);
+}
+
+}  // namespace circula::cli
