@@ -3,6 +3,7 @@
 #include "ledger/attestations/assessments.h"
 #include "ledger/attestations/renewal.h"
 #include "ledger/duties/erasure.h"
+#include "ledger/operations/operation_year.h"
 #include "ledger/security/exports.h"
 #include "ledger/security/personal_data.h"
 #include "ledger/security/risk.h"
@@ -15,7 +16,7 @@ constexpr const AttestationRule* kAttestationRules[] = {
     &kCredentialRule, &kCdoRule,        &kConformityRule,       &kQualityRule,
     &kComplianceRule, &kValuationRule,  &kDeidentificationRule, &kBasisRule,
     &kRiskRule,       &kYearlyRiskRule, &kExportRule,           &kErasureRule,
-    &kUseRule,
+    &kUseRule,        &kYearReportRule,
 };
 
 Result<void> attest_any_kind(Execution& execution, const proto::Attest& body) {

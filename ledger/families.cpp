@@ -47,6 +47,8 @@
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_recovery.h"
 #include "ledger/money/payout_request.h"
+#include "ledger/operations/operation.h"
+#include "ledger/operations/public_data.h"
 #include "ledger/pledges/encumbrance.h"
 #include "ledger/pledges/pledge.h"
 #include "ledger/security/security.h"
@@ -116,6 +118,8 @@ constexpr std::pair<const Family*, Feature> kLaterFamilies[] = {
     {&kDisputeFamily, Feature::kDisputes},
     {&kClearingFamily, Feature::kClearing},
     {&kShareFamily, Feature::kSharing},
+    {&kOperationFamily, Feature::kOperations},
+    {&kPublicDataFamily, Feature::kOperations},
 };
 
 template <std::uint16_t version>

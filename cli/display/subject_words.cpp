@@ -154,6 +154,8 @@ std::string subject_text(const ledger::SubjectKey& subject, const NameOf& name_o
       return name_of(parts[1]);
     case SubjectKind::kRight:
       return right_text(parts[2].front(), name_of(object));
+    case SubjectKind::kOperated:
+      return tr("Authorised operation of {}", name_of(object));
     case SubjectKind::kPledged:
       return tr("Pledges of {}", name_of(object));
     case SubjectKind::kPosition:

@@ -29,6 +29,7 @@ Result<void> set_attested_target(Making& making) {
   attested_scope(making)[id.starts_with("lc-")   ? "licence"
                          : id.starts_with("gr-") ? "grant"
                          : id.starts_with("sh-") ? "share"
+                         : id.starts_with("op-") ? "operation_id"
                                                  : "subject"] = id;
   return {};
 }
@@ -155,6 +156,7 @@ constexpr Field kAttestRevokeFields[] = {
     derived("/scope.licence"),
     derived("/scope.grant"),
     derived("/scope.share"),
+    derived("/scope.operation_id"),
     kAttestedVersion,
     {"--for", "ACTIVITY", "Activity of a credential", "/scope.activity"},
     {"--standard", "CODE", "Standard of a conformity assessment", "/scope.standard", Form::kName},

@@ -66,8 +66,11 @@ Result<Value> share_value(Names& names, std::string_view option, const std::stri
   return Value{{"oid", oid}, {"ppm", *ppm}};
 }
 
-// "order" of "sign.order".
-std::string_view last_part(std::string_view path) { return path.substr(path.find_last_of("./") + 1); }
+// "order" for "sign.order", and "operation" for "operation_id".
+std::string_view last_part(std::string_view path) {
+  if (path.ends_with("_id")) path.remove_suffix(3);
+  return path.substr(path.find_last_of("./") + 1);
+}
 
 // Of an option with one text.
 Result<Value> one_value(const Field& field, const EnumDescriptor* type, const Arguments& arguments,

@@ -6,6 +6,7 @@
 #include <limits>
 #include <set>
 
+#include "cli/client/chain_feature.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
@@ -192,9 +193,7 @@ Result<void> put_budget(Making& making, const boost::json::object& listing) {
   CIRCULA_TRY(at_most_one(making.arguments, {"--budget", "--total", "--total-minor"}));
   const bool has_tariff = text_at(listing, "model") == "tiered";
   if (!making.arguments.has("budget")) {
-    if (!has_tariff || making.body.contains("total_minor") ||
-        ledger::is_public_purpose(text_at(making.body, "purpose")))
-      return {};
+    if (!has_tariff || making.body.contains("total_minor")) return {};
     return error(Code::E_USAGE, "the listing charges per call; specify a budget, such as --budget 1500.00");
   }
   if (!has_tariff) return error(Code::E_USAGE, "--budget applies only to a listing with a tariff");
@@ -203,9 +202,20 @@ Result<void> put_budget(Making& making, const boost::json::object& listing) {
   return {};
 }
 
+Result<bool> is_free_public_order(Making& making, const boost::json::object& listing) {
+  if (!ledger::is_public_purpose(text_at(making.body, "purpose"))) return false;
+  CIRCULA_TRY(const bool possible, chain_has(making.names, ledger::Feature::kOperations));
+  if (!possible) return false;
+  const auto operated = making.names.fields("operated/" + text_at(listing, "product"));
+  if (!operated && operated.error().code != Code::E_NOT_FOUND) return operated.error();
+  return operated.has_value();
+}
+
 // What the order is placed at: the present price, or what the buyer says that it saw.
 Result<void> put_price(Making& making) {
   CIRCULA_TRY(const auto listing, making.names.fields("listing/" + text_at(making.body, "listing")));
+  CIRCULA_TRY(const bool is_free, is_free_public_order(making, listing));
+  if (is_free) making.body.emplace("total_minor", 0);
   CIRCULA_TRY(put_budget(making, listing));
   std::uint64_t total = 0;
   if (__builtin_mul_overflow(number_at(listing, "price_minor"), number_at(making.body, "quantity"), &total) ||

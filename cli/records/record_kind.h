@@ -84,6 +84,7 @@ struct KindGroup {
 [[nodiscard]] KindGroup pledge_kinds();
 [[nodiscard]] KindGroup share_kinds();
 [[nodiscard]] KindGroup market_kinds();
+[[nodiscard]] KindGroup operation_kinds();
 [[nodiscard]] KindGroup order_kinds();
 [[nodiscard]] KindGroup trade_kinds();
 [[nodiscard]] KindGroup metering_kinds();

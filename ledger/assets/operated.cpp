@@ -15,16 +15,18 @@ constexpr int kOperationProductsMax = 256;
 
 // Returns the operation's id, or an empty string if no input is a resource of one.
 Result<std::string> operation_of_inputs(Execution& execution, const std::string& maker,
-                                        const proto::ProductDescription& description, const std::string& field) {
+                                        const proto::ProductDescription& description,
+                                        const std::string& field) {
   std::string found;
   for (const proto::ProductInput& input : description.inputs()) {
     const auto resource = operated_title(execution, short_id(input.subject()));
     if (!resource) continue;
     const auto row = std::ranges::find(resource->operators(), maker, &proto::ResourceOperator::operator_);
     if (row == resource->operators().end()) continue;
-    if (!found.empty() && found != row->operation())
-      return error(Code::E_PUBLIC_ASSET, "a product cannot combine the resources of different operations", field);
-    found = row->operation();
+    if (!found.empty() && found != row->operation_id())
+      return error(Code::E_PUBLIC_ASSET, "a product cannot combine the resources of different operations",
+                   field);
+    found = row->operation_id();
   }
   return found;
 }
@@ -33,13 +35,14 @@ Result<void> add_operated_product(Execution& execution, const std::string& id, c
                                   proto::ProductUnit unit, const std::string& field) {
   proto::OperationState operation = operation_of(execution, id);
   if (operation.products_size() >= kOperationProductsMax)
-    return error(Code::E_LIMIT, fmt::format("an operation can have at most {} products", kOperationProductsMax), field);
+    return error(Code::E_LIMIT,
+                 fmt::format("an operation can have at most {} products", kOperationProductsMax), field);
   proto::OperationProductAdded added;
   added.set_product(std::string(product.text()));
   operation.add_products(added.product());
   execution.change(operation_key(short_id(id)), kEffectOperationProduct, added, operation);
   proto::OperatedState operated;
-  operated.set_operation(id);
+  operated.set_operation_id(id);
   operated.set_unit(unit);
   operated.set_currency(operation.currency());
   execution.change(operated_key(product), kEffectOperated, operated, operated);
@@ -55,7 +58,7 @@ std::optional<proto::OperatedState> operated_title(Execution& execution, const S
 
 std::optional<proto::OperatedState> operated_product(Execution& execution, const ShortId& title) {
   auto operated = operated_title(execution, title);
-  if (operated && operated->operation().empty()) operated.reset();
+  if (operated && operated->operation_id().empty()) operated.reset();
   return operated;
 }
 
@@ -67,7 +70,7 @@ proto::OperationYearState operation_year_of(Execution& execution, const std::str
   if (auto stored = execution.read<proto::OperationYearState>(operation_year_key(short_id(id), year)))
     return *std::move(stored);
   proto::OperationYearState state;
-  state.set_operation(id);
+  state.set_operation_id(id);
   state.set_year(year);
   state.set_currency(operation_of(execution, id).currency());
   return state;
@@ -83,27 +86,29 @@ Result<void> assign_to_operation(Execution& execution, const ShortId& product, s
     return add_operated_product(execution, operation, product, description.unit(), inputs);
   }
   const auto operated = operated_title(execution, product);
-  if (!operation.empty() && (!operated || operated->operation() != operation))
+  if (!operation.empty() && (!operated || operated->operation_id() != operation))
     return error(Code::E_PUBLIC_ASSET,
                  fmt::format("the product does not belong to {}; register a new product to use its resources",
                              object_text(ObjectKind::kOperation, short_id(operation))),
                  inputs);
   if (!operated || operated->unit() == description.unit()) return {};
-  return error(Code::E_PRICE_GUIDE, "the unit of sale cannot change, because the price cap refers to it", field + ".unit");
+  return error(Code::E_PRICE_GUIDE, "the unit of sale cannot change, because the price cap refers to it",
+               field + ".unit");
 }
 
-Result<void> check_operation_currency(Execution& execution, const ShortId& product, const std::string& currency,
-                                      const std::string& field) {
+Result<void> check_operation_currency(Execution& execution, const ShortId& product,
+                                      const std::string& currency, const std::string& field) {
   const auto operated = operated_product(execution, product);
   if (!operated || operated->currency() == currency) return {};
-  return error(Code::E_CURRENCY, fmt::format("the currency must be {}, as in the operation", operated->currency()), field);
+  return error(Code::E_CURRENCY,
+               fmt::format("the currency must be {}, as in the operation", operated->currency()), field);
 }
 
 void count_operation_income(Execution& execution, const ShortId& product, std::int64_t amount_minor) {
   const auto operated = operated_product(execution, product);
   if (!operated) return;
   const auto year = static_cast<std::uint32_t>(civil_date(day_of(execution.time_s())).year);
-  proto::OperationYearState state = operation_year_of(execution, operated->operation(), year);
+  proto::OperationYearState state = operation_year_of(execution, operated->operation_id(), year);
   // The totals saturate, because a refusal would strand the buyer's money.
   if (amount_minor > 0) {
     state.set_settled_minor(std::min(state.settled_minor() + amount_minor, kAmountMax));
@@ -114,7 +119,8 @@ void count_operation_income(Execution& execution, const ShortId& product, std::i
   income.set_product(std::string(product.text()));
   income.set_currency(state.currency());
   income.set_amount_minor(amount_minor);
-  execution.change(operation_year_key(short_id(state.operation()), year), kEffectOperationIncome, income, state);
+  execution.change(operation_year_key(short_id(state.operation_id()), year), kEffectOperationIncome, income,
+                   state);
 }
 
 }  // namespace circula::ledger

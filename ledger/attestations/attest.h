@@ -20,7 +20,7 @@ inline constexpr ScopeFields kScopeTitle = 1U << proto::AttestationScope::kSubje
 inline constexpr ScopeFields kScopeOrganisation = 1U << proto::AttestationScope::kOrganisationFieldNumber;
 inline constexpr ScopeFields kScopeLicence = 1U << proto::AttestationScope::kLicenceFieldNumber;
 inline constexpr ScopeFields kScopeGrant = 1U << proto::AttestationScope::kGrantFieldNumber;
-inline constexpr ScopeFields kScopeOperation = 1U << proto::AttestationScope::kOperationFieldNumber;
+inline constexpr ScopeFields kScopeOperation = 1U << proto::AttestationScope::kOperationIdFieldNumber;
 // Required for a product, and forbidden for an asset.
 inline constexpr ScopeFields kScopeVersion = 1U << proto::AttestationScope::kVersionFieldNumber;
 inline constexpr ScopeFields kScopeStandard = 1U << proto::AttestationScope::kStandardFieldNumber;

@@ -116,7 +116,7 @@ SubjectKey attested_key(proto::AttestationKind kind, const proto::AttestationSco
   SubjectKey key(row_of(is_public ? SubjectKind::kAttestation : SubjectKind::kFiling).prefix);
   for (const std::string& part :
        {hex(scope.subject()), scope.organisation(), hex(scope.licence()), hex(scope.grant()),
-        hex(scope.operation()), hex(scope.share()), attestation_name(kind), decimal(scope.version()),
+        hex(scope.operation_id()), hex(scope.share()), attestation_name(kind), decimal(scope.version()),
         standard_in_key(scope.standard()), activity_name(scope.activity()), decimal(scope.year()),
         scope.client(), scope.recipient(), hex(scope.reg_order()), hex(scope.asset())}) {
     if (!part.empty()) key_parts::append(key, part);

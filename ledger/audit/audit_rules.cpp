@@ -17,6 +17,7 @@
 #include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
 #include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_operations.h"
 #include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/audit/audit_seizures.h"
@@ -173,6 +174,7 @@ AuditRules audit_rules() {
   rules.push_back(make_pledges_rule());
   rules.push_back(make_sharing_rule());
   rules.push_back(make_clearing_rule());
+  rules.push_back(make_operations_rule());
   return rules;
 }
 

@@ -22,8 +22,8 @@ namespace circula::ledger {
 namespace {
 
 constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 25, 29, 30};
-constexpr std::uint32_t kTypesWithGrade[] = {6,  7,  8,  11, 12, 13, 14, 15, 16,
-                                             17, 19, 20, 21, 22, 23, 24, 25, 31};
+constexpr std::uint32_t kTypesWithGrade[] = {6,  7,  8,  11, 12, 13, 14, 15, 16, 17,
+                                             19, 20, 21, 22, 23, 24, 25, 31, 32};
 
 struct StakeItem {
   std::string title = {};  // 16 bytes, or empty

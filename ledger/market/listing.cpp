@@ -255,7 +255,6 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body, const pr
   if (!shared) return shared.error();
   if (auto good = check_accounts(execution, state, *shared, "list.exchange"); !good) return good;
   if (auto good = check_only_one(execution, state); !good) return good;
-  CIRCULA_TRY(check_operated_listing(execution, state, "list.price_minor"));
 
   proto::ListingOpened effect;
   *effect.mutable_offer() = body;
@@ -269,7 +268,8 @@ Result<void> list(Execution& execution, const proto::ListingOpen& body, const pr
   take_unique(execution, live_key(state), key);
   count_live(execution, state, 1);
   if (tariff != nullptr) write_tariff(execution, execution.new_id(), 1, state.currency(), *tariff);
-  return {};
+  return check_operated_listing(execution, execution.new_id(), state,
+                                tariff != nullptr ? "list.tariff" : "list.price_minor");
 }
 
 Result<void> price(Execution& execution, const proto::ListingPrice& body) {
@@ -279,7 +279,7 @@ Result<void> price(Execution& execution, const proto::ListingPrice& body) {
     return error(Code::E_DUPLICATE, "the listing already has this price", "price.price_minor");
   listing.set_price_minor(body.price_minor());
   write_next_price(execution, short_id(body.listing()), listing);
-  return check_operated_listing(execution, listing, "price.price_minor");
+  return check_operated_listing(execution, short_id(body.listing()), listing, "price.price_minor");
 }
 
 Result<void> suspend(Execution& execution, const proto::ListingSuspend& body) {
@@ -312,7 +312,7 @@ Result<void> resume(Execution& execution, const proto::ListingResume& body) {
       check_agreement(execution, *listing, std::max(listing->from_s(), execution.time_s()), "resume.listing");
   if (!shared) return shared.error();
   if (auto good = check_accounts(execution, *listing, *shared, "resume.listing"); !good) return good;
-  CIRCULA_TRY(check_operated_listing(execution, *listing, "resume.listing"));
+  CIRCULA_TRY(check_operated_listing(execution, short_id(body.listing()), *listing, "resume.listing"));
   write_status(execution, listing_key(short_id(body.listing())), *std::move(listing),
                proto::LISTING_STATUS_LISTED, execution.author_oid(), {});
   return {};
@@ -403,7 +403,7 @@ Result<void> change_tariff(Execution& execution, const std::string& id, const pr
     return error(Code::E_DUPLICATE, "the listing already has this price", "price.tariff");
   write_next_price(execution, short_id(id), listing);
   write_tariff(execution, short_id(id), listing.price_version(), listing.currency(), tariff);
-  return check_operated_listing(execution, listing, "price.tariff");
+  return check_operated_listing(execution, short_id(id), listing, "price.tariff");
 }
 
 Result<proto::ListingState> listing_to_change(Execution& execution, const std::string& id,

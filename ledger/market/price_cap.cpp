@@ -4,16 +4,18 @@
 #include <algorithm>
 
 #include "crypto/try.h"
-#include "ledger/values/amount_text.h"
-#include "ledger/values/apportion.h"
+#include "ledger/market/tariff.h"
+#include "ledger/values/unit_price.h"
 
 namespace circula::ledger {
 namespace {
 
-Result<void> check_price_cap(Execution& execution, const proto::OperatedState& operated,
+Result<void> check_price_cap(Execution& execution, const proto::OperatedState& operated, const ShortId& id,
                              const proto::ListingState& listing, const std::string& field) {
-  if (Wide{listing.price_minor()} * kWholePpm <= operated.price_cap_micros()) return {};
-  const std::string department = operation_of(execution, operated.operation()).department();
+  const auto tariff = tariff_of(execution, id, listing.price_version());
+  const Wide micros = tariff ? highest_price_micros(*tariff) : Wide{listing.price_minor()} * kMicrosPerMinor;
+  if (micros <= operated.price_cap_micros()) return {};
+  const std::string department = operation_of(execution, operated.operation_id()).department();
   if (operated.capped_at_s() == 0)
     return error(
         Code::E_PRICE_GUIDE,
@@ -22,7 +24,7 @@ Result<void> check_price_cap(Execution& execution, const proto::OperatedState& o
   return error(
       Code::E_PRICE_GUIDE,
       fmt::format("the unit price exceeds the cap of {}; the seller must lower it, or {} must raise the cap",
-                  amount_text(operated.price_cap_micros() / kWholePpm, operated.currency()), department),
+                  unit_price_text(operated.price_cap_micros(), operated.currency()), department),
       field);
 }
 
@@ -39,27 +41,27 @@ Result<void> check_operation_purpose(const proto::OperationState& operation, con
       field);
 }
 
-Result<void> check_operated_listing(Execution& execution, const proto::ListingState& listing,
-                                    const std::string& field) {
+Result<void> check_operated_listing(Execution& execution, const ShortId& id,
+                                    const proto::ListingState& listing, const std::string& field) {
   const auto operated = operated_product(execution, short_id(listing.product()));
   if (!operated) return {};
   CIRCULA_TRY(
       check_operation_currency(execution, short_id(listing.product()), listing.currency(), "list.currency"));
-  const proto::OperationState operation = operation_of(execution, operated->operation());
+  const proto::OperationState operation = operation_of(execution, operated->operation_id());
   for (const std::string& purpose : listing.purposes()) {
     CIRCULA_TRY(check_operation_purpose(operation, purpose, "list.purposes"));
   }
-  return check_price_cap(execution, *operated, listing, field);
+  return check_price_cap(execution, *operated, id, listing, field);
 }
 
 Result<void> apply_operation_terms(Execution& execution, const proto::OrderPlace& order,
                                    proto::ListingState& listing) {
   const auto operated = operated_product(execution, short_id(listing.product()));
   if (!operated) return {};
-  CIRCULA_TRY(check_operation_purpose(operation_of(execution, operated->operation()), order.purpose(),
+  CIRCULA_TRY(check_operation_purpose(operation_of(execution, operated->operation_id()), order.purpose(),
                                       "place.purpose"));
   if (!is_public_purpose(order.purpose()))
-    return check_price_cap(execution, *operated, listing, "place.listing");
+    return check_price_cap(execution, *operated, short_id(order.listing()), listing, "place.listing");
   if (order.total_minor() != 0)
     return error(
         Code::E_AMOUNT,

@@ -16,8 +16,9 @@ namespace circula::ledger {
 [[nodiscard]] Result<void> check_operation_purpose(const proto::OperationState& operation,
                                                    const std::string& purpose, const std::string& field);
 
-// Checks the listing's currency, purposes and price against its product's operation.
-[[nodiscard]] Result<void> check_operated_listing(Execution& execution, const proto::ListingState& listing,
+// Checks the listing's currency, purposes and price against its product's operation. Any tariff must already be stored.
+[[nodiscard]] Result<void> check_operated_listing(Execution& execution, const ShortId& id,
+                                                  const proto::ListingState& listing,
                                                   const std::string& field);
 
 // Checks a purchase order against the operation. For a public purpose, makes `listing` a free offer; the caller must not

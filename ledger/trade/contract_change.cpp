@@ -72,8 +72,7 @@ Result<void> check_more(Execution& execution, const LiveContract& live) {
                               licence->product_version(), "amend.contract"));
   CIRCULA_TRY(permit_licensed_sale(execution, *licence, "amend.contract"));
   // Without a tariff, a higher total for the ordered quantity is a higher unit price.
-  if (contract.milestones(0).trigger() != proto::MILESTONE_TRIGGER_USAGE &&
-      operated_product(execution, short_id(contract.product())))
+  if (!is_metered(contract.milestones(0)) && operated_product(execution, short_id(contract.product())))
     return error(Code::E_PRICE_GUIDE,
                  "the total cannot increase because the product has a price cap; place a new purchase order",
                  "amend.total_minor");

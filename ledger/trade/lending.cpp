@@ -218,6 +218,12 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   return {};
 }
 
+Result<void> grant_directly(Execution& execution, const proto::LicenceGrant& body) {
+  CIRCULA_TRY(grant(execution, body));
+  const auto granted = execution.read<proto::GrantState>(grant_key(execution.new_id()));
+  return execution.permit(Action::kLendDirect, Target::title(short_id(granted->subject())), "grant.subject");
+}
+
 // --- Ending
 
 Result<void> require_side(Execution& execution, const proto::GrantState& state, const Registered& subject) {
@@ -238,26 +244,16 @@ Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
   const auto subject = find_registered(execution, state->subject(), "revoke.grant");
   if (!subject) return subject.error();
   if (auto signed_by = require_side(execution, *state, *subject); !signed_by) return signed_by;
-  if (state->ended_at_s() != 0 || execution.time_s() >= state->terms().to_s())
+  if (!is_grant_running(execution, body.grant()))
     return error(Code::E_STATE, "the licence has ended", "revoke.grant");
-  proto::TitleState title = title_of(execution, *subject);
-  for (const std::string& id : take_back(execution, title, body.grant())) {
-    const SubjectKey key = grant_key(short_id(id));
-    auto ended = execution.read<proto::GrantState>(key);
-    assert(ended && "what is lent stands on its own subject");
-    ended->set_ended_at_s(execution.time_s());
-    ended->set_ended_by(execution.author_oid());
-    ended->set_ended_because(body.reason());
-    execution.change(key, kEffectGrant, *ended, *ended);
-  }
-  write_title(execution, subject->id(), kEffectTitleLent, title);
+  revoke_standalone_licence(execution, *subject, body.grant(), body.reason());
   return {};
 }
 
 Result<void> apply_licence(Execution& execution, const proto::Licence& body) {
   switch (body.op_case()) {
     case proto::Licence::kGrant:
-      return grant(execution, body.grant());
+      return grant_directly(execution, body.grant());
     case proto::Licence::kRevoke:
       return revoke(execution, body.revoke());
     case proto::Licence::OP_NOT_SET:
@@ -274,5 +270,29 @@ constexpr SubjectFields kLendingSubjects[] = {
 }  // namespace
 
 const Family kLendingFamily = {"lending", kLendingRecords, kLendingEffects, kLendingSubjects, {}};
+
+Result<void> grant_standalone_licence(Execution& execution, const proto::LicenceGrant& body) {
+  return grant(execution, body);
+}
+
+bool is_grant_running(Execution& execution, const std::string& licence) {
+  const auto state = execution.read<proto::GrantState>(grant_key(short_id(licence)));
+  return state && state->ended_at_s() == 0 && execution.time_s() < state->terms().to_s();
+}
+
+void revoke_standalone_licence(Execution& execution, const Registered& subject, const std::string& licence,
+                               const std::string& reason) {
+  proto::TitleState title = title_of(execution, subject);
+  for (const std::string& id : take_back(execution, title, licence)) {
+    const SubjectKey key = grant_key(short_id(id));
+    auto ended = execution.read<proto::GrantState>(key);
+    assert(ended && "what is lent stands on its own subject");
+    ended->set_ended_at_s(execution.time_s());
+    ended->set_ended_by(execution.author_oid());
+    ended->set_ended_because(reason);
+    execution.change(key, kEffectGrant, *ended, *ended);
+  }
+  write_title(execution, subject.id(), kEffectTitleLent, title);
+}
 
 }  // namespace circula::ledger

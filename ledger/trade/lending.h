@@ -8,6 +8,7 @@
 // (I23); 3. when one ends before its time, all that was passed on from it ends with it.
 #pragma once
 
+#include "ledger/assets/registered.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/state/registry.h"
 #include "ledger/trade/lending.pb.h"
@@ -15,5 +16,13 @@
 namespace circula::ledger {
 
 extern const Family kLendingFamily;
+
+// Creates grant/<the record's id>, with all checks of LICENCE except the guards of Action::kLendDirect.
+[[nodiscard]] Result<void> grant_standalone_licence(Execution& execution, const proto::LicenceGrant& body);
+// Whether the licence has neither expired nor been revoked.
+[[nodiscard]] bool is_grant_running(Execution& execution, const std::string& licence);
+// Also ends its sublicences. Checks no signature. REQUIRES: is_grant_running().
+void revoke_standalone_licence(Execution& execution, const Registered& subject, const std::string& licence,
+                               const std::string& reason);
 
 }  // namespace circula::ledger

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crypto/encoding.h"
+#include "ledger/assets/operated.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/clearing/clearing.pb.h"
@@ -204,6 +205,12 @@ SubjectKey event_of_bill(const Backend& backend, const SubjectKey& key) {
   return event.empty() ? SubjectKey() : ledger::event_key(ledger::short_id(event));
 }
 
+// The department and the operator can also prove that a year has no income or report.
+void add_operation_parties(const Backend& backend, const SubjectKey& key, Oids& found) {
+  const auto operation = read<ledger::proto::OperationState>(backend, ledger::operation_key(part(key, 1)));
+  if (operation) found.insert({operation->department(), operation->operator_()});
+}
+
 bool runs_node(const ledger::proto::Configuration& configuration, const std::string& oid) {
   return std::any_of(configuration.members().begin(), configuration.members().end(),
                      [&](const ledger::proto::Member& member) { return member.oid() == oid; });
@@ -262,6 +269,9 @@ Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
   Oids found;
   const ledger::SubjectKindRow& row = ledger::row_of(ledger::kind_of(key));
   if (row.kind == SubjectKind::kFiling) add_filing_parties(backend, key, found);
+  if (row.kind == SubjectKind::kOperationYear ||
+      (row.kind == SubjectKind::kFiling && part(key, 2) == "year_report"))
+    add_operation_parties(backend, key, found);
   switch (row.audience) {
     case Audience::kOwner:
       found.insert(part(key, 1 + row.forms.find('o')));

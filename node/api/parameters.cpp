@@ -32,7 +32,7 @@ bool is_attested(std::string_view kind) { return kind == "attestation" || kind =
 // What stands on assets and products alike.
 bool is_of_either(std::string_view kind) {
   return kind == "right" || kind == "title" || is_attested(kind) || kind == "unfrozen" || kind == "pledged" ||
-         kind == "protection";
+         kind == "protection" || kind == "operated";
 }
 
 // The whole hexadecimal digits that the first characters of a base32 id fix.
@@ -67,6 +67,7 @@ Result<std::string> object_part(const Backend& backend, std::string_view kind, s
   if (is_attested(kind) && text.starts_with("lc-")) kind = "licence";
   if (is_attested(kind) && text.starts_with("gr-")) kind = "grant";
   if (is_attested(kind) && text.starts_with("sh-")) kind = "share";
+  if (is_attested(kind) && text.starts_with("op-")) kind = "operation";
   if (is_of_either(kind) && text.starts_with("pd-")) kind = "product";
   const ObjectKind object = *ledger::object_of(kind);
   if (text.size() == 2 * ledger::ObjectId::kSize && is_lower_hex(text)) return std::string(text);
@@ -213,6 +214,7 @@ std::string display_id(const Backend& backend, const SubjectKey& key) {
   std::optional<ObjectKind> object = ledger::object_of(kind);
   if (!object || (is_attested(kind) && rest.find("/erasure") != std::string::npos)) return rest;
   if (kind == "filing" && rest.find("/use/") != std::string::npos) object = ObjectKind::kShare;
+  if (kind == "filing" && rest.find("/year_report/") != std::string::npos) object = ObjectKind::kOperation;
   const std::string first = rest.substr(0, rest.find('/'));
   if (is_of_either(kind)) {
     const auto product = backend.subject("product/" + first);

@@ -112,9 +112,10 @@ void propose_calendar(Turn& t, proto::CalendarChange& op) {
 void propose_parameter(Turn& t, proto::ParameterChange& op) {
   members_sign(t);
   if (const auto terms = t.world.chain.read<proto::Terms>(config_key("terms")); terms && t.one_in(2)) {
-    const bool is_compliance = t.one_in(4);
-    op.set_parameter(is_compliance ? "compliance_required" : "risk_required");
-    op.set_before((is_compliance ? terms->compliance_required() : terms->risk_required()) ? 1 : 0);
+    op.set_parameter(
+        t.one_of({"compliance_required", "operation_required", "risk_required", "risk_required"}));
+    const auto* field = proto::Terms::descriptor()->FindFieldByName(op.parameter());
+    op.set_before(proto::Terms::GetReflection()->GetBool(*terms, field) ? 1 : 0);
     op.set_after(1 - op.before());
     return;
   }

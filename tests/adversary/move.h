@@ -94,6 +94,7 @@ using Moves = std::vector<Move>;
 [[nodiscard]] Moves member_moves();
 [[nodiscard]] Moves control_moves();
 [[nodiscard]] Moves governance_moves();
+[[nodiscard]] Moves operation_moves();
 [[nodiscard]] Moves title_moves();
 [[nodiscard]] Moves attestation_moves();
 [[nodiscard]] Moves rights_moves();

@@ -33,6 +33,9 @@ const std::vector<Workflow> kWorkflows{
     kNewProduct + kSale,
     kLicensedProduct + kReportedDeal,
     kLicensedProduct + kSale,
+    kNewAsset + Workflow{"OPERATION authorise", "OPERATION add"} + kNewProduct +
+        Workflow{"OPERATION price_cap", "OPERATION revenue_cap"} + kSale + Workflow{"REFUND"},
+    {"OPERATION authorise", "OPERATION end", "ATTEST year_report"},
     kReportedDeal,
     kSale,
     kPurchase,

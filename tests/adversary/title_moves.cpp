@@ -11,6 +11,7 @@ proto::DataDigest known_content(Turn& t) {
 
 proto::AssetDescription some_data(Turn& t) {
   proto::AssetDescription data = asset_body(fmt::format("Data {}", t.world.serial())).description();
+  data.set_asset_class(proto::ASSET_CLASS_PUBLIC);  // matters only if the applicant is a department
   if (t.one_in(2) && t.cheats()) *data.mutable_content() = known_content(t);
   if (t.one_in(3)) {
     data.mutable_sources(0)->set_how(proto::SOURCE_KIND_DERIVED);

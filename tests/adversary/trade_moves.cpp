@@ -1,5 +1,6 @@
 // LISTING, ORDER, CONTRACT, HOLD, DELIVERY, USAGE, ACCEPTANCE and SETTLE.
 #include "ledger/agreements/agreement.pb.h"
+#include "ledger/assets/operated.pb.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/listing_details.pb.h"
 #include "ledger/market/order.pb.h"
@@ -72,6 +73,9 @@ void order_place(Turn& t, proto::OrderPlace& op) {
   op.set_quantity(1);
   op.set_total_minor(listing.model() == proto::PRICING_MODEL_TIERED ? t.amount() : listing.price_minor());
   op.set_open_until_s(t.in_days(60));
+  if (t.read<proto::OperatedState>("operated", listing.product()).operation_id().empty()) return;
+  op.set_purpose(t.one_in(4) ? "public-interest" : "research");
+  if (t.one_in(3)) op.clear_total_minor();
 }
 
 template <class Operation>

@@ -26,6 +26,7 @@ constexpr CodeVersions kCodeVersions[] = {
     {Code::E_STOPPED, 2},           {Code::E_EXPORT, 3},        {Code::E_ROUTE, 3},
     {Code::E_ASSESSOR_ROTATION, 3}, {Code::E_CRED, 3},          {Code::E_ASSESS_MISSING, 3},
     {Code::E_ENCUMBERED, 3},        {Code::E_DISPUTED, 3},      {Code::E_NOT_SHARED, 3},
+    {Code::E_PUBLIC_ASSET, 3},      {Code::E_PRICE_GUIDE, 3},   {Code::E_REDEVELOP, 3},
 };
 
 constexpr const char* kConfigurationCase = "block configuration";

@@ -59,6 +59,7 @@ class Market:
         self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
         self.assess(asset)
+        self.operate()
         self.recall(*self.sell_personal_data())
         self.dispute(asset)
         self.close_month(agreement)
@@ -163,6 +164,24 @@ class Market:
         journal = self.directory / "waived.journal"
         self.text("buyer", *statement, "-o", journal)
         assert "expenses:waivers  735.00 CNY" in journal.read_text()
+
+    def operate(self):
+        """An operation with a resource and a revenue cap, which ends and is reported on."""
+        document = ["--document", self.file("operation")]
+        for member, activity in ("@department", "department"), ("@merchant", "operator"):
+            self.submit("regulator", "attest", "credential", member, "--for", activity, *document)
+        asset = self.submit("department", "asset", "--title", "Permits", "--class", "public", "--content", self.file("permits"))
+        self.submit("registrar", "certify", "notice", asset)
+        self.submit("registrar", "certify", "issue", asset, "--valid-to", "2031-01-01", "--holders", "@department=1000000")
+        both = ["department", "merchant"]
+        operation = self.agree(both, "operation", "authorise", "@merchant", "--to", "2030-01-01", "--purposes", "credit", *document)
+        self.agree(both, "operation", "add", operation, asset)
+        self.submit("regulator", "operation", "revenue-cap", operation, "--year", 2026, "--cost", "100.00", "--yield-ppm", 17_400,
+                    "--margin-ppm", 60_000)
+        self.submit("department", "operation", "end", operation, "--reason", "agreement terminated")
+        self.submit("department", "attest", "year-report", operation, "--year", 2026, *document)
+        self.run("merchant", "show", f"filing/{operation}/year_report/2026")
+        self.submit("department", "attest", "revoke", "year-report", operation, "--year", 2026, "--reason", "wrong file")
 
     def perform(self, contract, amount):
         self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")

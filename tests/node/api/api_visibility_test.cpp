@@ -79,6 +79,7 @@ class ApiVisibility : public testing::ApiServer {
         {"pins", {hex + "/1", proof ? kEverybody : kNotThere}},
         {"payout_sums", {member + "/CNY", proof ? kParty : kPartyNotThere}},
         {"exports", {member + "/2026", proof ? kParty : kPartyNotThere}},
+        {"operation_year", {hex + "/2026", proof ? kNoPartyAbsence : kNoParty}},
         {"account",
          {"avail/" + member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
         {"bank", {chain.oid("exchange") + "/CNY", kEverybody}},

@@ -4,6 +4,7 @@
 #include "tests/ledger/attest_records.h"
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/operation_records.h"
 #include "tests/ledger/pledge_records.h"
 #include "tests/ledger/security_records.h"
 #include "tests/ledger/share_records.h"
@@ -119,6 +120,23 @@ TEST_F(Codes, E_ASSESS_MISSING) {
   require_ok(chain.submit(spec("provider", kListing, body, {"exchange"})));
   body.mutable_resume()->set_listing(id_text(listing));
   refuses(spec("provider", kListing, body, {"exchange"}), "body.resume.listing");
+}
+
+TEST_F(Codes, E_PUBLIC_ASSET) {
+  const TestOperation operation(chain);
+  refuses(chain.product_spec("department", operation.asset, "a"),
+          "body.register.description.inputs[0].subject");
+}
+
+TEST_F(Codes, E_PRICE_GUIDE) {
+  const TestOperation operation(chain);
+  refuses(chain.listing_spec("merchant", operation.sale, 1), "body.list.price_minor");
+}
+
+TEST_F(Codes, E_REDEVELOP) {
+  const TestOperation operation(chain);
+  refuses(operated_product_spec(chain, "merchant", operation.sale.product, bodies::INPUT_BASIS_OWN, 1),
+          "body.register.description.inputs[0].subject");
 }
 
 TEST_F(Codes, E_STANDING) {

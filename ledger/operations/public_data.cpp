@@ -1,0 +1,126 @@
+#include "ledger/operations/public_data.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "ledger/assets/title.h"
+#include "ledger/attestations/parties.h"
+#include "ledger/market/price_cap.h"
+#include "ledger/members/identity.h"
+#include "ledger/members/terms.h"
+#include "ledger/operations/operation.h"
+#include "ledger/trade/lending.h"
+
+namespace circula::ledger {
+namespace {
+
+// An expired credential still qualifies, so that a department cannot wait out its restrictions.
+bool is_restricted_department(Execution& execution, const std::string& oid) {
+  const auto credential = execution.read<proto::AttestationState>(
+      attested_key(proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(oid, proto::ACTIVITY_DEPARTMENT)));
+  return credential && credential->revoked_at_s() == 0;
+}
+
+std::optional<Veto> public_data_veto(const Result<void>& check) {
+  if (check) return std::nullopt;
+  return Veto{check.error()};
+}
+
+std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& target) {
+  if (target.version != 0 ||
+      (!operated_title(execution, target.id) && !chain_terms(execution).operation_required()))
+    return std::nullopt;
+  const auto title = read_registered(execution, target.id);
+  if (!title || !is_public_resource(execution, *title)) return std::nullopt;
+  return Veto{error(
+      Code::E_PUBLIC_ASSET,
+      fmt::format(
+          "{} is a public resource: it is available only as the input of an authorised operator's products",
+          shown_key(title->key())))};
+}
+
+// A share or a standalone licence would be a sale without a price cap or counted income.
+std::optional<Veto> public_disposal_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_product(execution, target.id);
+  if (!operated) return reserved_resource_guard(execution, target);
+  return Veto{
+      error(Code::E_PUBLIC_ASSET,
+            fmt::format(
+                "the product belongs to {}, so its rights stay with the operator; sell it through a listing",
+                object_text(ObjectKind::kOperation, short_id(operated->operation_id()))))};
+}
+
+std::optional<Veto> public_sale_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_product(execution, target.id);
+  if (!operated) return reserved_resource_guard(execution, target);
+  return public_data_veto(check_operable(execution, operation_of(execution, operated->operation_id()), {}));
+}
+
+std::optional<Veto> public_provision_guard(Execution& execution, const Target& target) {
+  if (target.kind == Target::Kind::kTitle) {
+    // Before certification, the recipient is a first holder that did not apply. Later, other guards apply.
+    const auto title = read_registered(execution, target.id);
+    if (!title || title->status() == proto::ASSET_STATUS_CERTIFIED) return std::nullopt;
+    return public_disposal_guard(execution, target);
+  }
+  const auto operated = operated_product(execution, target.id);
+  if (!operated) return std::nullopt;
+  const proto::OperationState operation = operation_of(execution, operated->operation_id());
+  for (const std::string& purpose : target.purposes) {
+    if (auto veto = public_data_veto(check_operation_purpose(operation, purpose, {}))) return veto;
+  }
+  return std::nullopt;
+}
+
+std::optional<Veto> public_derivation_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_title(execution, target.id).value_or(proto::OperatedState());
+  if (!operated.operation_id().empty()) {
+    const std::string oid = operation_of(execution, operated.operation_id()).operator_();
+    if (!are_affiliated(execution, target.oid, oid)) return std::nullopt;
+    return Veto{error(
+        Code::E_REDEVELOP,
+        fmt::format("the operator {} and its affiliates cannot derive from the operation's products", oid))};
+  }
+  const auto row = std::ranges::find(operated.operators(), target.oid, &proto::ResourceOperator::operator_);
+  const bool is_product_input = target.kind == Target::Kind::kVersion;  // rather than an asset's source
+  if (!is_product_input || row == operated.operators().end() || !is_grant_running(execution, row->grant()))
+    return reserved_resource_guard(execution, target);
+  return public_data_veto(check_operable(execution, operation_of(execution, row->operation_id()), {}));
+}
+
+// A former member can no longer register an account, and a regulator approves its payouts.
+std::optional<Veto> treasury_account_guard(Execution& execution, const Target& target) {
+  if (!chain_terms(execution).operation_required() || !is_restricted_department(execution, target.oid) ||
+      execution.read<proto::OrgState>(org_key(target.oid))->status() == proto::ORG_STATUS_EXITED)
+    return std::nullopt;
+  return Veto{
+      error(Code::E_PUBLIC_ASSET, fmt::format("{} is a department and is paid only to a registered payout "
+                                              "account; its officer can register the treasury's account",
+                                              target.oid))};
+}
+
+constexpr Action kPublicDisposals[] = {Action::kDispose, Action::kLendDirect, Action::kReclassify};
+constexpr Action kPublicSales[] = {Action::kList, Action::kSell};
+constexpr Action kPublicProvisions[] = {Action::kProvide};
+constexpr Action kPublicDerivations[] = {Action::kDerive};
+constexpr Action kPublicPayouts[] = {Action::kPayAnywhere};
+constexpr Guard kPublicDataGuards[] = {{kPublicDisposals, public_disposal_guard},
+                                       {kPublicSales, public_sale_guard},
+                                       {kPublicProvisions, public_provision_guard},
+                                       {kPublicDerivations, public_derivation_guard},
+                                       {kPublicPayouts, treasury_account_guard}};
+
+}  // namespace
+
+const Family kPublicDataFamily = {"public_data", {}, {}, {}, {}, kPublicDataGuards};
+
+bool is_public_resource(Execution& execution, const Registered& title) {
+  if (title.asset() == nullptr || title.asset()->description().asset_class() != proto::ASSET_CLASS_PUBLIC)
+    return false;
+  if (operated_title(execution, title.id())) return true;
+  const proto::TitleState state = title_of(execution, title);
+  return std::ranges::any_of(
+      state.applicants(), [&](const std::string& oid) { return is_restricted_department(execution, oid); });
+}
+
+}  // namespace circula::ledger
