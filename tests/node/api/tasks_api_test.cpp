@@ -2,6 +2,7 @@
 #include "ledger/assets/title.pb.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "tests/ledger/asset_records.h"
+#include "tests/ledger/dispute_records.h"
 #include "tests/node/api_server.h"
 
 namespace circula::node {
@@ -55,6 +56,26 @@ TEST_F(TasksApi, hides_private_subjects_from_other_organisations) {
     EXPECT_EQ(actions("of=" + contract_, stranger), "");
   }
   EXPECT_EQ(actions("limit=1", "merchant"), "accept_application ") << "no empty page reveals a subject";
+}
+
+TEST_F(TasksApi, lists_a_dispute_for_the_respondent_the_forum_and_then_regulators) {
+  chain.upgrade_to(3);
+  const ledger::ShortId contract = chain.signed_contract(sale_, "provider", "buyer", {1'000});
+  chain.fund("buyer", 1'000);
+  chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
+  chain.must(ledger::testing::spec("buyer", ledger::kRecordDispute,
+                                   ledger::testing::dispute_open_body(contract, 1, 0)));
+  const auto everybodys = [this] {
+    backend.finalise();
+    std::string all;
+    for (const char* name : {"buyer", "provider", "arbitrator", "regulator"})
+      all += actions("kind=dispute&for=" + chain.oid(name), name) + "/";
+    return all;
+  };
+  EXPECT_EQ(everybodys(), "/reply_dispute /rule_dispute //");
+  chain.advance_ms(60 * ledger::testing::kDayMs);
+  chain.execute({});
+  EXPECT_EQ(everybodys(), "/reply_dispute /rule_dispute /rule_instead /");
 }
 
 TEST_F(TasksApi, lists_a_recovery_key_for_its_institution_and_regulators) {
