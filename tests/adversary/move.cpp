@@ -47,7 +47,7 @@ const Moves& all_moves() {
     for (const Moves& group :
          {member_moves(), governance_moves(), title_moves(), attestation_moves(), rights_moves(),
           pledge_moves(), share_moves(), security_moves(), recall_moves(), agreement_moves(), trade_moves(),
-          operation_moves(), dispute_moves(), money_moves(), control_moves()})
+          operation_moves(), dispute_moves(), money_moves(), clearing_moves(), control_moves()})
       all.insert(all.end(), group.begin(), group.end());
     return all;
   }();

@@ -106,6 +106,7 @@ using Moves = std::vector<Move>;
 [[nodiscard]] Moves trade_moves();
 [[nodiscard]] Moves dispute_moves();
 [[nodiscard]] Moves money_moves();
+[[nodiscard]] Moves clearing_moves();
 [[nodiscard]] const Moves& all_moves();
 
 struct RecordOperation {

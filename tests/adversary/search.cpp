@@ -46,6 +46,8 @@ const std::vector<Workflow> kWorkflows{
     Workflow{"PRODUCT version"} + kReportedDeal,
     {"AGREEMENT register", "PERIOD_CLOSE", "PERIOD_CLOSE"},
     {"PAYOUT order", "PAYOUT paid"},
+    {"CLEARING join", "CLEARING join", "FUNDS_IN", "CLEARING move", "CLEARING cut", "CLEARING paid",
+     "CLEARING received"},
     {"POLICY set", "POLICY cancel"},
     kPledging + Workflow{"RIGHTS transfer", "LICENCE grant", "PLEDGE release"},
     kPledging + Workflow{"PLEDGE enforce"},
