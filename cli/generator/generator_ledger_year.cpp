@@ -7,6 +7,7 @@
 
 #include "cli/generator/generator_assessments.h"
 #include "cli/generator/generator_assets.h"
+#include "cli/generator/generator_clearing.h"
 #include "cli/generator/generator_controls.h"
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_diary.h"
@@ -239,6 +240,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
   if (has_feature(plan.rules, ledger::Feature::kDisputes)) plan_disputes(year);
   if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);
+  if (has_feature(plan.rules, ledger::Feature::kClearing)) plan_clearing(year);
   if (has_feature(plan.rules, ledger::Feature::kPledges)) plan_pledges(year);
   year.at_day(kGeneratedLastDay, [&year] { move_clock(year); });
   while (!year.actions.empty()) {

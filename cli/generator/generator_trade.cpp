@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "cli/generator/generator_approvals.h"
+#include "cli/generator/generator_clearing.h"
 #include "cli/generator/generator_deals.h"
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/event.pb.h"
@@ -53,23 +54,6 @@ proto::DataDigest numbered_digest(GeneratorYearPlan& year, const std::string& th
 
 Signers money_keys(const GeneratedOrganisation& organisation) {
   return {&organisation.finance(), &organisation.finance_2()};
-}
-
-void pay_in(GeneratorYearPlan& year, const GeneratedOrganisation& buyer,
-            const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
-  proto::FundsIn body;
-  body.set_oid(buyer.oid);
-  body.set_exchange(exchange.oid);
-  body.set_currency("CNY");
-  body.set_amount_minor(amount_minor);
-  *body.mutable_bank_reference() = numbered_digest(year, "bank transfers in");
-  body.set_value_date_s(year.diary.now_s());
-  year.diary.write(18, body, money_keys(settlement_bank(year.world, exchange)));
-  if (year.truth.counts["bank transfers in"] % 12 == 1)
-    year.diary.write(18, body, money_keys(settlement_bank(year.world, exchange)), Code::E_BANK_REF,
-                     "a bank reference used twice");
-  account(year, buyer.oid, exchange) += amount_minor;
-  year.truth.banks[exchange.oid] += amount_minor;
 }
 
 // The broker first tries twice the quantity, which exceeds its limit per deal.
@@ -256,7 +240,7 @@ proto::Hold hold_body(const GeneratorYearPlan& year, const Trade& trade, std::si
 
 void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   const GeneratedOrganisation& exchange = *trade.product->exchange;
-  pay_in(year, *trade.buyer, exchange, trade.milestones[milestone]);
+  fund_from_home(year, *trade.buyer, exchange, trade.milestones[milestone]);
   const proto::Hold body = hold_body(year, trade, milestone);
   if (++year.truth.counts["holds"] % 12 == 1)
     year.diary.write(20, start_body(trade, milestone), {&seller_of(trade).officer()}, Code::E_NOT_FUNDED,
@@ -300,6 +284,23 @@ crypto::Digest sign_with_cdo(GeneratorYearPlan& year, const Trade& trade, const 
 }
 
 }  // namespace
+
+void pay_in(GeneratorYearPlan& year, const GeneratedOrganisation& buyer,
+            const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
+  proto::FundsIn body;
+  body.set_oid(buyer.oid);
+  body.set_exchange(exchange.oid);
+  body.set_currency("CNY");
+  body.set_amount_minor(amount_minor);
+  *body.mutable_bank_reference() = numbered_digest(year, "bank transfers in");
+  body.set_value_date_s(year.diary.now_s());
+  year.diary.write(18, body, money_keys(settlement_bank(year.world, exchange)));
+  if (year.truth.counts["bank transfers in"] % 12 == 1)
+    year.diary.write(18, body, money_keys(settlement_bank(year.world, exchange)), Code::E_BANK_REF,
+                     "a bank reference used twice");
+  account(year, buyer.oid, exchange) += amount_minor;
+  year.truth.banks[exchange.oid] += amount_minor;
+}
 
 void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
              const GeneratedOrganisation& exchange, std::int64_t amount_minor) {
@@ -372,7 +373,8 @@ bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor) {
   for (const GeneratedOrganisation* buyer : all_of_kind(year.world, proto::ORG_KIND_BUYER)) {
     if (buyer->admitted_by.empty() || buyer->admitted_by == product.exchange->oid) buyers.push_back(buyer);
   }
-  const GeneratedOrganisation& buyer = pick_other(year, buyers, {product.item.applicant->oid});
+  const GeneratedOrganisation& buyer =
+      guest_instead_of(year, pick_other(year, buyers, {product.item.applicant->oid}));
   (void)trade(year, product, buyer, cut_milestones(year.draw, total_minor, false));
   return true;
 }

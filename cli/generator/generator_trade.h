@@ -21,6 +21,8 @@ inline constexpr std::int64_t kCdoApprovalDays = 3;
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
                      const std::vector<std::int64_t>& milestones, OpenStep open = OpenStep::kNone,
                      DealControl control = DealControl::kNone);
+void pay_in(GeneratorYearPlan& year, const GeneratedOrganisation& buyer,
+            const GeneratedOrganisation& exchange, std::int64_t amount_minor);
 // A payout that the bank has not yet confirmed.
 ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
                              const GeneratedOrganisation& exchange, std::int64_t amount_minor);

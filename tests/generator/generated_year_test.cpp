@@ -386,7 +386,16 @@ TEST(GeneratedYear, has_the_same_exchange_balances_with_the_records_of_rules_3) 
   ASSERT_TRUE(plain && governed);
   EXPECT_TRUE(plain->truth.hidden("attestation").empty());
   EXPECT_FALSE(governed->truth.hidden("attestation").empty());
-  EXPECT_EQ(governed->truth.accounts, plain->truth.accounts);
+  EXPECT_GT(governed->truth.counts.at("guest_deals"), 0U);
+  // With clearing, admitted buyers take each other's places.
+  const auto compared = [&](auto accounts) {
+    std::erase_if(accounts, [&](const auto& account) {
+      const GeneratedOrganisation* owner = find_oid(after.world, account.first.first);
+      return owner != nullptr && owner->is(proto::ORG_KIND_BUYER) && !owner->admitted_by.empty();
+    });
+    return accounts;
+  };
+  EXPECT_EQ(compared(governed->truth.accounts), compared(plain->truth.accounts));
 }
 
 TEST(GeneratedYear, leaves_drafts_that_succeed_once_they_are_signed) {
