@@ -5,6 +5,13 @@ circula_layer(node RARELY_HOT LINK circula_ledger circula_consensus circula_node
               spdlog::spdlog prometheus_core PkgConfig::tomlplusplus Threads::Threads ${utf8proc_LINK_LIBRARIES} ${OPENCC_LIBRARY}
               ALONE "http_(client|connection|server|stream)" "openapi/[a-z_]+" "pages" "peer_transport.*")
 
+foreach(name definition words)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/sdk/import/${name}.json)
+  file(READ ${CMAKE_SOURCE_DIR}/sdk/import/${name}.json import_${name})
+endforeach()
+configure_file(imports/embedded.cpp.in imports_embedded.cpp @ONLY)
+target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/imports_embedded.cpp)
+
 # False alarms of GCC 12 about coroutines: mismatched allocation once they are inlined; and that the thread
 # sanitizer does not see Asio's fences (it does see the mutexes beside them).
 set(asio_options -Wno-mismatched-new-delete)

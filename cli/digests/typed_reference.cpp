@@ -1,7 +1,5 @@
 #include "cli/digests/typed_reference.h"
 
-#include <utf8proc.h>
-
 #include <fmt/core.h>
 #include <algorithm>
 #include <boost/locale/encoding_utf.hpp>
@@ -43,24 +41,11 @@ bool is_text(std::string_view bytes) {
   });
 }
 
-// Whether a client with another version of Unicode could normalise it differently (docs/reference/formats.md, section 9).
-bool depends_on_unicode_version(char32_t code_point) {
-  constexpr std::u32string_view kGainedCapitals =
-      U"\u019B\u0264\uA7D3\uA7D5\U00010791";  // after Unicode 15.0
-  if (kGainedCapitals.find(code_point) != std::u32string_view::npos) return true;
-  const bool is_ideograph = code_point >= 0x20000 && code_point <= 0x3FFFF;
-  return !is_ideograph &&
-         utf8proc_category(static_cast<utf8proc_int32_t>(code_point)) == UTF8PROC_CATEGORY_CN;
-}
-
 // Requires UTF-8.
 Result<void> check_stable_characters(std::string_view text) {
-  for (std::size_t offset = 0; offset < text.size();) {
-    const auto point = crypto::decode_code_point(text, offset);
-    offset += point->length;
-    if (!depends_on_unicode_version(point->value)) continue;
+  if (const auto point = node::first_unstable_character(text)) {
     char name[16];
-    std::snprintf(name, sizeof name, "U+%04X", static_cast<unsigned>(point->value));
+    std::snprintf(name, sizeof name, "U+%04X", static_cast<unsigned>(*point));
     return error(
         Code::E_USAGE,
         fmt::format(

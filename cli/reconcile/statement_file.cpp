@@ -90,7 +90,7 @@ Statement detect_and_read(std::string_view bytes, const ReadOptions& options) {
   if (bytes.starts_with(kXlsxSignature)) return workbook_statement(read_xlsx(bytes), options);
   if (bytes.starts_with(kXlsSignature)) return workbook_statement(read_xls(bytes), options);
   if (bytes.starts_with("%PDF")) throw Refusal("format", {}, "PDF");
-  const std::string text = unix_text(decode(bytes));
+  const std::string text = decoded_text(bytes);
   const std::size_t start = text.find_first_not_of(" \t\n");
   if (start == std::string::npos || text.find('\0') != std::string::npos) throw Refusal("empty");
   const std::string_view head = std::string_view(text).substr(start, 2048);
@@ -102,6 +102,12 @@ Statement detect_and_read(std::string_view bytes, const ReadOptions& options) {
 }
 
 }  // namespace
+
+bool is_workbook(std::string_view bytes) {
+  return bytes.starts_with(kXlsxSignature) || bytes.starts_with(kXlsSignature);
+}
+
+std::string decoded_text(std::string_view bytes) { return unix_text(decode(bytes)); }
 
 Result<Statement> read_statement(std::string_view bytes, const ReadOptions& options) {
   try {
@@ -115,7 +121,7 @@ Result<std::vector<Table>> read_tables(std::string_view bytes) {
   try {
     if (bytes.starts_with(kXlsxSignature)) return read_xlsx(bytes);
     if (bytes.starts_with(kXlsSignature)) return read_xls(bytes);
-    const std::string text = unix_text(decode(bytes));
+    const std::string text = decoded_text(bytes);
     std::vector<Table> tables;
     for (const char separator : kCsvSeparators) tables.push_back(read_csv(text, separator));
     return tables;

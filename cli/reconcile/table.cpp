@@ -19,7 +19,8 @@ const Cell& Row::at(std::size_t column) const {
 void TableBudget::append(Table& table, Row row) {
   check_limit("cells", cells_ += row.cells.size());
   const std::size_t before = bytes_;
-  for (const Cell& cell : row.cells) bytes_ += cell.text.size();
+  for (const Cell& cell : row.cells)
+    bytes_ += std::max(cell.text.size(), cell.text.empty() ? 0 : cell.lines.size());
   // Every cell of a workbook can refer to the same long shared string.
   check_limit("unpacked_bytes", bytes_);
   if (bytes_ > before) table.rows.push_back(std::move(row));
@@ -31,7 +32,8 @@ Cell text_cell(std::string_view text, std::size_t row) {
   if (crypto::first_invalid_utf8(text)) throw Refusal("workbook", {row});
   std::string trimmed = typed_name(text);
   const auto guarded = captures("guarded", trimmed);
-  return {guarded.empty() ? std::move(trimmed) : typed_name(guarded[0] + guarded[1] + guarded[2])};
+  return {guarded.empty() ? std::move(trimmed) : typed_name(guarded[0] + guarded[1] + guarded[2]), false,
+          std::string(guarded.empty() && text.find('\n') != std::string_view::npos ? text : "")};
 }
 
 Cell number_cell(double value) {

@@ -13,6 +13,7 @@ namespace circula::cli::bank {
 struct Cell {
   std::string text;        // without surrounding spaces and text guards
   bool is_number = false;  // a workbook's numeric cell, whose decimal mark is always '.'
+  std::string lines = {};  // the original text, if it has line breaks
 };
 
 struct Row {

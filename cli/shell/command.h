@@ -83,6 +83,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> digest_commands();
 [[nodiscard]] std::span<const Command> draft_commands();
 [[nodiscard]] std::span<const Command> genesis_commands();
+[[nodiscard]] std::span<const Command> import_commands();
 [[nodiscard]] std::span<const Command> invite_commands();
 [[nodiscard]] std::span<const Command> key_commands();
 [[nodiscard]] std::span<const Command> node_query_commands();

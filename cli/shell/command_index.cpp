@@ -13,6 +13,7 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> kGroupSummaries[] = {
     {"submit", "Sign and submit a record, or submit a signed draft"},
     {"draft", "Prepare a record that several parties must sign"},
+    {"import", "Import a spreadsheet or catalogue"},
     {"approval", "Request, give or decline signatures on a draft"},
     {"digest", "Compute and check the digests of files"},
     {"key", "Create, list and move signing keys"},
@@ -49,7 +50,9 @@ std::vector<std::string_view> HelpTopic::words() const {
 std::span<const HelpTopic> help_topics() {
   static const HelpTopic topics[] = {
       {"Try Circula", {"demo", "up", "page"}, {"down", "clock"}},
-      {"Register and trade data", {"submit", "draft", "sign"}, {"approval", "tasks", "digest", "revenue"}},
+      {"Register and trade data",
+       {"submit", "draft", "sign"},
+       {"import", "approval", "tasks", "digest", "revenue"}},
       {"Read the ledger",
        {"find", "title", "statement"},
        {"show", "history", "market", "overdue", "report", "tax-report"}},

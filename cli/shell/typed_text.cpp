@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <boost/url/decode_view.hpp>
 #include <boost/url/parse.hpp>
-#include <cstdlib>
-#include <memory>
 
 #include "crypto/encoding.h"
 #include "crypto/utf8.h"
@@ -16,23 +14,6 @@
 
 namespace circula::cli {
 namespace {
-
-// Text in Unicode's compatible characters: one width, one way to write a letter. Requires UTF-8.
-std::string compatible(std::string_view text, int how) {
-  utf8proc_uint8_t* mapped = nullptr;
-  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                                 static_cast<utf8proc_ssize_t>(text.size()), &mapped,
-                                 static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPAT | how));
-  const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> owned(mapped, &std::free);
-  return size < 0 ? std::string{}
-                  : std::string(reinterpret_cast<char*>(mapped), static_cast<std::size_t>(size));
-}
-
-void append(std::string& text, utf8proc_int32_t code_point) {
-  utf8proc_uint8_t bytes[4];
-  const auto size = utf8proc_encode_char(code_point, bytes);
-  text.append(reinterpret_cast<char*>(bytes), static_cast<std::size_t>(size));
-}
 
 std::string lower(std::string_view text) {
   std::string out(text);
@@ -114,41 +95,6 @@ std::string named_by_address(std::string_view address) {
 }
 
 }  // namespace
-
-std::string one_form(std::string_view text) {
-  constexpr utf8proc_int32_t kMinus = 0x2212;
-  // Taken apart, since some letters with accents have no upper case of their own.
-  const std::string folded = compatible(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);
-  std::string form;
-  for (std::size_t offset = 0; offset < folded.size();) {
-    const auto point = crypto::decode_code_point(folded, offset);
-    offset += point->length;
-    const auto value = static_cast<utf8proc_int32_t>(point->value);
-    const bool is_hyphen = value == kMinus || utf8proc_category(value) == UTF8PROC_CATEGORY_PD;
-    append(form, is_hyphen ? '-' : utf8proc_toupper(value));
-  }
-  return without_blanks(compatible(form, UTF8PROC_COMPOSE));
-}
-
-// Without white space and what nobody sees.
-std::string without_blanks(std::string_view text) {
-  std::string seen;
-  for (std::size_t offset = 0; offset < text.size();) {
-    const auto point = crypto::decode_code_point(text, offset);
-    switch (utf8proc_category(static_cast<utf8proc_int32_t>(point->value))) {
-      case UTF8PROC_CATEGORY_ZS:
-      case UTF8PROC_CATEGORY_ZL:
-      case UTF8PROC_CATEGORY_ZP:
-      case UTF8PROC_CATEGORY_CC:
-      case UTF8PROC_CATEGORY_CF:
-        break;
-      default:
-        seen += text.substr(offset, point->length);
-    }
-    offset += point->length;
-  }
-  return seen;
-}
 
 std::string typed_name(std::string_view text) {
   if (crypto::first_invalid_utf8(text)) return std::string(text);

@@ -4,13 +4,12 @@
 #include <string>
 #include <string_view>
 
+#include "node/runtime/text_form.h"
+
 namespace circula::cli {
 
-// In Unicode's compatible characters and upper case, with one hyphen, without white space and what nobody sees:
-// docs/reference/formats.md 9. Requires UTF-8.
-[[nodiscard]] std::string one_form(std::string_view text);
-// Without white space and what nobody sees. Requires UTF-8.
-[[nodiscard]] std::string without_blanks(std::string_view text);
+using node::one_form;
+using node::without_blanks;
 
 // A name or title as it was typed or pasted, without blanks and line ends around it, and with single spaces inside. What
 // is no UTF-8 comes back as it is.

@@ -149,7 +149,25 @@ Result<std::vector<PublicKey>> candidates(const Home& home, KeyDirectory& direct
   return keys;
 }
 
-// Adds as many different keys as each requirement that is not met still needs; says whether there were any.
+// A policy is reported only once the rule passes. Keys that were chosen before then, such as an officer's, may be
+// redundant beside the policy's. This removes them once per organisation, and returns whether there were any.
+bool drop_early_signers(const boost::json::object& dry, KeyDirectory& directory,
+                        const std::set<PublicKey>& named, std::set<std::string>& known_policies,
+                        std::set<PublicKey>& signers) {
+  std::size_t dropped = 0;
+  for (const boost::json::value& item : array_at(dry, "requirements")) {
+    const boost::json::object& requirement = object_in(item);
+    const std::string oid = text_at(requirement, "oid");
+    if (!flag_at(requirement, "policy") || flag_at(requirement, "met") || !known_policies.insert(oid).second)
+      continue;
+    dropped += std::erase_if(
+        signers, [&](const PublicKey& key) { return !named.contains(key) && directory.owner(key) == oid; });
+  }
+  return dropped != 0;
+}
+
+}  // namespace
+
 Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home, KeyDirectory& directory,
                                  const PublicKey& author, std::set<PublicKey>& signers, Shell& shell) {
   bool added = false;
@@ -183,33 +201,19 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
   return added;
 }
 
-// A policy is reported only once the rule passes. Keys that were chosen before then, such as an officer's, may be
-// redundant beside the policy's. This removes them once per organisation, and returns whether there were any.
-bool drop_early_signers(const boost::json::object& dry, KeyDirectory& directory,
-                        const std::set<PublicKey>& named, std::set<std::string>& known_policies,
-                        std::set<PublicKey>& signers) {
-  std::size_t dropped = 0;
-  for (const boost::json::value& item : array_at(dry, "requirements")) {
-    const boost::json::object& requirement = object_in(item);
-    const std::string oid = text_at(requirement, "oid");
-    if (!flag_at(requirement, "policy") || flag_at(requirement, "met") || !known_policies.insert(oid).second)
-      continue;
-    dropped += std::erase_if(
-        signers, [&](const PublicKey& key) { return !named.contains(key) && directory.owner(key) == oid; });
-  }
-  return dropped != 0;
-}
-
-}  // namespace
-
-Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, Freshness freshness) {
+Result<boost::json::array> dry_run_each(NodeClient& client, const DraftFile& draft, Freshness freshness) {
   CIRCULA_TRY(auto keys, draft.required());
   const std::string chain = crypto::to_hex(draft.chain_id.view());
   CIRCULA_TRY(auto answer,
               client.post_bytes("/v1/dryrun?chain=" + chain, unsigned_envelope(draft, keys), freshness));
+  return array_at(answer, "records");
+}
+
+Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft, Freshness freshness) {
+  CIRCULA_TRY(const auto records, dry_run_each(client, draft, freshness));
   // The first record that would fail speaks for all; when none does, the first.
   boost::json::object shown;
-  for (const boost::json::value& item : array_at(answer, "records")) {
+  for (const boost::json::value& item : records) {
     if (!item.is_object()) continue;
     if (shown.empty() || text_at(item.get_object(), "code") != "E_OK") shown = item.get_object();
     if (text_at(shown, "code") != "E_OK") break;

@@ -87,7 +87,7 @@ Result<void> check_receipt(Shell& shell, const std::string& receipt, boost::json
 
 // Writes the receipts and adds their paths and the ids of new objects. Whether nothing is left to find out.
 Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
-                           const ledger::Envelope& envelope, boost::json::object& answer) {
+                           const ledger::Envelope& envelope, bool last_only, boost::json::object& answer) {
   boost::json::value* list = answer.if_contains("records");
   if (list == nullptr || !list->is_array() || list->get_array().size() != envelope.records().size())
     return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
@@ -105,6 +105,7 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
       is_settled = is_settled && envelope.records()[at].fields.expires_at_ms() <= node::wall_ms();
       continue;
     }
+    if (last_only && at + 1 < envelope.records().size()) continue;
     const std::string id = text_at(row, "record");
     CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
     const auto proven = check_receipt(shell, receipt, row);
@@ -262,7 +263,8 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
     if (answer) {
       const std::string status = text_at(*answer, "status");
       if (status == "final") {
-        const auto settled = keep_receipts(shell, client, home, *entry.envelope, *answer);
+        const auto settled =
+            keep_receipts(shell, client, home, *entry.envelope, options.last_receipt_only, *answer);
         if (!settled) {
           last = settled.error();
           last.detail = fmt::format(

@@ -36,6 +36,8 @@ struct SubmitOptions {
       false;  // also what says the same as an envelope that waits in the outbox, or as a payout of today
   bool anyway = false;                            // also what the ledger would refuse
   std::map<std::string, std::string> typed = {};  // texts of which the record has the digests, by these
+  // For large envelopes. The receipt proves that the envelope is final; the other outcomes stay unverified.
+  bool last_receipt_only = false;
 };
 
 struct Sent {

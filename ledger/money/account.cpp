@@ -30,15 +30,8 @@ unsigned finance_signatures(Execution& execution, std::int64_t amount_minor) {
   return above > 0 && amount_minor > above ? 2 : 1;
 }
 
-// A bank numbers the transfers of each exchange's account, so those of a later bank are counted apart. The author
-// is the bank.
 SubjectKey bank_reference_key(Execution& execution, const proto::DataDigest& reference, const Venue& venue) {
-  crypto::Sha256 hash;
-  hash.update(venue.exchange).update("/").update(venue.currency).update("/");
-  const proto::BankAppointments appointments = bank_appointments(execution);
-  const std::string& bank = execution.author_oid();
-  if (first_bank(appointments, venue, bank) != bank) hash.update(bank).update("/");
-  return unique_key("bank-reference", hash.update(reference.digest()).finish());
+  return transfer_key(bank_appointments(execution), venue, execution.author_oid(), reference);
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 
 #include <ranges>
 
+#include "crypto/hash.h"
+
 namespace circula::ledger {
 namespace {
 
@@ -25,6 +27,14 @@ std::string first_bank(const proto::BankAppointments& appointments, const Venue&
   for (const proto::BankAppointment& one : appointments.appointments() | of_venue(venue))
     return one.before().empty() ? one.bank() : one.before();
   return newest;
+}
+
+SubjectKey transfer_key(const proto::BankAppointments& appointments, const Venue& venue,
+                        const std::string& bank, const proto::DataDigest& reference) {
+  crypto::Sha256 hash;
+  hash.update(venue.exchange).update("/").update(venue.currency).update("/");
+  if (first_bank(appointments, venue, bank) != bank) hash.update(bank).update("/");
+  return unique_key("bank-reference", hash.update(reference.digest()).finish());
 }
 
 proto::BankAppointments bank_appointments(Execution& execution) {

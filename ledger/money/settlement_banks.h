@@ -18,6 +18,10 @@ namespace circula::ledger {
 [[nodiscard]] std::string first_bank(const proto::BankAppointments& appointments, const Venue& venue,
                                      std::string newest);
 
+// The unique/ key of a bank's reference. Each successive bank of a venue has its own namespace.
+[[nodiscard]] SubjectKey transfer_key(const proto::BankAppointments& appointments, const Venue& venue,
+                                      const std::string& bank, const proto::DataDigest& reference);
+
 // What the members have appointed so far; nothing under rules 1.
 [[nodiscard]] proto::BankAppointments bank_appointments(Execution& execution);
 

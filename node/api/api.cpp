@@ -7,14 +7,15 @@
 #include "crypto/encoding.h"
 #include "ledger/proof/trust_policy.h"
 #include "node/api/access.h"
+#include "node/api/browse_view.h"
 #include "node/api/context.h"
 #include "node/api/coverage_view.h"
-#include "node/api/browse_view.h"
-#include "node/api/unused_view.h"
 #include "node/api/followed_names.h"
+#include "node/api/unused_view.h"
 #include "node/http/header_fields.h"
 #include "node/views/disposals_view.h"
 #include "node/views/market_view.h"
+#include "node/views/titled_view.h"
 
 namespace circula::node::api {
 namespace {
@@ -168,6 +169,7 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, std::
   auto followed_names = std::make_unique<FollowedNames>(backend, words);
   names = followed_names.get();
   all.push_back(std::move(followed_names));
+  all.push_back(std::make_unique<views::TitledView>());
   all.push_back(std::make_unique<views::MarketView>());
   all.push_back(std::make_unique<CoverageView>(backend));
   all.push_back(std::make_unique<UnusedView>(backend));
@@ -231,12 +233,13 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
 
 ledger::Result<RouteTable> Api::routes() const {
   Routes all;
-  for (auto* group :
-       {&submission_routes, &record_routes,       &subject_routes,  &related_routes,     &market_routes,
-        &search_routes,     &proof_routes,        &log_routes,      &event_routes,       &status_routes,
-        &nodes_routes,      &rules_routes,        &session_routes,  &restriction_routes, &export_total_routes,
-        &report_routes,     &asset_report_routes, &coverage_routes, &task_routes,        &duty_routes,
-        &dcat_routes, &unused_routes, &browse_routes, &sharing_report_routes}) {
+  for (auto* group : {&submission_routes,    &record_routes,      &subject_routes,      &related_routes,
+                      &market_routes,        &search_routes,      &proof_routes,        &log_routes,
+                      &event_routes,         &status_routes,      &nodes_routes,        &rules_routes,
+                      &session_routes,       &restriction_routes, &export_total_routes, &report_routes,
+                      &asset_report_routes,  &coverage_routes,    &task_routes,         &duty_routes,
+                      &import_routes,        &dcat_routes,        &unused_routes,       &browse_routes,
+                      &sharing_report_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

@@ -66,6 +66,7 @@ void answer_followed(Context& context, AnsweringFromRows answer, const Request& 
 using Routes = std::vector<Route>;
 [[nodiscard]] Routes record_routes(const ContextPtr& context);
 [[nodiscard]] Routes submission_routes(const ContextPtr& context);
+[[nodiscard]] Routes import_routes(const ContextPtr& context);
 [[nodiscard]] Routes subject_routes(const ContextPtr& context);
 [[nodiscard]] Routes related_routes(const ContextPtr& context);
 [[nodiscard]] Routes restriction_routes(const ContextPtr& context);

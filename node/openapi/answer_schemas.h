@@ -12,6 +12,7 @@ namespace circula::node::openapi {
 [[nodiscard]] Schemas node_schemas();
 [[nodiscard]] Schemas market_schemas();
 [[nodiscard]] Schemas discovery_schemas();
+[[nodiscard]] Schemas import_schemas();
 [[nodiscard]] Schemas session_schemas();
 [[nodiscard]] Schemas file_schemas();
 

@@ -16,8 +16,9 @@ using ledger::Code;
 
 Schemas answer_schemas() {
   Schemas all = message_schemas();
-  for (Schemas part : {value_schemas(), record_schemas(), subject_schemas(), log_schemas(), node_schemas(),
-                       market_schemas(), discovery_schemas(), session_schemas(), file_schemas()}) {
+  for (Schemas part :
+       {value_schemas(), record_schemas(), subject_schemas(), log_schemas(), node_schemas(), market_schemas(),
+        discovery_schemas(), import_schemas(), session_schemas(), file_schemas()}) {
     all.merge(part);
     assert(part.empty() && "two schemas have one name");
   }

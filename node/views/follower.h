@@ -10,6 +10,7 @@
 //   'n' || ...  names that people look for (node/api/followed_names.h)
 //   'r' || ...  what names an organisation or an object (related_lists.h)
 //   's' || ...  coverage of standards and Chief Data Officers (coverage_rows.h)
+//   't' || ...  assets and products by owner and title (titled_view.h)
 //   'u' || ...  unused data (unused_rows.h)
 //
 // Invariants

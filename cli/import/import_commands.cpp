@@ -1,0 +1,205 @@
+// `circula import KIND` and `circula import sign` (docs/guides/import.md).
+#include <fmt/format.h>
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <filesystem>
+
+#include "cli/client/names.h"
+#include "cli/digests/data_digest_file.h"
+#include "cli/import/batch_signing.h"
+#include "cli/import/import_report.h"
+#include "cli/reconcile/refusal.h"
+#include "cli/reconcile/vocabulary.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "crypto/utf8.h"
+
+namespace circula::cli::importing {
+namespace {
+
+using Assignments = std::map<std::string, std::string>;
+
+// NAME=VALUE, where NAME is a column's name or its heading in a template.
+Result<Assignments> assignments(const imports::Kind& kind, const Arguments& arguments,
+                                const std::string& option) {
+  Assignments all;
+  std::string* previous = nullptr;
+  for (const std::string& text : arguments.list(option)) {
+    if (!crypto::is_utf8(text)) return error(Code::E_USAGE, fmt::format("--{} must be valid UTF-8", option));
+    const std::size_t equals = text.find('=');
+    if (equals == std::string::npos && previous != nullptr) {
+      *previous += "," + text;  // the command line splits lists at commas
+      continue;
+    }
+    const std::string name = text.substr(0, equals);
+    const auto column = std::ranges::find_if(
+        kind.columns, [&](const auto& one) { return one.name == name || one.en == name || one.zh == name; });
+    if (equals == std::string::npos || column == kind.columns.end()) {
+      std::vector<std::string> names;
+      for (const imports::Column& one : kind.columns) names.push_back(one.name);
+      return error(Code::E_USAGE, fmt::format("--{} requires NAME=VALUE, not {}; the names are {}", option,
+                                              bank::excerpt(text), fmt::join(names, ", ")));
+    }
+    previous = &(all[column->name] = text.substr(equals + 1));
+  }
+  return all;
+}
+
+Result<RunOptions> run_options(const Arguments& arguments) {
+  RunOptions options{{arguments.text("text-language", "zh"), arguments.list("fix")},
+                     arguments.text("drafts", arguments.text("FILE") + ".drafts"),
+                     arguments.has("check"),
+                     arguments.has("skip-invalid")};
+  if (options.plan.language != "zh" && options.plan.language != "en")
+    return error(Code::E_USAGE, "--text-language must be zh or en");
+  for (const std::string& fix : options.plan.fixes) {
+    if (fix != "shorten" && fix != "redact")
+      return error(Code::E_USAGE, "--fix must be shorten, redact or both");
+  }
+  return options;
+}
+
+Result<SheetOptions> sheet_options(const imports::Kind& kind, const Arguments& arguments, Names& names) {
+  SheetOptions options{arguments.text("sheet")};
+  if (!crypto::is_utf8(options.sheet))
+    return error(Code::E_USAGE, fmt::format("--{} must be valid UTF-8", "sheet"));
+  CIRCULA_TRY(options.headings, assignments(kind, arguments, "column"));
+  CIRCULA_TRY(options.defaults, assignments(kind, arguments, "set"));
+  for (auto& [column, value] : options.defaults) {
+    if (kind.find(column)->type != "organisation") continue;
+    CIRCULA_TRY(value, names.oid(value));
+  }
+  return options;
+}
+
+// Cells that cannot be resolved stay unchanged, here and below, and the planner reports them.
+void resolve_aliases(const imports::Kind& kind, Names& names, InputSheet& sheet) {
+  for (InputRow& row : sheet.rows) {
+    for (auto& cell : row.cells) {
+      const std::string text = text_at(row.cells, cell.key());
+      if (!text.starts_with('@') || kind.find(cell.key())->type != "organisation") continue;
+      if (const auto oid = names.oid(text)) cell.value() = *oid;
+    }
+  }
+}
+
+// Replaces file:PATH with the file's digest. Another owner's rows must not read this machine's files.
+void resolve_files(const imports::Kind& kind, const std::string& own, const std::filesystem::path& directory,
+                   InputSheet& sheet) {
+  constexpr std::string_view kPrefix = "file:";
+  for (InputRow& row : sheet.rows) {
+    if (const auto* owner = row.cells.if_contains("owner");
+        owner != nullptr && !owner->is_null() && text_at(row.cells, "owner") != own)
+      continue;
+    for (auto& cell : row.cells) {
+      const std::string text = text_at(row.cells, cell.key());
+      const std::string& type = kind.find(cell.key())->type;
+      if (!text.starts_with(kPrefix) || (type != "digest" && type != "document")) continue;
+      const std::string path = directory / text.substr(kPrefix.size());
+      if (!file_bytes(path)) continue;
+      if (const auto digest = plain_digest(path)) cell.value() = crypto::to_hex(digest->view());
+    }
+  }
+}
+
+// Has every option that affects how the file is read.
+std::string handover_command(Importer& importer, const imports::Kind& kind, const Arguments& arguments,
+                             SheetOptions options) {
+  std::vector<std::string> words{"import", kind.name, arguments.text("FILE")};
+  if (kind.find("owner") != nullptr) options.defaults.emplace("owner", importer.home.settings.oid);
+  for (const auto& [column, value] : options.defaults)
+    words.insert(words.end(), {"--set", column + "=" + value});
+  for (const auto& [column, heading] : options.headings)
+    words.insert(words.end(), {"--column", column + "=" + heading});
+  for (const std::string option : {"sheet", "text-language", "fix"}) {
+    for (const std::string& value : arguments.list(option)) words.insert(words.end(), {"--" + option, value});
+  }
+  if (arguments.has("skip-invalid")) words.emplace_back("--skip-invalid");
+  return importer.shell.terminal().command(words);
+}
+
+Result<int> write_template(const imports::Kind& kind, Shell& shell, const std::string& path) {
+  if (!path.ends_with(".csv"))
+    return error(Code::E_USAGE, "a template is a CSV file; choose a name that ends in .csv");
+  CIRCULA_TRY(write_text_once(path, template_text(kind, shell.language() == Language::kChinese)));
+  shell.answer("import-template", {{"file", path}},
+               tr("Saved {}. Replace its example row; columns marked * are required.\n", path) +
+                   tr("  Next: {}\n", shell.next_command({"import", kind.name, path})));
+  return 0;
+}
+
+Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments& arguments) {
+  const std::string path = arguments.text("FILE");
+  if (arguments.has("template")) return write_template(kind, shell, path);
+  CIRCULA_TRY(const auto options, run_options(arguments));
+  CIRCULA_TRY(const auto bytes, read_text(path, bank::limit("file_bytes")));
+  CIRCULA_TRY(auto importer, Importer::connect(shell));
+  Names names(importer.client, importer.home);
+  CIRCULA_TRY(const auto reading, sheet_options(kind, arguments, names));
+  CIRCULA_TRY(auto sheet, read_sheet(kind, bytes, reading));
+  resolve_aliases(kind, names, sheet);
+  resolve_files(kind, importer.home.settings.oid, std::filesystem::path(path).parent_path(), sheet);
+  if (!shell.json() && !sheet.ignored.empty())
+    shell.terminal().note(
+        tr("Ignored columns: {}. To import one, use --column NAME=HEADING.", bank::excerpts(sheet.ignored)));
+
+  CIRCULA_TRY(const auto result, run_import(importer, kind, sheet, options));
+  shell.answer("import", import_json(sheet, result),
+               import_text(importer, sheet, result, handover_command(importer, kind, arguments, reading)));
+  return std::ranges::count(result.plan.rows, "problem", &imports::RowPlan::status) == 0
+             ? 0
+             : exit_code(Code::E_FORMAT);
+}
+
+constexpr Option kImportOptions[] = {
+    {"FILE", "", "CSV, .xlsx, .xls, JSON Lines or DCAT file", Take::kValue, true},
+    {"--template", "", "Write a CSV template to FILE instead of importing it", Take::kFlag},
+    {"--check", "", "Report problems and progress without sending records", Take::kFlag},
+    {"--set", "NAME=VALUE", "Use VALUE where the column NAME is empty or absent", Take::kList},
+    {"--column", "NAME=HEADING", "Read the column NAME from HEADING or #NUMBER; NAME= ignores it",
+     Take::kList},
+    {"--sheet", "NAME", "Import this sheet of a workbook"},
+    {"--text-language", "LANG", "Prefer zh (default) or en in multilingual JSON values"},
+    {"--fix", "FIXES", "Fix texts: shorten cuts them to the limit, and redact masks personal data",
+     Take::kList},
+    {"--skip-invalid", "", "Import the valid rows even if others have problems", Take::kFlag},
+    {"--drafts", "DIR", "Save drafts for cosigners in DIR (default: FILE.drafts)"},
+};
+constexpr Option kImportSignOptions[] = {{"FILE", "", "Drafts saved by an import", Take::kList, true}};
+
+constexpr std::string_view kImportDetails =
+    "Checks every row, then sends the records that your organisation can sign, with one confirmation per "
+    "stage. Progress is read from the ledger: repeat the command to resume, or to send changes.";
+
+Command import_command(std::string_view path, std::string_view summary, std::string_view example) {
+  const auto run = [name = path.substr(path.find(' ') + 1)](Shell& shell, const Arguments& arguments) {
+    return import_file(*imports::definition().find(name), shell, arguments);
+  };
+  return {path, summary, kImportOptions, run, example, kImportDetails};
+}
+
+}  // namespace
+}  // namespace circula::cli::importing
+
+namespace circula::cli {
+
+std::span<const Command> import_commands() {
+  using importing::import_command;
+  static const Command commands[] = {
+      import_command("import catalogue", "Import catalogue entries", "data.json --fix shorten,redact"),
+      import_command("import assets", "Import and certify data assets", "assets.csv --template"),
+      import_command("import products", "Import, certify and list products",
+                     "products.xlsx --set exchange=@exchange-a"),
+      import_command("import members", "Import members (exchange)", "members.csv --check"),
+      import_command("import deposits", "Import deposits (settlement bank)",
+                     "deposits.csv --set exchange=@exchange-a"),
+      {"import sign", "Sign and submit the drafts of an import", importing::kImportSignOptions,
+       &importing::sign_import_drafts, "products.xlsx.drafts/list-3fa9c1d20b7e.json"},
+  };
+  return commands;
+}
+
+}  // namespace circula::cli

@@ -1,0 +1,142 @@
+#include "cli/import/import_run.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/import/batch_signing.h"
+#include "cli/import/import_report.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "crypto/try.h"
+
+namespace circula::cli::importing {
+namespace {
+
+using Stages = std::map<std::string, std::vector<Batch>>;
+
+class ImportRun {
+ public:
+  ImportRun(Importer& importer, const RunOptions& options) : importer_(importer), options_(options) {}
+
+  Result<RunResult> run(const imports::Kind& kind, const InputSheet& sheet) {
+    CIRCULA_TRY(const auto organisation,
+                importer_.client.get("/v1/subjects/org/" + importer_.home.settings.oid));
+    roles_ = array_at(object_at(organisation, "fields"), "kinds");
+    for (bool has_advanced = true; has_advanced;) {
+      CIRCULA_TRY(result_.plan, plan_sheet(importer_, kind, sheet, options_.plan));
+      CIRCULA_TRY(auto stages, draft_stages());
+      const bool has_problems =
+          std::ranges::count(result_.plan.rows, "problem", &imports::RowPlan::status) != 0;
+      if (options_.only_checks || (has_problems && !options_.skips_invalid)) break;
+      for (auto& [stage, batches] : stages) {
+        CIRCULA_TRY(sign_stage(stage, batches));
+      }
+      has_advanced = !stages.empty();
+    }
+    return std::move(result_);
+  }
+
+ private:
+  [[nodiscard]] bool is_own(const imports::Step& step) const {
+    return step.party.empty() ? std::ranges::count(roles_, boost::json::value(step.role)) != 0
+                              : step.party == importer_.home.settings.oid;
+  }
+
+  // A run attempts each stage of a row once, so it ends even if the node's state does not advance.
+  Result<Stages> draft_stages() {
+    std::map<std::pair<std::string, std::vector<std::string>>, std::vector<std::size_t>> groups;
+    result_.own_rows.clear();
+    for (std::size_t at = 0; at < result_.plan.rows.size(); ++at) {
+      imports::RowPlan& row = result_.plan.rows[at];
+      if (row.status() != "ready" || !is_own(*row.step)) continue;
+      result_.own_rows.insert(at);
+      const auto [attempt, is_first] = attempts_.try_emplace({at, row.step->stage});
+      row.problems = attempt->second;
+      if (is_first) groups[{row.step->stage, row.step->cosigners}].push_back(at);
+    }
+    Stages stages;
+    for (const auto& [group, rows] : groups) {
+      CIRCULA_TRY(auto batches, draft_batches(importer_, result_.plan, rows));
+      std::ranges::move(batches, std::back_inserter(stages[group.first]));
+      for (const std::size_t row : rows) attempts_[{row, group.first}] = result_.plan.rows[row].problems;
+    }
+    return stages;
+  }
+
+  // Named after the bodies and signers, so that a repeated import finds the signatures collected so far.
+  [[nodiscard]] std::string draft_path(const std::string& stage, const Batch& batch) const {
+    constexpr std::size_t kNameBytes = 6;
+    std::set<std::string_view> bodies;
+    for (const std::size_t row : batch.rows) bodies.insert(result_.plan.rows[row].step->body);
+    crypto::Sha256 hash;
+    for (const std::string_view body : bodies) hash.update(body);
+    for (const auto& signer : batch.draft.oid_hints) hash.update(signer.first.view());
+    return fmt::format("{}/{}-{}.json", options_.drafts_directory, stage,
+                       crypto::to_hex(hash.finish().view().first(kNameBytes)));
+  }
+
+  // False if there is no such draft, or if it has expired or been submitted.
+  Result<bool> reuse_draft(const std::string& path, Batch& batch) {
+    if (!exists(path)) return false;
+    CIRCULA_TRY(const auto text, read_text(path));
+    auto saved = read_draft(text);
+    if (!saved || saved->records.empty()) return false;
+    CIRCULA_TRY(const auto outcomes, forecast(importer_, {saved->records.front()}));
+    CIRCULA_TRY(const auto missing, saved->missing());
+    if (text_at(outcomes.front(), "code") != "E_OK" || missing.empty()) return false;
+    note_draft(path, batch, missing);
+    return true;
+  }
+
+  void note_draft(const std::string& path, Batch& batch, const std::vector<PublicKey>& missing) {
+    result_.drafted_rows.insert(batch.rows.begin(), batch.rows.end());
+    for (const PublicKey& key : missing) result_.drafts[batch.draft.oid_hints[key]].insert(path);
+  }
+
+  Result<void> sign_stage(const std::string& stage, std::vector<Batch>& batches) {
+    std::vector<DraftFile*> drafts;
+    std::size_t total = 0, done = 0;
+    for (Batch& batch : batches) {
+      CIRCULA_TRY(const bool is_saved, reuse_draft(draft_path(stage, batch), batch));
+      if (!is_saved) total += drafts.emplace_back(&batch.draft)->records.size();
+    }
+    if (drafts.empty()) return {};
+    CIRCULA_TRY(review_and_sign(importer_, import_word("stages", stage), drafts));
+    for (Batch& batch : batches) {
+      if (batch.draft.signatures.empty()) continue;  // saved earlier
+      CIRCULA_TRY(const auto missing, batch.draft.missing());
+      if (!missing.empty()) {
+        const std::string path = draft_path(stage, batch);
+        CIRCULA_TRY(write_text(path, write_draft(batch.draft)));
+        note_draft(path, batch, missing);
+        continue;
+      }
+      CIRCULA_TRY(const auto refusals, send_batch(importer_, batch.draft));
+      for (const auto& [position, problem] : refusals) attempts_[{batch.rows[position], stage}] = {problem};
+      result_.sent += batch.rows.size() - refusals.size();
+      show_progress(importer_.shell, tr("Sent"), done, done + batch.rows.size(), total);
+      done += batch.rows.size();
+    }
+    return {};
+  }
+
+  Importer& importer_;
+  const RunOptions& options_;
+  boost::json::array roles_;
+  std::map<std::pair<std::size_t, std::string>, std::vector<imports::Problem>> attempts_;  // by row and stage
+  RunResult result_;
+};
+
+}  // namespace
+
+Result<RunResult> run_import(Importer& importer, const imports::Kind& kind, const InputSheet& sheet,
+                             const RunOptions& options) {
+  if (!options.only_checks) {
+    CIRCULA_TRY(resend_interrupted(importer));
+  }
+  return ImportRun(importer, options).run(kind, sheet);
+}
+
+}  // namespace circula::cli::importing

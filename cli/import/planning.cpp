@@ -1,0 +1,123 @@
+#include "cli/import/planning.h"
+
+#include <fmt/core.h>
+#include <boost/json.hpp>
+
+#include "cli/display/document_text.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "node/imports/cell_value.h"
+
+namespace circula::cli::importing {
+namespace {
+
+using KnownFacts = std::map<std::string, std::optional<std::string>>;
+
+// As many of the rows as one request can contain.
+boost::json::array request_rows(std::span<const InputRow> rows) {
+  const imports::Definition& limits = imports::definition();
+  boost::json::array list;
+  std::size_t bytes = 0;
+  for (const InputRow& row : rows.first(std::min(rows.size(), limits.request_rows))) {
+    bytes += boost::json::serialize(row.cells).size();
+    if (bytes > limits.request_bytes && !list.empty()) break;
+    list.push_back(boost::json::object{{"row", row.number}, {"cells", row.cells}});
+  }
+  return list;
+}
+
+KnownFacts facts_in(const boost::json::object& answer) {
+  KnownFacts facts;
+  for (const auto& item : array_at(answer, "facts")) {
+    const boost::json::object& fact = object_in(item);
+    const auto bytes = crypto::from_base64url(text_at(fact, "value"));
+    if (bytes)
+      facts[text_at(fact, "key")] =
+          fact.contains("value") ? std::optional(std::string(crypto::as_text(*bytes))) : std::nullopt;
+  }
+  return facts;
+}
+
+Result<void> plan_next_rows(Importer& importer, const imports::Kind& kind, std::span<const InputRow> rows,
+                            const PlanOptions& options, SheetPlan& plan) {
+  static const imports::CodeLabels labels = imports::code_labels(document_file("words.json"));
+  boost::json::object body{{"kind", kind.name},
+                           {"language", options.language},
+                           {"fixes", boost::json::value_from(options.fixes)},
+                           {"facts", true}};
+  body["rows"] = request_rows(rows);
+  // The ledger accepts a title twice, so a lagging node must not report it as absent.
+  const Freshness freshness = kind.find("title") != nullptr ? Freshness::kLatest : Freshness::kAny;
+  CIRCULA_TRY(const auto answer,
+              importer.client.post_bytes("/v1/imports/plan", crypto::as_bytes(boost::json::serialize(body)),
+                                         freshness));
+  plan.now_ms = number_at(answer, "now_ms");
+  const imports::PlanRequest request{kind,
+                                     labels,
+                                     importer.chain_id,
+                                     importer.home.settings.oid,
+                                     plan.now_ms,
+                                     options.language,
+                                     std::ranges::count(options.fixes, "shorten") != 0,
+                                     std::ranges::count(options.fixes, "redact") != 0};
+  KnownFacts known = facts_in(answer);
+  const std::size_t supplied = known.size();
+  const imports::Facts facts = [&known](const std::string& key) { return known[key]; };
+  for (const InputRow& row : rows.first(array_at(body, "rows").size()))
+    plan.rows.push_back(imports::plan_row(request, facts, row.cells));
+  if (known.size() == supplied) return {};
+  return error(Code::E_UNAVAILABLE,
+               "the node did not return the state that this import requires; use the same release of circula "
+               "as the node");
+}
+
+// Both rows of a duplicate are held back, so that the result does not depend on their order.
+void add_sheet_problems(const InputSheet& sheet, SheetPlan& plan) {
+  std::map<std::string, std::size_t> first_with;
+  const auto report = [&](std::size_t row, std::size_t other) {
+    imports::add_problem(plan.rows[row].problems,
+                         {"", "duplicate", plan.rows[row].label, std::to_string(sheet.rows[other].number)});
+  };
+  for (std::size_t at = 0; at < plan.rows.size(); ++at) {
+    for (const imports::Problem& problem : sheet.rows[at].problems)
+      imports::add_problem(plan.rows[at].problems, problem);
+    for (const std::string& key : plan.rows[at].keys) {
+      const std::size_t first = first_with.emplace(key, at).first->second;
+      if (first == at) continue;
+      report(at, first);
+      report(first, at);
+    }
+  }
+}
+
+}  // namespace
+
+Result<Importer> Importer::connect(Shell& shell) {
+  CIRCULA_TRY(auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  const auto chain = crypto::fixed_from_hex<crypto::Digest>(home.settings.chain_id);
+  if (!chain)
+    return error(Code::E_USAGE, "this home has no chain id; set it with `circula context set --chain HEX`");
+  CIRCULA_TRY(client.open_session());
+  return Importer{shell, std::move(client), std::move(home), *chain};
+}
+
+Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind, const InputSheet& sheet,
+                             const PlanOptions& options) {
+  SheetPlan plan;
+  while (plan.rows.size() < sheet.rows.size()) {
+    CIRCULA_TRY(
+        plan_next_rows(importer, kind, std::span(sheet.rows).subspan(plan.rows.size()), options, plan));
+  }
+  add_sheet_problems(sheet, plan);
+  return plan;
+}
+
+void show_progress(Shell& shell, const std::string& activity, std::size_t before, std::size_t done,
+                   std::size_t total) {
+  constexpr std::size_t kStep = 1'000;
+  if (!shell.json() && (done == total || before / kStep != done / kStep))
+    shell.terminal().note(fmt::format("  {} {}/{}", activity, done, total));
+}
+
+}  // namespace circula::cli::importing

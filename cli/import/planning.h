@@ -1,0 +1,36 @@
+// Plans a sheet against the ledger. The node supplies only the state: the records are built here, from the file.
+#pragma once
+
+#include "cli/client/node_client.h"
+#include "cli/import/import_sheet.h"
+
+namespace circula::cli::importing {
+
+// The organisation that runs the command, and its node.
+struct Importer {
+  [[nodiscard]] static Result<Importer> connect(Shell& shell);
+
+  Shell& shell;
+  NodeClient client;
+  Home home;
+  crypto::Digest chain_id;
+};
+
+struct PlanOptions {
+  std::string language = "zh";
+  std::vector<std::string> fixes = {};
+};
+
+struct SheetPlan {
+  std::vector<imports::RowPlan> rows;  // in the order of the sheet
+  std::uint64_t now_ms = 0;
+};
+
+[[nodiscard]] Result<SheetPlan> plan_sheet(Importer& importer, const imports::Kind& kind,
+                                           const InputSheet& sheet, const PlanOptions& options);
+
+// Reports each step of 1,000 rows, and the last row.
+void show_progress(Shell& shell, const std::string& activity, std::size_t before, std::size_t done,
+                   std::size_t total);
+
+}  // namespace circula::cli::importing

@@ -1,0 +1,200 @@
+// POST /v1/imports/plan: the problems and next records of a table's rows (sdk/import/README.md).
+#include <fmt/core.h>
+
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/json_text.h"
+#include "node/api/access.h"
+#include "node/api/context.h"
+#include "node/api/views.h"
+#include "node/imports/plan.h"
+#include "node/runtime/clock.h"
+#include "node/views/titled_view.h"
+
+namespace circula::node::api {
+namespace {
+
+// Reads for one request, and remembers the results.
+class ImportFacts {
+ public:
+  ImportFacts(const Backend& backend, const Caller& caller, const ledger::WriteBehind& rows)
+      : backend_(backend), caller_(caller), rows_(rows) {}
+
+  std::optional<std::string> operator()(const std::string& key) {
+    if (const auto known = known_.find(key); known != known_.end()) return known->second;
+    auto found = load(key);
+    if (found) return known_[key] = std::move(*found);
+    status_ = found.error();
+    return std::nullopt;
+  }
+
+  // A failed read must not be mistaken for an absent object.
+  [[nodiscard]] ledger::Result<void> status() const { return status_; }
+
+  [[nodiscard]] boost::json::array view() const {
+    boost::json::array facts;
+    for (const auto& [key, value] : known_) {
+      boost::json::object fact{{"key", key}};
+      if (value) fact["value"] = crypto::to_base64url(crypto::as_bytes(*value));
+      facts.push_back(std::move(fact));
+    }
+    return facts;
+  }
+
+ private:
+  [[nodiscard]] ledger::Result<std::optional<std::string>> load(const std::string& key) const {
+    if (key.starts_with(imports::kTitledPrefix)) {
+      CIRCULA_TRY(auto ids, views::titled_objects(rows_, key));
+      return std::optional(std::move(ids));
+    }
+    CIRCULA_TRY(const auto subject, backend_.subject(key));
+    // The planner reads unique/ only for public objects, and for a settlement bank's own references.
+    const bool is_readable = subject && (key.starts_with("unique/") || caller_.may_read_subject(key));
+    return is_readable ? std::optional(subject->fields) : std::nullopt;
+  }
+
+  const Backend& backend_;
+  const Caller& caller_;
+  const ledger::WriteBehind& rows_;
+  std::map<std::string, std::optional<std::string>> known_;
+  ledger::Result<void> status_;
+};
+
+boost::json::array import_problems_view(const std::vector<imports::Problem>& problems) {
+  boost::json::array list;
+  for (const imports::Problem& one : problems) {
+    boost::json::object view{
+        {"column", one.column}, {"problem", one.problem}, {"value", one.value}, {"detail", one.detail}};
+    if (!one.fix.empty()) view["fix"] = one.fix;
+    list.push_back(std::move(view));
+  }
+  return list;
+}
+
+boost::json::object import_step_view(const imports::Step& step) {
+  boost::json::object view{{"stage", step.stage},
+                           {"party", step.party},
+                           {"role", step.role},
+                           {"cosigners", boost::json::value_from(step.cosigners)},
+                           {"usages", boost::json::value_from(step.usages)},
+                           {"type", step.type},
+                           {"version", step.version},
+                           {"body", crypto::to_base64url(crypto::as_bytes(step.body))}};
+  if (!step.nonce.empty()) view["nonce"] = crypto::to_hex(crypto::as_bytes(step.nonce));
+  return view;
+}
+
+boost::json::object import_row_view(const boost::json::value& number, const imports::RowPlan& plan) {
+  boost::json::object view{{"row", number},
+                           {"label", plan.label},
+                           {"keys", boost::json::value_from(plan.keys)},
+                           {"status", plan.status()},
+                           {"problems", import_problems_view(plan.problems)},
+                           {"fixed", import_problems_view(plan.fixed)}};
+  if (!plan.subject.empty()) view["subject"] = plan.subject;
+  if (!plan.waiting.empty()) view["waiting"] = plan.waiting;
+  if (plan.step) view["step"] = import_step_view(*plan.step);
+  return view;
+}
+
+ledger::Error invalid_import_member(const std::string& name) {
+  return ledger::error(
+      ledger::Code::E_REQUEST,
+      fmt::format("the member \"{}\" is missing, unknown or invalid; see ImportRows in /v1/openapi.json",
+                  name),
+      name);
+}
+
+ledger::Result<void> check_import_rows(const imports::Kind& kind, const boost::json::value& rows) {
+  if (!rows.is_array()) return invalid_import_member("rows");
+  if (const std::size_t most = imports::definition().request_rows; rows.get_array().size() > most)
+    return ledger::error(ledger::Code::E_LIMIT, fmt::format("a request can contain at most {} rows", most),
+                         "rows");
+  for (const auto& item : rows.get_array()) {
+    const auto* row = item.if_object();
+    if (row == nullptr || !row->contains("row") || !row->at("row").is_int64())
+      return invalid_import_member("row");
+    if (!row->contains("cells") || !row->at("cells").is_object()) return invalid_import_member("cells");
+    for (const auto& cell : row->at("cells").get_object()) {
+      if (kind.find(cell.key()) == nullptr) return invalid_import_member(cell.key());
+    }
+  }
+  return {};
+}
+
+ledger::Result<void> read_import_options(const boost::json::object& body, imports::PlanRequest& request) {
+  for (const auto& [name, value] : body) {
+    if (name == "language" && (value == "zh" || value == "en")) {
+      request.language = value.get_string();
+    } else if (name == "fixes" && value.is_array()) {
+      for (const auto& fix : value.get_array()) {
+        if (fix != "shorten" && fix != "redact") return invalid_import_member(name);
+        (fix == "shorten" ? request.shortens : request.redacts) = true;
+      }
+    } else if (name != "kind" && name != "rows" && !(name == "facts" && value.is_bool())) {
+      return invalid_import_member(name);
+    }
+  }
+  return {};
+}
+
+// The ledger time of an idle chain lags behind the wall clock.
+std::uint64_t planning_time_ms(const Backend& backend) {
+  const std::uint64_t ledger_ms = backend.status().ledger_time_ms;
+  return backend.genesis().message().clock() == ledger::proto::CLOCK_SCRIPTED
+             ? ledger_ms
+             : std::max(ledger_ms, wall_ms());
+}
+
+Answer plan_import(const Backend& backend, const imports::CodeLabels& labels, const Request& request,
+                   const ledger::WriteBehind& rows) {
+  auto parsed = ledger::parse_json(crypto::as_text(request.body));
+  if (!parsed) return ledger::error(ledger::Code::E_REQUEST, parsed.error().detail, parsed.error().field);
+  if (!parsed->is_object()) return invalid_import_member("kind");
+  boost::json::object& body = parsed->get_object();
+  const imports::Kind* kind =
+      body["kind"].is_string() ? imports::definition().find(body["kind"].get_string()) : nullptr;
+  if (kind == nullptr) return invalid_import_member("kind");
+  CIRCULA_TRY(check_import_rows(*kind, body["rows"]));
+  const Caller caller = Caller::of(backend, request.caller);
+  imports::PlanRequest asked{
+      *kind, labels, backend.genesis().chain_id(), caller.oid(), planning_time_ms(backend), "zh"};
+  CIRCULA_TRY(read_import_options(body, asked));
+
+  ImportFacts facts(backend, caller, rows);
+  boost::json::array plans;
+  for (const auto& row : body["rows"].get_array())
+    plans.push_back(import_row_view(row.at("row"),
+                                    imports::plan_row(asked, std::ref(facts), row.at("cells").get_object())));
+  CIRCULA_TRY(facts.status());
+  const std::uint64_t created_at_ms = imports::records_created_at_ms(asked.now_ms);
+  boost::json::object answer{{"now_ms", number_text(asked.now_ms)},
+                             {"created_at_ms", number_text(created_at_ms)},
+                             {"expires_at_ms", number_text(created_at_ms + imports::kImportLifetimeMs)}};
+  answer["rows"] = std::move(plans);
+  if (body["facts"] == true) answer["facts"] = facts.view();
+  return json_answer(answer);
+}
+
+}  // namespace
+
+Routes import_routes(const ContextPtr& context) {
+  const auto labels =
+      std::make_shared<const imports::CodeLabels>(imports::code_labels(context->options.words));
+  const auto answer = [&backend = context->backend, labels](const Request& request,
+                                                            const ledger::WriteBehind& rows) {
+    return plan_import(backend, *labels, request, rows);
+  };
+  return {{Method::post,
+           "/v1/imports/plan",
+           Visibility::party,
+           {"planImport", "Check the rows of an import, and plan their next records", "ImportPlan"},
+           when_followed(context, answer),
+           {},
+           RequestBody{"ImportRows"},
+           {ledger::Code::E_LIMIT, ledger::Code::E_QUOTA, ledger::Code::E_UNAVAILABLE}}};
+}
+
+}  // namespace circula::node::api

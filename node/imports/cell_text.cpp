@@ -1,0 +1,148 @@
+#include "node/imports/cell_text.h"
+
+#include <fmt/core.h>
+#include <utf8proc.h>
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <cstdlib>
+#include <memory>
+
+#include "crypto/utf8.h"
+#include "ledger/values/pi_scan.h"
+#include "ledger/values/text.h"
+#include "ledger/values/visible_text.h"
+
+namespace circula::node::imports {
+namespace {
+
+bool is_language(std::string_view tag, std::string_view language) {
+  return tag.substr(0, tag.find_first_of("-_")) == language;
+}
+
+std::string_view language_tag(const boost::json::value& item) {
+  const auto* tag = item.is_object() ? item.get_object().if_contains("@language") : nullptr;
+  return tag != nullptr && tag->is_string() ? std::string_view(tag->get_string()) : std::string_view();
+}
+
+const boost::json::value* principal_member(const boost::json::object& object, std::string_view language) {
+  for (const std::string_view wanted : {language, std::string_view("zh"), std::string_view("en")}) {
+    for (const auto& [tag, value] : object) {
+      if (is_language(tag, wanted) && !value.is_null() && value != "") return &value;
+    }
+  }
+  for (const std::string_view name : {"@value", "@list", "@set", "name", "title", "@id"}) {
+    if (const auto* value = object.if_contains(name)) return value;
+  }
+  return nullptr;
+}
+
+// The recursion is bounded by the JSON parser's depth limit.
+void collect_texts(const boost::json::value& cell, std::string_view language, CellTexts& out) {
+  if (const auto* items = cell.if_array()) {
+    out.is_array = true;
+    if (items->empty()) return;
+    const auto preferred = std::ranges::find_if(
+        *items, [&](const auto& item) { return is_language(language_tag(item), language); });
+    const std::string_view tag = language_tag(preferred == items->end() ? items->front() : *preferred);
+    for (const auto& item : *items) {
+      if (language_tag(item).empty() || language_tag(item) == tag) collect_texts(item, language, out);
+    }
+  } else if (const auto* object = cell.if_object()) {
+    if (const auto* value = principal_member(*object, language)) return collect_texts(*value, language, out);
+    if (!object->empty()) out.is_understood = false;
+  } else if (const auto* text = cell.if_string()) {
+    if (!clean_text(*text).empty()) out.texts.emplace_back(*text);
+  } else if (!cell.is_null()) {
+    out.texts.push_back(cell.is_double() ? fmt::format("{}", cell.get_double())
+                                         : boost::json::serialize(cell));
+  }
+}
+
+bool is_white_space(char32_t point) {
+  const auto category = utf8proc_category(static_cast<utf8proc_int32_t>(point));
+  return (point >= '\t' && point <= '\r') ||
+         (category >= UTF8PROC_CATEGORY_ZS && category <= UTF8PROC_CATEGORY_ZP);
+}
+
+// The scanner reports only where a finding starts.
+std::size_t finding_length(std::string_view text, ledger::PersonalData pattern) {
+  const auto belongs = [pattern](char c) {
+    const bool is_address = pattern == ledger::PersonalData::kEmailAddress;
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    return (c >= '0' && c <= '9') || (is_address && is_letter) ||
+           std::string_view(is_address ? "._%+-@" : "- ").find(c) != std::string_view::npos;
+  };
+  constexpr std::size_t kIdentityCardLength = 18;
+  if (pattern == ledger::PersonalData::kIdentityCard) return kIdentityCardLength;
+  return std::string_view(text.begin(), std::ranges::find_if_not(text, belongs)).find_last_not_of(".- ") + 1;
+}
+
+}  // namespace
+
+CellTexts cell_texts(const boost::json::value& cell, std::string_view language) {
+  CellTexts out;
+  collect_texts(cell, language, out);
+  return out;
+}
+
+std::string clean_text(std::string_view text) {
+  std::string clean;
+  char32_t before = 0;
+  for (std::size_t at = 0; at < text.size();) {
+    const crypto::CodePoint point = crypto::decode_code_point(text, at).value();
+    if (is_white_space(point.value)) {
+      before = ' ';
+    } else if (!ledger::is_forbidden_in_text(point.value) && !ledger::is_unseen(point.value, before)) {
+      if (before == ' ' && !clean.empty()) clean += ' ';
+      clean += text.substr(at, point.length);
+      before = point.value;
+    }
+    at += point.length;
+  }
+  const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> composed(
+      utf8proc_NFC(reinterpret_cast<const utf8proc_uint8_t*>(clean.c_str())), &std::free);
+  if (!composed) throw std::bad_alloc();
+  return reinterpret_cast<const char*>(composed.get());
+}
+
+std::vector<std::string> split_items(std::string_view text, std::u32string_view separators) {
+  std::vector<std::string> items(1);
+  int depth = 0;
+  for (std::size_t at = 0; at < text.size();) {
+    const crypto::CodePoint point = crypto::decode_code_point(text, at).value();
+    if (point.value == U'(' || point.value == U'（') ++depth;
+    if (point.value == U')' || point.value == U'）') depth = std::max(depth - 1, 0);
+    if (point.value == U'\n' || (depth == 0 && separators.find(point.value) != std::u32string_view::npos)) {
+      items.emplace_back();
+    } else {
+      items.back() += text.substr(at, point.length);
+    }
+    at += point.length;
+  }
+  for (std::string& item : items) item = clean_text(item);
+  std::erase(items, "");
+  return items;
+}
+
+std::string shortened(std::string_view text, std::size_t bytes_max) {
+  constexpr std::string_view kEllipsis = "…";
+  if (text.size() <= bytes_max) return std::string(text);
+  std::size_t end = bytes_max - kEllipsis.size();
+  while (end > 0 && ((static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U || text[end - 1] == ' ')) --end;
+  return std::string(text.substr(0, end)).append(kEllipsis);
+}
+
+std::string redact(std::string& text) {
+  // Each scan reads the whole text, so a text with more findings than this loses its remainder.
+  constexpr int kFindingsMax = 32;
+  std::string first;
+  for (int count = 1; const auto found = ledger::find_personal_data(text); ++count) {
+    const std::size_t length = finding_length(std::string_view(text).substr(found->offset), found->pattern);
+    if (first.empty()) first = text.substr(found->offset, length);
+    text.replace(found->offset, count < kFindingsMax ? length : std::string::npos, "***");
+  }
+  return first;
+}
+
+}  // namespace circula::node::imports

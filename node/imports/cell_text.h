@@ -1,0 +1,32 @@
+// Reduces the cells of spreadsheets and the values of JSON catalogues to text that the ledger accepts.
+// All functions require valid UTF-8.
+#pragma once
+
+#include <boost/json/fwd.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace circula::node::imports {
+
+struct CellTexts {
+  std::vector<std::string> texts;  // none is blank
+  bool is_array = false;           // the texts are whole items, even if they contain separators
+  bool is_understood = true;
+};
+// Resolves arrays, language maps and JSON-LD objects.
+[[nodiscard]] CellTexts cell_texts(const boost::json::value& cell, std::string_view language);
+
+// In NFC, with single spaces and without invisible characters.
+[[nodiscard]] std::string clean_text(std::string_view text);
+
+// Splits at line breaks, and at the given characters outside brackets. The items are clean and not empty.
+[[nodiscard]] std::vector<std::string> split_items(std::string_view text, std::u32string_view separators);
+
+// Cuts between characters, and ends with an ellipsis. A text within the limit is unchanged.
+[[nodiscard]] std::string shortened(std::string_view text, std::size_t bytes_max);
+
+// Replaces the personal data that the ledger would refuse with asterisks, and returns the first finding.
+std::string redact(std::string& text);
+
+}  // namespace circula::node::imports

@@ -1,0 +1,292 @@
+#include "node/imports/cell_value.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/json.hpp>
+#include <set>
+
+#include "crypto/encoding.h"
+#include "crypto/hash.h"
+#include "ledger/market/listing.h"
+#include "ledger/values/calendar.h"
+#include "ledger/values/classification_code.h"
+#include "ledger/values/currency.h"
+#include "ledger/values/organisation_code.h"
+#include "ledger/values/pi_scan.h"
+#include "ledger/values/web_link.h"
+#include "node/imports/cell_text.h"
+#include "node/runtime/text_form.h"
+
+namespace circula::node::imports {
+namespace {
+
+using Value = boost::json::value;
+
+struct CellCheck {
+  const PlanRequest& request;
+  std::uint32_t rules;
+  const Column& column;
+  RowPlan& plan;
+
+  Value refuse(const std::string& problem, const std::string& value, const std::string& detail = {}) const {
+    add_problem(plan.problems, {column.name, problem, value, detail});
+    return nullptr;
+  }
+  // The problem is named after the column's type.
+  [[nodiscard]] Value accept_if(bool is_valid, const std::string& text) const {
+    return is_valid ? Value(text) : refuse(column.type, text);
+  }
+  void note_shortened(const std::string& problem, const std::string& value, std::uint64_t limit) const {
+    add_problem(request.shortens ? plan.fixed : plan.problems,
+                {column.name, problem, value, std::to_string(limit), "shorten"});
+  }
+  void remove_personal_data(std::string& text) const {
+    if (const std::string found = redact(text); !found.empty())
+      add_problem(request.redacts ? plan.fixed : plan.problems,
+                  {column.name, "personal_data", found, "", "redact"});
+  }
+};
+
+std::string lower_case(const std::string& text) { return boost::to_lower_copy(text, std::locale::classic()); }
+
+// Spreadsheets turn long numbers into 9.13502E+17.
+bool is_rounded(const std::string& text) {
+  return text.find_first_not_of("0123456789.,Ee+") == std::string::npos &&
+         lower_case(text).find("e+") != std::string::npos;
+}
+
+bool is_hex(const std::string& text, std::size_t bytes) {
+  return text.size() == 2 * bytes && crypto::from_hex(text);
+}
+
+Value read_prose(const CellCheck& cell, const std::string& given) {
+  std::string text = given;
+  cell.remove_personal_data(text);
+  if (text.size() > cell.column.bytes) {
+    cell.note_shortened("too_long", text, cell.column.bytes);
+    text = shortened(text, cell.column.bytes);
+    redact(text);  // the cut can leave digits that resemble a phone number
+  }
+  return Value(text);
+}
+
+// Never fixed automatically, because it identifies the row.
+Value read_identifier(const CellCheck& cell, const std::string& text) {
+  if (is_rounded(text)) return cell.refuse("rounded", text);
+  if (text.size() > cell.column.bytes || ledger::find_personal_data(text))
+    return cell.refuse("identifier", text, std::to_string(cell.column.bytes));
+  return Value(text);
+}
+
+Value read_reference(const CellCheck& cell, const std::string& text) {
+  if (is_rounded(text)) return cell.refuse("rounded", text);
+  const std::string form = one_form(text);
+  return cell.accept_if(!form.empty() && !first_unstable_character(text), form);
+}
+
+Value read_choice(const CellCheck& cell, const std::string& text) {
+  const Choices& choices = cell.column.choices;
+  const auto found = choices.by_word.find(choice_key(text));
+  if (found == choices.by_word.end())
+    return cell.refuse("choice", text, fmt::format("{}", fmt::join(choices.values, ", ")));
+  const std::string& value = choices.values[found->second];
+  const auto number = crypto::u64_from_decimal(value);
+  return number ? Value(*number) : Value(value);
+}
+
+Value read_code(const CellCheck& cell, const std::string& text) {
+  const auto labelled = cell.request.labels.find({cell.column.labels, choice_key(text)});
+  if (labelled != cell.request.labels.end()) return Value(labelled->second);
+  const std::string code = lower_case(text);
+  return ledger::check_purpose(code, {}) ? Value(code) : cell.refuse("code", text);
+}
+
+Value read_number(const CellCheck& cell, const std::string& text) {
+  std::string digits = one_form(text);
+  // Removes separators of thousands, from the right.
+  for (std::size_t end = digits.size(); end > 4 && (digits[end - 4] == ',' || digits[end - 4] == '\'');
+       end -= 4)
+    digits.erase(end - 4, 1);
+  const bool is_ambiguous = digits.ends_with(".000");
+  const auto number = scaled_decimal(digits, 0);
+  return number && !is_ambiguous ? Value(*number) : cell.refuse("number", text);
+}
+
+// Requires the sign, because a workbook stores 2% as 0.02.
+Value read_percent(const CellCheck& cell, const std::string& text) {
+  constexpr std::int64_t kWholePpm = 1'000'000;
+  std::string form = one_form(text);
+  std::ranges::replace(form, ',', '.');
+  if (form == "0") return 0;
+  const auto ppm = form.ends_with('%') ? scaled_decimal(form.substr(0, form.size() - 1), 4) : std::nullopt;
+  return ppm && *ppm < kWholePpm ? Value(*ppm) : cell.refuse("percent", text);
+}
+
+Value read_currency(const CellCheck& cell, const std::string& text) {
+  const std::string code = one_form(text);
+  if (cell.column.choices.by_word.contains(choice_key(text))) return read_choice(cell, text);
+  return cell.accept_if(ledger::currency_decimals(code).has_value(), code);
+}
+
+Value read_organisation(const CellCheck& cell, const std::string& text) {
+  if (is_rounded(text)) return cell.refuse("rounded", text);
+  std::string oid = one_form(text);
+  if (oid.starts_with("LEI:")) oid.erase(0, ledger::kLeiPrefix.size());
+  if (ledger::is_lei(oid)) oid.insert(0, ledger::kLeiPrefix);
+  return ledger::check_oid(oid) ? Value(oid) : cell.refuse("organisation", text);
+}
+
+Value read_hex(const CellCheck& cell, const std::string& text) {
+  const std::string hex = lower_case(text);
+  return is_hex(hex, cell.column.bytes) ? Value(hex)
+                                        : cell.refuse("hex", text, std::to_string(2 * cell.column.bytes));
+}
+
+// "salted:" marks the keyed digest of personal data.
+Value read_digest(const CellCheck& cell, const std::string& text) {
+  std::string hex = lower_case(text);
+  const bool is_salted = hex.starts_with("salted:");
+  if (is_salted || hex.starts_with("sha256:")) hex.erase(0, hex.find(':') + 1);
+  if (!is_hex(hex, crypto::Digest::kSize)) {
+    if (cell.column.type == "digest" || text.starts_with("file:")) return cell.refuse("digest", text);
+    hex = crypto::to_hex(crypto::sha256(text).view());
+  }
+  return boost::json::object{{"suite", 1}, {"salted", is_salted}, {"digest", hex}};
+}
+
+Value read_region(const CellCheck& cell, const std::string& text) {
+  const std::string code = one_form(text);
+  return cell.accept_if(ledger::check_region(cell.rules, code, {}).has_value(), code);
+}
+
+Value read_industry(const CellCheck& cell, const std::string& text) {
+  const std::string code = one_form(text);
+  return cell.accept_if(ledger::check_industry(cell.rules, code, {}).has_value(), code);
+}
+
+Value read_link(const CellCheck& cell, const std::string& text) {
+  std::string link;
+  // Browsers display links with their non-ASCII characters decoded.
+  for (const char c : text) {
+    const unsigned byte = static_cast<unsigned char>(c);
+    link += byte < 0x80 ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  }
+  std::string secure = link;
+  if (cell.column.type == "page" && link.starts_with("http://")) secure.insert(link.find(':'), 1, 's');
+  return ledger::check_web_link(secure, {}) ? Value(link) : cell.refuse("link", text);
+}
+
+Value read_date(const CellCheck& cell, const std::string& text) {
+  const auto day = ledger::parse_date(text);
+  return day && *day > 0 ? Value(ledger::start_of_day(*day)) : cell.refuse("date", text);
+}
+
+// For values whose validity depends on other cells or on the ledger.
+Value read_verbatim(const CellCheck&, const std::string& text) { return Value(text); }
+
+struct CellType {
+  Value (*read)(const CellCheck&, const std::string&);
+  // Of a list. The weak ones apply only to a text without line breaks and strong ones.
+  std::u32string_view separators = {}, weak_separators = {};
+};
+
+const CellType& cell_type(const Column& column) {
+  static const std::map<std::string_view, CellType> types{{"text", {&read_prose}},
+                                                          {"list", {&read_prose, U";；|", U",，、"}},
+                                                          {"choice", {&read_choice}},
+                                                          {"choices", {&read_choice, U";；|,，、/"}},
+                                                          {"code", {&read_code}},
+                                                          {"codes", {&read_code, U";；|,，、"}},
+                                                          {"id", {&read_verbatim}},
+                                                          {"titles", {&read_verbatim, U";；"}},
+                                                          {"identifier", {&read_identifier}},
+                                                          {"reference", {&read_reference}},
+                                                          {"number", {&read_number}},
+                                                          {"percent", {&read_percent}},
+                                                          {"amount", {&read_verbatim}},
+                                                          {"currency", {&read_currency}},
+                                                          {"date", {&read_date}},
+                                                          {"organisation", {&read_organisation}},
+                                                          {"region", {&read_region}},
+                                                          {"industry", {&read_industry}},
+                                                          {"digest", {&read_digest}},
+                                                          {"document", {&read_digest}},
+                                                          {"hex", {&read_hex}},
+                                                          {"link", {&read_link}},
+                                                          {"page", {&read_link}}};
+  return types.at(column.type);
+}
+
+void sort_for_ledger(const Column& column, std::vector<std::string>& items) {
+  if (column.type == "codes") std::ranges::sort(items);
+  if (column.type == "choices")
+    std::ranges::sort(
+        items, {}, [&](const std::string& item) { return std::ranges::find(column.choices.values, item); });
+}
+
+Value read_list(const CellCheck& cell, const CellType& type, CellTexts given) {
+  if (!given.is_array) given.texts = split_items(given.texts.front(), type.separators);
+  if (!given.is_array && given.texts.size() == 1)
+    given.texts = split_items(given.texts.front(), type.weak_separators);
+  std::vector<std::string> items;
+  std::set<std::string> seen;
+  for (const std::string& text : given.texts) {
+    const Value item = type.read(cell, clean_text(text));
+    if (item.is_string() && seen.emplace(item.get_string()).second) items.emplace_back(item.get_string());
+  }
+  if (const std::uint64_t most = cell.column.most; most != 0 && items.size() > most) {
+    // Dropping an input or a purpose would change the terms.
+    if (cell.column.type != "list")
+      return cell.refuse("too_many", std::to_string(items.size()), std::to_string(most));
+    cell.note_shortened("too_many", std::to_string(items.size()), most);
+    items.resize(most);
+  }
+  sort_for_ledger(cell.column, items);
+  return items.empty() ? Value() : Value(boost::json::array(items.begin(), items.end()));
+}
+
+}  // namespace
+
+Value cell_value(const PlanRequest& request, std::uint32_t rules, const Column& column, const Value& cell,
+                 RowPlan& plan) {
+  const CellCheck check{request, rules, column, plan};
+  CellTexts given = cell_texts(cell, request.language);
+  if (!given.is_understood) return check.refuse("structure", boost::json::serialize(cell));
+  if (given.texts.empty()) return nullptr;
+  const CellType& type = cell_type(column);
+  if (!type.separators.empty()) return read_list(check, type, std::move(given));
+  // A dataset can have several themes and links, of which the ledger stores one.
+  if (type.read == &read_code || type.read == &read_link) given.texts.resize(1);
+  given.texts.erase(std::unique(given.texts.begin(), given.texts.end()), given.texts.end());
+  return type.read(check, clean_text(fmt::format("{}", fmt::join(given.texts, "; "))));
+}
+
+std::optional<std::int64_t> scaled_decimal(std::string_view text, unsigned decimals) {
+  constexpr std::int64_t kLargest = 9'000'000'000'000'000;
+  const std::size_t point = text.find('.');
+  std::string fraction(point == std::string_view::npos ? "" : text.substr(point + 1));
+  if (text.empty() || point == 0 || fraction.find_first_not_of('0', decimals) != std::string::npos)
+    return std::nullopt;
+  fraction.resize(decimals, '0');
+  std::int64_t value = 0;
+  for (const char digit : std::string(text.substr(0, point)) + fraction) {
+    if (digit < '0' || digit > '9') return std::nullopt;
+    value = value * 10 + (digit - '0');
+    if (value > kLargest) return std::nullopt;
+  }
+  return value;
+}
+
+void add_problem(std::vector<Problem>& problems, Problem problem) {
+  constexpr std::size_t kExcerptBytes = 60;
+  const auto is_same = [&](const Problem& one) {
+    return one.column == problem.column && one.problem == problem.problem;
+  };
+  if (std::ranges::any_of(problems, is_same)) return;
+  problem.value = shortened(problem.value, kExcerptBytes);
+  problems.push_back(std::move(problem));
+}
+
+}  // namespace circula::node::imports

@@ -1,0 +1,112 @@
+#include "node/imports/definition.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+
+#include "node/runtime/text_form.h"
+
+namespace circula::node::imports {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+template <class Value = std::string>
+Value member(const boost::json::value& object, std::string_view name) {
+  const auto* found = object.as_object().if_contains(name);
+  return found == nullptr ? Value() : boost::json::value_to<Value>(*found);
+}
+
+Choices read_choices(const boost::json::value& table) {
+  Choices choices;
+  for (const auto& [value, words] : table.as_object()) {
+    choices.by_word.emplace(choice_key(value), choices.values.size());
+    for (const auto& word : words.as_array())
+      choices.by_word.emplace(choice_key(word.as_string()), choices.values.size());
+    choices.values.emplace_back(value);
+  }
+  return choices;
+}
+
+Column read_column(const boost::json::value& json, const boost::json::value& choices) {
+  Column column;
+  column.name = member(json, "name");
+  column.en = member(json, "en");
+  column.zh = member(json, "zh");
+  column.type = member(json, "type");
+  const std::string fills = member(json, "fills");
+  column.part = fills.substr(0, fills.find('.'));
+  column.field = fills.substr(fills.find('.') + 1);
+  column.otherwise = member(json, "default");
+  column.labels = member(json, "labels");
+  column.example = member(json, "example");
+  column.example_zh = member(json, json.as_object().contains("example_zh") ? "example_zh" : "example");
+  column.headings = member<Texts>(json, "headings");
+  column.headings.insert(column.headings.begin(), {column.name, column.en, column.zh});
+  if (const std::string name = member(json, "choices"); !name.empty())
+    column.choices = read_choices(choices.at(name));
+  column.bytes = member<std::size_t>(json, "bytes");
+  column.most = member<std::uint64_t>(json, "most");
+  column.is_required = member<bool>(json, "required");
+  return column;
+}
+
+Definition read_definition() {
+  const boost::json::value json = boost::json::parse(kDefinitionJson);
+  const auto limit = [&](std::string_view name) { return member<std::size_t>(json.at("limits"), name); };
+  Definition all{limit("rows"),
+                 limit("request_rows"),
+                 limit("request_bytes"),
+                 limit("title_rows"),
+                 member<Texts>(json, "dataset_keys"),
+                 {}};
+  for (const auto& [name, kind] : json.at("kinds").as_object()) {
+    all.kinds.push_back({name, {}});
+    for (const auto& column : kind.at("columns").as_array())
+      all.kinds.back().columns.push_back(read_column(column, json.at("choices")));
+  }
+  return all;
+}
+
+}  // namespace
+
+const Column* Kind::find(std::string_view column) const {
+  const auto found = std::ranges::find(columns, column, &Column::name);
+  return found == columns.end() ? nullptr : &*found;
+}
+
+const Kind* Definition::find(std::string_view kind) const {
+  const auto found = std::ranges::find(kinds, kind, &Kind::name);
+  return found == kinds.end() ? nullptr : &*found;
+}
+
+const Definition& definition() {
+  static const Definition all = read_definition();
+  return all;
+}
+
+std::string choice_key(std::string_view word) {
+  // DCAT-AP writes choices as the URIs of authority tables.
+  if (word.find("://") != std::string_view::npos) word.remove_prefix(word.find_last_of("/#") + 1);
+  std::string key = one_form(word);
+  const std::string_view sign = key.starts_with('-') ? "-" : "";
+  std::erase_if(key, [](char c) { return c == '-' || c == '_'; });
+  return key.insert(0, sign);
+}
+
+CodeLabels code_labels(std::string_view words_json) {
+  CodeLabels labels;
+  if (words_json.empty()) return labels;
+  const boost::json::value words = boost::json::parse(words_json);
+  for (const std::string language : {"en", "zh"}) {
+    for (const std::string list : {"categories", "purposes"}) {
+      boost::json::error_code absent;
+      const auto* codes = words.find_pointer("/" + language + "/" + list, absent);
+      if (codes == nullptr) continue;
+      for (const auto& [code, label] : codes->as_object())
+        labels.emplace(std::pair(list, choice_key(label.as_string())), code);
+    }
+  }
+  return labels;
+}
+
+}  // namespace circula::node::imports

@@ -1,0 +1,61 @@
+// The kinds, columns and limits of sdk/import/definition.json, which the web UI reads too.
+//
+// Thread rule: any thread.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace circula::node::imports {
+
+struct Choices {
+  std::vector<std::string> values;             // in the ledger's order
+  std::map<std::string, std::size_t> by_word;  // by choice_key()
+};
+
+struct Column {
+  std::string name, en, zh;
+  std::string type;
+  std::string part, field;  // the message and field that it fills, if any
+  std::string otherwise;    // the default for a new object
+  std::string labels;       // the list of sdk/documents/words.json that names its codes
+  std::string example, example_zh;
+  std::vector<std::string> headings;  // by precedence, starting with `name`, `en` and `zh`
+  Choices choices;
+  std::size_t bytes = 0;     // limit of a text, or of each item
+  std::uint64_t most = 0;    // limit of a number, or of the number of items
+  bool is_required = false;  // for a new object
+};
+
+struct Kind {
+  std::string name;
+  std::vector<Column> columns;
+
+  [[nodiscard]] const Column* find(std::string_view column) const;
+};
+
+struct Definition {
+  std::size_t rows = 0, request_rows = 0, request_bytes = 0, title_rows = 0;
+  std::vector<std::string> dataset_keys;
+  std::vector<Kind> kinds;
+
+  [[nodiscard]] const Kind* find(std::string_view kind) const;
+};
+
+[[nodiscard]] const Definition& definition();
+
+// The form in which the words of choices and codes are compared. REQUIRES valid UTF-8.
+[[nodiscard]] std::string choice_key(std::string_view word);
+
+// The standard codes of sdk/documents/words.json, by list and by the choice_key() of their labels.
+using CodeLabels = std::map<std::pair<std::string, std::string>, std::string>;
+[[nodiscard]] CodeLabels code_labels(std::string_view words_json);
+
+// The files of sdk/import/, embedded by the build.
+extern const std::string_view kDefinitionJson;
+extern const std::string_view kWordsJson;
+
+}  // namespace circula::node::imports

@@ -1,0 +1,74 @@
+// The import planner (sdk/import/README.md): compares a row of a table with the ledger, and returns its problems or
+// its next record. It keeps no state, so the ledger alone determines how far an import has come.
+//
+// Invariant: a plan depends only on its request and on the facts that it reads. A client that receives those facts
+// can therefore compute the plan itself, instead of signing bodies that a node has built.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <functional>
+#include <optional>
+
+#include "crypto/bytes.h"
+#include "node/imports/definition.h"
+
+namespace circula::node::imports {
+
+// Returns the fields of a subject, or for a titled_key(), the concatenated ids of the objects with that title.
+using Facts = std::function<std::optional<std::string>(const std::string& key)>;
+
+// Identifies the assets or products of one organisation that have a title. `kind` is "asset" or "product".
+inline constexpr std::string_view kTitledPrefix = "titled/";
+[[nodiscard]] std::string titled_key(std::string_view kind, std::string_view owner, std::string_view title);
+// The same for its assets with a content digest.
+[[nodiscard]] std::string same_content_key(std::string_view owner, std::string_view digest);
+
+struct PlanRequest {
+  const Kind& kind;
+  const CodeLabels& labels;
+  crypto::Digest chain_id{};
+  std::string caller;
+  std::uint64_t now_ms = 0;
+  std::string language;  // preferred in multilingual values
+  bool shortens = false;
+  bool redacts = false;
+};
+
+// The records of one day have the same times, so that concurrent imports produce the same record ids.
+[[nodiscard]] std::uint64_t records_created_at_ms(std::uint64_t now_ms);
+inline constexpr std::uint64_t kImportLifetimeMs = 8ULL * 24 * 3'600'000;
+
+// `problem` and `stage` are keys of sdk/import/words.json.
+struct Problem {
+  std::string column, problem;
+  std::string value = {}, detail = {};
+  std::string fix = {};  // the automatic remedy, if there is one
+};
+
+struct Step {
+  std::string stage;
+  std::string party;  // the author; if empty, any organisation with `role`
+  std::string role;
+  std::vector<std::string> cosigners;
+  std::vector<std::string> usages;  // of the author's key, by preference
+  std::uint32_t type = 0, version = 1;
+  std::string body;
+  std::string nonce;  // only for a record that the ledger would accept twice
+};
+
+struct RowPlan {
+  std::string label;
+  std::vector<std::string> keys;  // rows that share one describe the same object
+  std::string subject;            // if the object exists
+  std::vector<Problem> problems, fixed;
+  std::string waiting;  // why an unfinished row has no step
+  std::optional<Step> step;
+
+  [[nodiscard]] std::string_view status() const;
+};
+
+// `cells` contains any JSON values, by column name.
+[[nodiscard]] RowPlan plan_row(const PlanRequest& request, const Facts& facts,
+                               const boost::json::object& cells);
+
+}  // namespace circula::node::imports

@@ -1,0 +1,109 @@
+// A product is identified by its id, or else by its maker and title.
+#include "ledger/assets/product.pb.h"
+#include "ledger/assets/rights.pb.h"
+#include "node/imports/listing_rows.h"
+#include "node/imports/titles.h"
+
+namespace circula::node::imports {
+namespace {
+
+constexpr RecordVersion kProductRecord{14};
+
+// Ordered by id, as the ledger requires.
+using InputAssets = std::map<std::string, proto::AssetState>;
+
+InputAssets find_inputs(Row& row, const std::string& owner) {
+  InputAssets assets;
+  for (const auto& item : row.value("inputs")->as_array()) {
+    const std::string name(item.as_string());
+    const auto given = ledger::parse_object_id(ledger::ObjectKind::kAsset, name);
+    const auto ids = given ? std::vector{*given} : titled_ids(row, titled_key("asset", owner, name));
+    if (const auto asset =
+            ids.size() == 1 ? row.read<proto::AssetState>(ledger::asset_key(ids.front())) : std::nullopt) {
+      assets.emplace(ids.front().text(), *asset);
+    } else {
+      row.report("inputs", "input", name);
+    }
+  }
+  return assets;
+}
+
+// Inputs have equal weights. Unless the row classifies the product, it inherits their highest classification.
+void set_inputs(Row& row, const std::string& owner, proto::ProductDescription& product) {
+  if (row.value("inputs") == nullptr) return;
+  const InputAssets assets = find_inputs(row, owner);
+  if (std::ranges::equal(assets, product.inputs(), {}, &InputAssets::value_type::first,
+                         &proto::ProductInput::subject))
+    return;
+  product.clear_inputs();
+  for (const auto& [id, asset] : assets) {
+    const proto::AssetDescription& data = asset.description();
+    if (!TitleProgress(asset).is_in_force(row.now_s()))
+      row.report("inputs", "input_uncertified", data.title());
+    const auto use = row.read<proto::RightState>(ledger::right_key(ledger::short_id(id), 'U'));
+    const bool holds = use && std::ranges::count(use->holders(), owner, &proto::Holder::oid) != 0;
+    proto::ProductInput& input = *product.add_inputs();
+    input.set_subject(id);
+    input.set_basis(holds ? proto::INPUT_BASIS_RIGHT : proto::INPUT_BASIS_LICENCE);
+    input.set_weight_ppm(static_cast<std::uint32_t>(1'000'000 / assets.size()));
+    if (row.value("grade") == nullptr) product.set_grade(std::max(product.grade(), data.grade()));
+    if (row.value("personal_information") == nullptr &&
+        data.personal_information() > proto::PERSONAL_INFORMATION_ANONYMISED)
+      product.set_personal_information(std::max(product.personal_information(), data.personal_information()));
+  }
+}
+
+void plan_new_product(Row& row, const std::string& owner) {
+  proto::Product body;
+  proto::ProductDescription& description = *body.mutable_register_()->mutable_description();
+  *description.mutable_process() = description_digest(row);
+  row.fill("product", description, true);
+  row.require("inputs");
+  set_inputs(row, owner, description);
+  check_listing(row, owner);
+  plan_registration(row, owner, kProductRecord, body);
+}
+
+// Empty if the newest version matches the row.
+std::optional<proto::Product> next_version(Row& row, const ledger::ObjectId& id,
+                                           const proto::ProductState& state) {
+  const auto newest = row.read<proto::ProductVersionState>(ledger::product_key(id, state.versions()))
+                          .value_or(proto::ProductVersionState());
+  proto::Product body;
+  proto::ProductVersion& version = *body.mutable_version();
+  version.set_product(std::string(id.text()));
+  version.set_version(state.versions() + 1);
+  proto::ProductDescription& wanted = *version.mutable_description() = newest.description();
+  row.fill("product", wanted, false);
+  set_inputs(row, state.maker(), wanted);
+  if (is_same(wanted, newest.description())) return std::nullopt;
+  row.check_unchanged(newest.description(), wanted, {"kind"});
+  return body;
+}
+
+}  // namespace
+
+void plan_product(Row& row) {
+  const std::string owner = row.owner();
+  if (owner.empty()) return;
+  const bool is_own = owner == row.request.caller;
+  const auto id = find_title(row, ledger::ObjectKind::kProduct, owner);
+  if (!id) return is_own ? plan_new_product(row, owner) : row.wait("owner");
+  const auto state = row.read<proto::ProductState>(ledger::product_key(*id));
+  if (!state || state->maker() != owner) return row.report("ledger_id", "id", row.text("ledger_id"));
+  row.identify(ledger::ObjectKind::kProduct, *id);
+  const TitleProgress progress(*state);
+  if (state->retired() || progress.has_ended(row.now_s())) return row.wait("ended");
+
+  // The listing is planned first, so that its problems appear before any earlier stage is sent.
+  if (is_own) plan_listing(row, *id, *state);
+  if (!is_own && state->live_listings() == 0) row.wait("owner");
+  const auto version = next_version(row, *id, *state);
+  if (!version && !progress.is_pending()) return;
+  row.plan.step.reset();
+  row.plan.waiting.clear();
+  if (!version) return plan_certification(row, *id, owner, progress);
+  row.send("version", owner, kProductRecord, *version);
+}
+
+}  // namespace circula::node::imports

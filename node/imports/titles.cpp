@@ -1,0 +1,96 @@
+#include "node/imports/titles.h"
+
+#include "crypto/hash.h"
+#include "ledger/assets/certificate.pb.h"
+#include "ledger/assets/title.h"
+#include "ledger/values/calendar.h"
+
+namespace circula::node::imports {
+namespace {
+
+constexpr RecordVersion kCertifyRecord{8};
+
+std::int64_t certificate_end(Row& row) {
+  const auto terms =
+      row.read<proto::TitleTerms>(ledger::config_key("title_terms")).value_or(ledger::default_title_terms());
+  const std::int64_t latest =
+      ledger::start_of_day(ledger::day_of(row.now_s())) + terms.title_days_max() * ledger::kSecondsPerDay;
+  const auto* given = row.value("valid_to");
+  if (given == nullptr) return latest;
+  const std::int64_t end = given->as_int64();
+  if (end <= row.now_s() || end > latest)
+    row.report("valid_to", "term", ledger::day_key(end), ledger::day_key(latest));
+  return end;
+}
+
+}  // namespace
+
+std::vector<ledger::ObjectId> titled_ids(const Row& row, const std::string& key) {
+  constexpr std::size_t kSize = ledger::ObjectId::kSize;
+  const std::string bytes = row.facts(key).value_or("");
+  std::vector<ledger::ObjectId> ids;
+  for (std::size_t at = 0; at + kSize <= bytes.size(); at += kSize)
+    ids.push_back(ledger::short_id(bytes.substr(at, kSize)));
+  return ids;
+}
+
+std::optional<ledger::ObjectId> find_title(Row& row, ledger::ObjectKind kind, const std::string& owner) {
+  const std::string given = row.text("ledger_id");
+  row.plan.label = row.text("title", given);
+  if (!given.empty()) {
+    if (const auto id = ledger::parse_object_id(kind, given)) return *id;
+    row.report("ledger_id", "id", given);
+    return std::nullopt;
+  }
+  if (!row.require("title")) return std::nullopt;
+  row.plan.keys.push_back(
+      titled_key(kind == ledger::ObjectKind::kAsset ? "asset" : "product", owner, row.plan.label));
+  const auto ids = titled_ids(row, row.plan.keys.back());
+  if (ids.size() > 1)
+    row.report("title", "ambiguous", row.plan.label,
+               ledger::object_text(kind, ids[0]) + ", " + ledger::object_text(kind, ids[1]));
+  return ids.empty() ? std::nullopt : std::optional(ids.front());
+}
+
+void plan_registration(Row& row, const std::string& owner, RecordVersion record,
+                       const google::protobuf::Message& body) {
+  certificate_end(row);
+  Step& step = row.send("register", owner, record, body);
+  step.nonce = crypto::sha256(step.body).text().substr(0, ledger::ObjectId::kSize);
+}
+
+void plan_certification(Row& row, const ledger::ObjectId& id, const std::string& owner,
+                        const TitleProgress& progress) {
+  proto::Certify body;
+  if (progress.status == proto::ASSET_STATUS_APPLIED) {
+    body.mutable_notice()->set_subject(std::string(id.text()));
+    return send_as_registrar(row, "notice", progress.registrar, kCertifyRecord, body);
+  }
+  const auto title = row.read<proto::TitleState>(ledger::title_key(id));
+  if (title && title->objections_size() != 0) return row.wait("objection");
+  if (row.now_s() < progress.notice_ends_s) return row.wait("notice_period");
+  if (title && title->applicants_size() > 1) return row.wait("joint");
+
+  proto::CertifyIssue& issue = *body.mutable_issue();
+  issue.set_subject(std::string(id.text()));
+  issue.set_valid_to_s(certificate_end(row));
+  proto::Holder holder;
+  holder.set_oid(owner);
+  holder.set_ppm(1'000'000);
+  const auto has = [&](proto::RightKind right) {
+    return !title || std::ranges::count(title->rights(), right) != 0;
+  };
+  if (has(proto::RIGHT_KIND_HOLDING)) *issue.add_holding() = holder;
+  if (has(proto::RIGHT_KIND_USE)) *issue.add_use() = holder;
+  if (has(proto::RIGHT_KIND_OPERATION)) *issue.add_operation() = holder;
+  send_as_registrar(row, "certify", progress.registrar, kCertifyRecord, body);
+}
+
+void send_as_registrar(Row& row, std::string stage, const std::string& registrar, RecordVersion record,
+                       const google::protobuf::Message& body) {
+  Step& step = row.send(std::move(stage), registrar, record, body);
+  step.role = "registrar";
+  step.usages = {"officer", "cdo"};
+}
+
+}  // namespace circula::node::imports

@@ -1,0 +1,85 @@
+#include "node/runtime/text_form.h"
+
+#include <utf8proc.h>
+
+#include <cstdlib>
+#include <memory>
+
+#include "crypto/utf8.h"
+
+namespace circula::node {
+namespace {
+
+// Text in Unicode's compatible characters: one width, one way to write a letter. Requires UTF-8.
+std::string compatible(std::string_view text, int how) {
+  utf8proc_uint8_t* mapped = nullptr;
+  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                                 static_cast<utf8proc_ssize_t>(text.size()), &mapped,
+                                 static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPAT | how));
+  const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> owned(mapped, &std::free);
+  return size < 0 ? std::string{}
+                  : std::string(reinterpret_cast<char*>(mapped), static_cast<std::size_t>(size));
+}
+
+void append_code_point(std::string& text, utf8proc_int32_t code_point) {
+  utf8proc_uint8_t bytes[4];
+  const auto size = utf8proc_encode_char(code_point, bytes);
+  text.append(reinterpret_cast<char*>(bytes), static_cast<std::size_t>(size));
+}
+
+// Whether a client with another version of Unicode could normalise it differently (docs/reference/formats.md, section 9).
+bool depends_on_unicode_version(char32_t code_point) {
+  constexpr std::u32string_view kGainedCapitals =
+      U"\u019B\u0264\uA7D3\uA7D5\U00010791";  // after Unicode 15.0
+  if (kGainedCapitals.find(code_point) != std::u32string_view::npos) return true;
+  const bool is_ideograph = code_point >= 0x20000 && code_point <= 0x3FFFF;
+  return !is_ideograph &&
+         utf8proc_category(static_cast<utf8proc_int32_t>(code_point)) == UTF8PROC_CATEGORY_CN;
+}
+
+}  // namespace
+
+std::string one_form(std::string_view text) {
+  constexpr utf8proc_int32_t kMinus = 0x2212;
+  // Taken apart, since some letters with accents have no upper case of their own.
+  const std::string folded = compatible(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);
+  std::string form;
+  for (std::size_t offset = 0; offset < folded.size();) {
+    const auto point = crypto::decode_code_point(folded, offset);
+    offset += point->length;
+    const auto value = static_cast<utf8proc_int32_t>(point->value);
+    const bool is_hyphen = value == kMinus || utf8proc_category(value) == UTF8PROC_CATEGORY_PD;
+    append_code_point(form, is_hyphen ? '-' : utf8proc_toupper(value));
+  }
+  return without_blanks(compatible(form, UTF8PROC_COMPOSE));
+}
+
+std::string without_blanks(std::string_view text) {
+  std::string seen;
+  for (std::size_t offset = 0; offset < text.size();) {
+    const auto point = crypto::decode_code_point(text, offset);
+    switch (utf8proc_category(static_cast<utf8proc_int32_t>(point->value))) {
+      case UTF8PROC_CATEGORY_ZS:
+      case UTF8PROC_CATEGORY_ZL:
+      case UTF8PROC_CATEGORY_ZP:
+      case UTF8PROC_CATEGORY_CC:
+      case UTF8PROC_CATEGORY_CF:
+        break;
+      default:
+        seen += text.substr(offset, point->length);
+    }
+    offset += point->length;
+  }
+  return seen;
+}
+
+std::optional<char32_t> first_unstable_character(std::string_view text) {
+  for (std::size_t offset = 0; offset < text.size();) {
+    const auto point = crypto::decode_code_point(text, offset);
+    if (depends_on_unicode_version(point->value)) return point->value;
+    offset += point->length;
+  }
+  return std::nullopt;
+}
+
+}  // namespace circula::node
