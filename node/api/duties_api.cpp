@@ -37,6 +37,7 @@ ledger::Result<DutyFilter> parse_duty_filter(const Backend& backend, const Reque
   }
   if (query.object.empty()) return filter;
   const SubjectKind kind = ledger::kind_of(query.object);
+  if (kind == SubjectKind::kShare) return filter;
   if (query.object_name.size() == ledger::ShortId::kSize) {
     const ledger::ShortId id = ledger::short_id(query.object_name);
     const bool is_title = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
@@ -86,6 +87,12 @@ ledger::Result<std::set<views::Name>> duty_lists(const Caller& caller, const Tas
 
 ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& caller, const TaskQuery& query,
                                          const DutyFilter& filter, const ledger::WriteBehind& rows) {
+  if (!query.object.empty() && !filter.title) {  // a sharing request; an unreadable one looks like a missing one
+    CIRCULA_TRY(const auto subject, backend.subject(query.object));
+    TaskPage page;
+    if (subject && caller.may_read_subject(query.object)) page.places.push_back({0, query.object});
+    return page;
+  }
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
   CIRCULA_TRY(const auto names, duty_lists(caller, query, filter, rows));
   std::vector<views::RelatedList> lists;
@@ -191,7 +198,7 @@ Routes duty_routes(const ContextPtr& context) {
                        return list_duties(backend, request, rows);
                      }),
        {{"for", "the code of the organisation that owes the duties"},
-        {"of", "the key of a title or of a recall's regulatory order; also lists the recipients of its data"},
+        {"of", "the key of a sharing request; or of a title or recall, which also lists its recipients"},
         {"status", "comma-separated: open, overdue, done, late"},
         {"limit", "the number of subjects to examine", "Limit"},
         {"cursor", "of the page before"}},

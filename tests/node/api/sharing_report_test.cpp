@@ -40,6 +40,13 @@ TEST_F(SharingReport, ranks_by_overdue_duties_of_any_period) {
   EXPECT_EQ(get("/v1/reports/sharing", "department").code(), "E_NOT_PARTY");
 }
 
+TEST_F(SharingReport, the_duties_of_one_request_are_for_its_readers) {
+  const std::string target = "/v1/duties?of=" + ledger::share_key(request(publish("A")));
+  request(publish("B"));
+  EXPECT_EQ(table(target, "duties", {"/action"}, "tax"), "answer_share;");
+  EXPECT_EQ(get(target, "buyer").body, get("/v1/duties?of=share/" + std::string(32, '1'), "buyer").body);
+}
+
 class RegionalSharingReport : public testing::ApiServer {
  protected:
   RegionalSharingReport() : ApiServer({.scopes = {{"department", {"35", ""}}, {"regulator", {"12", ""}}}}) {}
