@@ -59,6 +59,23 @@ std::string word_or(Language language, std::string_view list, std::string_view n
   return found == nullptr ? std::move(otherwise) : std::string(found->as_string());
 }
 
+std::string field_word_key(const json::object& message, std::string_view field) {
+  const json::value* value = message.if_contains(field);
+  for (const json::object* context : {&message, value == nullptr ? nullptr : value->if_object()}) {
+    if (context == nullptr) continue;
+    for (const auto& member : *context) {
+      std::string key = std::string(field) + "/" + std::string(member.key());
+      if (!word_or(Language::kChinese, "fields", key, "").empty()) return key;
+    }
+  }
+  return std::string(field);
+}
+
+std::string term_word_key(std::string_view field, std::string_view value) {
+  const std::string key = std::string(value) + "/" + std::string(field);
+  return word_or(Language::kChinese, "terms", key, "").empty() ? std::string(value) : key;
+}
+
 std::string word_from_english(Language language, std::string_view list, std::string_view english) {
   for (const auto& entry : all_words().at("en").at(list).as_object()) {
     if (entry.value().as_string() == english) return word(language, list, entry.key());

@@ -28,6 +28,10 @@ namespace circula::cli {
 [[nodiscard]] std::string word(Language language, std::string_view list, std::string_view name);
 [[nodiscard]] std::string word_or(Language language, std::string_view list, std::string_view name,
                                   std::string otherwise);
+// The entries of `fields` and `terms` for a field of the message, and for a coded value. A name with several meanings
+// has qualified entries; see "Rows" in sdk/documents/README.md.
+[[nodiscard]] std::string field_word_key(const boost::json::object& message, std::string_view field);
+[[nodiscard]] std::string term_word_key(std::string_view field, std::string_view value);
 // Translates one of a list's English words. Other text is unchanged.
 [[nodiscard]] std::string word_from_english(Language language, std::string_view list,
                                             std::string_view english);

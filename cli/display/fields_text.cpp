@@ -30,7 +30,7 @@ std::string coded_term(std::string_view field, const boost::json::value& value) 
   const bool is_ambiguous = field == "reason" || field == "period" || field == "profile";
   if (!value.is_string() || (!is_coded(field) && !is_ambiguous)) return {};
   const std::string_view code = value.get_string();
-  std::string term = term_text(code);
+  std::string term = term_text(term_word_key(field, code));
   if (field == "kind") term = word_or(output_language(), "subjects", code, term);
   if (term == code_text(code)) return {};
   return is_ambiguous ? with_remark(quoted_text(code), term) : term;
@@ -51,9 +51,9 @@ struct TranslatedFields {
       const auto own =
           is_effect_name ? FieldWords{"name", shown_sentence(effect_term(object))} : words(field, value);
       if (!own)
-        text += inner.rows(margin + field_label(field), field, value, indent + 2);
+        text += inner.rows(margin + field_label(field_word_key(object, field)), field, value, indent + 2);
       else if (!own->text.empty())
-        text += margin + with_label(field_label(own->name), own->text) + "\n";
+        text += margin + with_label(field_label(field_word_key(object, own->name)), own->text) + "\n";
     }
     return text;
   }

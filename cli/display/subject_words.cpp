@@ -36,7 +36,7 @@ std::vector<std::string> key_parts_of(const ledger::SubjectKey& subject) {
 
 // Fields that hold what their author wrote, where an id is no more than a text; and the id of what is shown.
 bool stays_as_it_is(std::string_view name) {
-  constexpr std::array<std::string_view, 6> kFree{"name", "title", "summary", "note", "reason", "id"};
+  constexpr std::array<std::string_view, 7> kFree{"code", "name", "title", "summary", "note", "reason", "id"};
   return std::ranges::find(kFree, name) != kFree.end();
 }
 

@@ -23,12 +23,12 @@ class Rows {
   void add(const json::object& view, const std::string& before) {
     for (const auto& [name, value] : view) {
       if (is_beside_its_text(name, view)) continue;
-      const std::string field(name);
+      const std::string field(name), key = field_word_key(view, name);
       if (beside_.version > 1 && is_exclusive_end(field) && view.contains(field + "_s")) {
-        rows_.push_back(json::object{{"field", before + field_word(field)},
+        rows_.push_back(json::object{{"field", before + field_word(key)},
                                      {"text", end_instant_text(signed_at(view, field + "_s"))}});
       } else {
-        add(field, value, before, "");
+        add(key, value, before, "");
       }
     }
   }
@@ -54,7 +54,7 @@ class Rows {
     }
     const std::string text = value.is_string() ? std::string(value.get_string()) : json::serialize(value);
     const bool is_term = value.is_bool() || is_coded(name);
-    const std::string term = is_term ? word_or(beside_.language, "terms", text, "") : "";
+    const std::string term = is_term ? word_or(beside_.language, "terms", term_word_key(name, text), "") : "";
     json::object row = term.empty() ? content(name, text) : json::object{{"text", term}};
     row["field"] = before + field_word(name) + place;
     rows_.push_back(std::move(row));
@@ -94,7 +94,7 @@ class Rows {
 
   // "open until" of "open_until"
   [[nodiscard]] std::string field_word(const std::string& name) const {
-    std::string in_words = name;
+    std::string in_words = name.substr(0, name.find('/'));
     std::ranges::replace(in_words, '_', ' ');
     return word_or(beside_.language, "fields", name, std::move(in_words));
   }

@@ -45,8 +45,8 @@ constexpr Field kCatalogueReturnFields[] = {kCatalogueEntryId, kReviewedRevision
 constexpr Field kShareId = {"REQUEST", "", "Sharing request (sh-…)", "share", Form::kObject, kNeeded};
 constexpr Field kShareRequestFields[] = {
     kCatalogueEntryId,
-    {"--purposes", "CODES", "Purposes of use, as codes such as benefits", "terms.purposes", Form::kCodes,
-     kNeeded},
+    {"--purposes", "CODES", "Purposes of use, as codes such as public-governance", "terms.purposes",
+     Form::kCodes, kNeeded},
     {"--basis", "FILE", "Document that establishes your legal duty; only its digest is recorded", "basis",
      Form::kFile, kNeeded},
     {"--scenario", "TEXT", "Describe how you will use the data (at most 1,000 bytes)", "scenario",

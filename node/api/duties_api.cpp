@@ -95,9 +95,11 @@ ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& c
   }
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
   CIRCULA_TRY(const auto names, duty_lists(caller, query, filter, rows));
+  const std::string& party = supervises_members(caller) ? query.actor : caller.oid();
   std::vector<views::RelatedList> lists;
   for (const SubjectKind kind : kinds) {
-    for (const views::Name& name : names) lists.push_back({name, kind});
+    for (const views::Name& name : names)
+      lists.push_back({name == views::owed_by({}) ? joint_duties_list(kind, party) : name, kind});
   }
   return read_task_page(rows, lists, query);
 }

@@ -36,6 +36,11 @@ struct TaskPage {
 // Those of the query's kinds that have subjects with possible duties. Empty before the rules have duties.
 [[nodiscard]] ledger::Result<std::vector<ledger::SubjectKind>> kinds_with_duties(
     const Backend& backend, const ledger::WriteBehind& rows, const TaskQuery& query);
+// The list in which to look for an organisation's duties on subjects with several obligors. A sharing request names
+// both of them, so nobody needs to page through the requests of others.
+[[nodiscard]] inline views::Name joint_duties_list(ledger::SubjectKind kind, const std::string& oid) {
+  return kind == ledger::SubjectKind::kShare ? oid : views::owed_by({});
+}
 [[nodiscard]] bool may_read_duty(const Caller& caller, const ledger::Duty& duty);
 
 }  // namespace circula::node::api

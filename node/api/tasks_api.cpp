@@ -84,7 +84,8 @@ ledger::Result<std::vector<views::RelatedList>> candidate_lists(const Backend& b
   if (query.actor.empty() || !caller.may_read({query.actor})) return lists;
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
   for (const SubjectKind kind : kinds)
-    lists.insert(lists.end(), {{views::owed_by(query.actor), kind}, {views::owed_by({}), kind}});
+    lists.insert(lists.end(),
+                 {{views::owed_by(query.actor), kind}, {joint_duties_list(kind, query.actor), kind}});
   return lists;
 }
 

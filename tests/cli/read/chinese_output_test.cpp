@@ -160,6 +160,17 @@ TEST(ChineseText, user_text_that_looks_like_a_code_is_kept) {
             "状态：待处理\n名称：\"open\"\n理由：\"order\"（监管命令）\n说明：\"a\\u{A}b\"\n");
 }
 
+TEST(ChineseText, a_name_with_several_meanings_is_labelled_by_its_context) {
+  const LanguageScope chinese(Language::kChinese);
+  const auto text = [](const char* json) {
+    return fields_text(boost::json::parse(json).as_object(), 80, 0, "", {});
+  };
+  EXPECT_EQ(text(R"({"refuse": {"share": ""}, "status": "published"})"),
+            "不予共享\n  共享申请：无\n状态：已发布\n");
+  EXPECT_EQ(text(R"({"refuse": {"ppm": 10000}, "basis": "published"})"),
+            "不予登记\n  份额：1%\n权利依据：公开数据采集\n");
+}
+
 TEST(ChineseText, dates_follow_chinese_conventions) {
   EXPECT_EQ(date_text("2023-05-01"), "2023-05-01");
   const LanguageScope chinese(Language::kChinese);

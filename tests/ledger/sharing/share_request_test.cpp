@@ -270,8 +270,9 @@ TEST_F(SharingRequests, connect_twenty_departments_of_which_one_is_late) {
   std::map<std::string, ShortId> entries;
   for (unsigned n = 1; n <= 20; ++n) {
     const std::string name = fmt::format("bureau-{}", n);
-    admit_by_resolution(chain,
-                        chain.organisation_entry(name, test_oid(700 + n), {proto::ORG_KIND_DEPARTMENT}, ""));
+    const std::string oid = chain.organisation_entry(name, test_oid(700 + n), {}, "").oid();
+    admit(chain, name, oid);
+    chain.must(spec(name, kKey, addition(chain, name + ".cdo", oid, proto::KEY_USAGE_CDO)));
     chain.must(department_credential_spec(chain.oid(name)));
     entries[name] = published_entry(chain, name, entry_content("A"));
   }

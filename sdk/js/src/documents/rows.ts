@@ -7,7 +7,7 @@ import { parseObjectId } from "../values/object_id.ts";
 import { isOrganisationCode } from "../values/organisation_code.ts";
 import { LedgerError } from "../values/problem.ts";
 import { endInstantText } from "../values/time.ts";
-import { type DocumentLanguage, fieldWord, isExclusiveEnd, wordOr } from "../values/words.ts";
+import { type DocumentLanguage, fieldWord, isExclusiveEnd, qualifiedKey, wordOr } from "../values/words.ts";
 import { isJsonObject, type Json, type JsonObject } from "../wire/json_text.ts";
 import { toView } from "../wire/view.ts";
 import type { Beside } from "./beside.ts";
@@ -40,14 +40,16 @@ export function rowsOf(
     Object.entries(object).flatMap(([name, value]) => {
       // "created_at" has the time of "created_at_ms".
       if (/_m?s$/.test(name) && Object.hasOwn(object, name.replace(/_m?s$/, ""))) return [];
+      const key = qualifiedKey("fields", name, Object.keys({ ...object, ...(isJsonObject(value) && value) }));
       const endS = beside.version > 1 && isExclusiveEnd(name) && object[`${name}_s`];
-      if (typeof endS !== "string") return inValue(name, value, before);
-      return [{ field: before + fieldWord(language, name), text: endInstantText(BigInt(endS)) }];
+      if (typeof endS !== "string") return inValue(key, value, before);
+      return [{ field: before + fieldWord(language, key), text: endInstantText(BigInt(endS)) }];
     });
   const inValue = (name: string, value: Json | undefined, before: string, place = ""): Values[] => {
     if (Array.isArray(value)) return value.flatMap((one, at) => inValue(name, one, before, ` ${at + 1}`));
     if (isJsonObject(value)) return inObject(value, before + fieldWord(language, name) + place + comma);
-    const term = isTerm(name, value) && wordOr(language, "terms", String(value), "");
+    const term =
+      isTerm(name, value) && wordOr(language, "terms", qualifiedKey("terms", String(value), [name]), "");
     const { as = name, ...content } = term
       ? { text: term }
       : contentOf(name, String(value), currency, beside);

@@ -16,7 +16,12 @@ export function wordOr(language: DocumentLanguage, list: WordList, name: string,
 
 /** "open until" of "open_until" */
 export function fieldWord(language: DocumentLanguage, name: string): string {
-  return wordOr(language, "fields", name, name.replaceAll("_", " "));
+  return wordOr(language, "fields", name, name.replace(/\/.*/, "").replaceAll("_", " "));
+}
+
+/** The entry for a name with several meanings, qualified by the first context that has one. */
+export function qualifiedKey(list: "fields" | "terms", name: string, contexts: readonly string[]): string {
+  return contexts.map((context) => `${name}/${context}`).find((key) => wordOr("zh", list, key, "")) ?? name;
 }
 
 /** What a field says in the ledger's own words: "per unit" of "per_unit" */
