@@ -23,6 +23,8 @@ PAGES = [
     "docs/guides/cdo.md",
     "docs/guides/pledges.md",
     "docs/guides/security.md",
+    "docs/guides/sharing.md",
+    "docs/zh/sharing.md",
 ]
 END = "-- end of block --"
 

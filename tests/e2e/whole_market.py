@@ -59,6 +59,7 @@ class Market:
         self.run("exchange-a", "rules", "upgrade", "--yes")
         asset, agreement = self.trade()
         self.assess(asset)
+        self.share()
         self.operate()
         self.recall(*self.sell_personal_data())
         self.dispute(asset)
@@ -103,6 +104,21 @@ class Market:
         pledge = self.agree(["provider", "bank", "registrar"], "pledge", "open", asset, "--right", "O", "--ppm", "1000",
                             "--lender", "@bank", "--secures", "1000.00", "--due", "2030-12-01")
         self.submit("bank", "pledge", "release", pledge)
+
+    def share(self):
+        document = self.file("legal duty")
+        for name in ("@department", "@tax-authority"):
+            self.submit("regulator", "attest", "credential", name, "--for", "department", "--document", document)
+        entry = self.submit("department", "catalogue", "enter", "--code", "CA-001", "--name", "Marriages", "--attribute",
+                            "unconditional", "--modes", "api", "--grade", 3, "--personal", "personal")
+        self.submit("regulator", "catalogue", "publish", entry)
+        request = self.submit("tax-authority", "share", "request", entry, "--purposes", "benefits", "--basis", document,
+                              "--scenario", "Eligibility checks", "--modes", "api", "--to", "2030-01-01")
+        self.agree(["department", "regulator"], "share", "extend", request, "--working-days", 1, "--reason", "review")
+        self.submit("department", "share", "grant", request)
+        self.submit("department", "share", "provided", request)
+        self.submit("tax-authority", "share", "end", request, "--reason", "no longer needed")
+        self.submit("tax-authority", "attest", "use", request, "--year", 2026, "--document", self.file("log"))
 
     def trade(self):
         """From an asset to the money in the bank."""
