@@ -19,6 +19,7 @@ PAGES = [
     "docs/zh/quick-start.md",
     "docs/guides/trading.md",
     "docs/guides/disputes.md",
+    "docs/guides/clearing.md",
     "docs/guides/assessment.md",
     "docs/guides/cdo.md",
     "docs/guides/pledges.md",

@@ -63,6 +63,7 @@ class Market:
         self.operate()
         self.recall(*self.sell_personal_data())
         self.dispute(asset)
+        self.clear()
         self.close_month(agreement)
         self.meter(asset)
 
@@ -283,6 +284,32 @@ class Market:
         self.run("exchange-a", "decide", "parameter", "notice", 7, "-o", proposal)
         self.run("exchange-a", "sign", proposal, "--yes")
         self.submit("exchange-a", proposal)
+
+    def clear(self):
+        """A second exchange is admitted, and is paid for a move."""
+        oid, home = "91350100M000100Y43", ["--home", self.net / "homes/harbour"]
+        settings = json.loads((self.net / "homes/bank/settings.json").read_text())
+        self.run("", "org", "init", "--name", "harbour", "--oid", oid, "--kind", "exchange", *home)
+        self.run("", "context", "set", "--node", settings["url"], "--chain", settings["chain_id"], "--trust",
+                 "../../policy.txt", "--clock", "scripted", *home)
+        join = ["draft", "clearing", "join", "--limit", "500.00"]
+        for number, (parties, words) in enumerate([
+                (["exchange-a"], ["decide", "admit", home[1] / "member.json"]),
+                (["exchange-a", "harbour", "bank"], ["decide", "bank", oid, "CNY", "bank"]),
+                (["harbour", "bank"], join), (["exchange-a", "bank"], join)]):
+            draft = self.directory / f"clearing-{number}.json"
+            self.run("", *words, "-o", draft, "--home", self.net / "homes" / parties[0])
+            for party in parties:
+                self.run("", "sign", draft, "--yes", "--home", self.net / "homes" / party)
+            self.submit("exchange-a", draft)
+        self.submit("buyer", "clearing", "move", "--from", "@exchange-a", "--to", oid, "--amount", "5.00")
+        journal = self.directory / "moved.journal"
+        self.text("buyer", "statement", "--account", "--exchange", "@exchange-a", "-o", journal)
+        assert "assets:moves between exchanges  5.00 CNY" in journal.read_text()
+        self.submit("bank", "clearing", "paid", self.submit("exchange-a", "clearing", "cut"), "--reference", "C-1")
+        venues = self.run("regulator", "market")["venues"]
+        assert venues[f"{oid}/CNY"]["clearing_minor"] == "-500", venues
+        assert all(venue["bank_minor"] == venue["claimed_minor"] for venue in venues.values()), venues
 
     def close_month(self, agreement):
         self.run("exchange-a", "clock", "advance", "--by", "40d")
