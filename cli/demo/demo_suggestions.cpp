@@ -61,6 +61,8 @@ std::string demo_suggestions(const Terminal& terminal, const Cluster& cluster, c
         "--home", cluster.home("provider")}},
       {tr("Show the vendor's income for a month:"),
        {"statement", "--income", "--month", "2023-07", "--home", cluster.home("vendor-b")}},
+      {tr("Trace a vendor's income to the calls of a weather API:"),
+       {"statement", "--calls", "--month", "2023-07", "--home", cluster.home("merchant")}},
       {tr("Find the buyer that ignored a recall:"), {"overdue", "--home", cluster.home("regulator")}},
       {tr("Find the department that answers late:"),
        {"report", "sharing", "--home", cluster.home("regulator")}},

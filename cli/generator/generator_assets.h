@@ -14,6 +14,7 @@
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/rights.pb.h"
+#include "ledger/market/tariff.pb.h"
 
 namespace circula::cli {
 
@@ -45,8 +46,10 @@ struct GeneratedProduct {
   ledger::ShortId listing{};
   std::uint32_t price_version = 0;  // 0: not listed yet
   std::int64_t price_minor = 0;     // the present one
+  ledger::proto::Tariff tariff;     // replaces the price if it has tiers
 
   [[nodiscard]] std::int64_t regular_price_minor() const { return sample->price_yuan * 100; }
+  [[nodiscard]] bool is_metered() const { return !tariff.tiers().empty(); }
   [[nodiscard]] std::string purpose() const { return std::string(sector_of(item.portfolio).purpose); }
 };
 

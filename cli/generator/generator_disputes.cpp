@@ -30,17 +30,7 @@ class DisputeStory {
     product_.exchange = &exchange_;
     product_.item.applicant = &seller_;
     product_.item.portfolio = kProviderPortfolio;
-    proto::PercentStep& fee = *product_.item.terms.add_steps()->mutable_percent();
-    fee.set_payee(exchange_.oid);
-    fee.set_rate_ppm(20'000);
-    fee.set_base(proto::SHARE_BASE_GROSS);
-    proto::SplitStep& split = *product_.item.terms.add_steps()->mutable_split();
-    for (const GeneratedOrganisation* party : {&seller_, &broker_}) {
-      auto& payee = *split.add_payees();
-      payee.set_party(party->oid);
-      payee.set_share_ppm(party == &seller_ ? 700'000 : 300'000);
-    }
-    product_.item.terms.set_rounding(proto::ROUNDING_LARGEST_REMAINDER);
+    product_.item.terms = story_terms(product_, broker_);
     list_story_product(year_, product_, {"Terminal gate logs", "码头闸口记录"});
   }
 

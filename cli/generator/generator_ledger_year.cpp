@@ -12,6 +12,7 @@
 #include "cli/generator/generator_deals.h"
 #include "cli/generator/generator_diary.h"
 #include "cli/generator/generator_disputes.h"
+#include "cli/generator/generator_metering.h"
 #include "cli/generator/generator_pledges.h"
 #include "cli/generator/generator_security.h"
 #include "cli/generator/generator_sharing.h"
@@ -236,6 +237,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   plan_tasks(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kTitles)) plan_titles(year, kGeneratedLastDay);
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
+  if (has_feature(plan.rules, ledger::Feature::kMeteredUse)) plan_metering(year);
   if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
   if (has_feature(plan.rules, ledger::Feature::kDisputes)) plan_disputes(year);

@@ -41,7 +41,8 @@ ledger::proto::ListingDetails sample_listing_details(const SampleSector& sector,
     details.add_data_items(sample_title(item));
   details.set_coverage(sample_title(sector.coverage));
   const auto [mode, frequency] = sample_supply(product.kind);
-  details.add_modes(ledger::proto::DELIVERY_MODE_FILE);  // as in the generated contracts
+  details.add_modes(
+      product.price_yuan == 0 ? mode : ledger::proto::DELIVERY_MODE_FILE);  // as in the generated contracts
   if (mode != details.modes(0)) details.add_modes(mode);
   details.set_update_frequency(frequency);
   const std::string site = "https://" + link_slug(sector.business.english) + ".example.com/";

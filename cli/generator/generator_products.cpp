@@ -53,7 +53,7 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   open.set_exchange(product.exchange->oid);
   open.set_product(bytes_of(product.item.id));
   open.set_product_version(1);
-  open.set_model(proto::PRICING_MODEL_FIXED);
+  open.set_model(product.is_metered() ? proto::PRICING_MODEL_TIERED : proto::PRICING_MODEL_FIXED);
   open.set_price_minor(product.price_minor);
   open.set_currency("CNY");
   open.add_purposes(product.purpose());
@@ -66,6 +66,7 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
   if (has_feature(year.rules, ledger::Feature::kListingDetails)) {
     proto::DetailedListing detailed;
     *detailed.mutable_list()->mutable_offer() = open;
+    if (product.is_metered()) *detailed.mutable_list()->mutable_tariff() = product.tariff;
     *detailed.mutable_list()->mutable_details() =
         sample_listing_details(sector_of(product.item.portfolio), *product.sample);
     product.listing = object_of(year.diary.write(15, detailed, both, Code::E_OK, {}, 2));
@@ -73,7 +74,7 @@ void list_product(GeneratorYearPlan& year, GeneratedProduct& product) {
     product.listing = object_of(year.diary.write(15, body, both));
   }
   product.price_version = 1;
-  if (++year.truth.counts["listings"] % 8 == 1)
+  if (++year.truth.counts["listings"] % 8 == 1 && !product.is_metered())
     year.diary.write(15, body, both, Code::E_ALREADY_LISTED, "a product listed twice");
 }
 
@@ -135,6 +136,22 @@ void register_product(GeneratorYearPlan& year, const GeneratedAsset& source,
 
 void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   register_level(year, asset, *asset.home, 1);
+}
+
+proto::AgreementTerms story_terms(const GeneratedProduct& product, const GeneratedOrganisation& vendor) {
+  proto::AgreementTerms terms;
+  terms.set_rounding(proto::ROUNDING_LARGEST_REMAINDER);
+  proto::PercentStep& fee = *terms.add_steps()->mutable_percent();
+  fee.set_payee(product.exchange->oid);
+  fee.set_rate_ppm(20'000);
+  fee.set_base(proto::SHARE_BASE_GROSS);
+  proto::SplitStep& split = *terms.add_steps()->mutable_split();
+  for (const GeneratedOrganisation* party : {product.item.applicant, &vendor}) {
+    auto& payee = *split.add_payees();
+    payee.set_party(party->oid);
+    payee.set_share_ppm(party == &vendor ? 300'000 : 700'000);
+  }
+  return terms;
 }
 
 void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title) {

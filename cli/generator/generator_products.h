@@ -10,6 +10,10 @@ namespace circula::cli {
 // top-ups the truth does not follow into accounts).
 void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset);
 
+// A fee of 2% for the product's exchange; of the rest, 70% for its applicant and 30% for the vendor.
+[[nodiscard]] ledger::proto::AgreementTerms story_terms(const GeneratedProduct& product,
+                                                        const GeneratedOrganisation& vendor);
+
 // Registers a product and its own asset, and lists it after both notice periods. No deal is drawn for it.
 // REQUIRES: the product outlives those days, and has a sample, an exchange, an applicant, a portfolio and terms.
 void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title);

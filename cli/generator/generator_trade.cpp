@@ -15,6 +15,7 @@
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 #include "ledger/trade/hold.pb.h"
+#include "ledger/trade/monthly.h"
 #include "ledger/trade/settlement.pb.h"
 #include "ledger/values/calendar.h"
 
@@ -32,15 +33,7 @@ constexpr std::uint32_t kDeemedDays = 7;  // of the contract
 constexpr std::int64_t kNextMilestoneDays = 12;
 constexpr std::int64_t kPayoutDays = 10;  // after settlement: refunds come before, so nobody owes anything
 
-struct Trade {
-  const GeneratedProduct* product = nullptr;
-  const GeneratedOrganisation* buyer = nullptr;
-  ledger::ShortId contract{};
-  std::vector<std::int64_t> milestones;
-  OpenStep open = OpenStep::kNone;
-};
-
-const GeneratedOrganisation& seller_of(const Trade& trade) { return *trade.product->item.applicant; }
+const GeneratedOrganisation& seller_of(const GeneratedTrade& trade) { return *trade.product->item.applicant; }
 
 std::int64_t& account(GeneratorYearPlan& year, const std::string& oid,
                       const GeneratedOrganisation& exchange) {
@@ -83,7 +76,8 @@ crypto::Digest place_order(GeneratorYearPlan& year, GeneratedProduct& product,
   proto::Order place;
   place.mutable_place()->set_listing(bytes_of(product.listing));
   place.mutable_place()->set_price_version(product.price_version);
-  place.mutable_place()->set_quantity(static_cast<std::uint32_t>(total_minor / product.price_minor));
+  place.mutable_place()->set_quantity(
+      product.is_metered() ? 1 : static_cast<std::uint32_t>(total_minor / product.price_minor));
   place.mutable_place()->set_total_minor(total_minor);
   place.mutable_place()->set_purpose(product.purpose());
   place.mutable_place()->set_open_until_s(year.diary.now_s() + 5 * kDay);
@@ -125,6 +119,15 @@ proto::Contract contract_body(GeneratorYearPlan& year, const GeneratedProduct& p
   return body;
 }
 
+void meter_monthly(proto::ContractSign& sign, ledger::Seconds from_s) {
+  sign.mutable_licence()->set_modes(0, proto::DELIVERY_MODE_API);
+  for (proto::Milestone& milestone : *sign.mutable_milestones()) {
+    from_s = ledger::month_around(from_s).to;
+    milestone.set_trigger(proto::MILESTONE_TRIGGER_USAGE);
+    milestone.set_due_s(from_s - 1);
+  }
+}
+
 // What the engine gives to everybody, and takes from them, moves in their accounts; the parts.
 std::map<std::string, std::int64_t> post_income(GeneratorYearPlan& year,
                                                 const GeneratedOrganisation& exchange,
@@ -138,7 +141,7 @@ std::map<std::string, std::int64_t> post_income(GeneratorYearPlan& year,
   return parts;
 }
 
-void give_back(GeneratorYearPlan& year, const Trade& trade, const ledger::ShortId& event,
+void give_back(GeneratorYearPlan& year, const GeneratedTrade& trade, const ledger::ShortId& event,
                std::int64_t amount_minor) {
   proto::Refund body;
   body.set_event(bytes_of(event));
@@ -150,27 +153,8 @@ void give_back(GeneratorYearPlan& year, const Trade& trade, const ledger::ShortI
   post_refund(year, exchange, *trade.buyer, object_of(record), event, amount_minor);
 }
 
-GeneratedSale write_settlement(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone,
-                               std::int64_t accepted_at_s) {
-  const GeneratedOrganisation& exchange = *trade.product->exchange;
-  const std::int64_t amount_minor = trade.milestones[milestone];
-  proto::Settle body;
-  body.set_contract(bytes_of(trade.contract));
-  body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
-  body.set_amount_minor(amount_minor);
-  *body.mutable_invoice() = numbered_digest(year, "invoices");
-  const ledger::ShortId event = object_of(year.diary.write(23, body, {&exchange.finance()}));
-  auto parts = post_income(year, exchange, [&] {
-    [[maybe_unused]] const auto sold = year.posted.sell(
-        bytes_of(event), {ledger::product_name(trade.product->item.id), accepted_at_s, amount_minor});
-    assert(sold && "the cascade was checked when the contract was signed");
-  });
-  year.truth.settled_minor += amount_minor;
-  ++year.truth.counts["settlements"];
-  return {trade.contract, event, parts[seller_of(trade).oid]};
-}
-
-void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, std::int64_t accepted_at_s) {
+void settle(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone,
+            std::int64_t accepted_at_s) {
   const std::int64_t amount_minor = trade.milestones[milestone];
   const GeneratedSale sale = write_settlement(year, trade, milestone, accepted_at_s);
   const std::uint64_t drawn = year.draw.below(1'000);
@@ -184,14 +168,14 @@ void settle(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone, 
   });
 }
 
-proto::Delivery delivery_body(const Trade& trade, std::size_t milestone) {
+proto::Delivery delivery_body(const GeneratedTrade& trade, std::size_t milestone) {
   proto::Delivery body;
   body.set_contract(bytes_of(trade.contract));
   body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
   return body;
 }
 
-proto::Delivery start_body(const Trade& trade, std::size_t milestone) {
+proto::Delivery start_body(const GeneratedTrade& trade, std::size_t milestone) {
   proto::Delivery body = delivery_body(trade, milestone);
   body.mutable_start()->set_mode(proto::DELIVERY_MODE_FILE);
   body.mutable_start()->set_environment(proto::DELIVERY_ENVIRONMENT_PLAIN);
@@ -200,7 +184,7 @@ proto::Delivery start_body(const Trade& trade, std::size_t milestone) {
   return body;
 }
 
-proto::Acceptance accept_body(const Trade& trade, std::size_t milestone, std::int64_t twentieths) {
+proto::Acceptance accept_body(const GeneratedTrade& trade, std::size_t milestone, std::int64_t twentieths) {
   proto::Acceptance body;
   body.set_contract(bytes_of(trade.contract));
   body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
@@ -208,7 +192,7 @@ proto::Acceptance accept_body(const Trade& trade, std::size_t milestone, std::in
   return body;
 }
 
-void deliver(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
+void deliver(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone) {
   year.diary.write(20, start_body(trade, milestone), {&seller_of(trade).officer()});
   proto::Delivery complete = delivery_body(trade, milestone);
   *complete.mutable_complete()->mutable_content() = numbered_digest(year, "deliveries");
@@ -229,7 +213,7 @@ void deliver(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone)
   });
 }
 
-proto::Hold hold_body(const GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
+proto::Hold hold_body(const GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone) {
   proto::Hold body;
   body.mutable_place()->set_contract(bytes_of(trade.contract));
   body.mutable_place()->set_milestone(static_cast<std::uint32_t>(milestone + 1));
@@ -238,7 +222,7 @@ proto::Hold hold_body(const GeneratorYearPlan& year, const Trade& trade, std::si
   return body;
 }
 
-void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
+void hold(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone) {
   const GeneratedOrganisation& exchange = *trade.product->exchange;
   fund_from_home(year, *trade.buyer, exchange, trade.milestones[milestone]);
   const proto::Hold body = hold_body(year, trade, milestone);
@@ -256,7 +240,7 @@ void hold(GeneratorYearPlan& year, const Trade& trade, std::size_t milestone) {
   year.days_later(kDeliverDays, [&year, trade, milestone] { deliver(year, trade, milestone); });
 }
 
-void plan_milestones(GeneratorYearPlan& year, Trade trade, const crypto::Digest& contract) {
+void plan_milestones(GeneratorYearPlan& year, GeneratedTrade trade, const crypto::Digest& contract) {
   trade.contract = object_of(contract);
   for (std::size_t at = 0; at < trade.milestones.size(); ++at) {
     year.days_later(kPayInDays + static_cast<std::int64_t>(at) * kNextMilestoneDays,
@@ -265,8 +249,8 @@ void plan_milestones(GeneratorYearPlan& year, Trade trade, const crypto::Digest&
 }
 
 // The buyer's policy rejects the officers' signatures alone, so the contract goes to its CDO's inbox.
-crypto::Digest sign_with_cdo(GeneratorYearPlan& year, const Trade& trade, const proto::Contract& body,
-                             const Signers& officers) {
+crypto::Digest sign_with_cdo(GeneratorYearPlan& year, const GeneratedTrade& trade,
+                             const proto::Contract& body, const Signers& officers) {
   Signers all = officers;
   all.push_back(&trade.buyer->cdo());
   const GeneratedDraft draft = year.diary.draft(17, body, all);
@@ -345,7 +329,7 @@ std::vector<GeneratedProduct*> listed_products(GeneratorYearPlan& year, std::int
 crypto::Digest trade(GeneratorYearPlan& year, GeneratedProduct& product, const GeneratedOrganisation& buyer,
                      const std::vector<std::int64_t>& milestones, OpenStep open, DealControl control) {
   const std::int64_t total_minor = std::accumulate(milestones.begin(), milestones.end(), std::int64_t{0});
-  const Trade made{&product, &buyer, {}, milestones, open};
+  const GeneratedTrade made{&product, &buyer, {}, milestones, open};
   const crypto::Digest placed = place_order(year, product, buyer, total_minor, control);
   if (open == OpenStep::kOrder) return placed;
   const ledger::ShortId order = object_of(placed);
@@ -392,20 +376,51 @@ void post_refund(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
   ++year.truth.counts["refunds"];
 }
 
-GeneratedSale sell_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
-                           const GeneratedOrganisation& buyer) {
-  const std::int64_t price_minor = product.regular_price_minor();
-  Trade made{&product, &buyer, {}, {price_minor}, OpenStep::kAcceptance};
-  const ledger::ShortId order = object_of(place_order(year, product, buyer, price_minor, DealControl::kNone));
+GeneratedSale write_settlement(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone,
+                               std::int64_t accepted_at_s) {
+  const GeneratedOrganisation& exchange = *trade.product->exchange;
+  const std::int64_t amount_minor = trade.milestones[milestone];
+  proto::Settle body;
+  body.set_contract(bytes_of(trade.contract));
+  body.set_milestone(static_cast<std::uint32_t>(milestone + 1));
+  body.set_amount_minor(amount_minor);
+  *body.mutable_invoice() = numbered_digest(year, "invoices");
+  const ledger::ShortId event = object_of(year.diary.write(23, body, {&exchange.finance()}));
+  auto parts = post_income(year, exchange, [&] {
+    [[maybe_unused]] const auto sold = year.posted.sell(
+        bytes_of(event), {ledger::product_name(trade.product->item.id), accepted_at_s, amount_minor});
+    assert(sold && "the cascade was checked when the contract was signed");
+  });
+  year.truth.settled_minor += amount_minor;
+  ++year.truth.counts["settlements"];
+  return {trade.contract, event, parts[seller_of(trade).oid]};
+}
+
+GeneratedTrade sign_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
+                            const GeneratedOrganisation& buyer, const std::vector<std::int64_t>& milestones) {
+  const std::int64_t total_minor = std::accumulate(milestones.begin(), milestones.end(), std::int64_t{0});
+  GeneratedTrade made{&product, &buyer, {}, milestones, OpenStep::kAcceptance};
+  const ledger::ShortId order = object_of(place_order(year, product, buyer, total_minor, DealControl::kNone));
   proto::Order accept;
   accept.mutable_accept()->set_order(bytes_of(order));
   year.diary.write(16, accept, {&seller_of(made).cdo()});
-  made.contract = object_of(
-      year.diary.write(17, contract_body(year, product, order, made.milestones),
-                       {&seller_of(made).officer(), &buyer.officer(), &product.exchange->officer()}));
-  pay_in(year, buyer, *product.exchange, price_minor);
-  year.diary.write(19, hold_body(year, made, 0), money_keys(buyer));
-  account(year, buyer.oid, *product.exchange) -= price_minor;
+  proto::Contract body = contract_body(year, product, order, milestones);
+  if (product.is_metered()) meter_monthly(*body.mutable_sign(), year.diary.now_s());
+  made.contract = object_of(year.diary.write(
+      17, body, {&seller_of(made).officer(), &buyer.officer(), &product.exchange->officer()}));
+  return made;
+}
+
+void fund_at_once(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone) {
+  pay_in(year, *trade.buyer, *trade.product->exchange, trade.milestones[milestone]);
+  year.diary.write(19, hold_body(year, trade, milestone), money_keys(*trade.buyer));
+  account(year, trade.buyer->oid, *trade.product->exchange) -= trade.milestones[milestone];
+}
+
+GeneratedSale sell_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
+                           const GeneratedOrganisation& buyer) {
+  const GeneratedTrade made = sign_at_once(year, product, buyer, {product.regular_price_minor()});
+  fund_at_once(year, made, 0);
   deliver(year, made, 0);
   year.diary.write(22, accept_body(made, 0, 16), {&buyer.officer()});
   return write_settlement(year, made, 0, year.diary.now_s());

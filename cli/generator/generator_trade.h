@@ -29,6 +29,14 @@ ledger::ShortId order_payout(GeneratorYearPlan& year, const GeneratedOrganisatio
 // Any listed product to any buyer, if one fits the total; says whether the deal was made.
 bool trade_something(GeneratorYearPlan& year, std::int64_t total_minor);
 
+struct GeneratedTrade {
+  const GeneratedProduct* product = nullptr;
+  const GeneratedOrganisation* buyer = nullptr;
+  ledger::ShortId contract{};
+  std::vector<std::int64_t> milestones;
+  OpenStep open = OpenStep::kNone;
+};
+
 struct GeneratedSale {
   ledger::ShortId contract{}, event{};
   std::int64_t sellers_minor = 0;
@@ -36,6 +44,14 @@ struct GeneratedSale {
 // Sells one unit, from the order to the settlement, today and without drawing from the year's random numbers.
 GeneratedSale sell_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
                            const GeneratedOrganisation& buyer);
+// The steps of sell_at_once(), for stories that spread them out. Milestones count from 0.
+[[nodiscard]] GeneratedTrade sign_at_once(GeneratorYearPlan& year, GeneratedProduct& product,
+                                          const GeneratedOrganisation& buyer,
+                                          const std::vector<std::int64_t>& milestones);
+void fund_at_once(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone);
+GeneratedSale write_settlement(GeneratorYearPlan& year, const GeneratedTrade& trade, std::size_t milestone,
+                               std::int64_t accepted_at_s);
+
 // A payout and the bank's confirmation.
 void pay_out(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
              const GeneratedOrganisation& exchange, std::int64_t amount_minor);

@@ -7,6 +7,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
 #include "ledger/tasks.h"
+#include "ledger/trade/bill.pb.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/health_view.h"
@@ -134,6 +135,16 @@ boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
   return view;
 }
 
+boost::json::object task_with_bill(const Backend& backend, const SubjectKey& key, const ledger::Task& task,
+                                   std::uint64_t now_ms) {
+  boost::json::object view = task_view(task, now_ms);
+  if (task.milestone == 0 || ledger::kind_of(key) != SubjectKind::kContract) return view;
+  if (const auto bill = read<ledger::proto::BillState>(
+          backend, ledger::bill_key(key.substr(key.find('/') + 1), task.milestone)))
+    view["bill_minor"] = std::to_string(bill->amount_minor());
+  return view;
+}
+
 void add_open_duties(const Caller& caller, const TaskQuery& query, const std::vector<ledger::Duty>& duties,
                      std::uint64_t now_ms, boost::json::array& tasks) {
   for (const ledger::Duty& duty : duties) {
@@ -196,7 +207,7 @@ Answer list_tasks(const Backend& backend, const Request& request, const ledger::
     boost::json::array tasks;
     for (const ledger::Task& task : found[at].tasks) {
       if (query.actor.empty() || std::ranges::count(task.actors, query.actor) != 0)
-        tasks.push_back(task_view(task, now_ms));
+        tasks.push_back(task_with_bill(backend, page.keys[at], task, now_ms));
     }
     const bool is_object = page.keys[at] == query.object;
     if (is_object || !query.actor.empty()) add_open_duties(caller, query, found[at].duties, now_ms, tasks);
