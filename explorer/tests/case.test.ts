@@ -41,7 +41,7 @@ describePages("a case", (pages) => {
       "27 Mar 2023",
       "18 Apr 2023",
     ]);
-    await page.getByText("Matches its proof").click();
+    await page.getByText("Ledger data matches its proof").click();
     await page.getByText("1–10 of 14").waitFor();
     // The recording has no revenue events.
     await page.getByText("Sales that are not final or that you may not read").waitFor();

@@ -36,7 +36,7 @@ test("a deemed acceptance is dated by its deadline, not by its log entry", () =>
 describePages("a deal", (pages) => {
   test("shows the next step and its deadline, and checks 6 proofs", async () => {
     const page = await pages.open(`#/deal/${id}`, answers);
-    await page.getByText("Matches its proof").click();
+    await page.getByText("Ledger data matches its proof").click();
     await page.locator(".proof .disclosure").nth(5).waitFor();
     await says(page, "Next step: Deliver (milestone 2)");
     await says(
@@ -89,7 +89,7 @@ describePages("a deal", (pages) => {
 
   test("has a trade certificate that names no buyer and no amount", async () => {
     const page = await pages.open("#/certificate/00000000-2026-000001-MQ5B4C-M", answers);
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
     for (const text of ["provider", "Traffic index", "24 April 2026"])
       await page.getByRole("main").getByText(text).filter({ visible: true }).first().waitFor();
     expect(await page.getByRole("main").innerText()).not.toMatch(/buyer$|6,000/m);

@@ -66,7 +66,7 @@ describePages("income", (pages) => {
       [proofPath]: vector("period.bundle.json"),
     });
     await keyFigure(page, "Total income", "809.99");
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
     expect(await page.getByText("Tide Analytics").count()).toBeGreaterThan(0);
     const saved = await downloaded(page.getByRole("button", { name: "Download statement" }));
     expect(saved).toContain("809.99");
@@ -173,7 +173,7 @@ describePages("income", (pages) => {
     await keyFigure(page, "Reported deals", "180,000.00");
     await keyFigure(page, "Paid at exchanges", "0.00");
     await page.getByText("July 2023 to date").waitFor();
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
     await page.getByRole("heading", { name: "To do" }).waitFor();
     expect(await barriers(page)).toEqual([]);
   });
@@ -197,7 +197,7 @@ describePages("income", (pages) => {
       [`/v1/proofs/income/${department}/CNY`]: demo("never.bundle.json"),
     });
     await page.getByText("No income in CNY yet").waitFor();
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
   });
 
   test("opens the sale behind a line, from the price to each share, and computes it again", async () => {
@@ -208,7 +208,7 @@ describePages("income", (pages) => {
     expect(await rows.nth(2).innerText()).toMatch(/Percentage fee.*%.*631\.29\s+24,604\.30/s);
     expect(await rows.last().innerText()).toMatch(/Revenue share.*%.*1,153\.83\s+0\.00/s);
     await page.getByText("all amounts match").waitFor();
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
     expect(await barriers(page)).toEqual([]);
   });
 

@@ -54,7 +54,7 @@ describePages("month's end", (pages) => {
     await keyFigure(page, "Payouts in transit", "1");
     // A printout contains every tab.
     await page.emulateMedia({ media: "print" });
-    await page.getByText("Matches its proof").waitFor();
+    await page.getByText("Ledger data matches its proof").waitFor();
     // Of `circula market` at that time: 5 holds of 10,000 and one of 4,000.
     expect(await page.getByRole("row", { name: /^Held/ }).innerText()).toContain("54,000.00");
     await page.getByRole("row", { name: /Settled on 4 May 2026/ }).waitFor();

@@ -10,6 +10,7 @@ import { UserText } from "../components/UserText.tsx";
 import { useDrop } from "../drop.ts";
 import type { UnlockedKey } from "../identity/keys.ts";
 import { useLoaded } from "../loaded.ts";
+import { day } from "../time.ts";
 import { signingContext } from "./context.ts";
 import { completedBy, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
 import { downloadDraft, mergeFiles } from "./files.ts";
@@ -21,6 +22,7 @@ import { Review, type Reviewed, useSigningKeys } from "./Review.tsx";
 import { keyLabel } from "./review/Signers.tsx";
 import { Party } from "./review/Summary.tsx";
 import { type Job, Submitter } from "./Submitter.tsx";
+import type { SigningKey } from "./signing_keys.ts";
 import { requireRunning, WhenRunning } from "./WhenRunning.tsx";
 import { words } from "./words.ts";
 
@@ -155,6 +157,12 @@ function KeyChoices({
   of: Reviewed;
   swap: (from: string, to: string) => void;
 }) {
+  const unlocked = useSigningKeys();
+  const describe = ({ key, usage, sinceMs }: SigningKey) => {
+    const fileName = unlocked.find((own) => own.key === key)?.fileName;
+    const note = fileName ?? (sinceMs ? words().keySince(day(sinceMs)) : undefined);
+    return [keyLabel(usage, key), note].filter(Boolean).join(" · ");
+  };
   return (
     <>
       {choices.map((chosen) => (
@@ -164,9 +172,9 @@ function KeyChoices({
           label={words().keyOf(<Party oid={chosen.oid} state={state} />)}
         >
           <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>
-            {[chosen, ...chosen.others].map(({ key, usage }) => (
-              <option key={key} value={key}>
-                {keyLabel(usage, key)}
+            {[chosen, ...chosen.others].map((one) => (
+              <option key={one.key} value={one.key}>
+                {describe(one)}
               </option>
             ))}
           </select>

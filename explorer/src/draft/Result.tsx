@@ -14,6 +14,7 @@ import { Problem } from "../components/Problem.tsx";
 import { downloadText } from "../download.ts";
 import { listed } from "../listed.ts";
 import { createdBy } from "./created.ts";
+import { IssuedCertificate } from "./IssuedCertificate.tsx";
 import type { Outcome } from "./outbox.ts";
 import { isAccepted } from "./prepare.ts";
 import { useProvenState } from "./prove_names.ts";
@@ -92,6 +93,7 @@ export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Pr
         <div class="row">
           {own !== result && <Badge tone={tones[own]}>{say.results[own].title}</Badge>}
           {outcome.hasReceipt && <Receipt id={toHex(outcome.record.id)} />}
+          {own === "accepted" && <IssuedCertificate record={outcome.record} />}
           {request && !location.hash.includes(request) && (
             <a href={to("inbox", request)}>{say.viewRequest}</a>
           )}
@@ -114,7 +116,7 @@ export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Pr
         {result === "requested" && next.length > 0 && <p>{say.next(listed(next))}</p>}
         <p>{text}</p>
       </Banner>
-      <Section>
+      <Section title={result === "accepted" ? say.signedText : undefined}>
         <Records records={records} state={state} noteAt={noteAt} />
       </Section>
     </div>

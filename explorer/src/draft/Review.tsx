@@ -101,7 +101,7 @@ export function Review(props: Props) {
         {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
         <Records records={records} state={state} noteAt={noteAt} />
         {props.total && records.length > 1 && (
-          <Facts rows={[[reviewWords().total, <strong>{props.total}</strong>]]} />
+          <Facts rows={[[reviewWords().total, <strong>{say.asInSummary(props.total)}</strong>]]} />
         )}
         {isReceived && <ReferencedFiles records={records} />}
         {forecast.every(isAccepted) && isReadable(records) ? (

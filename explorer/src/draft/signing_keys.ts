@@ -9,6 +9,8 @@ export interface SigningKey {
   readonly key: string;
   readonly oid: string;
   readonly usage: string;
+  /** The start of its validity, by which colleagues can tell keys of one usage apart. */
+  readonly sinceMs?: number;
 }
 
 interface KeyFields {
@@ -39,7 +41,12 @@ export function keyRing(nowMs: bigint, signal: AbortSignal) {
 function signingKeys(listed: readonly ListedKey[], nowMs: bigint): SigningKey[] {
   return listed
     .filter(({ fields }) => maySign(fields, nowMs / 1000n))
-    .map(({ id, fields: { oid, usage } }) => ({ key: id, oid, usage }));
+    .map(({ id, fields: { oid, usage, not_before_s }, last }) => ({
+      key: id,
+      oid,
+      usage,
+      sinceMs: Number(not_before_s) * 1000 || Number(last.time_ms),
+    }));
 }
 
 function maySign({ usage, not_before_s, not_after_s, revoked_at_s }: KeyFields, now: bigint): boolean {

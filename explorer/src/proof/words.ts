@@ -3,7 +3,7 @@ import { inBothLanguages } from "../language.ts";
 export const words = inBothLanguages(
   {
     checking: "Checking the proof…",
-    matches: "Matches its proof",
+    matches: "Ledger data matches its proof",
     meaning: "Your browser has checked the data against the signatures of the nodes that run the ledger.",
     technical: "Show technical details",
     waiting: "Proof pending: the voters have not signed yet",

@@ -3,15 +3,19 @@ import { to } from "../address.ts";
 import type { Who } from "../api_types.ts";
 import { Button } from "../components/Button.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { isSigningApp } from "../connection.ts";
+import { useUnlockedKeys } from "../identity/keys.ts";
 import { signOut } from "../identity/sign_out.ts";
 import { words } from "./words.ts";
 
 export function Account({ who }: { who: Who }) {
+  const isLocked = useUnlockedKeys().length === 0 && isSigningApp;
   return (
     <div class="account row">
       <a class="who" href={to("organisation", who.oid)}>
         <UserText text={who.name} />
       </a>
+      {isLocked && <a href={to("settings")}>{words().locked}</a>}
       <Button href={to("settings")} icon={Settings} label={words().settings} />
       <Button onClick={() => signOut()}>{words().signOut}</Button>
     </div>

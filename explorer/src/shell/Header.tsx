@@ -7,7 +7,7 @@ import { SearchField } from "../components/SearchField.tsx";
 import { type Language, language } from "../language.ts";
 import { homeOf, type Link, linkIcons, memberLinks, publicLinks, sectionOf } from "../navigation.ts";
 import { Account } from "./Account.tsx";
-import { InboxCount } from "./InboxCount.tsx";
+import { TaskCount } from "./TaskCount.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -38,7 +38,7 @@ export function Header({ who, route, speak, reload }: Props) {
       >
         <Icon />
         {say.links[name]}
-        {name === "inbox" && who && <InboxCount oid={who.oid} />}
+        {(name === "tasks" || name === "inbox") && who && <TaskCount oid={who.oid} link={name} />}
       </a>
     );
   };

@@ -83,7 +83,7 @@ describe.skipIf(!program || !chromiumPath)(
       );
       const { page, press, go } = await open("buyer", { link: market.url });
       await findProduct(page, "Congestion");
-      await page.getByText("Matches its proof").waitFor();
+      await page.getByText("Ledger data matches its proof").waitFor();
       await page.getByLabel("Check a terms file").setInputFiles(path("data.txt"));
       await page.getByText("This file differs").waitFor();
       await page.getByLabel("Check a terms file").setInputFiles(path("terms.txt"));

@@ -405,6 +405,7 @@ describe.skipIf(!program || !chromiumPath)(
       const first = toHex((await market.signer("buyer", "finance")).key);
       const name = (await choice.inputValue()) === first ? "finance-2" : "finance";
       const key = toHex((await market.signer("buyer", name)).key);
+      expect(await choice.textContent()).toContain("valid since");
       await choice.selectOption(key);
       await clerk.page
         .getByText(`Required from your organisation: Finance key ${key.slice(0, 10)}`)

@@ -146,9 +146,11 @@ describeChain(
       await row(registrar, /Rivers.*Can be issued from \d+\sJune\s2026/);
       advance("14d");
       await openBatch(registrar, "issue", 2);
+      await registrar.getByRole("link", { name: /^To do [1-9]$/ }).waitFor();
       await registrar.locator("input[type=date]").fill("2028-12-31");
       await sign(registrar);
       for (const id of [roads, rivers]) expect(stateOf(id).valid_to_s).toBe(seconds("2029-01-01"));
+      await registrar.getByRole("link", { name: `Certificate ${stateOf(rivers).certificate}` }).waitFor();
       await openPage(registrar, "#/records");
       await row(registrar, /Rivers.*31\sDec\s2028\s*certified/i);
       await row(registrar, /Rails.*refused/i);
@@ -328,8 +330,9 @@ describeChain(
     test("a delivery is rejected, repeated and settled, and the unfunded milestone is terminated", async () => {
       await completeTask(seller, "deliver");
       await seller.getByRole("link", { name: "Next: Finish the delivery" }).click();
-      await seller.getByRole("radio", { name: "A file was delivered" }).waitFor();
+      await seller.getByRole("heading", { level: 1, name: "Finish the delivery" }).waitFor();
       await attach(seller, "delivery.csv");
+      expect(await seller.getByRole("radio").count()).toBe(0);
       await sign(seller);
       await seller.getByText(/Next: Accept or reject the delivery\s*Waiting for .*buyer/i).waitFor();
       await openTask(buyer, "accept");

@@ -88,6 +88,7 @@ describe.skipIf(!program || !chromiumPath)(
           .waitFor();
         await follow(page, "Freeze title");
         await page.getByText(/derived from this title: 1\. .* stay on sale/).waitFor();
+        await page.locator("details", { hasText: "Titles built on this data" }).getByRole("link").waitFor();
         await page.getByText(/^Required\./).waitFor();
         await page.getByLabel("Also freeze derived products").setChecked(withProducts);
         await page.getByLabel("Reason").fill("Inquiry");

@@ -33,7 +33,7 @@ export const words = inBothLanguages(
     assessor: "Assessor",
     issuer: "Issued by",
     from: "From",
-    validThrough: "Valid through",
+    validThrough: "Valid until",
     status: "Status",
     note: "Note",
     client: "Client: ",

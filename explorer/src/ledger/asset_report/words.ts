@@ -9,7 +9,7 @@ export const words = inBothLanguages(
     item: "Item",
     details: "Details",
     amount: "Amount",
-    validThrough: (day: string) => `Valid through ${day}`,
+    validThrough: (day: string) => `Valid until ${day}`,
     scope: "Scope of the proofs",
     proven: "Proven",
     unproven: "Not proven",

@@ -76,7 +76,7 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
                   <UserText text={name} />
                 </div>
               </div>
-              <ExtractButton id={id} {...extract} />
+              <ExtractButton id={id} certificate={certificate} {...extract} />
             </div>
           ))}
           {found.length > 0 && <p class="quiet">{titleWords().extractHint}</p>}

@@ -11,7 +11,8 @@ import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { useLoaded } from "../../loaded.ts";
 import { itemsMax } from "../case/load_each.ts";
-import { countDerived } from "../title/derived.ts";
+import { allDerived } from "../title/derived.ts";
+import { DerivedTitles } from "./DerivedTitles.tsx";
 import { OrderFacts } from "./OrderTable.tsx";
 import { loadOrder } from "./orders.ts";
 import { words } from "./words.ts";
@@ -40,7 +41,8 @@ function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
     (signal) => ask<Subject<object>>(`/v1/subjects/${titleSubject(id)}`, { signal }),
     [id],
   );
-  const derived = useLoaded((signal) => countDerived(id, signal), [id]).value;
+  const derivedIds = useLoaded((signal) => allDerived(id, signal), [id]).value;
+  const derived = derivedIds?.length;
   const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
   const hints = {
     [`${kind}.with_products`]: derived === 0 ? say.noDerived : counted + say.stayOnSale,
@@ -67,6 +69,7 @@ function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
             actions={<Button href={to("title", id)}>{say.cancel}</Button>}
             onward={<Onward title={id} />}
           />
+          {derivedIds?.[0] && <DerivedTitles ids={derivedIds} />}
         </>
       )}
     </Answer>

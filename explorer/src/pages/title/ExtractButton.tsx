@@ -7,12 +7,13 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly id: string;
+  readonly certificate: string | undefined;
   readonly date: string;
   readonly disabled: boolean;
   readonly kind?: "primary";
 }
 
-export function ExtractButton({ id, date, disabled, kind }: Props) {
+export function ExtractButton({ id, certificate, date, disabled, kind }: Props) {
   const say = words();
   const [isSaving, setSaving] = useState(false);
   const [failure, setFailure] = useState<string>();
@@ -21,7 +22,7 @@ export function ExtractButton({ id, date, disabled, kind }: Props) {
     setFailure(undefined);
     try {
       const { extractOf } = await import("./extract.ts");
-      downloadText(`extract-${id}-${date}.html`, "text/html", await extractOf(id, date));
+      downloadText(`extract-${certificate || id}-${date}.html`, "text/html", await extractOf(id, date));
     } catch (fault) {
       setFailure(say.extractFailed(fault instanceof Error ? fault.message : String(fault)));
     }

@@ -78,7 +78,13 @@ function Entry({ register, query, who }: Pick<PageProps, "query" | "who"> & { re
       </Button>
       {register.rights.length > 0 && (
         <>
-          <ExtractButton kind="primary" id={id} date={date} disabled={dateMs === undefined} />
+          <ExtractButton
+            kind="primary"
+            id={id}
+            certificate={registered.fields.certificate}
+            date={date}
+            disabled={dateMs === undefined}
+          />
           <p class="actions-note quiet">{say.extractHint}</p>
         </>
       )}

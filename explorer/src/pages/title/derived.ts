@@ -8,8 +8,8 @@ export async function derivedFrom(id: string, signal: AbortSignal): Promise<stri
   return [...new Set(related.map((one) => one.id.split("/")[0] as string))].filter((other) => other !== id);
 }
 
-/** Counts the titles derived directly or indirectly. The search stops once it exceeds `itemsMax`. */
-export async function countDerived(id: string, signal: AbortSignal): Promise<number> {
+/** The titles derived directly or indirectly. The search stops once it exceeds `itemsMax`. */
+export async function allDerived(id: string, signal: AbortSignal): Promise<string[]> {
   const seen = new Set<string>();
   let level = [id];
   while (level.length > 0 && seen.size <= itemsMax) {
@@ -17,5 +17,5 @@ export async function countDerived(id: string, signal: AbortSignal): Promise<num
     level = [...new Set(found.flat())].filter((one) => one !== id && !seen.has(one));
     for (const one of level) seen.add(one);
   }
-  return seen.size;
+  return [...seen];
 }

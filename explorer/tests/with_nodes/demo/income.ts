@@ -12,7 +12,7 @@ const languages = [
     locale: "en-GB",
     overview: "overview.png",
     total: "Total income",
-    matches: "Matches its proof",
+    matches: "Ledger data matches its proof",
     save: "Save the proof",
     proven: /earned .* in May\s2023/,
   },

@@ -9,7 +9,7 @@ export const words = inBothLanguages(
     appointment: "Appointment",
     none: "None",
     since: "Since",
-    through: "Valid through",
+    through: "Valid until",
     cdoKeys: "CDO keys",
     details: "Details",
     appoint: "Appoint a CDO",

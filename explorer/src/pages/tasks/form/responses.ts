@@ -114,7 +114,11 @@ const finishDelivery: Responder = (item) => {
     { name: "deliverFile", kind: "delivery complete", fixed: milestone(item), each: ["complete.content"] },
     { name: "deliverAccess", kind: "delivery complete", fixed: milestone(item), each: ["complete.endpoint"] },
   ];
-  return milestoneState(item)?.mode === "api" ? responses.reverse() : responses;
+  const mode = milestoneState(item)?.mode;
+  if (mode === "api") responses.reverse();
+  // The start has fixed the method, but a rejected delivery may need another.
+  const isFixed = (mode === "file" || mode === "api") && item.next.action !== "deliver_again";
+  return isFixed ? responses.slice(0, 1) : responses;
 };
 
 const settlement = (item: Item): TaskResponse => ({
