@@ -27,6 +27,9 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 find_library(ZIP_LIBRARY zip REQUIRED)
 find_library(FREEXL_LIBRARY freexl REQUIRED)
 
+# Rotated gateway logs.
+find_library(ZLIB_LIBRARY z REQUIRED)
+
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 add_library(mustache INTERFACE)
 target_include_directories(mustache SYSTEM INTERFACE ${MUSTACHE_INCLUDE_DIR})

@@ -1,0 +1,57 @@
+#include "cli/metering/key_table.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+
+#include "cli/reconcile/statement_file.h"
+#include "cli/reconcile/vocabulary.h"
+#include "crypto/try.h"
+#include "ledger/values/object_id.h"
+
+namespace circula::cli {
+namespace {
+
+// The width of the row if no cell has one of the headings.
+std::size_t key_table_column(const bank::Row& row, std::initializer_list<std::string_view> headings) {
+  const auto found = std::ranges::find_if(row.cells, [&](const bank::Cell& cell) {
+    return std::ranges::count(headings, bank::word_key(cell.text)) != 0;
+  });
+  return static_cast<std::size_t>(found - row.cells.begin());
+}
+
+Result<ContractsByKey> key_table_rows(std::span<const bank::Row> rows, std::size_t key_column,
+                                      std::size_t contract_column) {
+  ContractsByKey contracts;
+  for (const bank::Row& row : rows) {
+    const std::string &key = row.at(key_column).text, &contract = row.at(contract_column).text;
+    if (key.empty() || !ledger::parse_object_id(ledger::ObjectKind::kContract, contract))
+      return error(
+          Code::E_FORMAT,
+          fmt::format("row {} of --contracts needs a key and a full contract id (ct-…)", row.number));
+    if (contracts.emplace(key, contract).first->second != contract)
+      return error(
+          Code::E_FORMAT,
+          fmt::format(
+              "row {} of --contracts assigns a key to a second contract; keep only the one for this month",
+              row.number));
+  }
+  return contracts;
+}
+
+}  // namespace
+
+Result<ContractsByKey> read_key_table(std::string_view bytes) {
+  CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
+  for (const bank::Table& table : tables) {
+    for (auto row = table.rows.begin(); row != table.rows.end(); ++row) {
+      const std::size_t key = key_table_column(*row, {"KEY", "APIKEY", "密钥", "调用方标识"});
+      const std::size_t contract = key_table_column(*row, {"CONTRACT", "合同", "合同编号"});
+      if (std::max(key, contract) == row->cells.size()) continue;
+      if (table.fault) return error(Code::E_FORMAT, table.fault->what());
+      return key_table_rows({row + 1, table.rows.end()}, key, contract);
+    }
+  }
+  return error(Code::E_FORMAT, "--contracts needs a table with the headings \"key\" and \"contract\"");
+}
+
+}  // namespace circula::cli

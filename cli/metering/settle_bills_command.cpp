@@ -1,0 +1,115 @@
+// `circula settle-bills`: an exchange settles all accepted bills of a month's metered contracts.
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <filesystem>
+
+#include "cli/digests/data_digest_file.h"
+#include "cli/metering/contract_batch.h"
+#include "cli/shell/amount.h"
+#include "cli/shell/language.h"
+#include "crypto/try.h"
+#include "ledger/format/canonical.h"
+#include "ledger/trade/settlement.pb.h"
+
+namespace circula::cli {
+namespace {
+
+constexpr std::uint32_t kSettleBillRecord = 23;
+
+// One file for all contracts, or a directory with a file for each.
+struct Invoices {
+  std::optional<Digest> common;
+  std::multimap<std::string, std::string> by_contract;
+
+  [[nodiscard]] Result<Digest> of(const std::string& contract) const {
+    if (common) return *common;
+    if (by_contract.count(contract) == 1) return plain_digest(by_contract.find(contract)->second);
+    return error(Code::E_FILE,
+                 fmt::format("--invoices must contain exactly one file named like {}.pdf", contract));
+  }
+};
+
+Result<Invoices> find_invoices(const std::string& path) {
+  Invoices invoices;
+  std::error_code no_directory;
+  for (const auto& file : std::filesystem::directory_iterator(path, no_directory))
+    invoices.by_contract.emplace(file.path().stem(), file.path());
+  if (no_directory) {
+    CIRCULA_TRY(invoices.common, plain_digest(path));
+  }
+  return invoices;
+}
+
+Result<ContractStep> settling_step(Names& names, const MeteredContract& contract, const Invoices& invoices) {
+  CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
+  CIRCULA_TRY(const auto bill, names.fields(contract.path("bill")));
+  const std::int64_t amount_minor = signed_at(bill, "amount_minor");
+  const std::string currency = text_at(bill, "currency");
+  ContractStep step{contract,
+                    amount_text(amount_minor, currency),
+                    {{"amount_minor", std::to_string(amount_minor)}, {"currency", currency}}};
+  const auto invoice = invoices.of(contract.id);
+  if (!invoice) {
+    step.refusal = invoice.error();
+    return step;
+  }
+  ledger::proto::Settle body;
+  body.set_contract(std::string(id.text()));
+  body.set_milestone(contract.milestone);
+  body.set_amount_minor(amount_minor);
+  body.mutable_invoice()->set_suite(1);
+  body.mutable_invoice()->set_digest(std::string(invoice->text()));
+  step.bodies = {ledger::serialise_canonical(body)};
+  return step;
+}
+
+bool may_settle_bill(const boost::json::object& subject, std::uint32_t milestone) {
+  return std::ranges::any_of(array_at(subject, "tasks"), [&](const boost::json::value& item) {
+    const boost::json::object& task = object_in(item);
+    return text_at(task, "action").starts_with("settle") && number_at(task, "milestone") == milestone;
+  });
+}
+
+Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(const auto invoices, find_invoices(arguments.text("invoices")));
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home);
+  CIRCULA_TRY(const auto month, billing_month(names, arguments.text("month", "last")));
+  CIRCULA_TRY(client.open_session());
+  CIRCULA_TRY(const auto subjects,
+              client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid, "subjects"));
+  ContractBatch batch{{kSettleBillRecord, 1, {}, {"finance"}},
+                      "settle-bills",
+                      tr("Accepted bills for {} that you can settle:\n", ledger::month_key(month.from)),
+                      {{"month", ledger::month_key(month.from)}},
+                      tr("Settle these bills?")};
+  for (const boost::json::value& subject : subjects) {
+    const auto contract = metered_in(object_in(subject), month);
+    if (!contract || !may_settle_bill(object_in(subject), contract->milestone)) continue;
+    CIRCULA_TRY(auto step, settling_step(names, *contract, invoices));
+    batch.steps.push_back(std::move(step));
+  }
+  return run_contract_batch(names, arguments, std::move(batch));
+}
+
+constexpr Option kSettleBillsOptions[] = {
+    {"--invoices", "PATH", "Use this directory of invoices named by contract id, or one file for all bills",
+     Take::kValue, true},
+    {"--month", "MONTH", "Settle this month: 2026-03, this or last (default: last)"},
+    kBatchDryRun,
+    kBatchKey,
+    kBatchSigner,
+};
+const Command kSettleBillsCommands[] = {
+    {"settle-bills", "Settle a month's accepted bills for metered use", kSettleBillsOptions, &settle_bills,
+     "--month 2026-03 --invoices invoices",
+     "Exits with 4 if a contract was refused. The others are submitted, and it is safe to run the command "
+     "again."},
+};
+
+}  // namespace
+
+std::span<const Command> settle_bills_commands() { return kSettleBillsCommands; }
+
+}  // namespace circula::cli

@@ -1,0 +1,228 @@
+// `circula usage`: counts the calls in gateway logs, and submits each contract's total.
+#include <fmt/core.h>
+#include <boost/json.hpp>
+#include <fstream>
+
+#include "cli/metering/contract_batch.h"
+#include "cli/metering/key_table.h"
+#include "cli/shell/language.h"
+#include "cli/shell/local_file.h"
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/format/canonical.h"
+#include "ledger/metering/usage.h"
+
+namespace circula::cli {
+namespace {
+
+// Includes closed contracts, whose calls would otherwise look unknown.
+Result<std::vector<MeteredContract>> own_metered_contracts(NodeClient& client, const std::string& own,
+                                                           ledger::Period month) {
+  std::vector<MeteredContract> contracts;
+  CIRCULA_TRY(client.open_session());
+  for (std::string next = "/v1/related?kind=contract&limit=1000&to=org/" + own; !next.empty();) {
+    CIRCULA_TRY(const auto page, client.get(next));
+    for (const boost::json::value& subject : array_at(page, "subjects")) {
+      const auto contract = metered_in(object_in(subject), month);
+      if (contract && (contract->seller == own || contract->buyer == own)) contracts.push_back(*contract);
+    }
+    next = text_at(page, "next");
+  }
+  if (!contracts.empty()) return contracts;
+  return error(Code::E_NOT_FOUND, fmt::format("you have no metered contract for {}; check --month and --home",
+                                              ledger::month_key(month.from)));
+}
+
+Result<ContractsByKey> contracts_by_key(const Arguments& arguments,
+                                        std::span<const MeteredContract> contracts) {
+  ContractsByKey by_key, table;
+  for (const MeteredContract& contract : contracts) by_key[contract.id] = contract.id;
+  if (!arguments.has("contracts")) return by_key;
+  CIRCULA_TRY(const auto bytes, read_text(arguments.text("contracts")));
+  CIRCULA_TRY(table, read_key_table(bytes));
+  std::erase_if(table, [&](const auto& row) { return !by_key.contains(row.second); });
+  return table;
+}
+
+Result<CountingRules> counting_rules(Names& names, const Arguments& arguments) {
+  CountingRules rules;
+  rules.is_final = arguments.has("final");
+  rules.skips_unreadable = arguments.has("skip-unreadable");
+  rules.layout.time_field = arguments.text("time-field");
+  rules.layout.status_field = arguments.text("status-field");
+  CIRCULA_TRY(rules.layout.key, parse_contract_key(arguments.text("contract-key")));
+  CIRCULA_TRY(rules.billable, parse_statuses(arguments.has("status") ? arguments.list("status")
+                                                                     : std::vector<std::string>{"2xx"}));
+  CIRCULA_TRY(rules.month, billing_month(names, arguments.text("month", rules.is_final ? "last" : "this")));
+  return rules;
+}
+
+// Applies --contract and --only, after which the other contracts' keys remain known.
+Result<void> select_contract(Names& names, const Arguments& arguments, CountingRules& rules,
+                             std::vector<MeteredContract>& contracts) {
+  const bool owns_log = arguments.has("contract");
+  if (!owns_log && !arguments.has("only")) return {};
+  CIRCULA_TRY(const std::string id, names.object(arguments.id(owns_log ? "contract" : "only"), "contract"));
+  std::erase_if(contracts, [&](const MeteredContract& contract) { return contract.id != id; });
+  if (contracts.empty())
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("{} is not one of your metered contracts for {}; check --month", id,
+                             ledger::month_key(rules.month.from)));
+  rules.selected_contract = id;
+  if (!owns_log) return {};
+  rules.layout.key.source = ContractKey::Source::kNone;
+  rules.contracts = {{"", id}};
+  return {};
+}
+
+Result<CallCounts> count_and_extract(const Arguments& arguments, CountingRules rules) {
+  if (!arguments.has("extract")) return count_calls(arguments.list("LOG"), rules);
+  const std::string path = arguments.text("extract");
+  if (rules.selected_contract.empty()) return error(Code::E_USAGE, "--extract requires --only or --contract");
+  if (exists(path))
+    return error(Code::E_FILE, fmt::format("{} already exists; give --extract a new file name", path));
+  std::ofstream file(path, std::ios::binary);
+  rules.extract = &file;
+  auto counts = count_calls(arguments.list("LOG"), rules);
+  if (!file.flush()) return error(Code::E_FILE, fmt::format("cannot write the extract to {}", path));
+  return counts;
+}
+
+// A wrong --contract-key must not end a month with too few calls.
+Result<void> check_attributed(const CallCounts& counts, const Arguments& arguments) {
+  const std::uint64_t left_out = counts.unknown_key.count + counts.without_key.count;
+  if (left_out == 0 || arguments.has("skip-unknown") ||
+      !(arguments.has("final") || counts.by_contract.empty()))
+    return {};
+  return error(
+      Code::E_FORMAT,
+      fmt::format("billable calls without a contract: {}, for example at {}; check --contract-key and "
+                  "--contracts, or leave them out with --skip-unknown",
+                  left_out, (counts.unknown_key.count != 0 ? counts.unknown_key : counts.without_key).first));
+}
+
+Result<ContractStep> counting_step(Names& names, const Arguments& arguments, const MeteredContract& contract,
+                                   bool is_seller, ContractCalls counted) {
+  const Digest log = counted.lines.finish();
+  ContractStep step{contract,
+                    tr("Calls: {}", counted.calls),
+                    {{"units", std::to_string(counted.calls)}, {"log", crypto::to_hex(log.view())}}};
+  if (arguments.has("extract")) return step;
+  const auto usage = names.fields(contract.path("usage"));
+  if (!usage && usage.error().code != Code::E_NOT_FOUND) return usage.error();
+  const boost::json::object previous =
+      usage ? object_at(*usage, is_seller ? "seller_count" : "buyer_count") : boost::json::object();
+  const bool is_final = arguments.has("final"), was_final = flag_at(previous, "final");
+  const std::uint64_t before = number_at(previous, "units");
+  if (!previous.empty() && before == counted.calls && (was_final || !is_final)) return step;
+  // A month that costs nothing closes without the buyer's count.
+  if (contract.status == "closed" && !is_seller) return step;
+  if (counted.calls < before && !was_final && !arguments.has("allow-lower"))
+    step.refusal = error(
+        Code::E_AMOUNT,
+        fmt::format("your previous total was {}; include the rotated logs, or correct it with --allow-lower",
+                    before));
+
+  CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
+  ledger::proto::Usage body;
+  ledger::proto::UsageCount& count = *body.mutable_count();
+  count.set_contract(std::string(id.text()));
+  count.set_milestone(contract.milestone);
+  count.set_units(counted.calls);
+  if (!is_final || (is_seller && !usage)) step.bodies.push_back(ledger::serialise_canonical(body));
+  if (!is_final) return step;
+  count.set_final(true);
+  count.mutable_log()->set_suite(1);
+  count.mutable_log()->set_digest(std::string(log.text()));
+  step.bodies.push_back(ledger::serialise_canonical(body));
+  return step;
+}
+
+ContractBatch counting_batch(const CountingRules& rules, const CallCounts& counts) {
+  const std::string month = ledger::month_key(rules.month.from);
+  ContractBatch batch{{ledger::kRecordUsage, 1, {}, {"system", "finance", "cdo", "officer"}}, "usage"};
+  batch.facts = {{"month", month}, {"final", rules.is_final}};
+  boost::json::object& skipped = batch.facts["skipped"].emplace_object();
+  const auto report = [&](std::string_view name, const SkippedLines& lines, const std::string& reason) {
+    skipped[name] = lines.count;
+    if (lines.count != 0)
+      batch.summary += tr("Not counted, {}: {} (first at {})\n", reason, lines.count, lines.first);
+  };
+  report("other_months", counts.other_months, tr("in another month"));
+  report("not_billable", counts.not_billable, tr("status not billable"));
+  report("without_key", counts.without_key, tr("no contract key"));
+  report("unknown_key", counts.unknown_key, tr("unknown contract key"));
+  report("unreadable", counts.unreadable, tr("unreadable line"));
+  batch.summary +=
+      rules.is_final ? tr("Final counts for {}:\n", month) : tr("Running totals for {}:\n", month);
+  if (rules.is_final) batch.question = tr("Final counts cannot be changed. Submit them?");
+  return batch;
+}
+
+Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
+  for (const std::string_view other : {"--contract-key", "--contracts", "--only"}) {
+    CIRCULA_TRY(at_most_one(arguments, {"--contract", other}));
+  }
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(auto client, NodeClient::make(shell));
+  Names names(client, home);
+  CIRCULA_TRY(auto rules, counting_rules(names, arguments));
+  CIRCULA_TRY(auto contracts, own_metered_contracts(client, home.settings.oid, rules.month));
+  CIRCULA_TRY(rules.contracts, contracts_by_key(arguments, contracts));
+  CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
+  CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
+  CIRCULA_TRY(check_attributed(counts, arguments));
+
+  ContractBatch batch = counting_batch(rules, counts);
+  std::size_t idle = 0;
+  for (const MeteredContract& contract : contracts) {
+    const bool is_seller = contract.seller == home.settings.oid;
+    if (!counts.by_contract.contains(contract.id) && contract.id != rules.selected_contract) {
+      if (!is_seller || (contract.status != "funded" && contract.status != "delivering")) continue;
+      ++idle;
+      if (!arguments.has("idle")) continue;
+    }
+    CIRCULA_TRY(auto step,
+                counting_step(names, arguments, contract, is_seller, counts.by_contract[contract.id]));
+    batch.steps.push_back(std::move(step));
+  }
+  batch.facts["idle"] = idle;
+  if (idle != 0 && !arguments.has("idle"))
+    shell.terminal().note(tr("Funded contracts without calls: {}. Use --idle to count them as 0.", idle));
+  return run_contract_batch(names, arguments, std::move(batch));
+}
+
+constexpr Option kGatewayLogOptions[] = {
+    {"LOG", "", "Read these logs of the whole month: combined format or JSON Lines, also gzipped",
+     Take::kList, true},
+    {"--month", "MONTH", "Count this month: 2026-03, this or last (default: this; with --final, last)"},
+    {"--final", "", "Submit the final counts, which set the bills", Take::kFlag},
+    {"--contract-key", "SOURCE",
+     "Find each call's contract in user, query:NAME, path:N, extra:N or json:NAME"},
+    {"--contracts", "FILE", "Map keys to contracts with a table that has the columns key and contract"},
+    {"--contract", "ID", "Assign every call in the logs to this contract"},
+    {"--only", "ID", "Ignore the calls of all other contracts"},
+    {"--idle", "", "Count 0 for funded contracts that you sell and that have no calls", Take::kFlag},
+    {"--status", "CODE", "Count calls with these HTTP statuses (default: 2xx)", Take::kList},
+    {"--time-field", "NAME", "Read the time from this JSON field"},
+    {"--status-field", "NAME", "Read the HTTP status from this JSON field"},
+    {"--skip-unknown", "", "Ignore billable calls that belong to no contract", Take::kFlag},
+    {"--skip-unreadable", "", "Ignore lines that cannot be parsed", Take::kFlag},
+    {"--allow-lower", "", "Allow a total below your previous one", Take::kFlag},
+    {"--extract", "FILE", "Save one contract's counted lines as evidence, and submit nothing"},
+    kBatchDryRun,
+    kBatchKey,
+    kBatchSigner,
+};
+const Command kGatewayLogCommands[] = {
+    {"usage", "Count API calls in gateway logs and submit the totals", kGatewayLogOptions, &submit_usage,
+     "access.log.1 access.log --contract-key query:key --contracts keys.csv",
+     "Exits with 4 if a contract was refused. The others are submitted, and it is safe to run the command "
+     "again."},
+};
+
+}  // namespace
+
+std::span<const Command> usage_commands() { return kGatewayLogCommands; }
+
+}  // namespace circula::cli
