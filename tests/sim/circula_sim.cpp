@@ -2,6 +2,7 @@
 //
 //   circula-sim --seed N --nodes K [--learners L] [--seconds S | --hours H] [--without FAULTS] [--trace]
 //   circula-sim … --lie LIE            one voter lies, and links lose words, instead of all other faults
+//   circula-sim … --market month-end   adds metering, disputes and clearing
 //   circula-sim … --clocks most-ahead  most clocks are ahead for half of the time, instead of all faults
 //   circula-sim … --plant BUG          the simulator itself has this bug: what a failure looks like
 //   circula-sim … --shrink FILE        looks for the fewest faults and nodes and the shortest time with which
@@ -76,7 +77,7 @@ int refuse(const std::string& what) {
       stderr,
       "circula-sim: %s\n"
       "usage: circula-sim --seed N --nodes K [--learners L] [--seconds S | --hours H] [--without FAULTS | "
-      "--lie LIE | --clocks most-ahead] [--plant BUG] [--trace] [--shrink FILE]\n"
+      "--lie LIE | --clocks most-ahead] [--market month-end] [--plant BUG] [--trace] [--shrink FILE]\n"
       "       circula-sim --scenario FILE | --places DIR\n"
       "FAULTS, with commas:%s\nLIE, of one voter of four or more:%s\nBUG, to see one found:%s\n",
       what.c_str(), faults.c_str(), lies.c_str(), bugs.c_str());

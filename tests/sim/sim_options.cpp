@@ -42,6 +42,7 @@ bool set_option(SimOptions& options, const std::string& name, const std::string&
   if (name == "without") return read_families(value, options.without);
   if (name == "lie") return read_name(kLies, value, options.lie);
   if (name == "plant") return read_name(kPlants, value, options.plant);
+  if (name == "market") return options.ends_month = value == "month-end";
   if (name == "clocks") return options.most_clocks_were_ahead = value == kMostAhead;
   const auto number = read_number(value);
   if (!number) return false;
@@ -73,6 +74,7 @@ std::string to_text(const SimOptions& options) {
   for (const auto& [name, plant] : kPlants) {
     if (plant == options.plant) text += " plant " + std::string(name);
   }
+  if (options.ends_month) text += " market month-end";
   if (options.most_clocks_were_ahead) text += std::string(" clocks ") + kMostAhead;
   return text;
 }

@@ -29,6 +29,7 @@ constexpr std::uint64_t kQuietUs = 5'000'000;       // after the last request: e
 
 // One seed in five; the others begin with rules 1.
 bool begins_with_newest_rules(const SimOptions& options) {
+  if (options.ends_month) return true;
   return options.lie == Lie::kNone && !options.most_clocks_were_ahead && !options.without.contains("rules") &&
          Random(options.seed ^ kFoundingStream).chance(200'000);
 }
@@ -40,6 +41,7 @@ ledger::testing::TestChain::Options chain_options(const SimOptions& options) {
   chain.learners = options.learners;
   // An hour ends a minute from the beginning, and with it what it knows of spent ids.
   chain.time_ms += kHourMs - chain.time_ms % kHourMs - 60'000;
+  if (options.ends_month) chain.time_ms = ledger::ledger_ms(ledger::parse_period("2023-03")->to) - 60'000;
   return chain;
 }
 
@@ -408,6 +410,7 @@ SimReport World::run() {
 SimReport World::finish_report() {
   report_.on_leveldb = plan_.files.has_value();
   report_.with_ed25519 = signatures_of(options_.seed) == Signatures::kEd25519;
+  report_.scripts_finished = month_end_.finished();
   report_.settled = trade_.settled();
   report_.decided = officers_.enacted(members().front()->ledger());
   report_.clocks_set = times_.clocks_set();
