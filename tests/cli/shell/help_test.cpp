@@ -73,7 +73,8 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
   const std::regex summary(
       "(Abandon|Accept|Accredit|Acknowledge|Add|Admit|Advance|Agree|Apply|Appoint|Approve|Assemble|Attest|"
       "Back|Calculate|"
-      "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Count|Create|Decide|Decline|Double|Download|Draft|"
+      "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Count|Create|Decide|Decline|Double|Download|"
+      "Draft|"
       "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
       "Join|Leave|Measure|"
       "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
