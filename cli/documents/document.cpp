@@ -22,6 +22,7 @@ namespace json = boost::json;
 constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-";
 constexpr std::string_view kProof = "proof ", kDetails = "details ", kCheckpoint = "checkpoint ",
                            kReport = "report ";
+constexpr std::string_view kDocumentVersions = "1234";
 constexpr std::size_t kProofsMax = 100;
 
 // The words before the line end, which are taken from `text`.
@@ -137,6 +138,13 @@ Result<json::array> proof_sheets(const VerifiedParts& verified, const Beside& be
     sheets.push_back(std::move(sheet));
     return sheets;
   }
+  if (beside.version == kOperationReportVersion) {
+    CIRCULA_TRY(const auto report, operation_report_in(verified));
+    const auto& first = std::get<ledger::BundleVerdict>(verified.proofs.front());
+    sheets.push_back(part_values({"operation", operation_values(report, beside.language)}, report.proven_ms,
+                                 first.facts->checkpoint.checkpoint, beside.language));
+    return sheets;
+  }
   const auto render = [&beside](const auto& proof) { return part_of(proof, beside); };
   for (const ProofVerdict& verdict : verified.proofs) {
     CIRCULA_TRY(auto sheet, std::visit(render, verdict));
@@ -145,32 +153,42 @@ Result<json::array> proof_sheets(const VerifiedParts& verified, const Beside& be
   return sheets;
 }
 
-}  // namespace
-
-Result<AssetReport> asset_report_in(const VerifiedParts& verified) {
+Result<std::vector<const ledger::BundleVerdict*>> report_bundles(const VerifiedParts& verified) {
   std::vector<const ledger::BundleVerdict*> bundles;
   for (const ProofVerdict& proof : verified.proofs) {
     bundles.push_back(std::get_if<ledger::BundleVerdict>(&proof));
-    if (bundles.back() == nullptr) return error(Code::E_PROOF, "an asset report cannot contain a receipt");
+    if (bundles.back() == nullptr) return error(Code::E_PROOF, "a report cannot contain a receipt");
   }
+  return bundles;
+}
+
+}  // namespace
+
+Result<AssetReport> asset_report_in(const VerifiedParts& verified) {
+  CIRCULA_TRY(const auto bundles, report_bundles(verified));
   return asset_report_from(bundles);
 }
 
+Result<OperationReport> operation_report_in(const VerifiedParts& verified) {
+  CIRCULA_TRY(const auto bundles, report_bundles(verified));
+  return operation_report_from(bundles);
+}
+
 bool has_known_document_version(std::string_view head) {
-  return head.find("circula-document-1") != std::string_view::npos ||
-         head.find("circula-document-2") != std::string_view::npos ||
-         head.find("circula-document-3") != std::string_view::npos;
+  return std::ranges::any_of(kDocumentVersions, [head](char version) {
+    return head.find(std::string("circula-document-") + version) != std::string_view::npos;
+  });
 }
 
 std::optional<DocumentParts> read_document(std::string_view page) {
   const auto begin = page.rfind(kPartsBegin);
   if (begin == std::string_view::npos) return std::nullopt;
   std::string_view rest = page.substr(begin + kPartsBegin.size());
-  if (!rest.starts_with("1 ") && !rest.starts_with("2 ") && !rest.starts_with("3 ")) return std::nullopt;
+  if (rest.find_first_of(kDocumentVersions) != 0 || rest.find(' ') != 1) return std::nullopt;
   DocumentParts parts;
   parts.version = static_cast<unsigned>(rest.front() - '0');
   parts.language = take_line(rest).substr(2) == "zh" ? Language::kChinese : Language::kEnglish;
-  while (parts.proofs.size() < (parts.version == kAssetReportVersion ? kAssetReportProofsMax : kProofsMax)) {
+  while (parts.proofs.size() < (parts.version >= kAssetReportVersion ? kAssetReportProofsMax : kProofsMax)) {
     auto proof = take_part(rest, kProof);
     if (!proof) break;
     parts.proofs.push_back(std::move(*proof));

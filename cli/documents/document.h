@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "cli/proofs/asset_report.h"
+#include "cli/proofs/operation_report.h"
 #include "cli/proofs/policy_of_then.h"
 #include "cli/proofs/proof_details.h"
 #include "cli/shell/shell.h"
@@ -20,8 +21,9 @@
 namespace circula::cli {
 
 inline constexpr std::size_t kDocumentBytesMax = std::size_t{128} * 1024 * 1024;
-// A document of this version renders all its proofs as one asset report.
+// A document of these versions renders all its proofs as one report.
 inline constexpr unsigned kAssetReportVersion = 3;
+inline constexpr unsigned kOperationReportVersion = 4;
 
 // What is inside a document.
 struct DocumentParts {
@@ -50,8 +52,9 @@ struct VerifiedParts {
 [[nodiscard]] VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& policy);
 // REQUIRES a good verdict. E_PROOF when nobody could read what a proof shows.
 [[nodiscard]] Result<std::string> document_page(const DocumentParts& parts, const VerifiedParts& verified);
-// REQUIRES a good verdict. E_PROOF unless the proofs form an asset report.
+// REQUIRES a good verdict. E_PROOF unless the proofs form such a report.
 [[nodiscard]] Result<AssetReport> asset_report_in(const VerifiedParts& verified);
+[[nodiscard]] Result<OperationReport> operation_report_in(const VerifiedParts& verified);
 
 // The page of these proofs, with what the node knows of names and times; each is verified here.
 [[nodiscard]] Result<std::string> make_document(NodeClient& client, Shell& shell,

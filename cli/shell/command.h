@@ -93,6 +93,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> tax_commands();
 [[nodiscard]] std::span<const Command> dcat_commands();
 [[nodiscard]] std::span<const Command> asset_report_commands();
+[[nodiscard]] std::span<const Command> operation_commands();
 [[nodiscard]] std::span<const Command> sharing_report_commands();
 [[nodiscard]] std::span<const Command> title_commands();
 [[nodiscard]] std::span<const Command> record_commands();

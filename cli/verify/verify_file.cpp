@@ -293,9 +293,16 @@ std::string restored_page(std::string_view page) {
 
 Result<void> add_document_content(Shell& shell, const DocumentParts& parts, const VerifiedParts& verified,
                                   Finding& finding) {
+  const Language language = shell.json() ? Language::kEnglish : shell.language();
+  if (parts.version == kOperationReportVersion) {
+    CIRCULA_TRY(const auto report, operation_report_in(verified));
+    finding.content = proven_content(report, language);
+    finding.shows = word(language, "operation_report", "proven");
+    finding.does_not_show = word(language, "operation_report", "unproven");
+    return {};
+  }
   if (parts.version == kAssetReportVersion) {
     CIRCULA_TRY(const auto report, asset_report_in(verified));
-    const Language language = shell.json() ? Language::kEnglish : shell.language();
     finding.content = proven_content(report);
     finding.shows = word(language, "asset_notes", "proven");
     finding.does_not_show = word(language, "asset_notes", "unproven");

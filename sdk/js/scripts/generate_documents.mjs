@@ -21,6 +21,7 @@ const kinds = [
   "record",
   "audit",
   "assets",
+  "operation",
 ];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`${kind}.html`)]));
 

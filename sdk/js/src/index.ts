@@ -7,7 +7,8 @@ export {
   fetchApproval,
   giveApproval,
 } from "./client/approvals.ts";
-export { assetReport, type ProvenAssetReport } from "./client/asset_report.ts";
+export { assetReport, operationReport, type ProvenAssetReport, type ProvenReport } from "./client/proven_reports.ts";
+export type { OperationFigure, OperationReport } from "./content/operation_report.ts";
 export { draftRecord } from "./client/drafting.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
@@ -129,7 +130,7 @@ export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
 export { parseUnitPrice, unitPriceText } from "./values/unit_price.ts";
-export { assetWords, effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
+export { assetWords, operationWords, effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";
 export { makeDocument } from "./verify/make_document.ts";

@@ -71,7 +71,7 @@ export interface AssetReport {
 
 export type AssetQuestion = Exclude<BundleQuestion, { height: bigint }>;
 /** Yields each proof that it needs, so that the caller can either fetch it or take it from a document. */
-type Steps<Result = void> = Generator<
+export type Steps<Result = void> = Generator<
   readonly [subject: string, question: AssetQuestion],
   Result,
   BundleFacts

@@ -15,7 +15,9 @@ import { assetValues } from "./asset_sheet.ts";
 import { auditValues } from "./audit_sheet.ts";
 import type { Beside } from "./beside.ts";
 import { incomeValues } from "./income_sheet.ts";
-import { assetReportVersion, type DocumentParts, type DocumentVersion } from "./parts.ts";
+import { operationValues } from "./operation_sheet.ts";
+import { type OperationReport, operationReportFrom } from "../content/operation_report.ts";
+import { assetReportVersion, operationReportVersion, type DocumentParts, type DocumentVersion } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { subjectValues } from "./subject_sheet.ts";
 import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
@@ -30,8 +32,12 @@ export function documentPage(
   proven: readonly DocumentProof[],
   beside: Beside,
 ): string {
-  const sheets = (version === assetReportVersion ? proven.slice(0, 1) : proven).map((facts) => {
+  const sheets = (version >= assetReportVersion ? proven.slice(0, 1) : proven).map((facts) => {
     if (version === assetReportVersion) return assetSheet(assetReportIn(proven), facts.checkpoint, language);
+    if (version === operationReportVersion) {
+      const yearly = operationReportIn(proven);
+      return sheet("operation", operationValues(yearly, language), BigInt(yearly.proven_ms), facts.checkpoint, language);
+    }
     if ("subject" in facts) return bundleSheet(facts, beside, language);
     const [kind, values]: Filled =
       "effects" in facts
@@ -59,6 +65,11 @@ export function documentPage(
 export function assetReportIn(proven: readonly DocumentProof[]): AssetReport {
   if (proven.every((facts) => "subject" in facts)) return assetReportFrom(proven);
   throw new LedgerError("E_PROOF", "an asset report can contain only bundles");
+}
+
+/** Throws E_PROOF unless the proofs form an operation's report. */
+export function operationReportIn(proven: readonly DocumentProof[]): OperationReport {
+  return operationReportFrom(proven.every((facts) => "subject" in facts) ? proven : []);
 }
 
 /** Statements stay at version 1, which release 0.2.0 can verify. */

@@ -48,3 +48,6 @@ export function effectLabel(language: DocumentLanguage, name: string): string {
 export function isExclusiveEnd(name: string): boolean {
   return words.ends.some((end) => end === name);
 }
+
+/** The labels and notes of an operation's yearly report. */
+export const operationWords = (language: DocumentLanguage) => words[language].operation_report;

@@ -1,8 +1,8 @@
 // Whether a document for people says what the proofs inside it show.
 import { Beside } from "../documents/beside.ts";
 import { type ChangedPassage, changesIn } from "../documents/changes.ts";
-import { assetReportIn, type DocumentProof, documentPage } from "../documents/page.ts";
-import { assetReportVersion, readDocument } from "../documents/parts.ts";
+import { assetReportIn, operationReportIn, type DocumentProof, documentPage } from "../documents/page.ts";
+import { assetReportVersion, operationReportVersion, readDocument } from "../documents/parts.ts";
 import { words } from "../generated/documents.ts";
 import { advices } from "../proof/advice.ts";
 import { bundlesIn } from "../proof/bundle_file.ts";
@@ -48,8 +48,10 @@ export function verifyDocument(
   }
   if (text !== page) return refused(steps, "document", "its line ends differ", "line_ends");
   const assets = parts.version === assetReportVersion ? assetReportIn(proven) : undefined;
-  const shows = assets ? words.en.asset_notes.proven : (proven[0]?.shows ?? "");
-  const doesNotShow = assets ? words.en.asset_notes.unproven : (proven[0]?.doesNotShow ?? "");
+  const operation = parts.version === operationReportVersion ? operationReportIn(proven) : undefined;
+  const notes = assets ? words.en.asset_notes : operation && words.en.operation_report;
+  const shows = notes?.proven ?? (proven[0]?.shows ?? "");
+  const doesNotShow = notes?.unproven ?? (proven[0]?.doesNotShow ?? "");
   const isSame = "the page says what its proof shows, to the last character";
   return {
     verified: true,
@@ -63,6 +65,7 @@ export function verifyDocument(
       proven,
       details: parts.details,
       ...(assets && { assets }),
+      ...(operation && { operation }),
       ...(parts.report !== undefined && { report: parts.report }),
     },
     ...(policyUntil !== undefined && { policyUntil }),

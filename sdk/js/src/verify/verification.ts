@@ -1,5 +1,6 @@
 // The result of verify(), for each kind of file.
 import type { AssetReport } from "../content/asset_report.ts";
+import type { OperationReport } from "../content/operation_report.ts";
 import type { ChangedPassage } from "../documents/changes.ts";
 import type { DocumentProof } from "../documents/page.ts";
 import type { EvidenceFacts } from "../finality/evidence.ts";
@@ -45,6 +46,8 @@ export interface DocumentFacts {
   readonly proven: readonly DocumentProof[];
   /** Present if the document is an asset report. */
   readonly assets?: AssetReport;
+  /** Present if the document is an operation's yearly report. */
+  readonly operation?: OperationReport;
   /** What an auditor says, in JSON: only the checkpoint of an audit is proven. */
   readonly report?: string;
   /** Names and times, as FILE.details has them. */

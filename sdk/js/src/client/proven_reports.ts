@@ -1,9 +1,11 @@
-// Fetches and verifies the proofs of an asset report.
-import { type AssetQuestion, type AssetReport, assetReportSteps } from "../content/asset_report.ts";
+// Fetches and verifies the proofs of the yearly reports.
+import { type AssetQuestion, type AssetReport, assetReportSteps, type Steps } from "../content/asset_report.ts";
 import { bytesOf } from "../crypto/bytes.ts";
+import { type OperationReport, operationReportSteps } from "../content/operation_report.ts";
+import { objectId } from "../values/object_id.ts";
 import { Beside } from "../documents/beside.ts";
 import { documentPage } from "../documents/page.ts";
-import { assetProofsMax, assetReportVersion } from "../documents/parts.ts";
+import { assetProofsMax, assetReportVersion, type DocumentVersion, operationReportVersion } from "../documents/parts.ts";
 import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
 import { documentBytesMax } from "../proof/given_file.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -13,8 +15,9 @@ import { verify } from "../verify/verify.ts";
 import type { Answer } from "./answers.ts";
 import { ask, askText, type LedgerNode } from "./node.ts";
 
-export interface ProvenAssetReport {
-  readonly report: AssetReport;
+export type ProvenAssetReport = ProvenReport<AssetReport>;
+export interface ProvenReport<Report> {
+  readonly report: Report;
   /** Renders the verifiable HTML document. Throws E_LIMIT if it would be too large to verify. */
   document(language: DocumentLanguage): string;
 }
@@ -34,9 +37,18 @@ export async function assetReport(
 ): Promise<ProvenAssetReport> {
   const query = new URLSearchParams({ holder, before: `${year + 1}-01-01` });
   const { candidates } = await ask<Answer<"listAssetCandidates">>(node, `/v1/reports/assets?${query}`);
+  return proveReport(node, policy, assetReportSteps(holder, year, candidates), assetReportVersion);
+}
+
+/** The same for an operation ("op-…"). The session must be that of its department, its operator or an authority. */
+export async function operationReport(node: LedgerNode, policy: string, operation: string, year: number): Promise<ProvenReport<OperationReport>> {
+  const steps = operationReportSteps(objectId("operation", operation), year);
+  return await proveReport(node, policy, steps, operationReportVersion);
+}
+
+async function proveReport<Report>(node: LedgerNode, policy: string, steps: Steps<Report>, version: DocumentVersion): Promise<ProvenReport<Report>> {
   const proofs: string[] = [];
   const proven: BundleFacts[] = [];
-  const steps = assetReportSteps(holder, year, candidates);
   let step = steps.next();
   while (!step.done) {
     const [subject, question] = step.value;
@@ -49,7 +61,6 @@ export async function assetReport(
     step = steps.next(found.facts);
   }
   const document = (language: DocumentLanguage) => {
-    const version = assetReportVersion;
     const page = documentPage({ version, language, proofs, details: "" }, proven, new Beside(version));
     if (proofs.length <= assetProofsMax && bytesOf(page).length <= documentBytesMax) return page;
     throw new LedgerError("E_LIMIT", "the report has too many proofs for one document; export it as CSV");

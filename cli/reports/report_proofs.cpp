@@ -1,0 +1,83 @@
+#include "cli/reports/report_proofs.h"
+
+#include <fmt/core.h>
+
+#include "cli/client/proven_answer.h"
+#include "cli/display/document_text.h"
+#include "cli/shell/language.h"
+#include "cli/statements/proven_rows.h"
+#include "cli/statements/statement_period.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+
+Result<std::string> report_format(Shell& shell, const Arguments& arguments) {
+  if (shell.json() && arguments.has("format"))
+    return error(Code::E_USAGE, "--json and --format cannot be combined");
+  const std::string file = shell.json() ? "" : arguments.text("output");
+  const std::size_t dot = file.find_last_of("./");
+  const bool has_extension = dot != std::string::npos && file[dot] == '.' && !file.ends_with(".txt");
+  std::string format = arguments.has("format") ? arguments.text("format")
+                       : has_extension         ? file.substr(dot + 1)
+                                               : "text";
+  if (format == "text" || format == "csv" || format == "html") return format;
+  return error(
+      Code::E_USAGE,
+      fmt::format("the report's format must be text, csv or html, not \"{}\"; for JSON, use --json", format));
+}
+
+Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& arguments) {
+  const AskNow ask_now = [&client] { return ledger_time(client); };
+  CIRCULA_TRY(const auto year, statement_period(arguments, ask_now));
+  if (!year) return error(Code::E_USAGE, "a year is required, such as --year last or --year 2026");
+  CIRCULA_TRY(const auto now, ask_now());
+  if (year->from > 0 && year->from <= now) return *year;
+  return error(Code::E_USAGE, fmt::format("--year must be from 1971 to the ledger's current year, {}",
+                                          ledger::year_key(now)));
+}
+
+Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::SubjectKey& key,
+                                                              const ledger::BundleQuestion& question) {
+  CIRCULA_TRY(auto text, client_.get_text("/v1/proofs/" + key + proof_query(question)));
+  const auto& verdict = verdicts_.emplace_back(ledger::verify_answer(text, policy_, key, question));
+  CIRCULA_TRY(verdict.result());
+  texts_.push_back(std::move(text));
+  return &verdict;
+}
+
+Result<int> ReportProofs::print_document(Shell& shell, const Arguments& arguments, unsigned version) {
+  DocumentParts parts;
+  parts.language = shell.language();
+  parts.proofs = std::move(texts_);
+  parts.version = version;
+  VerifiedParts verified;
+  for (ledger::BundleVerdict& verdict : verdicts_) verified.proofs.emplace_back(std::move(verdict));
+  CIRCULA_TRY(const auto page, document_page(parts, verified));
+  if (parts.proofs.size() > kAssetReportProofsMax || page.size() > kDocumentBytesMax)
+    return error(Code::E_LIMIT,
+                 fmt::format("the report exceeds a document's limit of {} proofs or {} MiB; use --format csv",
+                             kAssetReportProofsMax, kDocumentBytesMax >> 20U));
+  shell.terminal().print(page);
+  if (arguments.has("output"))
+    shell.terminal().note(tr("{}: printable document with embedded proof. Verify it with: {}",
+                             arguments.text("output"),
+                             shell.next_command({"verify", arguments.text("output")})));
+  return 0;
+}
+
+void print_yearly_report(Shell& shell, PrintedReport report, bool as_csv) {
+  const auto note = [&](std::string_view name) { return word(shell.language(), report.notes, name); };
+  ProvenContent& content = report.content;
+  if (as_csv) {
+    shell.terminal().print(content.csv);
+    if (report.is_provisional) shell.terminal().note(note("provisional"));
+    return shell.terminal().note(tr("CSV contains no proofs. For a verifiable report, use -o FILE.html."));
+  }
+  content.json["shows"] = word(Language::kEnglish, report.notes, "proven");
+  content.json["does_not_show"] = word(Language::kEnglish, report.notes, "unproven");
+  shell.answer(
+      report.kind, content.json,
+      content.text + tr("\nProven: {}\n", note("proven")) + tr("Not proven: {}\n", note("unproven")));
+}
+
+}  // namespace circula::cli
