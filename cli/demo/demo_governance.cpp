@@ -53,6 +53,14 @@ void check_governed_subjects(DemoSubject& demo, NodeClient& client) {
   check_labelled(demo, client, {"ruled", tr("Ruling refunds 2,500 yuan")},
                  [](const auto& dispute) { return number_at(dispute, "refunded_minor") == 250'000; });
   check_labelled(demo, client, {"disputed", tr("Second dispute awaits its ruling")}, has_status("open"));
+  check_labelled(demo, client,
+                 {"free order", tr("Public data are ordered free of charge for public governance")},
+                 [](const auto& order) { return text_at(order, "total_minor") == "0"; });
+  check_labelled(demo, client, {"revenue cap", tr("Operator's income is tracked against its revenue cap")},
+                 [](const auto& year) {
+                   return number_at(year, "settled_minor") == 9'500'000 &&
+                          number_at(object_at(year, "revenue_cap"), "cap_minor") == 8'565'330;
+                 });
   check_labelled(demo, client, {"released", tr("Pledge for a repaid loan is released")},
                  has_status("released"));
   check_labelled(demo, client, {"enforced", tr("Pledge for a defaulted loan is enforced")},

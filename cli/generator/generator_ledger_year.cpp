@@ -13,6 +13,7 @@
 #include "cli/generator/generator_diary.h"
 #include "cli/generator/generator_disputes.h"
 #include "cli/generator/generator_metering.h"
+#include "cli/generator/generator_operation.h"
 #include "cli/generator/generator_pledges.h"
 #include "cli/generator/generator_security.h"
 #include "cli/generator/generator_sharing.h"
@@ -239,6 +240,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
   if (has_feature(plan.rules, ledger::Feature::kMeteredUse)) plan_metering(year);
   if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
+  if (has_feature(plan.rules, ledger::Feature::kOperations)) plan_operation(year);
   if (has_feature(plan.rules, ledger::Feature::kApprovalPolicies)) plan_controls(year);
   if (has_feature(plan.rules, ledger::Feature::kDisputes)) plan_disputes(year);
   if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);

@@ -154,22 +154,29 @@ proto::AgreementTerms story_terms(const GeneratedProduct& product, const Generat
   return terms;
 }
 
+void register_story_product(GeneratorYearPlan& year, GeneratedProduct& product, proto::InputBasis basis) {
+  GeneratedAsset& item = product.item;
+  product.price_minor = product.regular_price_minor();
+  item.title = sample_title(product.sample->title);
+  proto::Product body = register_body(year, product);
+  body.mutable_register_()->mutable_description()->mutable_inputs(0)->set_basis(basis);
+  item.id = object_of(year.diary.write(14, body, {&item.applicant->cdo()}));
+  ++year.truth.counts["products"];
+  certify_after_notice(year, item.id, *item.applicant, [&year, &product, &item] {
+    year.truth.holders[{item.id, 'O'}] = {{item.applicant->oid, ledger::kWholePpm}};
+    year.truth.moves[{item.id, 'O'}] = 1;
+    register_version(year, item, item.terms);
+    year.days_later(2, [&year, &product] { list_product(year, product); });
+  });
+}
+
 void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title) {
   GeneratedAsset& item = product.item;
   const proto::AssetDescription source = plain_description(year.seed, sample_title(asset_title));
-  product.price_minor = product.regular_price_minor();
-  item.title = sample_title(product.sample->title);
   item.grade = source.grade();
   item.sources = {apply_for_title(year, *item.applicant, source)};
-  certify_after_notice(year, item.sources.front(), *item.applicant, [&year, &product, &item] {
-    item.id = object_of(year.diary.write(14, register_body(year, product), {&item.applicant->cdo()}));
-    ++year.truth.counts["products"];
-    certify_after_notice(year, item.id, *item.applicant, [&year, &product, &item] {
-      year.truth.holders[{item.id, 'O'}] = {{item.applicant->oid, ledger::kWholePpm}};
-      year.truth.moves[{item.id, 'O'}] = 1;
-      register_version(year, item, item.terms);
-      year.days_later(2, [&year, &product] { list_product(year, product); });
-    });
+  certify_after_notice(year, item.sources.front(), *item.applicant, [&year, &product] {
+    register_story_product(year, product, proto::INPUT_BASIS_RIGHT);
   });
 }
 

@@ -17,5 +17,8 @@ void make_products(GeneratorYearPlan& year, const GeneratedAsset& asset);
 // Registers a product and its own asset, and lists it after both notice periods. No deal is drawn for it.
 // REQUIRES: the product outlives those days, and has a sample, an exchange, an applicant, a portfolio and terms.
 void list_story_product(GeneratorYearPlan& year, GeneratedProduct& product, const Bilingual& asset_title);
+// The same for a product that already has a grade and a certified source.
+void register_story_product(GeneratorYearPlan& year, GeneratedProduct& product,
+                            ledger::proto::InputBasis basis);
 
 }  // namespace circula::cli
