@@ -1,5 +1,8 @@
 // report operation: fetches the proofs of an operation's yearly report, and writes it as text, JSON, CSV or a document.
 #include "cli/client/names.h"
+
+#include <fmt/core.h>
+
 #include "cli/reports/report_proofs.h"
 #include "crypto/try.h"
 

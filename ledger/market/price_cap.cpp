@@ -1,5 +1,6 @@
 #include "ledger/market/price_cap.h"
 
+#include <fmt/core.h>
 #include <fmt/format.h>
 #include <algorithm>
 
