@@ -14,9 +14,10 @@ AppRequest classify_app_request(std::string_view method, const Request& request,
 Response app_preflight_response() {
   Response response;
   response.status = 204;
-  response.headers = {{"Access-Control-Allow-Methods", "GET,POST,DELETE"},
-                      {"Access-Control-Allow-Headers", "Authorization,Circula-Chain,Content-Type"},
-                      {"Access-Control-Max-Age", "7200"}};
+  response.headers = {
+      {"Access-Control-Allow-Methods", "GET,POST,DELETE"},
+      {"Access-Control-Allow-Headers", "Authorization,Circula-Chain,Content-Type,Ledger-Min-Seq"},
+      {"Access-Control-Max-Age", "7200"}};
   return response;
 }
 
