@@ -26,6 +26,8 @@ PAGES = [
     "docs/guides/security.md",
     "docs/guides/sharing.md",
     "docs/zh/sharing.md",
+    "docs/guides/operation.md",
+    "docs/zh/operation.md",
 ]
 END = "-- end of block --"
 
