@@ -10,6 +10,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
+#include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/statements/statement_csv.h"
 #include "crypto/try.h"
