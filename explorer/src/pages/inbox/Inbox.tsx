@@ -15,10 +15,10 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { RequestStatus } from "./RequestStatus.tsx";
-import RequestSummary from "./RequestSummary.tsx";
 import { words } from "./words.ts";
 
 const Request = lazy(() => import("./Request.tsx"));
+const RequestSummary = lazy(() => import("./RequestSummary.tsx"));
 
 const views = ["sign", "waiting", "finished"] as const;
 type View = (typeof views)[number];
