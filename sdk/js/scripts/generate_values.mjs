@@ -54,8 +54,13 @@ ${kinds}
 export const currencyDecimals: { readonly [currency: string]: number } = {
 ${decimals}
 };
+`,
+);
 
-/** Why each outcome happens and what to do, and what people call it. */
+// A separate module, so that a bundle that only formats amounts does not contain every error text.
+writeFileSync(
+  join(dirname(output), "outcomes.ts"),
+  `/** Why each outcome happens and what to do, and what people call it. */
 export const outcomes = {
 ${outcomes}
 } as const;

@@ -7,13 +7,18 @@ export {
   fetchApproval,
   giveApproval,
 } from "./client/approvals.ts";
-export { assetReport, operationReport, type ProvenAssetReport, type ProvenReport } from "./client/proven_reports.ts";
-export type { OperationFigure, OperationReport } from "./content/operation_report.ts";
+export { closeSession } from "./client/close_session.ts";
 export { draftRecord } from "./client/drafting.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
+export {
+  assetReport,
+  operationReport,
+  type ProvenAssetReport,
+  type ProvenReport,
+} from "./client/proven_reports.ts";
 export { marketReport, taxReport } from "./client/reports.ts";
-export { closeSession, openSession, type Session } from "./client/session.ts";
+export { openSession, type Session } from "./client/session.ts";
 export { dryRun, recordTime, statusOf, submit } from "./client/submission.ts";
 export { listDuties, listTasks } from "./client/tasks.ts";
 export type { AssetLine, AssetReport, ReportedTitle } from "./content/asset_report.ts";
@@ -26,6 +31,7 @@ export {
   provenPledges,
 } from "./content/dated.ts";
 export { Names, type ProvenCertificate } from "./content/names.ts";
+export type { OperationFigure, OperationReport } from "./content/operation_report.ts";
 export {
   type AccountStatement,
   type IncomeStatement,
@@ -64,9 +70,10 @@ export { choiceLabel, choicesOf } from "./forms/choices.ts";
 export { type FieldDefinition, fieldsOf } from "./forms/fields.ts";
 export { type FormField, type RecordForm, type RecordKind, recordForm, recordKinds } from "./forms/form.ts";
 export * from "./generated/messages.ts";
+export { outcomes } from "./generated/outcomes.ts";
 export { standardTitles } from "./generated/standards.ts";
 export { ledgerTerms } from "./generated/terms.ts";
-export { currencyDecimals, objectKinds, outcomes } from "./generated/values.ts";
+export { currencyDecimals, objectKinds } from "./generated/values.ts";
 export type { RevenueAgreement, RevenueStep } from "./income/agreement.ts";
 export { checkIncome, checkRefund, checkTopUps } from "./income/booked_income.ts";
 export { evaluateDocument } from "./income/document.ts";
@@ -130,7 +137,15 @@ export { type Code, LedgerError } from "./values/problem.ts";
 export { accountDigest, addressDigest, referenceDigest, referenceForm } from "./values/reference.ts";
 export { parseTime, timeText, timeTextMs } from "./values/time.ts";
 export { parseUnitPrice, unitPriceText } from "./values/unit_price.ts";
-export { assetWords, operationWords, effectLabel, fieldWord, isExclusiveEnd, recordLabel, termWord } from "./values/words.ts";
+export {
+  assetWords,
+  effectLabel,
+  fieldWord,
+  isExclusiveEnd,
+  operationWords,
+  recordLabel,
+  termWord,
+} from "./values/words.ts";
 export { type ProofDetails, readDetails } from "./verify/details.ts";
 export { type DraftProofs, verifyDraftProofs } from "./verify/draft_proofs.ts";
 export { makeDocument } from "./verify/make_document.ts";

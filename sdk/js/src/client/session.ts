@@ -47,10 +47,6 @@ export async function openSession(
   return { ...node, token: answer.token, oid: answer.oid, expiresMs: BigInt(answer.expires_ms) };
 }
 
-export async function closeSession(session: LedgerNode): Promise<void> {
-  await ask(session, "/v1/session", { method: "DELETE" });
-}
-
 function sessionStatement(
   chain: Uint8Array,
   origin: string,

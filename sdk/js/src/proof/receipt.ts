@@ -8,7 +8,7 @@ import { isIncluded, leafHash, treeHead } from "../crypto/log_tree.ts";
 import { parseNote } from "../crypto/note.ts";
 import type { AcceptedCheckpoint, Policy } from "../crypto/policy.ts";
 import { Record as RecordMessage, recordTypes } from "../generated/messages.ts";
-import { outcomes } from "../generated/values.ts";
+import { outcomes } from "../generated/outcomes.ts";
 import { decode, FormError } from "../wire/message.ts";
 import { decodeEntry, type RecordEntry } from "./entry.ts";
 import { originOf, verifyFinalNote } from "./final_note.ts";

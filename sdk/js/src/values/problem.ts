@@ -1,6 +1,6 @@
 // What goes wrong, by the one table of codes that the ledger, its nodes and its command line have: `outcomes` in
-// generated/values.ts says of each code why it happens and what to do.
-import type { outcomes } from "../generated/values.ts";
+// generated/outcomes.ts says of each code why it happens and what to do.
+import type { outcomes } from "../generated/outcomes.ts";
 
 export type Code = keyof typeof outcomes;
 

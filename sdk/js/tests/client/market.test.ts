@@ -2,9 +2,10 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RecordOutcome } from "../../src/client/answers.ts";
+import { closeSession } from "../../src/client/close_session.ts";
 import { ask, type LedgerNode } from "../../src/client/node.ts";
 import { marketReport, taxReport } from "../../src/client/reports.ts";
-import { closeSession, openSession } from "../../src/client/session.ts";
+import { openSession } from "../../src/client/session.ts";
 import { dryRun, recordTime, statusOf, submit } from "../../src/client/submission.ts";
 import { bytesOf, toHex } from "../../src/crypto/bytes.ts";
 import {
