@@ -51,7 +51,7 @@ class PlantedDispute : public ::testing::TestWithParam<std::uint32_t> {
     }
     LiveContract live = live_contract(execution, id_text(contract), {}).value();
     proto::BillState bill;
-    bill.set_basis(proto::BILL_BASIS_RULING);
+    bill.set_priced_by(proto::BILL_BASIS_RULING);
     OpenItems unused;
     write_bill(execution, live, 2, bill, unused).value();
   }

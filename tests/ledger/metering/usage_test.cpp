@@ -241,12 +241,13 @@ TEST_F(Metering, a_count_does_not_release_a_disputed_hold) {
   body.mutable_open()->set_milestone(1);
   body.mutable_open()->set_ground(proto::DISPUTE_GROUND_QUALITY);
   *body.mutable_open()->mutable_evidence() = data_digest("outage");
-  chain.must(spec("buyer", kRecordDispute, body));
+  const ShortId dispute = chain.made_by(spec("buyer", kRecordDispute, body));
   after_month();
   EXPECT_EQ(final_count("provider", 0), "E_DISPUTED");
   EXPECT_EQ(final_count("provider", 2'000'000), "E_OK");
   const ShortId record = chain.made_by(count_spec("buyer", id, 1, 0, true));
   EXPECT_FALSE(chain.read<proto::DisputeState>(dispute_key(record)));
+  EXPECT_EQ(chain.read<proto::DisputeState>(dispute_key(dispute))->submissions_size(), 2);
 }
 
 TEST_F(Metering, suspension_and_policies_bind_the_seller_but_not_the_buyer) {
