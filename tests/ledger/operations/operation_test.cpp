@@ -226,6 +226,20 @@ TEST_F(Operations, reserve_other_resources_only_if_required) {
   EXPECT_EQ(submit(jointly(operation_add_body(op.id, asset))), "E_OK");
 }
 
+TEST_F(Operations, if_required_restrict_a_department_until_its_credential_is_revoked) {
+  proto::Attest brief = credential_body(chain.oid("department"));
+  brief.set_to_s(chain.now_s() + 1);
+  chain.must(spec("regulator", kRecordAttest, brief));
+  turn_on(chain, "operation_required");
+  wait_until(chain.now_s() + 1);
+  const ShortId asset = resource("Permits");
+  EXPECT_EQ(submit(transfer(asset)), "E_PUBLIC_ASSET");
+  const auto scope = credential_scope(chain.oid("department"), proto::ACTIVITY_DEPARTMENT);
+  chain.must(spec("regulator", kRecordAttest, attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL, scope)));
+  EXPECT_EQ(submit(transfer(asset)), "E_OK");
+  EXPECT_EQ(submit(transfer(op.asset)), "E_PUBLIC_ASSET");
+}
+
 TEST_F(Operations, if_required_spare_earlier_contracts_and_pledges) {
   const ShortId asset = resource("Permits");
   const ShortId deal = chain.contract(
@@ -521,6 +535,28 @@ TEST_F(Operations, require_a_report_on_each_year_by_31_March) {
       spec("regulator", kRecordAttest,
            attest_revoke_body(proto::ATTESTATION_KIND_YEAR_REPORT, year_report_body(op.id, 2023).scope())));
   EXPECT_THAT(tasks(key), ::testing::StartsWith("department 2023"));
+}
+
+class RegionalOperations : public Operations {
+ protected:
+  RegionalOperations() : Operations({.rules = 3, .scopes = {{"department", {"350200", ""}}}}) {
+    for (const auto& [name, region] : {std::pair("fujian", 35U), {"guangdong", 44U}}) {
+      auto entry = chain.organisation_entry(name, test_oid(900 + region), {proto::ORG_KIND_REGULATOR}, "");
+      entry.mutable_profile()->set_region(std::to_string(region * 10'000));
+      admit_by_resolution(chain, entry);
+    }
+  }
+};
+
+TEST_F(RegionalOperations, respect_jurisdiction_and_rank) {
+  const proto::Operation body = revenue_cap_body(op.id, 2023);
+  EXPECT_EQ(submit(by("guangdong", body)), "E_SCOPE");
+  EXPECT_EQ(submit(by("guangdong", operation_end_body(op.id))), "E_SCOPE");
+  EXPECT_EQ(submit(by("fujian", body)), "E_OK");
+  EXPECT_EQ(submit(by("regulator", body)), "E_OK");
+  EXPECT_EQ(submit(by("fujian", body)), "E_SCOPE");
+  accredit(chain, "fujian");
+  EXPECT_EQ(submit(by("fujian", revenue_cap_body(chain.made_by(authorise("fujian")), 2023))), "E_RELATED");
 }
 
 class PlantedOperation : public Operations {
