@@ -393,6 +393,13 @@ GeneratedSale write_settlement(GeneratorYearPlan& year, const GeneratedTrade& tr
   });
   year.truth.settled_minor += amount_minor;
   ++year.truth.counts["settlements"];
+  // Sales of a story's product are additional to the year's planned turnover.
+  if (std::ranges::none_of(year.products, [&](const auto& drawn) { return &drawn == trade.product; })) {
+    year.truth.counts["story_sales_minor"] += static_cast<std::uint64_t>(amount_minor);
+    auto& parties = year.truth.labels["story_parties"];
+    parties.push_back(trade.buyer->oid);
+    for (const auto& part : parts) parties.push_back(part.first);
+  }
   return {trade.contract, event, parts[seller_of(trade).oid]};
 }
 

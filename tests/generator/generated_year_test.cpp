@@ -167,7 +167,8 @@ TEST_P(GeneratedYearTest, comes_out_as_its_truth_says) {
   ASSERT_TRUE(year) << year.error().detail;
   const GeneratorTruth& truth = year->truth;
   EXPECT_TRUE(truth.adds_up());
-  EXPECT_EQ(truth.settled_minor, 8'400'000'000);  // 4.2 bn yuan x 0.02
+  const auto stories_minor = static_cast<std::int64_t>(year->truth.counts["story_sales_minor"]);
+  EXPECT_EQ(truth.settled_minor - stories_minor, 8'400'000'000);  // 4.2 bn yuan x 0.02
 
   std::size_t at = 0;
   for (const GeneratedEnvelope& envelope : year->envelopes) {
@@ -387,14 +388,17 @@ TEST(GeneratedYear, has_the_same_exchange_balances_with_the_records_of_rules_3) 
   EXPECT_TRUE(plain->truth.hidden("attestation").empty());
   EXPECT_FALSE(governed->truth.hidden("attestation").empty());
   EXPECT_GT(governed->truth.counts.at("guest_deals"), 0U);
-  // With clearing, admitted buyers take each other's places.
+  // With clearing, admitted buyers take each other's places. The parties to a story have additional sales.
+  const auto in_stories = governed->truth.hidden("story_parties");
   const auto compared = [&](auto accounts) {
     std::erase_if(accounts, [&](const auto& account) {
+      if (std::ranges::count(in_stories, account.first.first) != 0) return true;
       const GeneratedOrganisation* owner = find_oid(after.world, account.first.first);
       return owner != nullptr && owner->is(proto::ORG_KIND_BUYER) && !owner->admitted_by.empty();
     });
     return accounts;
   };
+  EXPECT_FALSE(compared(plain->truth.accounts).empty());
   EXPECT_EQ(compared(governed->truth.accounts), compared(plain->truth.accounts));
 }
 
