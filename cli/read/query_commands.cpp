@@ -74,6 +74,16 @@ Result<boost::json::object> add_details(NodeClient& client, boost::json::object&
   return boost::json::object{{"details", listing["details"]}};
 }
 
+// The same for "tariff".
+Result<boost::json::object> add_tariff(Names& names, boost::json::object& listing) {
+  const boost::json::object& offer = object_at(listing, "fields");
+  if (text_at(offer, "model") != "tiered") return boost::json::object();
+  CIRCULA_TRY(const auto found, names.fields(fmt::format("tariff/{}/{}", text_at(listing, "id"),
+                                                         number_at(offer, "price_version"))));
+  listing["tariff"] = object_at(found, "tariff");
+  return boost::json::object{{"tariff", listing["tariff"]}};
+}
+
 Result<int> show(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
@@ -110,9 +120,12 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   if ((whole.starts_with("as-") || whole.starts_with("pd-")) && !is_attestation)
     text += reported_title(names, whole.substr(0, whole.find('/')), shell.terminal().width());
   if (text_at(*object, "kind") == "listing") {
-    CIRCULA_TRY(const auto details, add_details(reading.client, *object));
+    CIRCULA_TRY(auto details, add_details(reading.client, *object));
+    CIRCULA_TRY(const auto tariff, add_tariff(names, *object));
+    details.insert(tariff.begin(), tariff.end());
     if (!details.empty())
-      text += fields_text(details, shell.terminal().width(), 0, {}, names_for_people(names));
+      text +=
+          fields_text(details, shell.terminal().width(), 0, currency_named(shown), names_for_people(names));
   }
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,

@@ -16,7 +16,9 @@ Result<void> default_to_bill(Making& making) {
   if (making.body.contains("amount_minor")) return {};
   const auto bill = making.names.fields(
       fmt::format("bill/{}/{}", text_at(making.body, "contract"), number_at(making.body, "milestone")));
-  if (!bill && bill.error().code != Code::E_NOT_FOUND) return bill.error();
+  // Nodes up to 0.2.0 have no route for bills.
+  if (!bill && bill.error().code != Code::E_NOT_FOUND && bill.error().code != Code::E_NO_ROUTE)
+    return bill.error();
   if (!bill)
     return error(Code::E_USAGE,
                  "the amount is missing, and the milestone has no bill; use --amount 12000.00, or "
