@@ -6,6 +6,7 @@
 #include "cli/client/node_client.h"
 #include "cli/client/subject_path.h"
 #include "cli/digests/data_digest_file.h"
+#include "cli/display/document_text.h"
 #include "cli/display/terms.h"
 #include "cli/shell/command.h"
 #include "cli/shell/language.h"
@@ -27,11 +28,12 @@ std::string found_rows(const boost::json::object& row) {
   if (const std::string title = text_at(row, "title"); !title.empty()) text = quoted_text(title) + "  ";
   text +=
       (kind == "asset" || kind == "product" ? "" : term_text(kind, "subjects") + " ") + short_id(id) + "\n";
-  std::string more = term_text(text_at(row, "status"));
+  const std::string status = text_at(row, "status");
+  std::string more = term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
   if (const std::string number = text_at(row, "certificate"); !number.empty())
     more += tr("  certificate {}", code_text(number));
   if (const std::string name = text_at(row, "name"); !name.empty()) more += "  " + quoted_text(name);
-  return text_at(row, "status").empty() ? text : text + "    " + more + "\n";
+  return status.empty() ? text : text + "    " + more + "\n";
 }
 
 // What is looked for: the words, or the digest of a file.
