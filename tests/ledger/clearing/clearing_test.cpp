@@ -31,7 +31,10 @@ class BeforeClearing : public Institutions {
   }
   void TearDown() override { EXPECT_EQ(findings_in(chain_), ""); }
 
-  void wait_until(const char* time) { move_clock(ledger_ms(parse_time(time).value()) - chain_.time_ms()); }
+  void wait_until(const char* time) {
+    const std::uint64_t end_ms = ledger_ms(parse_time(time).value());
+    while (chain_.time_ms() < end_ms) move_clock(std::min(end_ms - chain_.time_ms(), 40 * kDayMs));
+  }
   void add_exchange(const std::string& name) {
     decided(chain_.admission(name, {proto::ORG_KIND_EXCHANGE}));
     decided(bank(name, "", "bank"), {name});
