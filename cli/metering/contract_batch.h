@@ -27,7 +27,7 @@ struct ContractStep {
 };
 
 struct ContractBatch {
-  RecordInput record;  // without a body
+  RecordInput record;  // with a placeholder body
   std::string schema;
   std::string summary = {};
   boost::json::object facts = {};

@@ -141,6 +141,7 @@ Result<ContractStep> counting_step(Names& names, const Arguments& arguments, con
 ContractBatch counting_batch(const CountingRules& rules, const CallCounts& counts) {
   const std::string month = ledger::month_key(rules.month.from);
   ContractBatch batch{{ledger::kRecordUsage, 1, {}, {"system", "finance", "cdo", "officer"}}, "usage"};
+  batch.record.body["count"].emplace_object();
   batch.facts = {{"month", month}, {"final", rules.is_final}};
   boost::json::object& skipped = batch.facts["skipped"].emplace_object();
   const auto report = [&](std::string_view name, const SkippedLines& lines, const std::string& reason) {
