@@ -321,8 +321,8 @@ constexpr Option kParameterOptions[] = {
     {"NAME", "",
      "Parameter: notice, veto-window, key-recovery, activation-lead, stop-max, two-finance-above, "
      "title-accept, title-examine, title-answer, title-length or title-renewal. Rules 3 add risk-required, "
-     "compliance-required, erasure, assessor-years, export-contract, export-assessment, export-sensitive and "
-     "the validity of each kind of attestation, such as quality-validity",
+     "compliance-required, operation-required and further periods and thresholds; an unknown name lists them "
+     "all",
      Take::kValue, true},
     {"VALUE", "", "New value, such as 72h, 7 (working days), 2000000.00 CNY, on or off", Take::kValue, true},
     {"UNIT", "", "Unit, if it is not part of VALUE"},
