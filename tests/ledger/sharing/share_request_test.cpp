@@ -24,6 +24,7 @@ class SharingRequests : public SharingFixture {
   std::string grant(const std::string& terms) {
     proto::Share body = share_body("grant", id);
     EXPECT_TRUE(google::protobuf::TextFormat::ParseFromString(terms, body.mutable_grant()->mutable_terms()));
+    if (terms.empty()) body.mutable_grant()->clear_terms();
     return submit("department", body);
   }
   void provide(const std::string& terms = {}) {

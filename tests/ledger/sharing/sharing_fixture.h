@@ -18,7 +18,7 @@ class SharingFixture : public ::testing::Test {
                                  .book = &book,
                                  .time_ms = ledger_ms(start_of("2026-02-09") + 3600),
                                  .scopes = {{"department", {"350200", ""}}, {"tax", {"440300", ""}}}}) {
-    load_official_calendar(chain);
+    if (&book == &rule_book()) load_official_calendar(chain);  // planted rules enact no resolutions
     for (const char* name : {"department", "tax"}) chain.must(department_credential_spec(chain.oid(name)));
   }
   void TearDown() override { EXPECT_EQ(findings_in(chain), ""); }
