@@ -139,7 +139,7 @@ Routes dcat_routes(const ContextPtr& context) {
   return {{Method::get,
            "/v1/catalogue",
            Visibility::public_,
-           {"getCatalogue", "Export catalogue entries and listings as DCAT-AP", "application/ld+json"},
+           {"exportCatalogue", "Export catalogue entries and listings as DCAT-AP", "application/ld+json"},
            queued(context, ReadQueue::kScan,
                   [context](const Request& request) { return get_dcat_page(context->backend, request); }),
            {{"publisher", "the code of the entries' provider or the products' maker"},
