@@ -176,6 +176,9 @@ def main():
         read_log(caller)
         caller.call("listNodes", client="regulator")
         caller.call("dryRun", body=unsigned_envelope(market), client="provider")
+        rows = [{"row": 2, "cells": {"title": "Imported", "content": "0" * 64}}, {"row": 3, "cells": {"title": "x" * 201}}]
+        caller.call("planImport", body=json.dumps({"kind": "assets", "facts": True, "rows": rows}),
+                    media_type="application/json", client="provider")
         caller.call("getOutcome", name="E_OK")
         claim = caller.clients["public"].sign_challenge(KeyFile(market.net / "homes/buyer/keys/officer.pem"))
         caller.call("openSession", body=json.dumps(claim), media_type="application/json")

@@ -22,6 +22,8 @@ PAGES = [
     "docs/guides/clearing.md",
     "docs/guides/assessment.md",
     "docs/guides/cdo.md",
+    "docs/guides/import.md",
+    "docs/zh/import.md",
     "docs/guides/pledges.md",
     "docs/guides/security.md",
     "docs/guides/sharing.md",

@@ -1,0 +1,331 @@
+#!/usr/bin/env python3
+"""`circula import` against a real node, with each party in its own home."""
+import json
+import os
+import shutil
+import signal
+import unittest
+from pathlib import Path
+
+from api_client import Client, KeyFile
+from import_chain import AT_EXCHANGE, OF_PROVIDER, REJECTED, ImportChain, digest, next_steps, problems
+from one_node import eventually
+from workbook import write_workbook
+
+REAL_DATA = Path(__file__).resolve().parents[3] / "shared/data"
+
+
+class Products(ImportChain):
+    def cosigned(self, file, *more):
+        drafts = self.load("provider", "products", file, *AT_EXCHANGE, *more)["drafts"]
+        return self.load("exchange-a", "sign", *drafts)["sent"]
+
+    def test_workbook_to_listings_then_only_changes(self):
+        self.certified_asset("Roads")
+        head = ["产品名称", "产品描述", "来源资产", "价格（元）", "所属领域", "数据项"]
+        rows = [["Speeds", "By road", "Roads", 1200.5, "交通运输", "time\nroad, lane"], ["Jams", "Daily", "Roads", "免费"]]
+        file = self.directory / "products.xlsx"
+
+        def save():
+            write_workbook(file, {"说明": [["请填写"]], "产品": [["产品清单"], head, *rows]})
+
+        def run(*more):
+            return self.load("provider", "products", file, *AT_EXCHANGE, *more)
+
+        save()
+        self.assertEqual(run("--check")["counts"]["ready"], 2)
+        first = run()
+        self.assertEqual((first["sent"], next_steps(first)), (2, ["notice"] * 2))
+        self.assertIn((3, "owner", "missing"), problems(self.load("registrar", "products", file, expected=REJECTED)))
+        self.assertEqual(self.load("registrar", "products", file, *OF_PROVIDER)["sent"], 4)
+        (draft,) = run()["drafts"]
+        saved = Path(draft).read_bytes()
+        self.assertEqual((run()["drafts"], Path(draft).read_bytes()), ([draft], saved))
+        process, shown, answer = self.at_prompt("exchange-a", "sign", draft)
+        self.assertRegex(shown, r"(?s)Speeds.*1,200\.50.*Jams")
+        answer("y")
+        self.assertIn("Records sent: 2", process.communicate()[0])
+        self.assertEqual(self.load("exchange-a", "sign", draft)["sent"], 0)
+        listing = self.related(first["rows"][0]["subject"], "listing")[0]["id"]
+        details = self.fields(f"listing_details/{listing}")
+        self.assertEqual((details["category"], details["data_items"]), ("transport", ["time", "road, lane"]))
+
+        rows.reverse()
+        save()
+        again = run()
+        self.assertEqual((again["sent"], again["counts"]["done"]), (0, 2))
+        rows[1][3], rows[0][1] = 99, "Hourly"
+        save()
+        self.assertEqual(next_steps(run("--check")), ["describe", "price"])
+        self.assertEqual(self.cosigned(file), 2)
+        self.assertEqual(self.fields(f"listing/{listing}")["price_minor"], "9900")
+
+        self.command("exchange-a", "submit", "listing", "delist", listing)
+        self.assertEqual(next_steps(run()), ["", "ended"])
+        versions = run("--set", "unit=call")
+        self.assertEqual((versions["sent"], next_steps(versions)), (2, ["relist", "list"]))
+        self.assertEqual(self.cosigned(file), 1)
+
+    def test_exchange_cosigns_its_fee(self):
+        self.certified_asset("Ports")
+        file = self.table([["Title", "Description", "Source assets", "Price"], ["Berths", "Occupancy", "Ports", "5"]])
+        self.load("provider", "products", file, *AT_EXCHANGE)
+        self.load("registrar", "products", file, *OF_PROVIDER)
+        self.assertEqual([self.cosigned(file, "--set", "fee=2.5%") for _ in ("agreement", "list")], [1, 1])
+        other = self.load("provider", "products", file, *AT_EXCHANGE, "--set", "fee=3%", expected=REJECTED)
+        self.assertEqual(problems(other), {(2, "fee", "agreement")})
+        agreement = self.related(other["rows"][0]["subject"], "listing")[0]["fields"]["agreement"]
+        self.assertEqual(self.fields(f"agreement/{agreement}/1")["terms"]["steps"][0]["percent"]["rate_ppm"], 25_000)
+
+    def test_all_problems_at_once_and_their_remedies(self):
+        self.certified_asset("Rail")
+        file = self.table(
+            [
+                ["Title", "Description", "Source assets", "Price", "Currency"],
+                ["Good", "Fine", "Rail", "1"],
+                ["Long" * 60, "x" * 2001, "Rail", "1"],
+                ["Contact", "Ask li@example.com or 138 0013 8000.", "Rail", "1"],
+                ["Bad", "", "Unknown", "ask us"],
+                ["Twin", "One", "Rail", "1"],
+                ["TWIN", "Two", "Rail", "1"],
+                ["Euro", "Abroad", "Rail", "1", "EUR"],
+            ]
+        )
+        fixable = {(3, "title", "too_long"), (3, "description", "too_long"), (4, "description", "personal_data")}
+        others = {(5, "description", "missing"), (5, "inputs", "input"), (5, "price", "amount")}
+        others |= {(6, "", "duplicate"), (7, "", "duplicate"), (8, "currency", "no_bank")}
+        words = "products", file, *AT_EXCHANGE
+        result = self.load("provider", *words, expected=REJECTED)
+        self.assertEqual((result["sent"], problems(result)), (0, fixable | others))
+        chinese = self.load("provider", *words, "--lang", "zh", expected=REJECTED, as_json=False)
+        self.assertRegex(chinese, "第 4 行.*Description.*li@example.com.*--fix redact")
+
+        words += ("--fix", "shorten,redact", "--skip-invalid", *OF_PROVIDER)
+        for member in "provider", "registrar", "provider":
+            result = self.load(member, *words, expected=REJECTED)
+        self.assertEqual(problems(result), others)
+        self.assertEqual(self.load("exchange-a", "sign", *result["drafts"])["sent"], 3)
+        listing = self.related(result["rows"][2]["subject"], "listing")[0]["id"]
+        self.assertEqual(self.fields(f"listing_details/{listing}")["description"], "Ask *** or ***.")
+
+    def test_templates_are_importable(self):
+        for language, member in ("en", "vendor-b"), ("zh", "merchant"):
+            (self.directory / "roads.csv").write_text(language)
+            for kind, more in ("catalogue", ()), ("assets", ()), ("products", AT_EXCHANGE):
+                file = f"{kind}-{language}.csv"
+                self.load(member, kind, file, "--template", "--lang", language)
+                self.assertEqual(self.load(member, kind, file, *more)["sent"], 1)
+                self.load("registrar", kind, file, "--set", f"owner=@{member}")
+
+
+class NeverTwice(ImportChain):
+    def test_killed_with_an_envelope_in_flight(self):
+        titles = [f"Sensor {n}" for n in range(1100)]
+        process, _, answer = self.at_prompt("buyer", "assets", self.asset_table(titles))
+        node = int((self.directory / "net/1/node.pid").read_text().split()[0])
+        outbox = self.home("buyer") / "outbox"
+        os.kill(node, signal.SIGSTOP)
+        try:
+            answer("y")
+            eventually("the first envelope is in the outbox", lambda: list(outbox.glob("*.env")))
+            process.kill()
+            process.communicate()
+        finally:
+            os.kill(node, signal.SIGCONT)
+        self.command("exchange-a", "clock", "advance", "--by", "1d")
+        self.assertEqual(self.load("buyer", "assets", self.asset_table(reversed(titles)))["sent"], 100)
+        self.assertCountEqual(self.asset_titles("buyer"), titles)
+        self.assertEqual(list(outbox.glob("*.env")), [])
+
+    def test_two_machines_at_once(self):
+        shutil.copytree(self.home("merchant"), self.home("laptop"))
+        process, _, answer = self.at_prompt("laptop", "assets", self.asset_table("ABC"))
+        self.assertEqual(self.load("merchant", "assets", self.asset_table("DCB", "other"))["sent"], 3)
+        answer("y")
+        output = process.communicate()
+        self.assertEqual(process.returncode, 0, output)
+        self.assertCountEqual(self.asset_titles("merchant"), "ABCD")
+
+    def test_declining_sends_nothing(self):
+        process, _, answer = self.at_prompt("assessor", "assets", self.asset_table(["Declined"]))
+        answer("n")
+        process.communicate()
+        self.assertEqual(self.asset_titles("assessor"), [])
+
+    def test_overtaken_draft_is_refused(self):
+        self.command("vendor-b", "key", "move", "officer", self.home("officer"))
+        old, new = (
+            self.load("vendor-b", "assets", self.asset_table(["Grid"]), "--set", f"grade=5,summary={summary}")["drafts"]
+            for summary in ("old", "new")
+        )
+        self.assertEqual(self.load("officer", "sign", *new)["sent"], 1)
+        self.assertIn("out of date", self.load("officer", "sign", *old, expected=REJECTED, as_json=False))
+        self.assertEqual(self.asset_titles("vendor-b"), ["Grid"])
+
+    def test_renamed_asset_is_changed(self):
+        asset = self.certified_asset("Buses")
+        file = self.table([["Title", "SHA-256"], ["City buses", digest("Buses")]])
+        self.assertEqual(next_steps(self.load("provider", "assets", file)), ["approve"])
+        self.assertEqual(
+            next_steps(self.load("registrar", "assets", file, *OF_PROVIDER, "--set", "rows=5")), ["other_change"]
+        )
+        self.assertEqual(self.load("registrar", "assets", file, *OF_PROVIDER)["counts"]["done"], 1)
+        self.assertEqual(self.fields(asset)["description"]["title"], "City buses")
+        replaced = self.load("provider", "assets", self.asset_table(["City buses"]), expected=REJECTED)
+        self.assertEqual(problems(replaced), {(2, "content", "immutable")})
+        reused = self.table([["Title", "SHA-256"], ["Buses", digest("other data")]])
+        self.assertEqual(next_steps(self.load("provider", "assets", reused, "--check")), ["register"])
+
+    def test_refusal_of_the_last_row_stops_all_rows(self):
+        rows = [[f"Page {n}", digest(f"page {n}"), "public" if n == 69 else "collected"] for n in range(70)]
+        result = self.load("provider", "assets", self.table([["Title", "Hash", "Source"], *rows]), expected=REJECTED)
+        self.assertEqual((result["sent"], problems(result)), (0, {(71, "", "refused")}))
+
+
+class MembersAndDeposits(ImportChain):
+    def test_admission_and_update(self):
+        oid, settings = "91350211M000100Y46", self.settings("provider")
+        self.command(
+            "new", "org", "init", "--name", "New", "--oid", oid, "--kind", "buyer", "--address", "127.0.0.1:7400"
+        )
+        self.command("new", "context", "set", "--chain", settings["chain_id"], "--node", settings["url"])
+        key = self.command("new", "key", "show", "officer", "--possession", oid)
+
+        def run(name, proof=key["possession"], **options):
+            rows = [["统一社会信用代码", "企业名称", "角色", "公钥", "持有证明"], [oid.lower(), name, "买方、供方", key["key"], proof]]
+            return self.load("exchange-a", "members", self.table(rows, encoding="gbk"), **options)
+
+        self.assertEqual(problems(run("新公司", "0" * 128, expected=REJECTED)), {(2, "possession", "possession")})
+        self.assertEqual([run("新公司")["sent"] for _ in range(2)], [1, 0])
+        self.load("new", "sign", *run("新集团")["drafts"])
+        member = self.fields(f"org/{oid}")
+        self.assertEqual((member["kinds"], member["profile"]["name"]), (["provider", "buyer"], "新集团"))
+
+    def test_deposits(self):
+        self.command(
+            "bank",
+            "submit",
+            "funds-in",
+            "@buyer",
+            "--exchange",
+            "@exchange-a",
+            "--amount",
+            "5.00",
+            "--reference",
+            "t 1",
+            "--value-date",
+            "2026-05-29",
+        )
+        self.command("bank", "key", "move", "finance-2", self.home("second"))
+        rows = [["流水号", "会员代码", "金额", "日期"], ["T1", "@buyer", "5", "2026/5/29"], ["T2", "@buyer", "¥7.25", "20260530"]]
+
+        def run(member="bank", **options):
+            return self.load(member, "deposits", self.table(rows), *AT_EXCHANGE, **options)
+
+        self.assertEqual([run()["sent"] for _ in range(2)], [1, 0])
+        rows += [["T3", "@buyer", "1", "2026-05-31"], ["T4", "@buyer", "2,000,000.00", "2026年5月31日"]]
+        self.assertEqual(self.load("second", "sign", *run()["drafts"])["sent"], 2)
+        bank = Client(self.port, KeyFile(self.home("bank") / "keys/officer.pem"))
+        account = f"account/avail/{self.settings('buyer')['oid']}@{self.settings('exchange-a')['oid']}/CNY"
+        self.assertEqual(bank.json(f"/v1/subjects/{account}")["fields"]["balance_minor"], "200001325")
+        rows[2][2] = "7.26"
+        rows.append(["T5", "@buyer", "-1", "2026-06-02"])
+        self.assertEqual(
+            problems(run(expected=REJECTED)),
+            {(3, "reference", "reference_used"), (6, "amount", "amount"), (6, "value_date", "future")},
+        )
+
+    def plan(self, member, body):
+        client = Client(self.port, KeyFile(self.home(member) / "keys/officer.pem"))
+        return json.loads(client.ask("POST", "/v1/imports/plan", json.dumps(body), "application/json").body)
+
+    def test_only_the_bank_can_look_up_a_reference(self):
+        cells = {"reference": "X1", "member": self.settings("buyer")["oid"], "amount": 5, "value_date": "2026-05-29"}
+        cells["exchange"] = self.settings("exchange-a")["oid"]
+        for member in "bank", "provider":
+            plan = self.plan(member, {"kind": "deposits", "facts": True, "rows": [{"row": 1, "cells": cells}]})
+            self.assertEqual(any(fact["key"].startswith("unique/") for fact in plan["facts"]), member == "bank")
+            self.assertEqual(problems(plan), set() if member == "bank" else {(1, "exchange", "not_bank")})
+
+    def test_route_refuses_malformed_requests(self):
+        for wrong in {"kind": "x"}, {"rows": [1]}, {"rows": [{"row": 1, "cells": {"x": 1}}]}, {"fixes": [1]}, {"x": 1}:
+            self.assertEqual(self.plan("buyer", {"kind": "assets", "rows": [], **wrong})["code"], "E_REQUEST")
+        self.assertEqual(
+            self.plan("buyer", {"kind": "assets", "rows": [{"row": 1, "cells": {}}] * 501})["code"], "E_LIMIT"
+        )
+
+
+class Catalogue(ImportChain):
+    def test_regulator_publishes_what_the_file_contains(self):
+        rows = [["目录编码", "信息资源名称", "共享类型", "共享条件"], ["A1", "户籍", "有条件共享", ""], ["A2", "道路", "无条件共享", ""]]
+        self.command(
+            "regulator",
+            "submit",
+            "attest",
+            "credential",
+            "@department",
+            "--for",
+            "department",
+            "--document",
+            self.table(rows),
+        )
+
+        def run(member, **options):
+            common = "owner=@department,modes=api,file,grade=1,personal_information=none"
+            return self.load(member, "catalogue", self.table(rows), "--set", common, **options)
+
+        self.assertEqual(problems(run("department", expected=REJECTED)), {(2, "conditions", "missing")})
+        rows[1][3] = "限于社会救助"
+        first, second = (row["subject"] for row in run("department")["rows"])
+        rows[2][1] = "公路"
+        self.assertEqual(next_steps(run("regulator")), ["", "change"])
+        self.assertEqual([run(member)["sent"] for member in ("department", "department", "regulator")], [1, 0, 1])
+        self.assertEqual(self.fields(second)["content"]["name"], "公路")
+        self.assertEqual(self.fields(first)["content"]["modes"], ["file", "api"])
+        self.command("department", "submit", "catalogue", "retire", first.split("/")[1])
+        self.assertEqual(next_steps(run("department")), ["ended", ""])
+
+    def test_empty_cell_clears_and_absent_column_keeps(self):
+        self.load("buyer", "catalogue", self.table([["Code", "Name", "Summary", "Format"], ["1", "N", "S", "CSV"]]))
+        result = self.load("buyer", "catalogue", self.table([["Code", "Summary"], ["1", ""]]))
+        content = self.fields(result["rows"][0]["subject"])["content"]
+        self.assertEqual((content["name"], content.get("summary", ""), content["format"]), ("N", "", "CSV"))
+
+    def test_oversized_entry_can_be_shortened(self):
+        items = ";".join(f"{n}{'x' * 100}" for n in range(70))
+        file = self.table([["Code", "Name", "Summary", "Fields"], ["big", "n" * 301, "s" * 4001, items]])
+        self.assertEqual(len(problems(self.load("buyer", "catalogue", file, expected=REJECTED))), 4)
+        self.assertEqual([self.load("buyer", "catalogue", file, "--fix", "shorten")["sent"] for _ in range(2)], [1, 0])
+
+    def test_several_sheets_require_a_choice(self):
+        file = self.directory / "years.xlsx"
+        write_workbook(file, {year: [["Code", "Name"], [int(year), f"Census {year}"]] for year in ("2010", "2020")})
+        self.assertIn("--sheet", self.load("buyer", "catalogue", file, expected=REJECTED, as_json=False))
+        self.assertEqual(self.load("buyer", "catalogue", file, "--sheet", "2020")["rows"][0]["label"], "Census 2020")
+
+    @unittest.skipUnless(REAL_DATA.exists(), "the real catalogues are absent")
+    def test_real_catalogues(self):
+        for name, count in ("firstdata-china/sources.jsonl", 482), ("cftc-data-json/data.json", 7):
+            copy = self.directory / "windows.json"
+            copy.write_text((REAL_DATA / name).read_text(encoding="utf-8"), encoding="utf-16", newline="\r\n")
+            for file, sent in (REAL_DATA / name, count), (copy, 0):
+                result = self.load("provider", "catalogue", file, "--fix", "shorten,redact")
+                self.assertEqual((result["sent"], result["counts"]["done"]), (sent, count))
+
+
+class ProductionWithRules1(ImportChain):
+    OPTIONS = "--rules", 1, "--profile", "production"
+
+    def test_waits_for_the_notice_period(self):
+        products = self.table([["Title", "Description", "Asset", "Price"], ["Speeds", "By road", "Roads", "5"]])
+        for words in ("assets", self.asset_table(["Roads"], "source")), ("products", products, *AT_EXCHANGE):
+            self.load("provider", *words)
+            self.assertEqual(next_steps(self.load("registrar", *words, *OF_PROVIDER)), ["notice_period"])
+            self.command("exchange-a", "clock", "advance", "--by", "10d")
+            self.assertEqual(self.load("registrar", *words, *OF_PROVIDER)["sent"], 1)
+        self.load("exchange-a", "sign", *self.load("provider", *words)["drafts"])
+        self.assertEqual(self.load("provider", *words)["counts"]["done"], 1)
+        self.assertEqual(problems(self.load("provider", "catalogue", products, expected=REJECTED)), {(2, "", "rules")})
+
+
+unittest.main(verbosity=2)
