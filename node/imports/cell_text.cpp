@@ -125,6 +125,17 @@ std::vector<std::string> split_items(std::string_view text, std::u32string_view 
   return items;
 }
 
+std::vector<std::string> zero_padded_variants(std::string_view text) {
+  constexpr std::size_t kDigitsMax = 20;
+  if (text.empty() || text.find_first_not_of("0123456789") != std::string_view::npos) return {};
+  std::vector<std::string> variants;
+  const std::string_view digits = text.substr(std::min(text.find_first_not_of('0'), text.size() - 1));
+  for (std::size_t size = digits.size(); size <= kDigitsMax; ++size) {
+    if (size != text.size()) variants.push_back(std::string(size - digits.size(), '0').append(digits));
+  }
+  return variants;
+}
+
 std::string shortened(std::string_view text, std::size_t bytes_max) {
   constexpr std::string_view kEllipsis = "…";
   if (text.size() <= bytes_max) return std::string(text);

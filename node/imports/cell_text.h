@@ -23,6 +23,9 @@ struct CellTexts {
 // Splits at line breaks, and at the given characters outside brackets. The items are clean and not empty.
 [[nodiscard]] std::vector<std::string> split_items(std::string_view text, std::u32string_view separators);
 
+// The other spellings of a number, with more or fewer leading zeros, which spreadsheets drop. Empty for other texts.
+[[nodiscard]] std::vector<std::string> zero_padded_variants(std::string_view text);
+
 // Cuts between characters, and ends with an ellipsis. A text within the limit is unchanged.
 [[nodiscard]] std::string shortened(std::string_view text, std::size_t bytes_max);
 

@@ -1,11 +1,11 @@
 // Deposits are identified by their bank references, which only the settlement bank may look up.
-#include "crypto/hash.h"
 #include "ledger/money/account.h"
 #include "ledger/money/account.pb.h"
 #include "ledger/money/deposit.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/settlement_banks.h"
 #include "ledger/values/calendar.h"
+#include "node/imports/cell_text.h"
 #include "node/imports/row.h"
 
 namespace circula::node::imports {
@@ -35,8 +35,7 @@ proto::FundsIn deposit_in(Row& row) {
   body.set_amount_minor(amount.value_or(0));
   if (body.value_date_s() > row.now_s())
     row.report("value_date", "future", ledger::day_key(body.value_date_s()), ledger::day_key(row.now_s()));
-  body.mutable_bank_reference()->set_suite(1);
-  body.mutable_bank_reference()->set_digest(std::string(crypto::sha256(row.text("reference")).text()));
+  *body.mutable_bank_reference() = text_digest(row.text("reference"));
   return body;
 }
 
@@ -58,6 +57,10 @@ void plan_deposit(Row& row) {
   row.plan.keys.push_back(key);
   if (const auto taken = row.read<proto::UniqueState>(key))
     return compare_deposit(row, body, taken->subject());
+  for (const std::string& variant : zero_padded_variants(row.plan.label)) {
+    if (row.facts(ledger::transfer_key(appointments, venue, bank, text_digest(variant))))
+      row.report("reference", "zeros", row.plan.label, variant);
+  }
   row.send("deposit", bank, kFundsInRecord, body).usages = {"finance"};
 }
 

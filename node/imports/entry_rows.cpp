@@ -1,6 +1,7 @@
 // A catalogue entry is identified by its provider and code.
 #include "ledger/sharing/catalogue_content.h"
 #include "ledger/sharing/share.pb.h"
+#include "node/imports/cell_text.h"
 #include "node/imports/cell_value.h"
 #include "node/imports/row.h"
 
@@ -41,6 +42,19 @@ void check_entry(Row& row, const proto::CatalogueContent& content) {
   }
 }
 
+const proto::CatalogueContent& newest_content(const proto::CatalogueState& state) {
+  return state.has_proposed() ? state.proposed() : state.content();
+}
+
+void check_leading_zeros(Row& row, const std::string& owner, const proto::CatalogueContent& content) {
+  for (const std::string& variant : zero_padded_variants(content.code())) {
+    const auto other =
+        row.read<proto::CatalogueState>(ledger::catalogue_key(ledger::catalogue_entry_id(owner, variant)));
+    if (other && newest_content(*other).name() == content.name())
+      row.report("code", "zeros", content.code(), variant);
+  }
+}
+
 void plan_publication(Row& row, const ledger::ObjectId& id, const proto::CatalogueState& state) {
   proto::Share body;
   body.mutable_publish()->set_catalogue(std::string(id.text()));
@@ -60,8 +74,7 @@ void plan_entry(Row& row) {
   const ledger::ObjectId id = ledger::catalogue_entry_id(owner, code);
   if (!owner.empty() && !code.empty()) row.plan.keys.push_back(ledger::catalogue_key(id));
   const auto state = row.read<proto::CatalogueState>(ledger::catalogue_key(id));
-  proto::CatalogueContent newest;
-  if (state) newest = state->has_proposed() ? state->proposed() : state->content();
+  const proto::CatalogueContent newest = state ? newest_content(*state) : proto::CatalogueContent();
 
   proto::Share body;
   proto::CatalogueContent& wanted = *(state ? body.mutable_change() : body.mutable_enter()) = newest;
@@ -78,6 +91,8 @@ void plan_entry(Row& row) {
       if (state->has_proposed()) is_pending ? plan_publication(row, id, *state) : row.wait("returned");
       return;
     }
+  } else {
+    check_leading_zeros(row, owner, wanted);
   }
   row.send(state ? "change" : "enter", owner, kShareRecord, body);
 }

@@ -1,6 +1,5 @@
 #include "node/imports/listing_rows.h"
 
-#include "crypto/hash.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/market/listing.h"
@@ -39,7 +38,7 @@ proto::DetailedListingOpen new_listing(Row& row, const std::string& exchange) {
   proto::DetailedListingOpen listing;
   proto::ListingOpen& offer = *listing.mutable_offer();
   offer.set_exchange(exchange);
-  *offer.mutable_offer() = description_digest(row);
+  *offer.mutable_offer() = text_digest(row.text("description"));
   row.require("price");
   fill_offer(row, offer, true);
   row.fill("details", *listing.mutable_details(), true);
@@ -152,13 +151,6 @@ void plan_listing(Row& row, const ledger::ObjectId& id, const proto::ProductStat
   if (!agreement) return plan_agreement(row, product.maker(), listing.offer());
   listing.mutable_offer()->set_agreement(std::string(agreement->text()));
   send_listing(row, product.maker(), listing);
-}
-
-proto::DataDigest description_digest(const Row& row) {
-  proto::DataDigest digest;
-  digest.set_suite(1);
-  digest.set_digest(std::string(crypto::sha256(row.text("description")).text()));
-  return digest;
 }
 
 }  // namespace circula::node::imports

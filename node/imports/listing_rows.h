@@ -11,7 +11,4 @@ void check_listing(Row& row, const std::string& owner);
 
 void plan_listing(Row& row, const ledger::ObjectId& id, const proto::ProductState& product);
 
-// The default for the documents that describe a product's processing and its offer.
-[[nodiscard]] proto::DataDigest description_digest(const Row& row);
-
 }  // namespace circula::node::imports

@@ -56,7 +56,7 @@ void set_inputs(Row& row, const std::string& owner, proto::ProductDescription& p
 void plan_new_product(Row& row, const std::string& owner) {
   proto::Product body;
   proto::ProductDescription& description = *body.mutable_register_()->mutable_description();
-  *description.mutable_process() = description_digest(row);
+  *description.mutable_process() = text_digest(row.text("description"));
   row.fill("product", description, true);
   row.require("inputs");
   set_inputs(row, owner, description);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crypto/hash.h"
 #include "ledger/format/genesis.pb.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/currency.h"
@@ -145,6 +146,13 @@ Step& Row::send(std::string stage, std::string party, RecordVersion record,
                                 record.version,
                                 ledger::canonical_text(body),
                                 ""});
+}
+
+proto::DataDigest text_digest(std::string_view text) {
+  proto::DataDigest digest;
+  digest.set_suite(1);
+  digest.set_digest(std::string(crypto::sha256(text).text()));
+  return digest;
 }
 
 }  // namespace circula::node::imports

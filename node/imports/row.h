@@ -82,6 +82,8 @@ class Row {
   return ledger::canonical_text(left) == ledger::canonical_text(right);
 }
 
+[[nodiscard]] proto::DataDigest text_digest(std::string_view text);
+
 void plan_entry(Row& row);
 void plan_member(Row& row);
 void plan_asset(Row& row);

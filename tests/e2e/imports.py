@@ -146,6 +146,22 @@ class NeverTwice(ImportChain):
         self.assertEqual(process.returncode, 0, output)
         self.assertCountEqual(self.asset_titles("merchant"), "ABCD")
 
+    def test_leading_zeros_lost_in_a_spreadsheet(self):
+        deposit = *AT_EXCHANGE, "--set", "member=@buyer,amount=5,value_date=2026-05-29"
+        for kind, column, more in ("deposits", "reference", deposit), ("catalogue", "code", ("--set", "name=Loans")):
+            self.load("bank", kind, self.table([[column], ["0017"]]), *more)
+            saved = self.load("bank", kind, self.table([[column], ["17"], ["170"]]), *more, expected=REJECTED)
+            self.assertEqual(problems(saved), {(2, column, "zeros")})
+
+    def test_refused_record_can_be_repeated_on_the_same_day(self):
+        file = self.asset_table(["Permits"])
+        process, _, answer = self.at_prompt("department", "assets", file)
+        self.command("regulator", "submit", "org", "suspend", "@department", "--reason", "audit")
+        answer("y")
+        self.assertIn("E_ORG_SUSPENDED", process.communicate()[0])
+        self.command("regulator", "submit", "org", "reinstate", "@department")
+        self.assertEqual([self.load("department", "assets", file)["sent"] for _ in range(2)], [1, 0])
+
     def test_declining_sends_nothing(self):
         process, _, answer = self.at_prompt("assessor", "assets", self.asset_table(["Declined"]))
         answer("n")
