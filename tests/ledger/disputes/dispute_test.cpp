@@ -1,4 +1,5 @@
 // Record 25 DISPUTE. Unless a test loads the official calendar, only weekends are days off.
+#include "ledger/format/membership.h"
 #include "ledger/money/posting.h"
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/control_records.h"
@@ -386,6 +387,9 @@ class DisputesOfOldSales : public Disputes, public ::testing::WithParamInterface
 TEST_P(DisputesOfOldSales, open_after_the_upgrade) {
   settled();
   EXPECT_NE(submit(open()), "E_OK");
+  if (GetParam() == 1)
+    chain.configure(
+        with_rules(chain.ledger().members()->now, chain.signed_rules({"exchange", "bank", "regulator"})));
   chain.upgrade_to(3);
   id = chain.made_by(open());
   chain.must(rule(100));
