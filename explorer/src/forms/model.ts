@@ -29,6 +29,8 @@ export interface Traits {
   readonly caption?: string;
   readonly hint?: string | undefined;
   readonly required?: boolean;
+  /** A required amount can be 0. */
+  readonly allowsZero?: boolean;
   readonly default?: string;
   readonly sorted?: boolean;
   /** Optional, but displayed with the required inputs. */

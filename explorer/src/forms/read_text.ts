@@ -42,7 +42,8 @@ function attempt<Result>(read: () => Result, message: string): Result {
 export function readText(input: Input, text: string, currency: string): Json {
   const say = words();
   const plain = halfWidth(text);
-  const positive = (number: bigint) => (number === 0n && input.required ? refuse(say.zero) : number);
+  const positive = (number: bigint) =>
+    number === 0n && input.required && !input.allowsZero ? refuse(say.zero) : number;
   switch (input.kind) {
     case "amount": {
       const example = figure(12_500n * 10n ** BigInt(decimalsOf(currency)), currency);

@@ -4,6 +4,7 @@ import { customInput, inputOf } from "./inputs.ts";
 import { assessmentAdapters } from "./kinds/assessments.ts";
 import { type Adapter, fullPath } from "./kinds/completion.ts";
 import { controlAdapters } from "./kinds/controls.ts";
+import { disputeAdapters } from "./kinds/disputes.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
@@ -34,6 +35,7 @@ const adapters = {
   ...assessmentAdapters,
   ...securityAdapters,
   ...tradeAdapters,
+  ...disputeAdapters,
   ...moneyAdapters,
   ...memberAdapters,
   ...controlAdapters,

@@ -8,6 +8,7 @@ const customPages = new Map([
   ["listing", "listing"],
   ["order", "deal"],
   ["contract", "deal"],
+  ["dispute", "deal"],
   ["event", "sale"],
   ["approval", "inbox"],
   ["reg_order", "regulatory-orders"],

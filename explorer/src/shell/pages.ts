@@ -19,6 +19,7 @@ export const pages: Readonly<Record<string, Page>> = {
   deal: () => import("../pages/deal/Deal.tsx"),
   deposits: () => import("../pages/deposits/Deposits.tsx"),
   design: () => import("../pages/design/Design.tsx"),
+  disputes: () => import("../pages/disputes/Disputes.tsx"),
   draft: () => import("../pages/inbox/DraftFile.tsx"),
   "exchange-home": () => import("../pages/month/ExchangeHome.tsx"),
   find: () => import("../pages/find/Find.tsx"),

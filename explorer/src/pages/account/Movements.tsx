@@ -43,7 +43,7 @@ function Source({ of: { cause, reference, counter, party }, oid }: { of: Movemen
   const sale = cause === "settle" ? reference : kind === "event" ? id : undefined;
   if (sale) return <a href={to("sale", idText("event", sale), { org: oid })}>{view.sale}</a>;
   if (kind === "hold") return <a href={to("deal", idText("contract", id))}>{view.contract}</a>;
-  if (kind === "payout" || kind === "deposit" || kind === "seizure")
+  if (kind === "payout" || kind === "deposit" || kind === "seizure" || kind === "waiver")
     return <a href={to("object", kind, idText(kind, id))}>{view[kind]}</a>;
   return party ? <Organisation oid={party} /> : <Id value={reference} />;
 }

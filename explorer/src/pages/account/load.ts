@@ -22,7 +22,7 @@ export interface AccountId {
 export interface Movement {
   readonly entry: bigint;
   readonly timeMs: string;
-  /** The ledger's cause, "deposit_corrected", "seizure" or "other". */
+  /** The ledger's cause, "deposit_corrected", "seizure", "waiver" or "other". */
   readonly cause: string;
   /** In hex: the payout, contract, event or close that it is about. */
   readonly reference: string;
@@ -77,7 +77,10 @@ export function movementsOf(
   kind: AccountId["kind"],
 ): Movement[] {
   const { reference = "", lines = [], balance_minor = "0" } = fields;
-  const cause = fields.cause ?? (lines[0]?.counter?.startsWith("seizure/") ? "seizure" : "other");
+  const cause =
+    fields.cause ??
+    ["seizure", "waiver"].find((name) => lines[0]?.counter?.startsWith(`${name}/`)) ??
+    "other";
   const isDebt = kind === "claw" || kind === "due";
   let balanceMinor = lines.reduce(
     (rest, { amount_minor = "0" }) => rest - BigInt(amount_minor),

@@ -24,6 +24,7 @@ export const words = inBothLanguages(
     amount: "Amount",
     balance: "Balance",
     view: {
+      waiver: "View waiver",
       seizure: "View seizure",
       sale: "View sale",
       contract: "View contract",
@@ -42,6 +43,7 @@ export const words = inBothLanguages(
       payout: "Payout requested",
       payout_paid: "Payout paid",
       payout_returned: "Payout returned",
+      waiver: "Debt waived",
       seizure: "Seizure",
       other: "Other",
     },
@@ -68,6 +70,7 @@ export const words = inBothLanguages(
     amount: "金额",
     balance: "余额",
     view: {
+      waiver: "查看债务免除",
       seizure: "查看强制划转",
       sale: "查看交易",
       contract: "查看合同",
@@ -86,6 +89,7 @@ export const words = inBothLanguages(
       payout: "申请出金",
       payout_paid: "出金已付",
       payout_returned: "出金退回",
+      waiver: "债务免除",
       seizure: "强制划转",
       other: "其他",
     },

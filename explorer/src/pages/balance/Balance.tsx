@@ -30,7 +30,18 @@ function Balance({ oid }: { oid: string }) {
   const loaded = useLoaded((signal) => loadFunds(oid, signal), []);
   const { accounts = [], funds = [] } = loaded.value ?? {};
   const proofs = accounts.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) }));
+  const claim = funds.find((row) => row.due > 0n);
   const actions = [
+    claim && (
+      <Button
+        href={to("new", "dispute waive", {
+          "waive.exchange": claim.exchange,
+          "waive.currency": claim.currency,
+        })}
+      >
+        {say.waive}
+      </Button>
+    ),
     <Button icon={ArrowDownToLine} href={to("balance", { add: "1" })}>
       {say.addFunds}
     </Button>,

@@ -18,6 +18,7 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { agreesWith, agreesWithHistory } from "../../proof/same.ts";
+import { DisputeCase } from "../disputes/DisputeCase.tsx";
 import { AvailableFunds } from "../listing/AvailableFunds.tsx";
 import { History } from "./History.tsx";
 import { Licence } from "./Licence.tsx";
@@ -48,9 +49,11 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
   const say = words();
   const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
   const status = dealStatus(contract ? { ...contract.fields, milestones } : terms);
-  const subjects = [contract, order, licence].filter((subject) => subject !== undefined);
+  const subjects = [...(deal.disputes ?? []), contract, order, licence].filter(
+    (subject) => subject !== undefined,
+  );
   const proofs = [
-    ...subjects.map((subject) => ({ href: subject.proof, agrees: agreesWith(subject) })),
+    ...subjects.map((subject) => ({ href: `/v1/proofs/${subject.subject}`, agrees: agreesWith(subject) })),
     ...histories.map((history) => ({
       href: `/v1/proofs/${history.subject}?history=1`,
       agrees: agreesWithHistory(history),
@@ -94,6 +97,15 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
       <MissingFilings tasks={tasks.filter((task) => task !== own)} reader={reader} />
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
       <Columns side={<History deal={deal} />}>
+        {deal.disputes?.map((dispute) => (
+          <DisputeCase
+            key={dispute.id}
+            of={dispute}
+            reader={reader}
+            nowMs={deal.nowMs}
+            proofs={proofs.map(({ href }) => href)}
+          />
+        ))}
         <Summary deal={deal} />
         {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}
         {contract && <Milestones deal={deal} reader={reader} />}

@@ -6,6 +6,7 @@ import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Milestone } from "../../ledger/deal/contract.ts";
 import { isoMoment, lastValid } from "../../time.ts";
+import { words as disputeWords } from "../disputes/words.ts";
 import type { Deal } from "./load.ts";
 import { DealStatus, NextTask } from "./status.tsx";
 import { words } from "./words.ts";
@@ -29,8 +30,11 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     },
     {
       title: say.next,
-      show: ({ number }) => (
-        <NextTask of={deal.tasks.filter(({ milestone }) => milestone === number)} reader={reader} />
+      show: (row) => (
+        <>
+          <NextTask of={deal.tasks.filter(({ milestone }) => milestone === row.number)} reader={reader} />
+          <OpenDispute of={row} deal={deal} reader={reader} />
+        </>
       ),
     },
     amountColumn(say.amount, (row) => row.amount_minor, currency),
@@ -46,6 +50,31 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
       file="deal-parts"
       {...(rows.length > 1 && { total })}
     />
+  );
+}
+
+/** Also offered after the dispute window, which a recall can reopen. */
+function OpenDispute({
+  of: { number, status, amount_minor },
+  deal,
+  reader,
+}: {
+  of: Row;
+  deal: Deal;
+  reader: string;
+}) {
+  const { contract, disputes, terms } = deal;
+  const hasMoney = amount_minor !== "0" && !["signed", "closed", "terminated"].includes(status);
+  const isDisputed = disputes?.some(({ fields }) => fields.milestone === number && fields.status === "open");
+  if (!contract || !disputes || !hasMoney || isDisputed || ![terms.buyer, terms.seller].includes(reader))
+    return null;
+  const values = { "open.contract": contract.id, "open.milestone": String(number) };
+  return (
+    <div>
+      <Button kind="link" href={to("new", "dispute open", values)}>
+        {disputeWords().open}
+      </Button>
+    </div>
   );
 }
 

@@ -48,7 +48,9 @@ export function NextAction({ task, reader, milestones }: { task: Next; reader: s
         <p>
           {blocked.code === "E_FROZEN"
             ? say.frozen
-            : say.blockedBy(missingText(blocked.code) ?? blocked.detail)}
+            : blocked.code === "E_DISPUTED"
+              ? say.disputed
+              : say.blockedBy(missingText(blocked.code) ?? blocked.detail)}
         </p>
       )}
     </Banner>

@@ -1,6 +1,7 @@
 import type { Shape } from "circula";
 import { ApiProblem, ask } from "../../api.ts";
 import type { RelatedSubject, Subject } from "../../api_types.ts";
+import { ifReadable } from "../../ledger/access.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
@@ -8,6 +9,7 @@ import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
+import { type Dispute, type DisputeFields, disputesOf } from "../disputes/dispute.tsx";
 import type { StepFields } from "./steps.ts";
 import { type DealTask, dealTasks } from "./tasks.ts";
 
@@ -19,7 +21,7 @@ export interface Deal {
   readonly terms: Contract | Order;
   readonly number: string;
   readonly unit: Shape<"ProductUnit"> | undefined;
-  /** Absent for a reported deal. */
+  /** Absent for a reported deal, and for the arbitrator. */
   readonly order: Subject<Order> | undefined;
   /** Absent until an order has become one. */
   readonly contract: Subject<Contract> | undefined;
@@ -28,6 +30,8 @@ export interface Deal {
   readonly histories: readonly History<StepFields>[];
   /** The first that the seller has ordered since the last settlement, as far as the reader may see it. */
   readonly payout: RelatedSubject<Payout> | undefined;
+  /** Absent if the deal cannot have any. */
+  readonly disputes: readonly Dispute[] | undefined;
   /** Earliest deadline first. */
   readonly tasks: readonly DealTask[];
   /** As of ledger time, whereas `contract` is the stored state. */
@@ -35,11 +39,14 @@ export interface Deal {
   readonly nowMs: number;
 }
 
-/** `id` is "ct-…" or "or-…". */
+/** `id` is "ct-…", "or-…" or "dp-…". */
 export async function loadDeal(id: string, reader: string | undefined, signal: AbortSignal): Promise<Deal> {
   const read = <Fields>(key: string) => ask<Subject<Fields>>(`/v1/subjects/${key}`, { signal });
   const named = id.startsWith("or-") ? await read<Order>(`order/${encodeURIComponent(id)}`) : undefined;
-  const contractId = named ? named.fields.contract : id;
+  const dispute = id.startsWith("dp-")
+    ? await read<DisputeFields>(`dispute/${encodeURIComponent(id)}`)
+    : undefined;
+  const contractId = named ? named.fields.contract : (dispute?.fields.contract ?? id);
   const contract = contractId
     ? await read<Contract>(`contract/${encodeURIComponent(contractId)}`)
     : undefined;
@@ -48,7 +55,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   if (!latest) throw new ApiProblem({ code: "E_NOT_FOUND", title: "", status: 404 });
   const { subject: key, fields: terms } = latest;
   const [order, licence, payout, nowMs, pending] = await Promise.all([
-    named ?? (orderId ? read<Order>(`order/${orderId}`) : undefined),
+    named ?? (orderId ? ifReadable(read<Order>(`order/${orderId}`)) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
     contract && payoutAfter(contract.fields, signal),
     ledgerTime(signal),
@@ -70,6 +77,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     licence,
     payout,
     histories: histories.filter((history) => history !== undefined),
+    disputes: orderId ? await disputesOf(key, signal) : undefined,
     tasks: await dealTasks(pending, reader, signal),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs,

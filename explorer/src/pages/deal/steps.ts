@@ -26,6 +26,7 @@ const stepTypes = {
   2201: "accepted",
   2202: "rejected",
   2203: "deemed",
+  2503: "decided",
 } as const;
 
 export type StepName = (typeof stepTypes)[keyof typeof stepTypes];
@@ -36,6 +37,7 @@ export interface StepFields {
   readonly n?: number;
   readonly milestones?: readonly (number | object)[];
   readonly settled_minor?: string;
+  readonly price_minor?: string;
   readonly event?: string;
   readonly reason?: string;
 }
@@ -79,6 +81,7 @@ function amountOf(
 ): string | undefined {
   if (name === "ordered") return fields.place?.total_minor;
   if (name === "settled") return fields.settled_minor;
+  if (name === "decided") return fields.price_minor ?? "0";
   if (name === "signed" || name === "reported") return contract?.total_minor;
   if (name !== "funded" && name !== "released") return undefined;
   return contract?.milestones[(milestone ?? 0) - 1]?.amount_minor;

@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     publicPart: "A settled deal has a public trade certificate, which shows the product, seller and date.",
     checkCertificate: "Check a certificate",
     covers:
-      "The proofs cover the order, contract, licence and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
+      "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances and payouts are reported by the node, unverified.",
     print: "Print",
     cancel: "Cancel order",
     statuses: {
@@ -45,6 +45,7 @@ export const words = inBothLanguages(
     afterwards: (outcome: string) => ` After the deadline, ${outcome}.`,
     now: (outcome: string) => ` Now ${outcome}.`,
     frozen: "A regulatory order blocks this step until the freeze is lifted.",
+    disputed: "An open dispute blocks this step.",
     blockedBy: (cause: string) => `This step is blocked: ${cause}.`,
     waitingFor: (names: ComponentChildren) => ["Waiting for ", names],
     yourTurn: "Your turn",
@@ -103,6 +104,7 @@ export const words = inBothLanguages(
       rejected: "Delivery rejected",
       deemed: "Deemed accepted",
       settled: "Settled",
+      decided: "Price set",
       payout_ordered: "Payout requested",
       payout_paid: "Paid out",
     },
@@ -123,7 +125,7 @@ export const words = inBothLanguages(
     publicPart: "已结算的交易有公开的交易凭证，载明产品、卖方和日期。",
     checkCertificate: "查验凭证",
     covers:
-      "证明涵盖订单、合同、许可及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经核验。",
+      "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额和出金由节点报告，未经核验。",
     print: "打印",
     cancel: "取消订单",
     statuses: {
@@ -160,6 +162,7 @@ export const words = inBothLanguages(
     afterwards: (outcome) => `逾期${outcome}。`,
     now: (outcome) => `${outcome}。`,
     frozen: "受监管命令限制，解冻前无法办理。",
+    disputed: "争议尚未结案，暂无法办理。",
     blockedBy: (cause) => `当前无法办理：${cause}。`,
     waitingFor: (names) => ["待", names, "办理"],
     yourTurn: "待您办理",
@@ -217,6 +220,7 @@ export const words = inBothLanguages(
       rejected: "拒收",
       deemed: "视为验收",
       settled: "结算",
+      decided: "价款已确定",
       payout_ordered: "申请出金",
       payout_paid: "完成出金",
     },

@@ -16,7 +16,7 @@ export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
 const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE", "PLEDGE"],
   products: ["PRODUCT", "LISTING"],
-  trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE"],
+  trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE", "DISPUTE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
   money: ["FUNDS_IN", "PAYOUT"],
   members: ["ORG", "KEY", "POLICY", "DELEGATE"],
@@ -46,6 +46,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "DetailedListing",
     "ApprovalPolicy",
     "Delegate",
+    "Dispute",
     "PurchasedLicence",
     "AgreementV2",
     "PayoutRecovery",

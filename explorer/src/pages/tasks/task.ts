@@ -51,7 +51,7 @@ export const addressOf = ({ id, next }: Task) => addressOfTask(id, next);
 export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
 
 export const detailsAddress = (task: Task) =>
-  isDeal(task)
+  isDeal(task) || task.kind === "dispute"
     ? to("deal", task.id)
     : task.kind === "pledge"
       ? to("pledge", task.id)

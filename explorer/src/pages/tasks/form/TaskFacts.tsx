@@ -17,6 +17,7 @@ import { words as securityWords } from "../../../ledger/security/words.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
 import { moment } from "../../../time.ts";
+import { claimRows } from "../../disputes/DisputeCase.tsx";
 import { words as sellWords } from "../../sell/forms/words.ts";
 import { Deadline, milestoneOf } from "../columns.tsx";
 import { isDeal } from "../task.ts";
@@ -73,6 +74,7 @@ function dealRows(item: Item): Row[] {
   const say = words().facts;
   const order = stateOf(item, "order");
   const payout = stateOf(item, "payout");
+  const dispute = stateOf(item, "dispute");
   const milestone = milestoneState(item);
   return [
     [say.quantity, order && quantityText(order.quantity, item.ordered?.unit)],
@@ -84,6 +86,7 @@ function dealRows(item: Item): Row[] {
     [say.delivered, time(milestone?.delivered_at_s)],
     [say.accepted, time(milestone?.accepted_at_s)],
     ...settlementRows(item),
+    ...(dispute ? claimRows(dispute) : []),
     [say.requested, time(payout?.ordered_at_s)],
   ];
 }

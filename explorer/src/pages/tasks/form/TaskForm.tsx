@@ -12,6 +12,7 @@ import { useBatch } from "../../../forms/use_batch.tsx";
 import { attestationIn } from "../../../ledger/attestation_forms.ts";
 import { Policies } from "../../../ledger/controls/Policies.tsx";
 import { LinkedFields } from "../../../ledger/LinkedFields.tsx";
+import { Evidence } from "../../disputes/Evidence.tsx";
 import { words as listWords } from "../words.ts";
 import { AskAssessor } from "./AskAssessor.tsx";
 import type { Entry } from "./entries.ts";
@@ -151,9 +152,11 @@ function Background({ item, children }: { item: Item; children: ComponentChildre
     ([, value]) => value,
   );
   const [kind, hex = ""] = item.subject.split("/");
+  const dispute = stateOf(item, "dispute");
   return (
     <Section title={words().summary}>
       <TaskFacts item={item} />
+      {dispute && <Evidence of={dispute} />}
       {children}
       {item.next.action === "sign_contract" && (
         <p>

@@ -9,6 +9,7 @@ import { historyOf } from "../../../ledger/history.ts";
 import { loadTitles } from "../../../ledger/holdings.ts";
 import { isPersonal } from "../../../ledger/security/protection.ts";
 import { subjectFields } from "../../../ledger/subject_fields.ts";
+import type { DisputeFields } from "../../disputes/dispute.tsx";
 import { majority, operators } from "../../sell/forms/sale.ts";
 import type { Task } from "../task.ts";
 
@@ -19,6 +20,7 @@ interface States {
   order: Shape<"OrderState">;
   contract: Shape<"ContractState">;
   payout: Shape<"PayoutState">;
+  dispute: DisputeFields;
   objection: Shape<"ObjectionState">;
   title_request: Shape<"TitleRequestState">;
 }

@@ -171,6 +171,16 @@ const decideObjection: Responder = ({ id }) => [
   },
 ];
 
+const ruleOnDispute: Responder = ({ id }) => [
+  {
+    name: "rule",
+    kind: "dispute rule",
+    fixed: { "rule.dispute": id },
+    each: ["rule.price_minor", "rule.document"],
+    more: ["rule.end_licence"],
+  },
+];
+
 function onProposal({ kind, subject }: Item, name: "agree" | "veto" | "enact"): TaskResponse {
   const operation = name === "agree" ? "vote" : name;
   return {
@@ -211,6 +221,17 @@ const responders: Readonly<Record<string, Responder>> = {
       shared: ["accepted_at_s"],
     },
   ],
+
+  reply_dispute: ({ id }) => [
+    {
+      name: "submitEvidence",
+      kind: "dispute reply",
+      fixed: { "reply.dispute": id },
+      each: ["reply.evidence"],
+    },
+  ],
+  rule_dispute: ruleOnDispute,
+  rule_instead: ruleOnDispute,
 
   pay: ({ id }) =>
     (["paid", "returned"] as const).map((name) => ({

@@ -115,6 +115,8 @@ export const words = inBothLanguages(
     },
     responses: {
       enforcePledge: "Enforce the pledge",
+      submitEvidence: "Submit evidence",
+      rule: "Issue ruling",
       releasePledge: "Release the pledge",
       releaseEarly: "Release the pledge early",
       basis: "Lawful basis",
@@ -283,6 +285,8 @@ export const words = inBothLanguages(
     },
     responses: {
       enforcePledge: "实现质权",
+      submitEvidence: "提交证据",
+      rule: "作出裁决",
       releasePledge: "解除质押",
       releaseEarly: "提前解除质押",
       basis: "合法性基础",

@@ -1,0 +1,35 @@
+import { inBothLanguages } from "../../language.ts";
+import { type Adapter, type Adapters, prominent } from "./completion.ts";
+
+const words = inBothLanguages(
+  {
+    price: "The total that the buyer should pay for the milestone, not the refund. It can be 0.",
+    evidence: "Only the file's digest is recorded. Send the file to the arbitrator and the other side.",
+    recall: "Recall that reopens the dispute window",
+    withdrawal: "Asset whose withdrawal of consent reopens the window",
+  },
+  {
+    price: "买方就该履约阶段应付的总额，而非退款金额。可以为 0。",
+    evidence: "账本只记录文件摘要。请将文件另行送交仲裁机构和对方。",
+    recall: "使争议期重新起算的召回",
+    withdrawal: "因撤回同意而使争议期重新起算的资产",
+  },
+);
+
+const price = () => ({ price_minor: { allowsZero: true, hint: words().price } });
+const evidence = () => ({ evidence: { hint: words().evidence } });
+const outcome: Adapter = { inputs: () => ({ ...price(), end_licence: prominent }) };
+
+export const disputeAdapters: Adapters = {
+  "dispute open": {
+    inputs: () => ({
+      ...price(),
+      ...evidence(),
+      reg_order: { caption: words().recall },
+      asset: { caption: words().withdrawal },
+    }),
+  },
+  "dispute reply": { inputs: evidence },
+  "dispute agree": outcome,
+  "dispute rule": outcome,
+};

@@ -1,0 +1,99 @@
+import { to } from "../../address.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { type Column, Table } from "../../components/Table.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
+import {
+  amountColumn,
+  dayColumn,
+  linkedColumn,
+  organisationColumn,
+  textColumn,
+  titleColumn,
+} from "../../ledger/columns.tsx";
+import { optionLabel } from "../../ledger/labels/labels.ts";
+import { useLoaded } from "../../loaded.ts";
+import { type Dispute, disputesOf, Stage, stageOf } from "./dispute.tsx";
+import { words } from "./words.ts";
+
+export default membersOnly(Disputes);
+
+/** The disputes of a forum, a side or an exchange. */
+function Disputes({ who }: MemberPageProps) {
+  const loaded = useLoaded((signal) => load(who.oid, signal), [who.oid]);
+  const say = words();
+  return (
+    <>
+      <PageHeader title={say.title}>{say.summary}</PageHeader>
+      <Answer of={loaded} isPart>
+        {({ isSupported, open, ended, nowMs }) => (
+          <>
+            <Table
+              caption={say.openDisputes}
+              columns={columns(
+                nowMs,
+                dayColumn(say.ruleBy, ({ fields }) => Number(fields.rule_by_s) * 1000 - 1),
+              )}
+              rows={open}
+              file="open-disputes"
+              empty={
+                <EmptyState title={say.none} action={<Button href={to("tasks")}>{say.viewTasks}</Button>}>
+                  {isSupported ? say.howToOpen : say.needsUpgrade}
+                </EmptyState>
+              }
+            />
+            {ended.length > 0 && (
+              <Table
+                caption={say.endedDisputes}
+                columns={columns(
+                  nowMs,
+                  dayColumn(say.endedOn, ({ fields }) => `${fields.ended_at_s}000`),
+                )}
+                rows={ended}
+                file="ended-disputes"
+              />
+            )}
+          </>
+        )}
+      </Answer>
+    </>
+  );
+}
+
+async function load(oid: string, signal: AbortSignal) {
+  const [all, nowMs] = await Promise.all([disputesOf(`org/${oid}`, signal), ledgerTime(signal)]);
+  const open = (all ?? [])
+    .filter(({ fields }) => fields.status === "open")
+    .sort((a, b) => Number(a.fields.rule_by_s) - Number(b.fields.rule_by_s));
+  const ended = (all ?? []).filter(({ fields }) => fields.status !== "open");
+  return { isSupported: all !== undefined, nowMs, open, ended };
+}
+
+function columns(nowMs: number, date: Column<Dispute>): Column<Dispute>[] {
+  const say = words();
+  return [
+    linkedColumn<Dispute>(
+      textColumn(say.dispute, ({ fields }) =>
+        fields.claimant ? optionLabel("ground", fields.ground) : say.stages.agreed,
+      ),
+      ({ fields }) => to("deal", fields.contract),
+    ),
+    titleColumn(say.product, ({ fields }) => fields.product),
+    organisationColumn(say.buyer, ({ fields }) => fields.buyer),
+    organisationColumn(say.seller, ({ fields }) => fields.seller),
+    amountColumn(
+      say.amount,
+      ({ fields }) => fields.amount_minor,
+      ({ fields }) => fields.currency,
+    ),
+    date,
+    {
+      title: say.status,
+      show: ({ fields }) => <Stage of={fields} nowMs={nowMs} />,
+      csv: ({ fields }) => say.stages[stageOf(fields, nowMs)],
+    },
+  ];
+}

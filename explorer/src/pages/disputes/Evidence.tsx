@@ -1,0 +1,39 @@
+import { FileCheck } from "../../components/FileCheck.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { moment } from "../../time.ts";
+import { type DisputeFields, stageOf } from "./dispute.tsx";
+import { words } from "./words.ts";
+
+/** The steps of a dispute. The ledger stores only digests, so readers check the files that they have received. */
+export function Evidence({ of: fields }: { of: DisputeFields }) {
+  const say = words();
+  const steps = fields.submissions.map(({ by = "", submitted_at_s, evidence }) => ({
+    title: by === fields.buyer ? say.buyersEvidence : say.sellersEvidence,
+    at: `${submitted_at_s}000`,
+    detail: <Organisation oid={by} />,
+    digest: evidence?.digest,
+  }));
+  if (fields.status !== "open") {
+    steps.push({
+      title: say.stages[stageOf(fields, 0)],
+      at: `${fields.ended_at_s}000`,
+      detail: <Organisation oid={fields.ended_by} />,
+      digest: fields.document?.digest,
+    });
+  }
+  steps.reverse();
+  const matches = new Map(
+    steps.flatMap(({ digest, title, at }) =>
+      digest ? [[digest, say.matches(title, moment(at))] as const] : [],
+    ),
+  );
+  return (
+    <>
+      <Timeline events={steps} />
+      {matches.size > 0 && (
+        <FileCheck label={say.checkFile} hint={say.checkHint} matches={matches} mismatch={say.mismatch} />
+      )}
+    </>
+  );
+}

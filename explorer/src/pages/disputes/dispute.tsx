@@ -1,0 +1,43 @@
+import type { Shape } from "circula";
+import { ask } from "../../api.ts";
+import type { RelatedSubject, Status } from "../../api_types.ts";
+import { Badge } from "../../components/Badge.tsx";
+import type { Tone } from "../../components/tone.ts";
+import { relatedTo } from "../../ledger/related.ts";
+import { words } from "./words.ts";
+
+export type DisputeFields = Required<Omit<Shape<"DisputeState">, "document">> &
+  Pick<Shape<"DisputeState">, "document">;
+export type Dispute = RelatedSubject<DisputeFields>;
+
+/** The disputes of a contract or organisation, most recently changed first. Undefined before rules 3. */
+export async function disputesOf(subject: string, signal: AbortSignal) {
+  const { rules } = await ask<Status>("/v1/status", { signal });
+  return rules?.in_force >= 3 ? relatedTo<DisputeFields>(subject, ["dispute"], signal) : undefined;
+}
+
+export const hasPassed = (deadlineS: string, nowMs: number) => Number(deadlineS) * 1000 <= nowMs;
+export const hasReply = ({ submissions, claimant }: DisputeFields) =>
+  submissions.some(({ by }) => by !== claimant);
+export const hasPrice = ({ status }: DisputeFields) => status === "ruled" || status === "agreed";
+
+const tones = {
+  reply: "pending",
+  ruling: "pending",
+  overdue: "overdue",
+  withdrawn: "inactive",
+  agreed: "valid",
+  ruled: "valid",
+} satisfies Record<string, Tone>;
+
+export function stageOf(fields: DisputeFields, nowMs: number): keyof typeof tones {
+  const { status, rule_by_s, reply_by_s } = fields;
+  if (status !== "open" && status !== "unspecified") return status;
+  if (hasPassed(rule_by_s, nowMs)) return "overdue";
+  return hasReply(fields) || hasPassed(reply_by_s, nowMs) ? "ruling" : "reply";
+}
+
+export function Stage({ of, nowMs }: { of: DisputeFields; nowMs: number }) {
+  const stage = stageOf(of, nowMs);
+  return <Badge tone={tones[stage]}>{words().stages[stage]}</Badge>;
+}
