@@ -89,7 +89,10 @@ Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet
       return error(
           Code::E_FORMAT,
           "the file is empty or in an unsupported format; save it as CSV, .xlsx, JSON Lines or data.json");
-    if (text[start] == '{' || text[start] == '[') return read_json_source(text);
+    // The JSON parser also explains the comments and code fences that it refuses.
+    for (const std::string_view opening : {"{", "[", "//", "```json"}) {
+      if (text.compare(start, opening.size(), opening) == 0) return read_json_source(text);
+    }
   }
   CIRCULA_TRY(const auto tables, bank::read_tables(bytes));
   CIRCULA_TRY(const auto heading, find_heading_row(tables, sheet, score));

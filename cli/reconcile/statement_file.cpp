@@ -123,7 +123,8 @@ Result<std::vector<Table>> read_tables(std::string_view bytes) {
     if (bytes.starts_with(kXlsSignature)) return read_xls(bytes);
     const std::string text = decoded_text(bytes);
     std::vector<Table> tables;
-    for (const char separator : kCsvSeparators) tables.push_back(read_csv(text, separator));
+    for (const char separator : kCsvSeparators)
+      tables.push_back(read_csv(text, separator, /*has_prose=*/true));
     return tables;
   } catch (const Refusal& refusal) {
     return error(Code::E_FORMAT, refusal.what());

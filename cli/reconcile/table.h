@@ -46,8 +46,9 @@ class TableBudget {
 [[nodiscard]] Cell text_cell(std::string_view text, std::size_t row);
 [[nodiscard]] Cell number_cell(double value);
 
-// REQUIRES valid UTF-8, with \n at the end of each line.
-[[nodiscard]] Table read_csv(std::string_view text, char separator);
+// REQUIRES valid UTF-8, with \n at the end of each line. With `has_prose`, a correctly quoted file may contain cells that
+// would otherwise suggest a stray quote.
+[[nodiscard]] Table read_csv(std::string_view text, char separator, bool has_prose = false);
 [[nodiscard]] std::vector<Table> read_xlsx(std::string_view bytes);
 [[nodiscard]] std::vector<Table> read_xls(std::string_view bytes);
 

@@ -70,10 +70,17 @@ TEST(ImportSheet, unreadable_files_name_the_cause) {
                                                   {"Name,Name\n1,2", "name=#NUMBER"},
                                                   {"Code,Name\n1,\"a\n", "quotation mark"},
                                                   {"{}\n\n{", "line 3"},
+                                                  {"// note\n{}", "JSON"},
+                                                  {"Code,Name\n1,\"a\n2,b\n3,\"c\"", "quotation mark"},
                                                   {"[1]", "JSON object"},
                                                   {"Code,Name\n1,a,b", "extra_cells"}};
   for (const auto& [file, cause] : causes)
     EXPECT_NE(column_of("catalogue", "name", file).find(cause), std::string::npos) << file;
+}
+
+TEST(ImportSheet, quoted_prose_spans_lines) {
+  EXPECT_EQ(column_of("catalogue", "summary", "Code,Summary\n1,\"\"\"A\"\"\nb, c, d\""),
+            "\"\\\"A\\\" b, c, d\"");
 }
 
 TEST(ImportSheet, options_choose_columns_and_fill_empty_cells) {
