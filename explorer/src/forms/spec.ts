@@ -9,6 +9,7 @@ import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { moneyAdapters } from "./kinds/money.ts";
 import { securityAdapters } from "./kinds/security.ts";
+import { sharingAdapters } from "./kinds/sharing.ts";
 import { titleAdapters } from "./kinds/titles.ts";
 import { tradeAdapters } from "./kinds/trade.ts";
 import type { Input, InputSet } from "./model.ts";
@@ -34,6 +35,7 @@ const adapters = {
   ...titleAdapters,
   ...assessmentAdapters,
   ...securityAdapters,
+  ...sharingAdapters,
   ...tradeAdapters,
   ...disputeAdapters,
   ...moneyAdapters,

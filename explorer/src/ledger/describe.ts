@@ -16,6 +16,8 @@ const parties = [
   "by",
   "holder",
   "lender",
+  "receiver",
+  "provider",
 ] as const;
 type TextField =
   | (typeof parties)[number]
@@ -23,6 +25,7 @@ type TextField =
   | "product"
   | "subject"
   | "asset"
+  | "catalogue"
   | "status"
   | "currency"
   | "proposed_at_ms"
@@ -30,6 +33,8 @@ type TextField =
 
 export type SubjectFields = { readonly [Name in TextField]?: string } & {
   readonly profile?: { readonly name?: string };
+  readonly content?: { readonly name?: string };
+  readonly proposed?: { readonly name?: string };
   readonly description?: { readonly title?: string };
   readonly terms?: { readonly principal?: string; readonly agent?: string; readonly currency?: string };
   readonly scope?: { readonly subject?: string; readonly organisation?: string };
@@ -43,7 +48,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 // docs/reference/records/common.md, "Subject visibility"
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
-  attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant
+  attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant catalogue
   pledged protection royalties`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
@@ -53,13 +58,13 @@ const nameOfId = (id: string | undefined) => (id ? nameOf(subjectKey(id)) : unde
 /** The subject's own name, or else the title and the party (other than `reader`) that it concerns. Can be empty. */
 export async function subjectName(fields: SubjectFields, reader?: string): Promise<string> {
   const { profile, title, description, product, subject, asset, freeze, scope } = fields;
-  const own = profile?.name ?? title ?? description?.title;
+  const own = profile?.name ?? title ?? description?.title ?? (fields.content ?? fields.proposed)?.name;
   if (own) return own;
   const party = [...parties.map((name) => fields[name]), fields.terms?.agent, fields.terms?.principal].find(
     (oid) => oid && oid !== reader,
   );
   const ids = [
-    product ?? subject ?? asset ?? freeze?.subject ?? scope?.subject,
+    product ?? subject ?? asset ?? fields.catalogue ?? freeze?.subject ?? scope?.subject,
     party ?? freeze?.organisation ?? freeze?.account?.oid ?? scope?.organisation,
   ];
   return (await Promise.all(ids.map(nameOfId))).filter(Boolean).join(" · ");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import {
   type Answer,
   buildRecord,
+  catalogueEntryId,
   fromView,
   type Json,
   type ObjectKind,
@@ -158,6 +159,47 @@ describe.skipIf(!program)("records from forms (needs CIRCULA_BIN)", { timeout: s
       { kind: "credential", ...assessor, "scope.activity": "quality" },
     ])
       await send("regulator", "attest revoke", { ...target, reason: "Issued in error" });
+  });
+
+  test("catalogue entries and sharing requests", async () => {
+    const [provider, receiver, reason, document] = ["department", "tax-authority", "Agreed", file];
+    for (const name of [provider, receiver])
+      await send("regulator", "attest credential", {
+        "scope.organisation": oid(name),
+        activities: ["department"],
+        document,
+      });
+    const content = { code: "A", name: "Marriages", attribute: "conditional", conditions: "Tax relief" };
+    await expect(send(provider, "catalogue enter", content)).rejects.toHaveProperty([
+      "actual",
+      "enter.modes",
+    ]);
+    await send(provider, "catalogue enter", {
+      ...content,
+      modes: ["api"],
+      grade: "3",
+      personal_information: "none",
+    });
+    const catalogue = catalogueEntryId(oid(provider), "A");
+    await send("regulator", "catalogue publish", { catalogue });
+    const terms = { "terms.purposes": ["research"], "terms.to_s": inDays(90) };
+    const share = await send(
+      receiver,
+      "share request",
+      { catalogue, basis: file, scenario: "Checks", ...terms },
+      "share",
+    );
+    await send(`${provider} regulator`, "share extend", { share, working_days: "5", reason });
+    await send(provider, "share refuse", { share, reason });
+    await send("regulator", "share grant", { share, "terms.retention_days": "30" });
+    await send(provider, "share provided", { share, document });
+    await send(receiver, "share correct", { share, reason });
+    await send(provider, "share suspend", { share, reason });
+    await send(provider, "share resume", { share });
+    await send(receiver, "share end", { share, reason });
+    await send(receiver, "attest erasure", { "scope.share": share, document });
+    await send(receiver, "attest revoke", { kind: "erasure", "scope.share": share, reason });
+    await send(provider, "catalogue retire", { catalogue });
   });
 
   test("titles, licences, objections and freezes", async () => {

@@ -126,6 +126,7 @@ export { quotedText, shownText } from "./records/words/quoted.ts";
 export type { Language, SummaryOptions, SummaryValue, WordNames } from "./records/words/renderer.ts";
 export { recordSentence, recordSummary, type SummaryLine } from "./records/words/sentence.ts";
 export { amountText, parseAmount, plainAmount } from "./values/amount.ts";
+export { catalogueEntryId } from "./values/catalogue_entry.ts";
 export {
   type CertificateNumber,
   certificateText,

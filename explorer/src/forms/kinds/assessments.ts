@@ -85,9 +85,11 @@ const revocation: Adapter = {
     },
     "/scope.activity": forKinds(["credential"]),
     "/scope.standard": forKinds(["conformity"]),
-    "/scope.year": forKinds(["yearly_risk"]),
+    "/scope.year": forKinds(["yearly_risk", "use", "year_report"]),
     "/scope.client": { ...forKinds(withClient, false), ...client() },
     "/scope.recipient": forKinds(["risk", "export"]),
+    "/scope.share": forKinds(["use", "erasure"], false),
+    "/scope.operation_id": forKinds(["year_report"]),
     ...Object.fromEntries(
       ["licence", "grant", "reg_order", "asset"].map((name) => [
         `/scope.${name}`,

@@ -145,6 +145,7 @@ export const securityAdapters: Adapters = {
     inputs: () => ({
       "/scope.licence": { oneof: "licence" },
       "/scope.grant": { oneof: "licence" },
+      "/scope.share": { oneof: "licence" },
       "/scope.reg_order": { caption: words().recall, hint: words().cause, required: false, ...prominent },
       "/scope.asset": { caption: words().asset, hint: words().cause, required: false, ...prominent },
       "/document": { caption: words().erasure },

@@ -50,6 +50,10 @@ export function statusOf({ fields, isReplaced }: Report, nowMs: number) {
   return Number(fields.to_s) * 1000 <= nowMs ? "expired" : "valid";
 }
 
+/** False for the credentials of departments and operators. */
+export const accreditsAssessor = ({ fields: { kind, scope } }: Report) =>
+  kind === "credential" && scope?.activity !== "department" && scope?.activity !== "operator";
+
 export const attestedId = ({ fields: { scope } }: Report) => scope?.subject || scope?.organisation || "";
 
 /** All readable attestations that name the subject, whether as their object, client or issuer. */

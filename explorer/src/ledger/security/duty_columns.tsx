@@ -48,7 +48,11 @@ export function dutyColumns(reader: string | undefined): Column<Partial<Duty>>[]
           <>
             <Badge tone={tones[status]}>{say.statuses[status]}</Badge>
             <div class="quiet">
-              {done_ms ? <a href={objectAddress(evidence)}>{shortDay(done_ms)}</a> : blocked && say.exited}
+              {done_ms ? (
+                <a href={objectAddress(evidence)}>{shortDay(done_ms)}</a>
+              ) : (
+                blocked && (blocked.code === "E_STATE" ? say.exited : say.blocked)
+              )}
             </div>
           </>
         ),

@@ -21,6 +21,7 @@ export const words = inBothLanguages(
     noDuty: "No erasure required",
     statuses: { open: "Open", overdue: "Overdue", done: "Completed", late: "Completed late" },
     exited: "Has left the consortium",
+    blocked: "Currently blocked",
     viewRecall: "View recall",
     missing: {
       E_NO_BASIS: "No lawful basis in force covers this use",
@@ -51,6 +52,7 @@ export const words = inBothLanguages(
     noDuty: "暂无删除义务",
     statuses: { open: "待履行", overdue: "已逾期", done: "已履行", late: "逾期后履行" },
     exited: "已退出联盟",
+    blocked: "暂时无法履行",
     viewRecall: "查看召回命令",
     missing: {
       E_NO_BASIS: "缺少涵盖该用途的有效合法性基础",

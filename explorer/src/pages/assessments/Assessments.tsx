@@ -11,7 +11,12 @@ import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { ReportTable } from "../../ledger/assessments/ReportTable.tsx";
-import { attestedId, relatedAttestations, statusOf } from "../../ledger/assessments/reports.ts";
+import {
+  accreditsAssessor,
+  attestedId,
+  relatedAttestations,
+  statusOf,
+} from "../../ledger/assessments/reports.ts";
 import { words as terms } from "../../ledger/assessments/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import { Assessors } from "./Assessors.tsx";
@@ -40,7 +45,7 @@ async function load(oid: string, signal: AbortSignal) {
     oid,
     isAvailable: status.rules.in_force >= 3,
     nowMs: Number(status.ledger_time_ms),
-    credentials: related.filter((one) => one.fields.kind === "credential" && attestedId(one) === oid),
+    credentials: related.filter((one) => accreditsAssessor(one) && attestedId(one) === oid),
     issued: assessments.filter(({ fields }) => fields.issuer === oid),
     received: assessments.filter(({ fields }) => fields.clients?.includes(oid)),
   };

@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { Table } from "../../components/Table.tsx";
-import { attestedId, statusOf } from "../../ledger/assessments/reports.ts";
+import { accreditsAssessor, attestedId, statusOf } from "../../ledger/assessments/reports.ts";
 import { words as terms } from "../../ledger/assessments/words.ts";
 import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { nameColumn, textColumn } from "../../ledger/columns.tsx";
@@ -17,7 +17,7 @@ import { words } from "./words.ts";
 
 async function loadAssessors(nowMs: number, signal: AbortSignal) {
   const credentials = (await publicSubjects<AttestationFields>("attestation/", signal)).filter(
-    (one) => one.fields.kind === "credential" && statusOf(one, nowMs) === "valid",
+    (one) => accreditsAssessor(one) && statusOf(one, nowMs) === "valid",
   );
   return (await subjectsById<Shape<"OrgState">>("org", credentials.map(attestedId), signal))
     .filter(({ fields }) => fields.status === "active")

@@ -22,6 +22,7 @@ const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   members: ["ORG", "KEY", "POLICY", "DELEGATE"],
   registry: ["CERTIFY", "OBJECTION"],
   attestations: ["ATTEST"],
+  sharing: ["SHARE"],
   governance: ["REG_ORDER", "GOVERN", "CLOCK"],
   other: [],
 };
@@ -52,6 +53,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "PayoutRecovery",
     "Pledge",
     "RegEnforcement",
+    "Share",
   ],
 };
 

@@ -59,7 +59,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     ],
     [say.account, account],
     [
-      securityWords()[next.action === "assess_risk" ? "year" : "cause"],
+      securityWords()[Number(next.occasion) ? "year" : "cause"],
       next.occasion && <Occasion of={next.occasion} />,
     ],
   ];

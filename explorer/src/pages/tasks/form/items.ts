@@ -15,6 +15,8 @@ import type { Task } from "../task.ts";
 
 interface States {
   policy: Shape<"PolicyState">;
+  catalogue: Shape<"CatalogueState">;
+  share: Shape<"ShareState">;
   asset: Shape<"AssetState">;
   product: Shape<"ProductState">;
   order: Shape<"OrderState">;

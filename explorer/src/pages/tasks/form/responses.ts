@@ -5,6 +5,7 @@ import { isoDay, isoMoment } from "../../../time.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 import { securityResponders } from "./security_responses.ts";
+import { sharingResponders } from "./sharing_responses.ts";
 
 const dayMs = 86_400_000;
 /** The ledger requires a hold to outlast the acceptance period by this much. */
@@ -294,6 +295,7 @@ const responders: Readonly<Record<string, Responder>> = {
 
   review_policy: () => [{ name: "cancelPolicy", kind: "approval-policy cancel", fixed: {} }],
   ...securityResponders,
+  ...sharingResponders,
 
   review_recovery: ({ id }) => [
     { name: "revokeKey", kind: "key revoke", fixed: { "revoke.public_key": id }, each: ["revoke.reason"] },

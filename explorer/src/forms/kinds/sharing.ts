@@ -1,0 +1,88 @@
+// Catalogue entries, sharing requests and reports of use.
+import type { Shape } from "circula";
+import { inBothLanguages } from "../../language.ts";
+import { lookUp } from "../lookup.ts";
+import type { Values } from "../model.ts";
+import { type Adapter, type Adapters, prominent } from "./completion.ts";
+
+const words = inBothLanguages(
+  {
+    code: "Your organisation's own identifier. It cannot be changed.",
+    attribute: "For government departments only. A regulator then reviews the entry.",
+    grade: "1 to 4 for general data, 5 for important data, 6 for core data.",
+    needed: "Required with this sharing attribute.",
+    revision: "The number of the revision that you have reviewed.",
+    asRequested: "Leave empty to grant as requested.",
+    basis: "The document that establishes your department's legal duty.",
+    retention: "Counted from the end of sharing. Leave empty to keep the data.",
+    extension: "The deadline can be extended once. Your regulator must also sign.",
+  },
+  {
+    code: "本机构自定的代码，不可更改。",
+    attribute: "仅限政府部门填写。填写后，条目须经监管机构审核。",
+    grade: "1至4级为一般数据，5级为重要数据，6级为核心数据。",
+    needed: "选择此共享属性时必填。",
+    revision: "填写已审阅内容的修订号。",
+    asRequested: "留空则与申请一致。",
+    basis: "证明本部门法定职责的文件。",
+    retention: "自共享终止时起算。留空则可保留数据。",
+    extension: "只能延期一次，须由监管机构共同签署。",
+  },
+);
+
+const bytes = (most: number) => ({ limit: { most, unit: "bytes" } }) as const;
+
+function entryContent(operation: string): Adapter {
+  const grounds = (attribute: string) => ({
+    ...bytes(1000),
+    required: true,
+    when: (values: Values) => values[`${operation}.attribute`] === attribute,
+  });
+  return {
+    inputs: () => ({
+      code: { ...bytes(200), hint: words().code },
+      data_items: { ...bytes(700), ...prominent },
+      attribute: { ...prominent, hint: words().attribute },
+      conditions: grounds("conditional"),
+      legal_basis: grounds("not_shared"),
+      modes: prominent,
+      grade: { range: [1, 6], hint: words().grade },
+      keywords: bytes(100),
+      format: bytes(200),
+      landing_page: { format: { pattern: /^https?:\/\/\S+$/, example: "https://example.com/data" } },
+    }),
+    complete(body) {
+      const attribute = body.text("attribute");
+      if (!attribute) return;
+      for (const path of [...(attribute === "not_shared" ? [] : ["modes"]), "grade", "personal_information"])
+        if (!body.text(path)) body.refuse(path, words().needed);
+    },
+  };
+}
+
+const review: Adapter = { inputs: () => ({ revision: { ...prominent, hint: words().revision } }) };
+
+export const sharingAdapters: Adapters = {
+  "catalogue enter": entryContent("enter"),
+  "catalogue change": entryContent("change"),
+  "catalogue publish": review,
+  "catalogue return": review,
+  "share request": {
+    inputs: () => ({ basis: { hint: words().basis }, "terms.retention_days": { hint: words().retention } }),
+    async prefill(id) {
+      const entry = await lookUp<Shape<"CatalogueState">>(id);
+      return { terms: { modes: entry?.content?.modes } };
+    },
+  },
+  "share grant": {
+    inputs: () =>
+      Object.fromEntries(
+        ["purposes", "modes", "to_s", "retention_days"].map((name) => [
+          `terms.${name}`,
+          { ...prominent, hint: words().asRequested },
+        ]),
+      ),
+  },
+  "share extend": { inputs: () => ({ working_days: { range: [1, 250], hint: words().extension } }) },
+  "attest use": { inputs: () => ({ "/scope.year": { range: [2000, 9999] } }) },
+};
