@@ -53,11 +53,16 @@ struct Field {
   std::string_view fills = {};
   Form form = Form::kText;
   std::string_view otherwise = {};  // what counts as typed when it was not given; of a list with commas
-  bool custom = false;  // the kind's function fills the field; `fills` and `form` describe it for forms
+  bool custom = false;       // the kind's function fills the field; `fills` and `form` describe it for forms
+  bool allows_zero = false;  // an amount that can be typed as 0.00
 };
 
 constexpr Field custom(Field field) {
   field.custom = true;
+  return field;
+}
+constexpr Field or_zero(Field field) {
+  field.allows_zero = true;
   return field;
 }
 // A field without an option, which the kind's function computes. Users of a form must supply it.

@@ -7,7 +7,8 @@
 
 namespace circula::cli {
 
-Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, const std::string& text) {
+Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, const std::string& text,
+                                     bool allows_zero) {
   const auto kind = subject_kind(deal);
   if (!kind) return kind.error();
   const auto fields = names.fields(*kind + "/" + deal);
@@ -19,7 +20,7 @@ Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, cons
         fmt::format("the amount \"{}\" is ambiguous; add the currency (\"{} {}\") or all decimal places",
                     text, text, currency));
   }
-  const auto minor = parse_amount(text, currency);
+  const auto minor = parse_amount(text, currency, allows_zero);
   if (!minor) return minor.error();
   return static_cast<std::uint64_t>(*minor);
 }

@@ -11,6 +11,6 @@ namespace circula::cli {
 // Minor units of "6000.00" or "6000 CNY" in the currency of a contract, an order, a listing or an event. A
 // whole number alone is refused: a node that names another currency would move its decimal point.
 [[nodiscard]] Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal,
-                                                   const std::string& text);
+                                                   const std::string& text, bool allows_zero = false);
 
 }  // namespace circula::cli

@@ -9,9 +9,9 @@ constexpr Field kDisputedContract = {"CONTRACT",    "",     "Contract id (ct-…
                                      Form::kObject, kNeeded};
 constexpr Field kDisputedMilestone = {"--milestone", "N",           "Milestone number (default: 1)",
                                       "milestone",   Form::kNumber, "1"};
-constexpr Field kDisputedPrice = {
-    "--price-minor", "N",           "Price that the buyer should pay for the milestone, in minor units",
-    "price_minor",   Form::kNumber, kNeeded};
+constexpr Field kDisputedPrice =
+    or_zero({"--price-minor", "N", "Price that the buyer should pay for the milestone, in minor units",
+             "price_minor", Form::kNumber, kNeeded});
 constexpr Field kDisputeEvidence = {
     "--evidence", "FILE",      "Evidence; only its digest is recorded, so send the file to the forum",
     "evidence",   Form::kFile, kNeeded};

@@ -74,11 +74,11 @@ Result<std::uint64_t> amount_value(const Field& field, const RecordKind& kind, N
   const std::string text = arguments.text(readable_name(field).substr(2));
   const bool has_currency = std::ranges::find(kind.fields, "--currency", &Field::name) != kind.fields.end();
   if (has_currency) {
-    CIRCULA_TRY(const auto minor, parse_amount(text, arguments.text("currency", "CNY")));
+    CIRCULA_TRY(const auto minor, parse_amount(text, arguments.text("currency", "CNY"), field.allows_zero));
     return static_cast<std::uint64_t>(minor);
   }
   CIRCULA_TRY(const auto deal, names.object(arguments.text(argument_name(kind.fields.front()))));
-  return amount_of_deal(names, deal, text);
+  return amount_of_deal(names, deal, text, field.allows_zero);
 }
 
 Result<void> fill_amounts(const RecordKind& kind, Names& names, const Arguments& arguments,

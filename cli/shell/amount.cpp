@@ -41,7 +41,8 @@ std::string_view shortest(std::string_view digits) {
 
 }  // namespace
 
-ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_view currency) {
+ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_view currency,
+                                          bool allows_zero) {
   const unsigned decimals = ledger::currency_decimals(currency).value_or(0);
   const auto refuse = [&](const std::string& why, std::uint64_t example_units = kExampleUnits) {
     auto example_minor = static_cast<std::int64_t>(example_units);
@@ -71,6 +72,7 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
     return refuse("the comma is ambiguous", units && *units < kUnitsShown ? *units : kExampleUnits);
   }
   digits += point == std::string_view::npos ? std::string(decimals, '0') : std::string(part);
+  if (allows_zero && shortest(digits).empty()) return std::int64_t{0};
   const auto minor = crypto::u64_from_decimal(shortest(digits));
   if (!minor) return refuse(shortest(digits).empty() ? "no digits" : "too large");
   if (*minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse("too large");

@@ -58,7 +58,7 @@ export function History({ deal }: { deal: Deal }) {
   };
   const entries = events.map((event) => {
     const party = partyOf(event);
-    const href = event.event ? to("sale", event.event) : event.href;
+    const href = event.event && !deal.isForForum ? to("sale", event.event) : event.href;
     const facts = [party && say[party], event.amountMinor && money(event.amountMinor, currency)];
     return {
       title: href ? <a href={href}>{nameOf(event)}</a> : nameOf(event),

@@ -25,7 +25,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     },
     {
       title: say.status,
-      show: (row) => <Outcome of={row} currency={currency} />,
+      show: (row) => <Outcome of={row} hasSplit={!deal.isForForum} currency={currency} />,
       csv: ({ status }) => status,
     },
     {
@@ -78,13 +78,21 @@ function OpenDispute({
   );
 }
 
-function Outcome({ of: milestone, currency }: { of: Milestone; currency: string }) {
+function Outcome({
+  of: milestone,
+  currency,
+  hasSplit,
+}: {
+  of: Milestone;
+  currency: string;
+  hasSplit: boolean;
+}) {
   const { status, event, trade_certificate, settled_minor, amount_minor } = milestone;
   const say = words();
   return (
     <>
       <DealStatus of={status} /> {event && settled_minor !== amount_minor && money(settled_minor, currency)}
-      {event && (
+      {event && hasSplit && (
         <div>
           <Button kind="link" href={to("sale", event)}>
             {say.split}

@@ -30,6 +30,8 @@ export interface Deal {
   readonly histories: readonly History<StepFields>[];
   /** The first that the seller has ordered since the last settlement, as far as the reader may see it. */
   readonly payout: RelatedSubject<Payout> | undefined;
+  /** The reader is the arbitrator, who cannot open the revenue events. */
+  readonly isForForum: boolean;
   /** Absent if the deal cannot have any. */
   readonly disputes: readonly Dispute[] | undefined;
   /** Earliest deadline first. */
@@ -77,6 +79,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     licence,
     payout,
     histories: histories.filter((history) => history !== undefined),
+    isForForum: Boolean(orderId) && !order,
     disputes: orderId ? await disputesOf(key, signal) : undefined,
     tasks: await dealTasks(pending, reader, signal),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
