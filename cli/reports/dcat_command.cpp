@@ -50,7 +50,7 @@ constexpr Option kDcatOptions[] = {
     {"-o,--output", "FILE", "Write the catalogue to FILE", Take::kValue, true},
 };
 const Command kDcatCommands[] = {
-    {"export catalogue", "Export the public catalogue as DCAT-AP 3 JSON-LD", kDcatOptions, &export_dcat,
+    {"export catalogue", "Export the public catalogue as DCAT-AP JSON-LD", kDcatOptions, &export_dcat,
      "-o catalogue.jsonld",
      "The file contains the published catalogue entries, and an ODRL offer for each listing on sale. It "
      "contains no proofs."},

@@ -40,6 +40,7 @@ circula_story(reload python3 reload.py 300)
 circula_story(node_resources python3 node_resources.py 300)
 circula_story(storage_damage python3 storage_damage.py 300)
 circula_story(api_answers /usr/bin/python3 api_answers.py 300)  # Debian's own has Debian's packages
+circula_story(dcat /usr/bin/python3 dcat.py 300)
 
 add_test(NAME e2e.demo COMMAND circula demo --once)
 set_tests_properties(e2e.demo PROPERTIES LABELS "quick;unsanitized" TIMEOUT 600 COST 600 PROCESSORS 2)

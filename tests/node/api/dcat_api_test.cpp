@@ -7,6 +7,8 @@ namespace {
 
 class DcatApi : public testing::ApiServer {
  protected:
+  DcatApi() : ApiServer({.rules = 3}) {}
+
   ledger::testing::OnSale list(const std::string& maker, const std::string& title) {
     return chain.put_on_sale(maker, title, 100, ledger::testing::all_to(chain.oid(maker)));
   }
