@@ -30,6 +30,7 @@ import {
   Signature,
   Store,
   Tag,
+  Upload,
   Users,
   Wallet,
 } from "lucide-preact";
@@ -64,6 +65,7 @@ export const linkIcons = {
   security: ShieldCheck,
   records: History,
   new: FilePlus,
+  import: Upload,
   catalogue: Store,
   certificate: BadgeCheck,
   market: ChartColumn,
@@ -117,7 +119,7 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
 };
 
 export function memberLinks(who: Who): Link[] {
-  const own = ["tasks", "inbox", "new", ...who.kinds.flatMap((kind) => linksByKind[kind] ?? [])];
+  const own = ["tasks", "inbox", "new", "import", ...who.kinds.flatMap((kind) => linksByKind[kind] ?? [])];
   if (!own.includes(homeOf(who))) own.push("overview");
   return (Object.keys(linkIcons) as Link[]).filter((link) => own.includes(link));
 }

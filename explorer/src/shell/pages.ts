@@ -24,6 +24,7 @@ export const pages: Readonly<Record<string, Page>> = {
   "exchange-home": () => import("../pages/month/ExchangeHome.tsx"),
   find: () => import("../pages/find/Find.tsx"),
   freeze: () => import("../pages/regulatory-orders/Freeze.tsx"),
+  import: () => import("../pages/import/Import.tsx"),
   inbox: () => import("../pages/inbox/Inbox.tsx"),
   income: () => import("../pages/income/Income.tsx"),
   licences: () => import("../pages/orders/Licences.tsx"),

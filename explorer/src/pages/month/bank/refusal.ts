@@ -14,6 +14,7 @@ export interface Location {
 /** Why a statement cannot be read. `message` is in English. */
 export class Refusal extends Error {
   override readonly name = "Refusal";
+  readonly problem: Problem;
   readonly zh: string;
   /** The reading option that resolves it. */
   readonly setting: string | undefined;
@@ -33,6 +34,7 @@ export class Refusal extends Error {
     ];
     super(compose(texts.en, en, ", ", ": "));
     this.zh = compose(texts.zh, zh, "，", "：");
+    this.problem = problem;
     this.setting = texts.setting;
   }
 }

@@ -1,4 +1,5 @@
 // Reads a bank statement in any supported format (docs/guides/reconciliation.md). The format is detected from the content.
+import { decodedText, magicOf } from "./file_text.ts";
 import { findLayout, missingHeadings } from "./layout.ts";
 import type { ReadOptions } from "./read_options.ts";
 import { checkLimit, excerpts, Refusal } from "./refusal.ts";
@@ -6,20 +7,18 @@ import type { Statement } from "./statement.ts";
 import { camtStatement } from "./statement_iso20022.ts";
 import { tableStatement } from "./statement_table.ts";
 import type { Table } from "./table.ts";
-import { readCsv } from "./table_csv.ts";
+import { readCsv, separators } from "./table_csv.ts";
 import { readXlsx } from "./table_xlsx.ts";
 import { limits, matches, normalized } from "./vocabulary.ts";
 
 /** Throws a `Refusal` unless every cell that affects the result is understood completely. */
 export function readStatement(bytes: Uint8Array, options: ReadOptions): Statement {
   checkLimit("file_bytes", bytes.length);
-  const magic = String.fromCharCode(...bytes.subarray(0, 4));
+  const magic = magicOf(bytes);
   if (magic === "PK\x03\x04") return workbookStatement(readXlsx(bytes), options);
   if (magic === "\xd0\xcf\x11\xe0") throw new Refusal("xls_in_browser");
   if (magic === "%PDF") throw new Refusal("format", {}, "PDF");
-  const text = `${decode(bytes, magic)
-    .replace(/^\ufeff+/, "")
-    .replaceAll(/\r\n?/g, "\n")}\n`;
+  const text = decodedText(bytes);
   const head = text.trimStart().slice(0, 2048);
   if (!head || text.includes("\0")) throw new Refusal("empty");
   if (matches("mt940", head)) throw new Refusal("format", {}, "MT940");
@@ -27,20 +26,6 @@ export function readStatement(bytes: Uint8Array, options: ReadOptions): Statemen
   if (!head.startsWith("<")) return csvStatement(text, options);
   if (matches("markup_workbook", head)) throw new Refusal("markup_workbook");
   return camtStatement(text, options);
-}
-
-function decode(bytes: Uint8Array, magic: string): string {
-  let encodings = ["utf-8", "gb18030", "windows-1252"];
-  if (magic.startsWith("\xff\xfe") || magic[1] === "\0") encodings = ["utf-16le"];
-  if (magic.startsWith("\xfe\xff") || magic[0] === "\0") encodings = ["utf-16be"];
-  for (const encoding of encodings) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      // Try the next encoding.
-    }
-  }
-  return "";
 }
 
 function workbookStatement(all: readonly Table[], options: ReadOptions): Statement {
@@ -61,7 +46,7 @@ function workbookStatement(all: readonly Table[], options: ReadOptions): Stateme
 /** The separator is the one that yields a heading row. */
 function csvStatement(text: string, options: ReadOptions): Statement {
   const attempts: Table[] = [];
-  for (const separator of [",", ";", "\t", "|"]) {
+  for (const separator of separators) {
     const table = readCsv(text, separator);
     const layout = findLayout(table, options);
     if (layout) return tableStatement(table, layout, options);

@@ -7,6 +7,8 @@ export interface Cell {
   readonly text: string;
   /** A workbook's numeric cell, whose decimal mark is always ".". */
   readonly isNumber?: boolean;
+  /** The original text, if it has line breaks. */
+  readonly lines?: string;
 }
 
 export interface Row {
@@ -34,7 +36,7 @@ export class TableBudget {
 
   /** Skips an empty row. */
   append(rows: Row[], row: Row): void {
-    const characters = row.cells.reduce((sum, { text }) => sum + text.length, 0);
+    const characters = row.cells.reduce((sum, { text, lines = text }) => sum + lines.length, 0);
     this.#cells += row.cells.length;
     this.#characters += characters;
     checkLimit("cells", this.#cells);
@@ -48,7 +50,8 @@ export function textCell(text: string, row: number): Cell {
     checkLimit("cell_bytes", new TextEncoder().encode(text).length, { row });
   const trimmed = singleSpaced(text);
   const guarded = captures("guarded", trimmed);
-  return { text: guarded.length > 0 ? guarded.join("").trim() : trimmed };
+  if (guarded.length > 0) return { text: guarded.join("").trim() };
+  return trimmed && text.includes("\n") ? { text: trimmed, lines: text } : { text: trimmed };
 }
 
 /** Spreadsheets keep 15 digits, and their sums leave binary residue far below any minor unit. */

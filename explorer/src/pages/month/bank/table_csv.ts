@@ -2,12 +2,14 @@
 import { checkLimit, Refusal } from "./refusal.ts";
 import { type Cell, type Row, type Table, TableBudget, textCell } from "./table.ts";
 
-/** Every line of `text` ends with \n. */
-export function readCsv(text: string, separator: string): Table {
+export const separators = [",", ";", "\t", "|"];
+
+/** Every line of `text` ends with \n. With `hasProse`, a correctly quoted cell may look like several rows. */
+export function readCsv(text: string, separator: string, { hasProse = false } = {}): Table {
   const rows: Row[] = [];
   const budget = new TableBudget();
   try {
-    for (const row of csvRows(text, separator)) budget.append(rows, row);
+    for (const row of csvRows(text, separator, hasProse)) budget.append(rows, row);
   } catch (fault) {
     if (!(fault instanceof Refusal)) throw fault;
     return { sheet: "", rows, fault };
@@ -15,7 +17,7 @@ export function readCsv(text: string, separator: string): Table {
   return { sheet: "", rows };
 }
 
-function* csvRows(text: string, separator: string): Generator<Row> {
+function* csvRows(text: string, separator: string, hasProse: boolean): Generator<Row> {
   const padding = separator === "\t" ? " *" : "[ \\t]*";
   const openingQuote = new RegExp(`${padding}"`, "y");
   const quotedEnd = new RegExp(`""|"${padding}[${separator}\\n]`, "g");
@@ -30,7 +32,8 @@ function* csvRows(text: string, separator: string): Generator<Row> {
     while (found?.[0] === '""') found = end.exec(text);
     const cell = text.slice(from, found?.index);
     // A stray opening quote swallows the following rows, up to the end of the next quoted cell.
-    const laterLines = cell.includes("\n") && cell.includes('"') ? cell.slice(cell.indexOf("\n")) : "";
+    const isSuspect = (hasProse ? cell.replaceAll('""', "") : cell).includes('"');
+    const laterLines = isSuspect && cell.includes("\n") ? cell.slice(cell.indexOf("\n")) : "";
     if (!found || laterLines.split(separator, 3).length > 2) throw new Refusal("quote", { row });
     checkLimit("columns", cells.push(textCell(isQuoted ? cell.replaceAll('""', '"') : cell, row)), { row });
     at = end.lastIndex;

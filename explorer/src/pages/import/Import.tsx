@@ -1,0 +1,81 @@
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { to } from "../../address.ts";
+import { Button, FileButton } from "../../components/Button.tsx";
+import { EmptyState } from "../../components/EmptyState.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
+import { downloadText } from "../../download.ts";
+import { useDrop } from "../../drop.ts";
+import { type Kind, kindLabel, kinds, templateText } from "./definition.ts";
+import { words } from "./words.ts";
+
+const Files = lazy(() => import("./Files.tsx"));
+
+const kindsByRole: Readonly<Record<string, readonly Kind[]>> = {
+  exchange: ["members", "products"],
+  bank: ["deposits"],
+  registrar: ["assets", "products"],
+  regulator: ["catalogue"],
+};
+
+/** "#/import/KIND" */
+function Import({ who, path }: MemberPageProps) {
+  const say = words();
+  const usual = who.kinds.flatMap(
+    (role): readonly Kind[] => kindsByRole[role] ?? ["catalogue", "assets", "products"],
+  );
+  const kind = kinds.find((name) => name === path[0]) ?? usual[0] ?? "catalogue";
+  const [chosen, setChosen] = useState<{ files: readonly File[]; kind: Kind; serial: number }>();
+  const choose = (files: Iterable<File> = []) => {
+    if ([...files].length > 0) setChosen({ files: [...files], kind, serial: (chosen?.serial ?? 0) + 1 });
+  };
+  useDrop(choose);
+  const isOpen = chosen?.kind === kind;
+  const chooser = (
+    <FileButton kind={isOpen ? undefined : "primary"} multiple onFiles={choose}>
+      {say.chooseFile}
+    </FileButton>
+  );
+  const template = (
+    <Button
+      icon={Download}
+      onClick={() => downloadText(`${kind}-template.csv`, "text/csv", templateText(kind))}
+    >
+      {say.template}
+    </Button>
+  );
+  const tabs = kinds
+    .filter((name) => name === kind || usual.includes(name))
+    .map((name) => ({ title: kindLabel(name), href: to("import", name), isCurrent: name === kind }));
+  return (
+    <>
+      <PageHeader
+        title={say.title}
+        actions={
+          <>
+            {template}
+            {isOpen && chooser}
+          </>
+        }
+      >
+        {say.summary}
+      </PageHeader>
+      <Tabs label={say.kinds} tabs={tabs} />
+      {isOpen ? (
+        <Files key={chosen.serial} files={chosen.files} kind={kind} who={who} />
+      ) : (
+        <Section>
+          <EmptyState title={say.drop} action={chooser}>
+            {say.dropHint}
+          </EmptyState>
+        </Section>
+      )}
+    </>
+  );
+}
+
+export default membersOnly(Import);

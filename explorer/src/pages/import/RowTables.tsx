@@ -1,0 +1,96 @@
+// The problems and the status of each row.
+import type { ComponentChildren } from "preact";
+import { type Column, Table } from "../../components/Table.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { loadTranslator } from "../../draft/Refusal.tsx";
+import { language } from "../../language.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { subjectAddress } from "../../ledger/subject_address.ts";
+import { wordFor } from "../../ledger/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import { excerpt } from "../month/bank/refusal.ts";
+import { importWord, type RowProblem } from "./definition.ts";
+import type { PlannedRow } from "./plan.ts";
+import { words } from "./words.ts";
+
+const textColumn = <Row,>(title: string, csv: (row: Row) => string): Column<Row> => ({
+  title,
+  csv,
+  show: (row) => <UserText text={csv(row)} most={600} />,
+});
+const numberColumn = (): Column<{ row: number }> => ({
+  title: words().row,
+  figures: true,
+  show: ({ row }) => row,
+  csv: ({ row }) => String(row),
+});
+
+interface ProblemProps {
+  readonly rows: readonly PlannedRow[];
+  readonly list: "problems" | "fixed";
+  readonly headingOf: (column: string) => string;
+}
+
+export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
+  const say = words();
+  const translate = useLoaded(loadTranslator, [language()]).value;
+  const found = rows.flatMap((row) => row[list].map((problem) => ({ ...problem, row: row.row })));
+  if (found.length === 0) return null;
+  const message = ({ problem, value, detail, fix }: RowProblem) => {
+    if (list === "fixed" && fix) return `${say.applied[fix]} ${excerpt(value)}`;
+    const shown = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
+    const cause = problem === "refused" && translate ? translate(detail) : detail;
+    const text = importWord("problems", problem).replace(/\{value\}|\{detail\}/g, (name) =>
+      name === "{value}" ? shown : cause,
+    );
+    return problem in say.remedies ? `${text} ${wordFor(say.remedies, problem)}` : text;
+  };
+  const columns: Column<(typeof found)[number]>[] = [
+    numberColumn(),
+    textColumn(say.column, ({ column }) => headingOf(column)),
+    textColumn(say.details, message),
+  ];
+  return <Table caption={say[list]} file={`import-${list}`} rows={found} pageSize={10} columns={columns} />;
+}
+
+interface StatusProps {
+  readonly rows: readonly PlannedRow[];
+  readonly statusOf: (row: PlannedRow) => string;
+  readonly actions: ComponentChildren;
+}
+
+export function StatusTable({ rows, statusOf, actions }: StatusProps) {
+  const say = words();
+  const name = ({ label, subject }: PlannedRow) =>
+    subject ? (
+      <a href={subjectAddress(subject)} target="_blank" rel="noopener">
+        <UserText text={label} most={60} />
+      </a>
+    ) : (
+      <UserText text={label} most={60} />
+    );
+  const columns: Column<PlannedRow>[] = [
+    numberColumn(),
+    { title: say.name, show: name, csv: ({ label }) => label },
+    textColumn(say.status, (row) =>
+      importWord("statuses", (statusOf(row) === "waiting" && row.waiting) || statusOf(row)),
+    ),
+    textColumn(say.next, ({ step }) => (step ? importWord("stages", step.stage) : "")),
+    {
+      title: say.party,
+      show: ({ step }) => step && (step.party ? <Organisation oid={step.party} /> : say.anyRegistrar),
+      isMinor: true,
+    },
+  ];
+  return (
+    <Table
+      caption={say.rows}
+      file="import-rows"
+      rows={rows}
+      rowKey={({ row }) => String(row)}
+      pageSize={10}
+      columns={columns}
+      actions={actions}
+    />
+  );
+}

@@ -1,0 +1,125 @@
+// Checks the rows against the ledger, and takes them through the stages that the organisation can sign.
+import { fromBase64Url, toHex } from "circula";
+import { Download } from "lucide-preact";
+import { useState } from "preact/hooks";
+import { count } from "../../amount.ts";
+import type { Who } from "../../api_types.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Figure, Figures } from "../../components/Figure.tsx";
+import { Option } from "../../components/Form.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { downloadText } from "../../download.ts";
+import { words as draftWords } from "../../draft/words.ts";
+import type { Language } from "../../language.ts";
+import { draftStages, isOwn } from "./batches.ts";
+import { importWord, type Kind } from "./definition.ts";
+import { type PlannedRow, planRows } from "./plan.ts";
+import { ProblemTable, StatusTable } from "./RowTables.tsx";
+import { handoverText, type InputRow } from "./rows.ts";
+import { type Check, StageCycle } from "./StageCycle.tsx";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly kind: Kind;
+  readonly who: Who;
+  readonly input: readonly InputRow[];
+  /** Preferred in multilingual values. */
+  readonly language: Language;
+  readonly headingOf: (column: string) => string;
+  readonly onBack: () => void;
+}
+
+const allFixes = ["shorten", "redact"] as const;
+
+export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
+  const say = words();
+  const [chosen, setChosen] = useState({ shorten: false, redact: false, skip: false });
+  const fixes = allFixes.filter((fix) => chosen[fix]);
+  const check = async (job: Check) => {
+    const { rows, times } = await planRows({ kind, language, fixes }, input, job);
+    return {
+      rows,
+      stages: await draftStages(
+        rows.filter((row) => isOwn(row, who)),
+        { ...job, kind, times },
+      ),
+    };
+  };
+  const option = (name: keyof typeof chosen) => (
+    <Option
+      key={name}
+      checked={chosen[name]}
+      onChange={(checked) => setChosen({ ...chosen, [name]: checked })}
+    >
+      {say.options[name]}
+    </Option>
+  );
+  return (
+    <StageCycle check={check} settings={fixes.join()}>
+      {({ rows }, { review, again, handedOver }) => {
+        const statusOf = (row: PlannedRow) => {
+          if (row.problems.length > 0) return "problem";
+          if (!row.step) return row.status;
+          const isHandedOver =
+            handedOver.size > 0 && handedOver.has(toHex(fromBase64Url(row.step.body) ?? new Uint8Array()));
+          return isOwn(row, who) && !isHandedOver ? "ready" : "waiting";
+        };
+        const statuses = rows.map(statusOf);
+        const valid = rows.filter(({ problems }) => problems.length === 0);
+        const hasProblems = valid.length < rows.length;
+        const offered = allFixes.filter(
+          (fix) => chosen[fix] || rows.some(({ problems }) => problems.some((one) => one.fix === fix)),
+        );
+        const handOver = () =>
+          downloadText(`${kind}.jsonl`, "application/jsonl", handoverText(kind, valid, who.oid));
+        return (
+          <>
+            <Figures>
+              {["ready", "waiting", "done", "problem"].map((status) => (
+                <Figure
+                  key={status}
+                  label={importWord("statuses", status)}
+                  value={count(statuses.filter((one) => one === status).length)}
+                />
+              ))}
+            </Figures>
+            <ProblemTable rows={rows} list="problems" headingOf={headingOf} />
+            {(hasProblems || offered.length > 0) && (
+              <Section>
+                {hasProblems && !chosen.skip && <p>{say.correct}</p>}
+                {offered.map(option)}
+                {hasProblems && valid.length > 0 && option("skip")}
+              </Section>
+            )}
+            <ProblemTable rows={rows} list="fixed" headingOf={headingOf} />
+            {(!hasProblems || chosen.skip) && review}
+            {valid.some((row) => row.step && !isOwn(row, who)) && (
+              <Banner
+                tone="pending"
+                title={say.handover}
+                actions={
+                  <Button icon={Download} onClick={handOver}>
+                    {say.handoverFile}
+                  </Button>
+                }
+              >
+                {say.handoverHow}
+              </Banner>
+            )}
+            <StatusTable
+              rows={rows}
+              statusOf={statusOf}
+              actions={
+                <>
+                  <Button onClick={onBack}>{say.editColumns}</Button>
+                  <Button onClick={again}>{draftWords().recheck}</Button>
+                </>
+              }
+            />
+          </>
+        );
+      }}
+    </StageCycle>
+  );
+}

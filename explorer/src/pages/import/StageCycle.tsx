@@ -1,0 +1,163 @@
+// The cycle of an import: check, review a stage, send it, and check again.
+import { type Draft, toHex, writeDraft } from "circula";
+import { Download } from "lucide-preact";
+import type { ComponentChildren } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { count } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Section } from "../../components/Layout.tsx";
+import { Problem } from "../../components/Problem.tsx";
+import { downloadText } from "../../download.ts";
+import { type SigningContext, signingContext } from "../../draft/context.ts";
+import type { Outcome } from "../../draft/outbox.ts";
+import { isAccepted } from "../../draft/prepare.ts";
+import { asAnswer } from "../../draft/problems.ts";
+import { Refusal } from "../../draft/Refusal.tsx";
+import { useSigningKeys } from "../../draft/Review.tsx";
+import type { SigningKey } from "../../draft/signing_keys.ts";
+import { words as draftWords } from "../../draft/words.ts";
+import { useLoaded } from "../../loaded.ts";
+import type { Job } from "./plan.ts";
+import { StageReview } from "./StageReview.tsx";
+import { sendStage } from "./sending.ts";
+import type { Stage } from "./stages.ts";
+import { words } from "./words.ts";
+
+export interface Check extends Job {
+  readonly context: SigningContext;
+  readonly unlocked: readonly SigningKey[];
+}
+
+interface Props<Checked> {
+  readonly check: (job: Check) => Promise<Checked>;
+  /** A change repeats the check. */
+  readonly settings?: string;
+  /** `review` renders the next stage, if there is one. */
+  readonly children: (
+    checked: Checked,
+    controls: { review: ComponentChildren; again: () => void; handedOver: ReadonlySet<string> },
+  ) => ComponentChildren;
+}
+
+const bodiesOf = ({ records }: Draft) => records.map(({ fields }) => toHex(fields.body));
+
+export function StageCycle<Checked extends { stages: readonly Stage[] }>({
+  check,
+  settings,
+  children,
+}: Props<Checked>) {
+  const say = words();
+  const unlocked = useSigningKeys();
+  const confirmed = useRef<Stage>(undefined);
+  const [round, setRound] = useState(0);
+  const [progress, setProgress] = useState<Parameters<Job["progress"]> | "delayed">();
+  const [sent, setSent] = useState(0);
+  const [refusal, setRefusal] = useState<Outcome>();
+  const [unfinished, setUnfinished] = useState<readonly Stage[]>([]);
+  const version = [round, settings, unlocked.length].join();
+
+  const onOutcomes = (outcomes: readonly Outcome[]) => {
+    setSent((before) => before + outcomes.filter(isAccepted).length);
+    setRefusal((before) => before ?? outcomes.find((one) => !isAccepted(one) && one.code !== "E_REPLAY"));
+  };
+  const advance = async (signal: AbortSignal) => {
+    const job: Job = { signal, progress: (...state) => setProgress(state) };
+    const stage = confirmed.current;
+    confirmed.current = undefined;
+    if (stage) {
+      const drafts = await sendStage(stage, unlocked, {
+        ...job,
+        onOutcomes,
+        onDelay: () => setProgress("delayed"),
+      });
+      if (drafts.length > 0) setUnfinished((before) => [...before, { ...stage, drafts }]);
+    }
+    const context = await signingContext(signal);
+    return { checked: await check({ ...job, context, unlocked }), context, version };
+  };
+  const { value, problem } = useLoaded((signal) => asAnswer(advance(signal)), [version]);
+  const again = (stage?: Stage) => {
+    confirmed.current = stage;
+    setProgress(undefined);
+    setRefusal(undefined);
+    setRound(round + 1);
+  };
+
+  const current = value?.version === version ? value : undefined;
+  const handedOver = new Set(unfinished.flatMap(({ drafts }) => drafts.flatMap(bodiesOf)));
+  const next = current?.checked.stages
+    .map((stage) => ({
+      ...stage,
+      drafts: stage.drafts.filter((draft) => bodiesOf(draft).some((body) => !handedOver.has(body))),
+    }))
+    .find(({ drafts }) => drafts.length > 0);
+  const review = current && next && (
+    <StageReview stage={next} context={current.context} onConfirm={() => again(next)} />
+  );
+  const awaited = unfinished.filter(
+    ({ name }) => !current || current.checked.stages.some((stage) => stage.name === name),
+  );
+  return (
+    <>
+      {sent > 0 && <Banner tone="valid" title={say.sent(count(sent))} />}
+      {refusal && <Refusal {...refusal} state={() => undefined} />}
+      {awaited.length > 0 && <DraftFiles stages={awaited} />}
+      {problem && (
+        <>
+          <Problem problem={problem} />
+          <div class="actions">
+            <Button onClick={() => again()}>{draftWords().recheck}</Button>
+          </div>
+        </>
+      )}
+      {current && children(current.checked, { review, again: () => again(), handedOver })}
+      {!current &&
+        !problem &&
+        (progress === "delayed" ? (
+          <Banner tone="pending">{draftWords().retrying}</Banner>
+        ) : (
+          <Progress of={progress} />
+        ))}
+    </>
+  );
+}
+
+function Progress({
+  of: [activity, done, total] = ["checking", 0, 0],
+}: {
+  of: Parameters<Job["progress"]> | undefined;
+}) {
+  const title = words().activities[activity];
+  return (
+    <Section title={title}>
+      <progress aria-label={title} max={total} value={done} />
+      <p role="status">{total > 0 && `${count(done)} / ${count(total)}`}</p>
+    </Section>
+  );
+}
+
+function DraftFiles({ stages }: { stages: readonly Stage[] }) {
+  const files = stages.flatMap(({ name, drafts }) =>
+    drafts.map((draft) => ({
+      draft,
+      file: `${name}-${toHex(draft.records[0]?.id.slice(0, 6) ?? new Uint8Array())}.draft.json`,
+    })),
+  );
+  return (
+    <Section title={words().cosigners}>
+      <p>{words().cosignersHow}</p>
+      <div class="actions">
+        {files.map(({ draft, file }) => (
+          <Button
+            key={file}
+            icon={Download}
+            onClick={() => downloadText(file, "application/json", writeDraft(draft))}
+          >
+            {file}
+          </Button>
+        ))}
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,114 @@
+import { amountText, type LedgerRecord, missingSigners, recordSentence, toHex } from "circula";
+import { count } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { Loading } from "../../components/Loading.tsx";
+import { Table } from "../../components/Table.tsx";
+import type { SigningContext } from "../../draft/context.ts";
+import { useProvenState } from "../../draft/prove_names.ts";
+import { useSigningKeys } from "../../draft/Review.tsx";
+import { bodyOf } from "../../draft/requests.ts";
+import { Records } from "../../draft/review/Records.tsx";
+import { Signers } from "../../draft/review/Signers.tsx";
+import { words as reviewWords } from "../../draft/review/words.ts";
+import { words as draftWords } from "../../draft/words.ts";
+import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
+import { language } from "../../language.ts";
+import { importWord } from "./definition.ts";
+import type { Stage } from "./stages.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly stage: Stage;
+  readonly context: SigningContext;
+  readonly onConfirm: () => void;
+}
+
+const pageSize = 5;
+
+/** One confirmation for all records of a stage. They are shown as decoded from the bytes to be signed. */
+export function StageReview({ stage: { name, drafts }, context, onConfirm }: Props) {
+  const say = words();
+  const { actions, cannotSign, unlock, unlockToSign } = draftWords();
+  const unlocked = useSigningKeys().map(({ key }) => key);
+  const state = useProvenState(drafts.flatMap(({ records }) => records.slice(0, pageSize)));
+  const records = drafts.flatMap((draft) => draft.records);
+  const oids = new Map(drafts.flatMap((draft) => [...draft.oids]));
+  const missing = drafts.flatMap(missingSigners);
+  const awaited = missing.filter((key) => !unlocked.includes(key));
+  const action =
+    awaited.length === 0 ? actions.signAndSubmit : awaited.length < missing.length && actions.sign;
+  const canUnlock = context.canSign && awaited.some((key) => oids.get(key) === context.oid);
+  const totals = depositTotals(records);
+  const [first] = drafts;
+  if (!first || !state) return <Loading />;
+  const signers = (
+    <Signers
+      draft={{ ...first, records, oids }}
+      state={state}
+      missing={missing}
+      unlocked={unlocked}
+      showsDeadline={awaited.length > 0}
+    />
+  );
+  return (
+    <Columns side={signers}>
+      <Table
+        caption={importWord("stages", name)}
+        file={`import-${name}`}
+        rows={records}
+        rowKey={({ id }) => toHex(id)}
+        pageSize={pageSize}
+        columns={[
+          {
+            title: say.record,
+            show: (record) => <OneRecord record={record} />,
+            csv: (record) => recordSentence(record, { language: language() }) ?? "",
+          },
+        ]}
+      />
+      <Section title={say.toSign(count(records.length))}>
+        {totals && <Facts rows={[[reviewWords().total, <strong>{totals}</strong>]]} />}
+        {action ? (
+          <>
+            <p class="quiet">
+              {say.coversAll}
+              <br />
+              {action.effect}
+            </p>
+            <div class="actions confirmation">
+              <Button kind="primary" onClick={onConfirm}>
+                {action.label}
+              </Button>
+            </div>
+          </>
+        ) : (
+          <Banner tone="info" title={context.canSign ? say.noKey : cannotSign}>
+            {context.canSign ? unlockToSign : say.useApp}
+          </Banner>
+        )}
+        {canUnlock && (
+          <Disclosure title={unlock} open={!action}>
+            <UnlockKeys />
+          </Disclosure>
+        )}
+      </Section>
+    </Columns>
+  );
+}
+
+function OneRecord({ record }: { record: LedgerRecord }) {
+  const state = useProvenState([record]);
+  return state ? <Records records={[record]} state={state} /> : <>…</>;
+}
+
+function depositTotals(records: readonly LedgerRecord[]): string {
+  const totals = new Map<string, bigint>();
+  for (const { currency = "", amount_minor = 0 } of records.flatMap(
+    (record) => bodyOf({ record }, "FundsIn") ?? [],
+  ))
+    totals.set(currency, (totals.get(currency) ?? 0n) + BigInt(amount_minor));
+  return Array.from(totals, ([currency, total]) => amountText(total, currency)).join(" + ");
+}

@@ -1,0 +1,49 @@
+// The kinds, columns and messages that `circula import` uses too (sdk/import/README.md).
+import type { Shape } from "circula";
+import definition from "../../../../sdk/import/definition.json";
+import texts from "../../../../sdk/import/words.json";
+import { csvText } from "../../download.ts";
+import { type Language, language } from "../../language.ts";
+
+type Bilingual = Readonly<Record<Language, string>>;
+
+export interface ImportColumn extends Bilingual {
+  readonly name: string;
+  readonly type: string;
+  /** Only new objects require the column. */
+  readonly required?: boolean;
+  readonly default?: string;
+  readonly headings: readonly string[];
+  readonly example: string;
+  readonly example_zh?: string;
+}
+
+export type Kind = keyof typeof definition.kinds;
+export type RowProblem = Shape<"ImportProblem">;
+
+export const { limits, dataset_keys: datasetKeys } = definition;
+export const kinds = Object.keys(definition.kinds) as Kind[];
+export const kindLabel = (kind: Kind) => definition.kinds[kind][language()];
+export const columnsOf = (kind: Kind): readonly ImportColumn[] => definition.kinds[kind].columns;
+export const columnNamed = (kind: Kind, name: string) => columnsOf(kind).find((one) => one.name === name);
+
+/** A newer node can report a name that has no text here. */
+export function importWord(table: keyof typeof texts, name: string): string {
+  const known: Readonly<Record<string, Bilingual>> = texts[table];
+  return known[name]?.[language()] ?? name;
+}
+
+export const rowProblem = (
+  column: string,
+  problem: keyof typeof texts.problems,
+  value = "",
+  detail = "",
+): RowProblem => ({ column, problem, value, detail });
+
+export function templateText(kind: Kind): string {
+  const columns = columnsOf(kind);
+  return csvText([
+    columns.map((column) => column[language()] + (column.required ? "*" : "")),
+    columns.map(({ example, example_zh = example }) => (language() === "zh" ? example_zh : example)),
+  ]);
+}

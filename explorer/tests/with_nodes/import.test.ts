@@ -1,0 +1,265 @@
+// The Import page. `circula import --check` confirms that the ledger contains what the command would have written.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { provePossession, publicKey, toHex } from "circula";
+import type { Browser } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
+import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+
+describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
+  let market: Rehearsal;
+  let browser: Browser;
+  const errors: string[] = [];
+
+  beforeAll(async () => {
+    market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
+    browser = await startBrowser();
+  }, slowMachineMs);
+  afterEach(() => closePages(browser), slowMachineMs);
+  afterAll(async () => {
+    await browser?.close();
+    market?.end();
+    expect(errors).toEqual([]);
+  }, slowMachineMs);
+
+  const pathOf = (name: string) => join(market.directory, name);
+  const run = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
+  const upToDate = (member: string, line: string) =>
+    JSON.parse(run(member, `import ${line} --check --json`)).counts.done;
+  function write(name: string, ...lines: string[]): string {
+    writeFileSync(pathOf(name), lines.join("\r\n"));
+    return name;
+  }
+
+  async function importer(member: string, kind: string, options?: PersonOptions) {
+    const person = await newPerson(browser, market, member, (error) => errors.push(error), options);
+    const { page, press } = person;
+    await person.go(`#/import/${kind}`);
+    const choose = (name: string) => page.getByLabel(/^(Choose file|选择文件)$/).setInputFiles(pathOf(name));
+    return {
+      ...person,
+      choose,
+      sees: (text: string) => page.getByText(text).first().waitFor(),
+      shows: (label: string, rows: string) =>
+        page.locator(".key-figures > div", { hasText: new RegExp(`^${label}${rows}\\s*$`) }).waitFor(),
+      async check(name: string) {
+        await choose(name);
+        await press(/^(Check rows|检查数据)$/);
+      },
+      async sign(stage: string) {
+        await page
+          .locator(".columns", { has: page.getByRole("heading", { name: stage }) })
+          .locator(".confirmation .primary")
+          .press("Enter"); // a click could miss while the summaries load
+      },
+      async download(button: string | RegExp) {
+        const [file] = await Promise.all([page.waitForEvent("download"), press(button)]);
+        await file.saveAs(pathOf(file.suggestedFilename()));
+        return file.suggestedFilename();
+      },
+    };
+  }
+
+  test("a dropped file shows all its problems, and imports with fixes and an assigned column", async () => {
+    const { page, check, press, shows, sign, sees } = await importer("provider", "catalogue");
+    const lines = [
+      "Inventory",
+      "Ours,Name,Summary,Updates",
+      "A,<b>Roads</b>,Ask li@example.com,daily",
+      `B,${"long ".repeat(70)},,`,
+      "C,Ports,,sometimes",
+      "D,Rail,,",
+      "D,Trams,,",
+    ];
+    await sees("drop it on this page");
+    await page.waitForFunction((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "entries.csv"));
+      return !dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+    }, lines.join("\n"));
+    await page.getByLabel("Column for Code").selectOption("1. Ours");
+    expect(await barriers(page)).toEqual([]);
+    await press("Check rows");
+    await sees("looks like an email address");
+    expect(await page.getByRole("table", { name: "Problems" }).locator("tbody tr").allTextContents()).toEqual(
+      [/^3Summary.*Remove it/, /^4Name.*300 bytes/, /^5Updates.*daily/, /^6.*row 7/, /^7.*row 6/].map(
+        (text) => expect.stringMatching(text),
+      ),
+    );
+    await page.getByText("Mask contact details").click();
+    await shows("Ready to sign", "1");
+    await page.getByText("Shorten texts").click();
+    await shows("Ready to sign", "2");
+    expect(await page.locator(".confirmation").count()).toBe(0);
+    await page.getByText("Skip the rows").click();
+    await page.locator(".record-summary", { hasText: "<b>Roads</b>" }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await sign("Enter in the catalogue");
+    await shows("Up to date", "2");
+    expect(
+      upToDate(
+        "provider",
+        `catalogue ${write("a.csv", ...lines.slice(0, 4))} --column code=Ours --fix shorten,redact`,
+      ),
+    ).toBe(2);
+
+    // The corrected file keeps the assigned column.
+    await check(write("entries.csv", ...lines.slice(0, 2), "C,Ports,,daily"));
+    await shows("Ready to sign", "1");
+  });
+
+  test("an interrupted import resumes, and a later one sends only changes", async () => {
+    const rows = Array.from({ length: 1002 }, (_, n) =>
+      JSON.stringify({ code: `N-${n}`, name: `Entry ${n}` }),
+    );
+    const first = await importer("merchant", "catalogue");
+    let envelopes = 0;
+    await first.page.route(/\/v1\/records\?/, (route) =>
+      ++envelopes > 1 ? route.abort() : route.continue(),
+    );
+    await first.check(write("many.jsonl", ...rows));
+    await first.sign("Enter in the catalogue");
+    await first.sees("Records accepted: 1,000");
+    await first.sees("No confirmation yet");
+    await closePages(browser);
+
+    const { check, sign, shows, sees } = await importer("merchant", "catalogue");
+    await check(write("many.jsonl", ...rows.slice(1).reverse(), '{"code":"N-0","name":"Renamed"}'));
+    await sign("Enter in the catalogue");
+    await sign("Submit changes");
+    await shows("Up to date", "1,002");
+    await sees("Records accepted: 3");
+  });
+
+  test("a refusal by the ledger is a problem of its row", async () => {
+    const { page, check, shows } = await importer("provider", "catalogue");
+    await check(
+      write(
+        "refused.csv",
+        "Code,Name,Sharing,Modes,Grade,Personal",
+        "E,Plain",
+        "F,Shared,unconditional,api,1,none",
+      ),
+    );
+    await page.locator("tr", { hasText: /^3The ledger refuses this row/ }).waitFor();
+    await shows("Ready to sign", "1");
+  });
+
+  test("a regulator publishes a department's entries", async () => {
+    run("regulator", "submit attest credential @department --for department --document policy.txt --yes");
+    write(
+      "shared.csv",
+      "目录代码,名称,共享类型,共享方式,数据分级,个人信息",
+      "JT-1,道路,无条件共享,接口,1级,无",
+    );
+    run("department", "import catalogue shared.csv -y");
+    const { page, choose, press, sign, shows } = await importer("regulator", "catalogue", {
+      locale: "zh-CN",
+    });
+    await choose("shared.csv");
+    await page.locator("select[aria-label='“所属机构代码”的默认值']").selectOption(market.oid("department"));
+    await press("检查数据");
+    await sign("发布条目");
+    await shows("已是最新", "1");
+  });
+
+  test("assets and products pass from the provider to the registrar and the exchange", async () => {
+    const provider = await importer("provider", "assets", { app: true });
+    const registrar = await importer("registrar", "assets");
+    const certify = async (rows: string) => {
+      await provider.sign("Apply for registration");
+      await registrar.check(await provider.download("Download rows"));
+      await registrar.sign("Give public notice");
+      await registrar.sign("Issue certificates");
+      await registrar.sees(`Records accepted: ${rows}`);
+    };
+    const template = await provider.download("Download template");
+    run("provider", "import assets own.csv --template");
+    expect(readFileSync(pathOf(template), "utf8").replaceAll('"', "")).toBe(
+      readFileSync(pathOf("own.csv"), "utf8"),
+    );
+    await provider.choose(template);
+    await provider.page.getByLabel("Choose data files").setInputFiles(pathOf(write("roads.csv", "speed")));
+    await provider.sees("Files read: 1");
+    await provider.press("Check rows");
+    await certify("2");
+    expect(upToDate("provider", `assets ${template}`)).toBe(1);
+
+    for (const { go, sees } of [provider, registrar]) {
+      await go("#/import/products");
+      await sees("drop it on this page");
+    }
+    const products = (price: string) =>
+      write(
+        "products.csv",
+        "Title;Price;Description;Source assets;Exchange",
+        ...[`Index;${price}`, "Times;free"].map(
+          (start) => `${start};Speeds;Road sensors;${market.oid("exchange-a")}`,
+        ),
+      );
+    await provider.check(products("1.234,50"));
+    await certify("4");
+    await provider.press("Check again");
+    await provider.sign("Register revenue agreements");
+    await provider.sign("List products");
+    await provider.shows("Waiting", "2");
+    const exchange = await importer("exchange-a", "products");
+    await exchange.choose(await provider.download(/^list-/));
+    await exchange.sees("1,234.50");
+    await exchange.sign("List products");
+    await exchange.sees("These drafts have been submitted");
+
+    await provider.check(products("99"));
+    await provider.sign("Change prices");
+    run("exchange-a", `import sign ${await provider.download(/^price-/)} -y`);
+    expect(upToDate("provider", "products products.csv")).toBe(2);
+  });
+
+  test("a review that another import has overtaken is not sent", async () => {
+    const { check, sign, sees } = await importer("merchant", "assets");
+    const assets = (digest: string) =>
+      write("twice.csv", "Title,Content digest", `Ships,${digest.repeat(32)}`);
+    await check(assets("ab"));
+    await sees("Records to sign: 1");
+    run("merchant", `import assets ${assets("cd")} -y`);
+    await sign("Apply for registration");
+    await sees("Another import has registered");
+  });
+
+  test("an exchange admits members, and refuses a draft that is not an import", async () => {
+    const { check, choose, sign, shows, sees } = await importer("exchange-a", "members");
+    const [oid, seed] = ["91350100M000100Y43", new Uint8Array(32).fill(7)];
+    const key = [publicKey(seed), provePossession(market.chainId, oid, seed)].map(toHex);
+    await check(write("members.csv", "Code,Name,Roles,Key,Proof", `${oid},Example Logistics,buyer,${key}`));
+    await sign("Admit members");
+    await shows("Up to date", "1");
+    run("exchange-a", "draft approval-policy set --rule contract:5000.00:cdo,finance -o other.json");
+    await choose("other.json");
+    await sees("not one stage of an import");
+  });
+
+  test("a bank records deposits, but not those that the node has altered", async () => {
+    const { page, check, press, sign, shows, sees } = await importer("bank", "deposits", {
+      keys: ["officer"],
+    });
+    const rows = ['T-1,"1,000.50"', "T-2,20"].map(
+      (start) => `${start},2026/5/29,${market.oid("buyer")},${market.oid("exchange-a")}`,
+    );
+    await page.route("**/v1/imports/plan", (route) =>
+      route.continue({ postData: route.request().postData()?.replace("20.00", "90.00") ?? "" }),
+    );
+    await check(write("deposits.csv", "流水号,金额（元）,到账日期,会员代码,交易所代码", ...rows));
+    await sees("does not match row 3");
+    await page.unrouteAll();
+    await press("Check again");
+    await sees("1,020.50");
+    await sees("None of the required keys is unlocked");
+    await page.locator(".record-summary").nth(1).waitFor();
+    await submitKeys(page, [pathOf("homes/bank/keys/finance.pem")]);
+    await sign("Record deposits");
+    await shows("Up to date", "2");
+    expect(upToDate("bank", "deposits deposits.csv")).toBe(2);
+  });
+});
