@@ -17,14 +17,17 @@ Result<void> permit_under_licence(Execution& execution, Action action, const Sho
   return permit_on_contract(execution, action, contract, {});
 }
 
-// The seller's task in a funded month, which replaces the task to deliver.
-Task counting_task(const Execution& execution, const proto::MilestoneState& milestone, Task task) {
+// The seller's task in a funded month, which replaces the task to deliver. It appears when the count is possible.
+void add_counting_task(const Execution& execution, const proto::MilestoneState& milestone, Task task,
+                       TaskList& list) {
   const bool is_started = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
+  if (!check_count_time(milestone, is_started, execution.time_s())) return;
   task.action = "start_metering";
-  if (is_started) task.action = "final_count";
-  if (is_started || task.permitted)
-    task.permitted = check_count_time(milestone, is_started, execution.time_s());
-  return task;
+  if (is_started) {
+    task.action = "final_count";
+    task.permitted = {};
+  }
+  list.add(std::move(task));
 }
 
 void add_performance_tasks(Execution& execution, const LiveContract& contract,
@@ -45,8 +48,11 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract,
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING)
     task.action = milestone.rejected() ? "deliver_again" : "finish";
   if (milestone.suspended()) task.action = "resume";
-  if (is_metered(milestone) && !needs_hold) task = counting_task(execution, milestone, std::move(task));
-  if (!milestone.rejected() || execution.time_s() < due_s) list.add(std::move(task));
+  if (is_metered(milestone) && !needs_hold) {
+    add_counting_task(execution, milestone, std::move(task), list);
+  } else if (!milestone.rejected() || execution.time_s() < due_s) {
+    list.add(std::move(task));
+  }
 
   std::vector<std::string> sides{state.seller(), state.buyer()};
   std::erase_if(sides, [&](const auto& side) {

@@ -18,6 +18,7 @@ PAGES = [
     "docs/quick-start.md",
     "docs/zh/quick-start.md",
     "docs/guides/trading.md",
+    "docs/guides/metered-use.md",
     "docs/guides/disputes.md",
     "docs/guides/clearing.md",
     "docs/guides/assessment.md",

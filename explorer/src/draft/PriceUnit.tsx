@@ -15,8 +15,8 @@ async function offerOf(record: LedgerRecord) {
 /** The unit of a listing's price or an order's quantity. The product version defines it, so the summary cannot. */
 export function PriceUnit({ record }: { record: LedgerRecord }) {
   const proof = useLoaded(async () => {
-    const { product, product_version } = (await offerOf(record)) ?? {};
-    return product
+    const { product, product_version, model } = (await offerOf(record)) ?? {};
+    return product && model !== "tiered"
       ? cachedProof(`product/${toHex(parseObjectId(product).id)}/${product_version}`)
       : undefined;
   }, [toHex(record.id)]).value;

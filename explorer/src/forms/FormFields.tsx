@@ -179,7 +179,7 @@ function Single({ input, value, siblings, position, context, onChange, remove }:
       </fieldset>
     );
   }
-  const unit = kind === "ppm" ? "%" : kind === "amount" && context.currency;
+  const unit = kind === "ppm" ? "%" : (kind === "amount" || kind === "unit_price") && context.currency;
   const notes = input.repeated
     ? { label: <span class="visually-hidden">{caption}</span> }
     : {

@@ -3,7 +3,7 @@ import type { Shape } from "circula";
 import { ask, hasCode } from "../api.ts";
 import type { Subject } from "../api_types.ts";
 import { isObjectId, subjectKey } from "../ledger/subject_address.ts";
-import type { InputSet, Values } from "./model.ts";
+import type { Input, InputSet, Values } from "./model.ts";
 import { currentValue, textOf } from "./values.ts";
 
 /** Undefined if the subject does not exist or is not readable. */
@@ -41,9 +41,12 @@ export function statedCurrency({ inputs, by, currency }: InputSet, values: Value
     : currency;
 }
 
+export const needsCurrency = (inputs: readonly Input[]): boolean =>
+  inputs.some(({ kind, members }) => kind === "amount" || kind === "unit_price" || needsCurrency(members));
+
 export async function currencyOf(spec: InputSet, values: Values): Promise<string | undefined> {
   const stated = statedCurrency(spec, values);
   const id = selectedObject(spec, values);
-  if (stated || !id || !spec.inputs.some(({ kind }) => kind === "amount")) return stated;
+  if (stated || !id || !needsCurrency(spec.inputs)) return stated;
   return (await lookUp<{ currency?: string }>(id))?.currency;
 }

@@ -6,6 +6,7 @@ import {
   objectKinds,
   parseObjectId,
   parseTime,
+  parseUnitPrice,
   referenceDigest,
   timeText,
   toHex,
@@ -49,6 +50,8 @@ export function readText(input: Input, text: string, currency: string): Json {
       const example = figure(12_500n * 10n ** BigInt(decimalsOf(currency)), currency);
       return positive(readAmount(text, currency) ?? refuse(say.badAmount(example)));
     }
+    case "unit_price":
+      return attempt(() => parseUnitPrice(plain, currency), say.badAmount("0.0007"));
     case "ppm":
       return readPercent(text) ?? refuse(say.badPercent);
     case "number": {

@@ -2,7 +2,7 @@
 import type { Json, JsonObject } from "circula";
 import { share } from "../amount.ts";
 import { fileDigest } from "../file_digest.ts";
-import { currencyOf } from "./lookup.ts";
+import { currencyOf, needsCurrency } from "./lookup.ts";
 import type { Errors, Input, InputSet, Value, Values } from "./model.ts";
 import { wholePpm } from "./numbers.ts";
 import { InputError, readText, refuse } from "./read_text.ts";
@@ -44,8 +44,7 @@ export async function readValues(
   const parsed = await readGroup(spec.inputs, values, "", context);
   // The fallback serves only to find other errors: an amount is never converted in a guessed currency.
   const object = spec.inputs.find(({ kind }) => kind === "object");
-  if (!currency && object && spec.inputs.some(({ kind }) => kind === "amount"))
-    context.errors[object.path] ??= words().notFound;
+  if (!currency && object && needsCurrency(spec.inputs)) context.errors[object.path] ??= words().notFound;
   return { parsed, errors: context.errors };
 }
 

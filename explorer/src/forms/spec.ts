@@ -7,6 +7,7 @@ import { controlAdapters } from "./kinds/controls.ts";
 import { disputeAdapters } from "./kinds/disputes.ts";
 import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
+import { meteringAdapters } from "./kinds/metering.ts";
 import { moneyAdapters } from "./kinds/money.ts";
 import { securityAdapters } from "./kinds/security.ts";
 import { sharingAdapters } from "./kinds/sharing.ts";
@@ -38,6 +39,7 @@ const adapters = {
   ...sharingAdapters,
   ...tradeAdapters,
   ...disputeAdapters,
+  ...meteringAdapters,
   ...moneyAdapters,
   ...memberAdapters,
   ...controlAdapters,

@@ -84,6 +84,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   inputs: { shares: "weight_ppm" },
   payees: { shares: "share_ppm" },
 
+  up_to_units: { required: false, prominent: true },
   rounding: { default: "largest_remainder", required: false },
   "reject.findings": { required: true },
   "milestones.trigger": { default: "delivery", hidden: true },

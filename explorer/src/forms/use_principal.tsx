@@ -9,7 +9,7 @@ import { words } from "../ledger/controls/words.ts";
 import { nameOf } from "../ledger/names.ts";
 import { useLoaded } from "../loaded.ts";
 
-const delegable = ["order", "contract", "delivery", "acceptance"] as const;
+const delegable = ["order", "contract", "delivery", "acceptance", "usage"] as const;
 /** Further principals appear as their codes. */
 const maxNames = 100;
 

@@ -1,5 +1,5 @@
 // The state of a form: its values as typed, keyed by the path of each input.
-import { isJsonObject, type Json, type JsonObject, plainAmount } from "circula";
+import { isJsonObject, type Json, type JsonObject, plainAmount, unitPriceText } from "circula";
 import { isoMoment } from "../time.ts";
 import type { Errors, Input, Value, Values } from "./model.ts";
 
@@ -67,6 +67,7 @@ export function valuesFromView(inputs: readonly Input[], view: JsonObject, curre
     if (typeof json === "boolean") return json;
     const text = String(json);
     if (input.kind === "choice") return input.choices.includes(text) ? text : "";
+    if (input.kind === "unit_price") return unitPriceText(BigInt(text), currency).replaceAll(/,| .*/g, "");
     if (text === "0" && input.kind !== "text" && input.kind !== "name") return "";
     if (input.kind === "amount") return plainAmount(BigInt(text), currency);
     if (input.kind === "ppm") return String(Number(text) / 10_000);

@@ -16,6 +16,7 @@ import { UserText } from "../components/UserText.tsx";
 import { language } from "../language.ts";
 import { endInstant, moment } from "../time.ts";
 import { CodeLabel } from "./CodeLabel.tsx";
+import { unitPrice } from "./metering/unit_price.ts";
 import { type KnownNames, Named } from "./Named.tsx";
 import { isObjectId } from "./subject_address.ts";
 import { choiceWord, words } from "./words.ts";
@@ -100,6 +101,8 @@ function display(
       return type.name === "DataDigest" && text === "1" ? "SHA-256" : text;
     case "ppm":
       return share(text);
+    case "unit_price":
+      return currency ? unitPrice(text, currency) : words().minorUnits(String(Number(text) / 1e6));
     case "amount":
       return currency ? money(text, currency) : words().minorUnits(text);
     case "time": {

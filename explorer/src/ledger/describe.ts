@@ -29,6 +29,7 @@ type TextField =
   | "status"
   | "currency"
   | "proposed_at_ms"
+  | "model"
   | `${"total" | "amount" | "gross" | "price" | "secured"}_minor`;
 
 export type SubjectFields = { readonly [Name in TextField]?: string } & {
@@ -49,7 +50,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
   attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant catalogue
-  pledged protection royalties`.split(/\s+/);
+  pledged protection royalties tariff`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 
@@ -71,6 +72,7 @@ export async function subjectName(fields: SubjectFields, reader?: string): Promi
 }
 
 export function subjectAmount({
+  model,
   total_minor,
   amount_minor,
   gross_minor,
@@ -78,6 +80,7 @@ export function subjectAmount({
   secured_minor,
   currency,
 }: SubjectFields): string {
+  if (model === "tiered") return "";
   const minor = total_minor ?? amount_minor ?? gross_minor ?? price_minor ?? secured_minor;
   return minor && currency ? money(minor, currency) : "";
 }

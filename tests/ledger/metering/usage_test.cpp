@@ -139,7 +139,7 @@ TEST_F(Metering, compares_the_counts_at_each_boundary) {
 
 TEST_F(Metering, a_new_tariff_applies_only_to_new_orders_and_can_tolerate_nothing) {
   EXPECT_EQ(submit(tariff_change_spec(sale.listing, weather_tariff())), "E_DUPLICATE");
-  EXPECT_EQ(submit(tariff_change_spec(sale.listing, {})), "E_AMOUNT");
+  EXPECT_EQ(submit(tariff_change_spec(sale.listing, tariff_with({{5, 0}}))), "E_AMOUNT");
   proto::Tariff strict = tariff_with({{0, 1'000'000}});
   strict.clear_tolerance_ppm();
   RecordSpec alone = tariff_change_spec(sale.listing, strict);
@@ -191,7 +191,7 @@ TEST_F(Metering, counts_and_tasks_follow_the_month) {
   after_month(-1);
   EXPECT_EQ(submit(count_spec("provider", id, 2, 0)), "E_TOO_SOON");
   EXPECT_EQ(final_count("provider", 60'000), "E_TOO_SOON");
-  EXPECT_EQ(first_task(), "final_count provider blocked");
+  EXPECT_EQ(first_task(), "hold buyer");  // for the second month
 
   after_month();
   EXPECT_EQ(first_task(), "final_count provider");
@@ -228,6 +228,7 @@ TEST_F(Metering, a_freeze_or_an_expired_licence_stops_the_service_but_not_the_bi
   EXPECT_EQ(count("provider", 60'000), "E_FROZEN");
   after_month();
   EXPECT_EQ(count("provider", 60'000), "E_LICENCE_INACTIVE");
+  EXPECT_EQ(first_task(), "final_count provider");
   EXPECT_EQ(final_count("provider", 0), "E_FROZEN");
   EXPECT_EQ(final_count("provider", 60'000), "E_OK");
   EXPECT_EQ(final_count("buyer", 60'000), "E_OK");

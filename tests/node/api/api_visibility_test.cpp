@@ -77,6 +77,7 @@ class ApiVisibility : public testing::ApiServer {
         {"payout_accounts", {member + "@" + chain.oid("exchange") + "/CNY", proof ? kParty : kPartyNotThere}},
         {"payout_bank", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"pins", {hex + "/1", proof ? kEverybody : kNotThere}},
+        {"tariff", {hex + "/1", proof ? kEverybody : kNotThere}},
         {"payout_sums", {member + "/CNY", proof ? kParty : kPartyNotThere}},
         {"clearing", {"CNY", proof ? kEverybody : kNotThere}},
         {"position", {chain.oid("exchange") + "/CNY", proof ? kRegulator : kRegulatorNotThere}},

@@ -72,7 +72,7 @@ export function Control({ input, value, siblings, by, onChange, ...control }: Pr
       : ({ type: "date", max: "9998-12-31" } as const);
     return <input {...control} {...type} value={shown} onInput={update} onKeyUp={update} />;
   }
-  if (kind === "amount" || kind === "ppm" || kind === "number")
+  if (kind === "amount" || kind === "unit_price" || kind === "ppm" || kind === "number")
     return (
       <input {...common} type="text" inputMode={kind === "number" ? "numeric" : "decimal"} maxLength={40} />
     );

@@ -6,6 +6,15 @@ import { lookUp } from "../lookup.ts";
 import { objects } from "../sources.ts";
 import { words } from "../words.ts";
 import { type Adapter, type Adapters, type Completion, computed, sum } from "./completion.ts";
+import {
+  asMonth,
+  budgetInputs,
+  fillMonths,
+  hasTariff,
+  monthlyDefaults,
+  monthlyInputs,
+  tariffInputs,
+} from "./metering.ts";
 
 /** A product has at most one agreement. Others can refer to it for royalties. */
 async function agreementOf(product: string) {
@@ -21,10 +30,11 @@ async function saleTerms(product: string): Promise<object> {
 }
 
 const listing = (prefix: "" | "offer."): Adapter => ({
-  inputs: () => ({ [`${prefix}product`]: { source: objects("product") } }),
+  inputs: () => ({ [`${prefix}product`]: { source: objects("product") }, ...(prefix && tariffInputs()) }),
   prefill: async (id) => (prefix ? { offer: await saleTerms(id) } : saleTerms(id)),
   async complete(body) {
     body.set(`${prefix}model`, Number(body.text(`${prefix}price_minor`)) ? "fixed" : "free");
+    if (body.text("metered")) body.set(`${prefix}model`, "tiered");
     await body.fill(
       `${prefix}product_version`,
       async () => (await body.state<Shape<"ProductState">>(`${prefix}product`)).versions,
@@ -61,10 +71,12 @@ export const tradeAdapters: Adapters = {
   "DetailedListing.list": listing("offer."),
   "listing describe": { prefill: async (id) => ({ details: await lookUp(`listing_details/${id}`) }) },
   "order place": {
-    inputs: () => ({ price_version: computed, total_minor: computed }),
+    inputs: () => ({ price_version: computed, total_minor: computed, ...budgetInputs() }),
+    prefill: async (id) => ({ metered: await hasTariff(id) }),
     async complete(body) {
       const { price_version, price_minor = 0 } = await body.state<Shape<"ListingState">>("listing");
       await body.fill("price_version", () => price_version);
+      if (body.text("budget")) body.set("total_minor", BigInt(body.text("budget")));
       await body.fill("total_minor", () => BigInt(price_minor) * BigInt(body.text("quantity") || 1));
     },
   },
@@ -81,11 +93,14 @@ export const tradeAdapters: Adapters = {
     },
   },
   "contract sign": {
-    inputs: () => ({ total_minor: computed, "licence.exclusivity": computed }),
-    prefill: async (id) => ({
-      milestones: [{ amount_minor: (await lookUp<Shape<"OrderState">>(id))?.total_minor }],
-    }),
+    inputs: () => ({ total_minor: computed, "licence.exclusivity": computed, ...monthlyInputs() }),
+    async prefill(id) {
+      const { listing, total_minor } = (await lookUp<Shape<"OrderState">>(id)) ?? {};
+      if (listing && total_minor !== "0" && (await hasTariff(listing))) return monthlyDefaults();
+      return { metered: false, milestones: [{ amount_minor: total_minor }] };
+    },
     async complete(body) {
+      if (body.text("metered")) await fillMonths(body);
       completeSchedule(body);
       await body.fill(
         "licence.purposes",
@@ -98,7 +113,11 @@ export const tradeAdapters: Adapters = {
   "contract amend": {
     inputs: () => ({ total_minor: computed }),
     prefill: lookUp<object>,
-    complete: completeSchedule,
+    complete(body) {
+      const rows = body.rows("milestones");
+      if (rows.some(({ trigger }) => trigger === "usage")) body.set("milestones", rows.map(asMonth));
+      completeSchedule(body);
+    },
   },
   "delivery complete": {
     async complete(body) {

@@ -12,6 +12,7 @@ import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { quantityText } from "../../ledger/deal/quantity.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { MissingFilings } from "../../ledger/security/MissingFilings.tsx";
 import { listed } from "../../listed.ts";
@@ -26,6 +27,7 @@ import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
 import { NextAction, Progress } from "./Progress.tsx";
 import { DealStatus, dealStatus, ProductName } from "./status.tsx";
+import { Usage } from "./Usage.tsx";
 import { words } from "./words.ts";
 
 /** A purchase order and its contract, under the id of either. */
@@ -49,9 +51,13 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
   const say = words();
   const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
   const status = dealStatus(contract ? { ...contract.fields, milestones } : terms);
-  const subjects = [...(deal.disputes ?? []), contract, order, licence].filter(
-    (subject) => subject !== undefined,
-  );
+  const subjects = [
+    ...(deal.disputes ?? []),
+    contract,
+    order,
+    licence,
+    ...(deal.metering?.subjects ?? []),
+  ].filter((subject) => subject !== undefined);
   const proofs = [
     ...subjects.map((subject) => ({ href: `/v1/proofs/${subject.subject}`, agrees: agreesWith(subject) })),
     ...histories.map((history) => ({
@@ -107,6 +113,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
           />
         ))}
         <Summary deal={deal} />
+        {deal.metering && <Usage of={deal.metering} currency={terms.currency} />}
         {licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />}
         {contract && <Milestones deal={deal} reader={reader} />}
       </Columns>
@@ -115,7 +122,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
 }
 
 function Summary({
-  deal: { order, contract, terms, milestones, tasks, number, unit },
+  deal: { order, contract, terms, milestones, tasks, number, unit, metering },
 }: {
   deal: LoadedDeal;
 }) {
@@ -134,10 +141,13 @@ function Summary({
       <Facts
         rows={[
           [say.orderNumber, number],
-          [say.total, <strong>{money(terms.total_minor, terms.currency)}</strong>],
+          [
+            metering ? meteringWords().budget : say.total,
+            <strong>{money(terms.total_minor, terms.currency)}</strong>,
+          ],
           [say.settled, settled > 0n && money(settled, terms.currency)],
           [say.product, <TitleName id={terms.product} />],
-          [say.quantity, order && quantityText(order.fields.quantity, unit)],
+          [say.quantity, order && !metering && quantityText(order.fields.quantity, unit)],
           [say.purpose, order?.fields.purpose && <CodeLabel list="purposes" code={order.fields.purpose} />],
           [say.seller, sellers && listed(sellers.map(party))],
           [say.buyer, party(terms.buyer)],

@@ -26,6 +26,7 @@ const bySeller = [
   "delivery_started",
   "delivery_suspended",
   "delivered",
+  "counted",
   "delivery_ended",
   "payout_ordered",
 ];

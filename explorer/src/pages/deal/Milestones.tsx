@@ -5,7 +5,8 @@ import { type Column, Table } from "../../components/Table.tsx";
 import { csvHeadings } from "../../csv/headings.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import type { Milestone } from "../../ledger/deal/contract.ts";
-import { isoMoment, lastValid } from "../../time.ts";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
+import { isoMoment, lastValid, month } from "../../time.ts";
 import { words as disputeWords } from "../disputes/words.ts";
 import type { Deal } from "./load.ts";
 import { DealStatus, NextTask } from "./status.tsx";
@@ -19,8 +20,9 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
   const columns: Column<Row>[] = [
     textColumn(say.number, ({ number }) => String(number)),
     {
-      title: say.deliveryDue,
-      show: ({ due_s }) => (due_s === "0" ? "—" : lastValid(due_s)),
+      title: deal.metering ? meteringWords().month : say.deliveryDue,
+      show: ({ due_s }) =>
+        deal.metering ? month(isoMoment(`${due_s}000`).slice(0, 7)) : due_s === "0" ? "—" : lastValid(due_s),
       csv: ({ due_s }) => (due_s === "0" ? "" : isoMoment(Number(due_s) * 1000)),
     },
     {

@@ -10,6 +10,7 @@ import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { relatedTo } from "../../ledger/related.ts";
 import { type Dispute, type DisputeFields, disputesOf } from "../disputes/dispute.tsx";
+import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
 import { type DealTask, dealTasks } from "./tasks.ts";
 
@@ -38,6 +39,7 @@ export interface Deal {
   readonly tasks: readonly DealTask[];
   /** As of ledger time, whereas `contract` is the stored state. */
   readonly milestones: Contract["milestones"];
+  readonly metering: Metering | undefined;
   readonly nowMs: number;
 }
 
@@ -77,6 +79,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     order,
     contract,
     licence,
+    metering: await loadMetering(order?.fields, contract, signal),
     payout,
     histories: histories.filter((history) => history !== undefined),
     isForForum: Boolean(orderId) && !order,

@@ -23,6 +23,7 @@ const stepTypes = {
   2003: "delivered",
   2004: "acknowledged",
   2005: "delivery_ended",
+  2103: "counted",
   2201: "accepted",
   2202: "rejected",
   2203: "deemed",

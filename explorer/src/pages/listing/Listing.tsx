@@ -10,6 +10,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
 import { statusOf } from "../../ledger/assessments/reports.ts";
 import { words as assessmentWords } from "../../ledger/assessments/words.ts";
+import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
@@ -79,7 +80,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
         actions={
           <div class="row">
             <span class="key-value">
-              <Price of={offer} unit={product.unit} />
+              <Price of={offer} unit={product.unit} tariff={page.tariff} />
             </span>
             {canOrder(page) && (
               <Button kind="primary" href={reader ? order : to("sign-in", { next: order })}>
@@ -112,6 +113,7 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
       <AssessmentBadges of={inForce.map(({ fields }) => fields)} />
       <Columns side={[<Seller page={page} />, <Provenance page={page} />]}>
         <Description page={page} />
+        {page.tariff && <TariffTable of={page.tariff} currency={offer.currency} />}
         <Terms page={page} />
         <OtherOffers page={page} />
       </Columns>

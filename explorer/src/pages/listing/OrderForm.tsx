@@ -11,8 +11,12 @@ import { Columns, Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
+import { readAmount } from "../../forms/numbers.ts";
 import { usePrincipal } from "../../forms/use_principal.tsx";
 import { unitName } from "../../ledger/deal/quantity.ts";
+import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
+import { callsWithin } from "../../ledger/metering/tariff.ts";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { codeLabel } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
@@ -35,22 +39,26 @@ function wholeNumber(text: string, max: number): number | undefined {
 }
 
 export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string }) {
-  const { id, offer, product } = page;
+  const { id, offer, product, tariff } = page;
   const [typed, setTyped] = useState({ quantity: "1", days: "30" });
   const [purpose, setPurpose] = useState(offer.purposes[0] ?? "");
+  const [budget, setBudget] = useState("");
   const [showsErrors, setShowsErrors] = useState(false);
   const [place, setPlace] = useState<Shape<"OrderPlace">>();
   const [placed, setPlaced] = useState<Uint8Array>();
   const { onBehalf, picker } = usePrincipal(buyer, "Order");
   const say = words();
   const quantity = wholeNumber(typed.quantity, maxQuantity);
-  const total = BigInt(offer.price_minor) * BigInt(quantity ?? 0);
+  const total = tariff
+    ? (readAmount(budget, offer.currency) ?? 0n)
+    : BigInt(offer.price_minor) * BigInt(quantity ?? 0);
+  const lacksBudget = tariff && total === 0n;
   const purposes = offer.purposes.length > 0 ? offer.purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
 
   const review = () => {
     setShowsErrors(true);
     const days = wholeNumber(typed.days, maxDays);
-    if (!quantity || !days) return;
+    if (!quantity || !days || lacksBudget) return;
     const open_until_s = String(Math.floor(page.nowMs / 1000) + days * 86_400);
     setPlace({
       listing: id,
@@ -75,14 +83,30 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
       />
     </Field>
   );
+  const metering = meteringWords();
+  const covered = tariff && callsWithin(tariff, total);
+  const budgetField = tariff && (
+    <Field
+      label={`${metering.budget} (${offer.currency})`}
+      hint={metering.budgetHint}
+      error={showsErrors && lacksBudget ? metering.badBudget : undefined}
+    >
+      <input
+        inputMode="decimal"
+        maxLength={40}
+        value={budget}
+        onInput={(event) => setBudget(event.currentTarget.value)}
+      />
+    </Field>
+  );
   const side = (
     <Section title={say.next}>
       <ol>
         <li>{say.nextContract}</li>
         {offer.price_minor !== "0" && <li>{say.nextFund}</li>}
-        <li>{say.nextAccept}</li>
+        <li>{tariff ? metering.payment : say.nextAccept}</li>
       </ol>
-      {offer.price_minor !== "0" && !onBehalf && <AvailableFunds buyer={buyer} at={offer} required={total} />}
+      {offer.model !== "free" && !onBehalf && <AvailableFunds buyer={buyer} at={offer} required={total} />}
     </Section>
   );
   return (
@@ -122,21 +146,28 @@ export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string })
                   code ? (codeLabel("purposes", code) ?? code) : say.noPurpose,
                 ])}
               />
-              {numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
+              {budgetField ?? numberField("quantity", say.quantity(unitName(product.unit)), maxQuantity)}
               {numberField("days", say.days, maxDays, say.daysHint)}
               <Facts
                 rows={[
                   [say.seller, listed(page.sellers.map((oid) => <Organisation oid={oid} />))],
                   [say.exchange, <Organisation oid={offer.exchange} />],
-                  [say.price, <Price of={offer} unit={product.unit} />],
+                  [say.price, <Price of={offer} unit={product.unit} tariff={tariff} />],
+                  [
+                    metering.covers,
+                    tariff && total > 0n && (covered === undefined ? metering.unlimited : count(covered)),
+                  ],
                   [
                     say.total,
-                    <output class="key-value">{quantity ? money(total, offer.currency) : "—"}</output>,
+                    <output class="key-value">
+                      {quantity && !lacksBudget ? money(total, offer.currency) : "—"}
+                    </output>,
                   ],
                 ]}
               />
             </Form>
           </Section>
+          {tariff && <TariffTable of={tariff} currency={offer.currency} />}
         </Columns>
       )}
     </>

@@ -3,12 +3,13 @@ import { Facts } from "../../components/Facts.tsx";
 import { FileCheck } from "../../components/FileCheck.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Disclosure, Section } from "../../components/Layout.tsx";
+import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { day, lastValid } from "../../time.ts";
 import type { ProductPage } from "./load.ts";
 import { Purposes } from "./offer.tsx";
 import { words } from "./words.ts";
 
-export function Terms({ page: { id, offer, details } }: { page: ProductPage }) {
+export function Terms({ page: { id, offer, details, tariff } }: { page: ProductPage }) {
   const { digest, salted } = offer.offer ?? {};
   const say = words();
   return (
@@ -16,7 +17,10 @@ export function Terms({ page: { id, offer, details } }: { page: ProductPage }) {
       <Facts
         rows={[
           [say.purposes, <Purposes of={offer.purposes} />],
-          [say.payment, offer.price_minor === "0" ? say.free : say.paymentTerms],
+          [
+            say.payment,
+            tariff ? meteringWords().payment : offer.model === "free" ? say.free : say.paymentTerms,
+          ],
           [say.from, day(Number(offer.from_s) * 1000)],
           [say.until, offer.to_s !== "0" && lastValid(offer.to_s)],
           [say.fullTerms, details.terms_url ? <ExternalLink url={details.terms_url} /> : say.askSeller],

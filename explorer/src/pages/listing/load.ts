@@ -25,10 +25,15 @@ export async function loadListing(id: string, reader: string | undefined, signal
     // A node that is rebuilding its views must still take orders.
     loadAttestations(`product/${offer.product}`, signal).catch(() => undefined),
   ]);
+  const tariff =
+    offer.model === "tiered"
+      ? await read<Shape<"TariffState">>(`tariff/${listing.id}/${offer.price_version}`, signal)
+      : undefined;
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
   return {
     id: listing.id,
     offer,
+    tariff: tariff?.fields.tariff,
     details: details?.fields ?? {},
     registration: product.fields,
     product: version.fields.description ?? {},
@@ -38,14 +43,14 @@ export async function loadListing(id: string, reader: string | undefined, signal
     restriction,
     obstacle: reader ? await obstacleFor(reader, offer, sellers, signal) : undefined,
     nowMs,
-    subjects: [listing, details, product, version, right].filter((subject) => subject !== undefined),
+    subjects: [listing, details, tariff, product, version, right].filter((subject) => subject !== undefined),
   };
 }
 
 /** Anticipates the refusals that no input can fix. The dry run before signing applies the full rules. */
 async function obstacleFor(buyer: string, offer: Offer, sellers: readonly string[], signal: AbortSignal) {
   if (sellers.length === 1 && sellers[0] === buyer) return { reason: "ownProduct" } as const;
-  if (offer.price_minor === "0") return undefined;
+  if (offer.model === "free") return undefined;
   if (offer.exchange === buyer) return { reason: "ownExchange" } as const;
   const { admitted_by: exchange } = (await read<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
   if (!exchange || exchange === offer.exchange) return undefined;

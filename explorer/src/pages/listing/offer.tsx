@@ -2,6 +2,9 @@
 import type { Shape } from "circula";
 import { money } from "../../amount.ts";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
+import { listingPrice } from "../../ledger/listing_price.ts";
+import { type Tariff, tiersOf } from "../../ledger/metering/tariff.ts";
+import { unitPrice } from "../../ledger/metering/unit_price.ts";
 import { wordFor } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { words } from "./words.ts";
@@ -15,8 +18,25 @@ export function statusAt({ status, from_s, to_s }: Offer, nowMs: number): string
   return Number(from_s) * 1000 > nowMs ? "upcoming" : status;
 }
 
-export function Price({ of: offer, unit }: { of: Offer; unit?: Shape<"ProductUnit"> | undefined }) {
+interface PriceProps {
+  readonly of: Offer;
+  readonly unit?: Shape<"ProductUnit"> | undefined;
+  readonly tariff?: Tariff | undefined;
+}
+
+/** For a tariff, shows the highest price of a call. */
+export function Price({ of: offer, unit, tariff }: PriceProps) {
   const say = words();
+  if (offer.model === "tiered") {
+    if (!tariff) return <strong>{listingPrice(offer)}</strong>;
+    const highest = BigInt(Math.max(0, ...tiersOf(tariff).map(({ micros }) => Number(micros))));
+    return (
+      <span>
+        <span class="quiet">{say.upTo}</span> <strong>{unitPrice(highest, offer.currency)}</strong>{" "}
+        <span class="quiet">{say.perUnit.call}</span>
+      </span>
+    );
+  }
   if (offer.price_minor === "0") return <strong>{say.free}</strong>;
   return (
     <span>

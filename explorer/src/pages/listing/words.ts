@@ -7,6 +7,7 @@ export const words = inBothLanguages(
     covers:
       "The proofs cover the listing, its description, the product's registration and its sellers. They do not show that the description is accurate. Linked names, restrictions and other listings are unverified.",
     free: "Free",
+    upTo: "Up to",
     perUnit: {
       unspecified: "per unit",
       call: "per call",
@@ -100,6 +101,7 @@ export const words = inBothLanguages(
     covers:
       "证明涵盖挂牌及其介绍、产品登记信息和卖方，但不表示介绍属实。链接中的名称、交易限制和其他挂牌未经核验。",
     free: "免费",
+    upTo: "最高",
     perUnit: {
       unspecified: "/ 单位",
       call: "/ 次",

@@ -16,7 +16,7 @@ export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
 const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE", "PLEDGE"],
   products: ["PRODUCT", "LISTING"],
-  trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "ACCEPTANCE", "DISPUTE"],
+  trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "USAGE", "ACCEPTANCE", "DISPUTE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
   money: ["FUNDS_IN", "PAYOUT"],
   members: ["ORG", "KEY", "POLICY", "DELEGATE"],
@@ -45,6 +45,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
   3: [
     "Attest",
     "DetailedListing",
+    "Usage",
     "ApprovalPolicy",
     "Delegate",
     "Dispute",

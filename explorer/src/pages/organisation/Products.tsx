@@ -1,6 +1,5 @@
 import type { ComponentChildren } from "preact";
 import { to } from "../../address.ts";
-import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Columns } from "../../components/Layout.tsx";
@@ -9,6 +8,7 @@ import { UserText } from "../../components/UserText.tsx";
 import { csvLabels, exportedAs } from "../../csv/labels.ts";
 import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { loadApplications, type Title } from "../../ledger/holdings.ts";
+import { listingPrice } from "../../ledger/listing_price.ts";
 import { type Listing, loadOffers } from "../../ledger/offers.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
@@ -37,8 +37,8 @@ async function loadRows(oid: string, signal: AbortSignal): Promise<Row[]> {
 
 function price({ listing }: Row): string {
   if (!listing) return "";
-  const { model, price_minor, currency } = listing.fields;
-  return model === "free" ? choiceWord(model) : money(price_minor, currency);
+  const { model } = listing.fields;
+  return model === "free" ? choiceWord(model) : listingPrice(listing.fields);
 }
 
 /** Without products, the profile takes the whole width. */
@@ -85,7 +85,7 @@ export function Products({
                   : [organisationColumn(say.exchange, exchange)]),
                 { title: ledgerWords().status, show: status },
                 exportedAs({ ...textColumn(say.price, price), figures: true }, ({ listing }) =>
-                  listing?.fields.price_minor === "0" ? csvLabels().free : undefined,
+                  listing?.fields.model === "free" ? csvLabels().free : undefined,
                 ),
               ]}
             />

@@ -21,6 +21,7 @@ import { ProofNote } from "../../proof/Proof.tsx";
 import type { ProvenSale, SharedPart } from "../../proof/sale.ts";
 import { stateOf } from "../../proof/use_proof.ts";
 import { words as incomeWords } from "../income/words.ts";
+import { Calls } from "./Calls.tsx";
 import { type LoadedSale, loadSale } from "./load.ts";
 import { PartTable } from "./PartTable.tsx";
 import { words } from "./words.ts";
@@ -111,6 +112,7 @@ function Shown({ of, oid, isOwn, again }: ShownProps) {
         {others.length > 0 && (
           <Disclosure title={say.others(count(others.length))}>{others.map(table)}</Disclosure>
         )}
+        {exchange && <Calls of={sale.settled} />}
       </Columns>
     </>
   );

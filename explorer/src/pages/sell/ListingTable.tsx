@@ -3,6 +3,7 @@ import { to } from "../../address.ts";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
 import { amountColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { listingPrice } from "../../ledger/listing_price.ts";
 import { isLive, type Offer } from "../../ledger/offers.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
@@ -47,11 +48,14 @@ export function ListingTable({ isExchange, ...table }: Props) {
         isExchange
           ? organisationColumn(say.maker, ({ product }) => product.fields.maker)
           : organisationColumn(say.exchange, ({ listing }) => listing.fields.exchange),
-        amountColumn(
-          say.price,
-          ({ listing }) => listing.fields.price_minor,
-          ({ listing }) => listing.fields.currency,
-        ),
+        {
+          ...amountColumn(
+            say.price,
+            ({ listing }) => (listing.fields.model === "tiered" ? undefined : listing.fields.price_minor),
+            ({ listing }) => listing.fields.currency,
+          ),
+          show: ({ listing }) => listingPrice(listing.fields),
+        },
         {
           ...statusColumn(({ listing }) => listing.fields.status),
           show: ({ listing }) => <ListingStatus listing={listing} />,

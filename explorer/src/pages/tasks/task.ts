@@ -41,7 +41,7 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     next,
     title: next.scope?.subject ?? titleOf(subject),
     party: next.scope?.recipient ?? counterparty(subject, reader),
-    amountMinor: priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
+    amountMinor: next.bill_minor ?? priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
     currency: fields.currency ?? "",
   };
 }
@@ -68,6 +68,7 @@ const batchActions = [
   "answer_order",
   "hold",
   "deliver",
+  "start_metering",
   "finish",
   "accept",
   "settle",

@@ -1,9 +1,9 @@
 import type { Shape } from "circula";
 import { to } from "../../address.ts";
-import { money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Table } from "../../components/Table.tsx";
+import { listingPrice } from "../../ledger/listing_price.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { relatedTo } from "../../ledger/related.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
@@ -52,7 +52,7 @@ export function Listings({ listings }: Props) {
               figures: true,
               show: ({ id, fields }) => (
                 <RestrictionMark subject={`listing/${id}`}>
-                  <div>{money(fields.price_minor, fields.currency)}</div>
+                  <div>{listingPrice(fields)}</div>
                   <a href={to("listing", id)}>{say.viewListing}</a>
                 </RestrictionMark>
               ),

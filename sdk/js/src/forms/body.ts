@@ -5,6 +5,7 @@ import { checkOrganisationCode } from "../values/organisation_code.ts";
 import { LedgerError } from "../values/problem.ts";
 import { addressDigest, referenceDigest } from "../values/reference.ts";
 import { parseTime } from "../values/time.ts";
+import { parseUnitPrice } from "../values/unit_price.ts";
 import { isJsonObject, type Json, type JsonObject } from "../wire/json_text.ts";
 import { fromView, toView } from "../wire/view.ts";
 import { fieldsOf } from "./fields.ts";
@@ -70,7 +71,8 @@ function within(path: string, read: () => Json): Json {
 function readValue(field: FormField, value: Json, context: FormContext): Json {
   const { kind } = field;
   if (field.kind === "group" && isJsonObject(value)) return readGroup(fieldsOf(field.type), value, context);
-  if (kind === "amount" && typeof value === "number")
+  const isMoney = kind === "amount" || kind === "unit_price";
+  if (isMoney && typeof value === "number")
     throw new LedgerError("E_USAGE", `${value} is ambiguous; use decimal text, or a bigint of minor units`);
   if (typeof value !== "string") return value;
   if (field.kind === "choice" && !field.choices.includes(value))
@@ -80,9 +82,9 @@ function readValue(field: FormField, value: Json, context: FormContext): Json {
   if (kind === "reference") return toView(DataDigest, referenceDigest(value));
   if (kind === "address") return toView(DataDigest, addressDigest(value));
   if (kind === "time") return parseTime(value) * (field.path.endsWith("_ms") ? 1000n : 1n);
-  if (kind !== "amount") return value;
+  if (!isMoney) return value;
   if (!context.currency) throw new LedgerError("E_USAGE", "the amount requires a currency");
-  return parseAmount(value, context.currency);
+  return (kind === "amount" ? parseAmount : parseUnitPrice)(value, context.currency);
 }
 
 /** Groups sort by their first field, and object ids without their prefix. */

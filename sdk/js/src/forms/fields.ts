@@ -10,7 +10,7 @@ export type Bilingual = Readonly<Record<DocumentLanguage, string>>;
 export type TextKind = "text" | "name" | "organisation" | "currency" | "reference" | "address";
 
 type ValueKind =
-  | { kind: TextKind | "number" | "amount" | "ppm" | "flag" | "hex" }
+  | { kind: TextKind | "number" | "amount" | "unit_price" | "ppm" | "flag" | "hex" }
   | { kind: "time"; exclusive: boolean }
   | { kind: "choice"; choices: readonly string[] }
   | { kind: "object"; objects: readonly ObjectKind[] }
@@ -24,7 +24,7 @@ export type FieldDefinition = Readonly<
 export function fieldsOf(type: MessageType<object>): FieldDefinition[] {
   return type.fields.map((field) => {
     const value = valueKind(type, field);
-    const name = field.name.replace(value.kind === "time" ? /_m?s$/ : /_(minor|ppm)$/, "");
+    const name = field.name.replace(value.kind === "time" ? /_m?s$/ : /_(minor|micros|ppm)$/, "");
     const label = { en: fieldWord("en", name), zh: fieldWord("zh", name) };
     return { ...value, path: field.name, label, repeated: field.repeated ?? false, oneof: field.oneof };
   });
@@ -46,5 +46,6 @@ function valueKind(type: MessageType<object>, field: Field): ValueKind {
   // words.json lists a duration with its unit (latency_ms), and a point in time without it.
   if (time && !wordOr("zh", "fields", name, ""))
     return { kind: "time", exclusive: name.endsWith("_s") && isExclusiveEnd(time) };
+  if (name.endsWith("_micros")) return { kind: "unit_price" };
   return { kind: name.endsWith("_minor") ? "amount" : name.endsWith("ppm") ? "ppm" : "number" };
 }

@@ -153,6 +153,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
     ];
     writeFileSync(file("scores.csv"), dimensions.map((name, at) => `${name},9${at}%\n`).join(""));
     const scores = Object.fromEntries(dimensions.map((name, at) => [`${name}_ppm`, `9${at}0000`]));
+    writeFileSync(file("tariff.csv"), "up_to,price\n50000,0\n,0.00035\n");
     const exchange = { exchange: low };
     return {
       asset: application,
@@ -193,6 +194,12 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
         args: "--price 5.00",
         values: { model: "fixed", price_minor: "5.00" },
         defaults: { product_version: "4" },
+      },
+      "listing tariff": {
+        args: "--tariff tariff.csv",
+        values: {
+          "tariff.tiers": [{ up_to_units: "50000", price_micros: "0" }, { price_micros: "0.00035" }],
+        },
       },
       "order place": { defaults: { price_version: "2", total_minor: "5.00" } },
       contract: wholeBody("contract.json", (amount_minor) => ({

@@ -2,11 +2,12 @@
 
 import { plainAmount, type Shape } from "circula";
 import { to } from "../../../address.ts";
-import { figure, money } from "../../../amount.ts";
+import { figure } from "../../../amount.ts";
 import type { Column } from "../../../components/Table.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { csvHeadings } from "../../../csv/headings.ts";
 import { organisationColumn, titleColumn } from "../../../ledger/columns.tsx";
+import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { nameOf } from "../../../ledger/names.ts";
 import { regionName } from "../../../ledger/places.ts";
@@ -104,10 +105,10 @@ export function offerColumns(only: Only): Columns<Shape<"ListingState">> {
       title: say.price,
       heading: csvHeadings().marketLines.price,
       figures: true,
-      show: ({ id, fields: { price_minor, currency } }) => (
-        <a href={to("listing", id)}>{price_minor === "0" ? say.free : money(price_minor, currency)}</a>
+      show: ({ id, fields }) => (
+        <a href={to("listing", id)}>{fields.model === "free" ? say.free : listingPrice(fields)}</a>
       ),
-      csv: ({ fields: { price_minor, currency } }) => money(price_minor, currency),
+      csv: ({ fields }) => listingPrice(fields),
     },
   ];
 }

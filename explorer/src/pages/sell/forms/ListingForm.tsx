@@ -32,12 +32,13 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
     formSpec(hasDetails ? "DetailedListing.list" : "listing list", { by: seller.oid, fixed }),
     {
       [path("exchange")]: { source: { list: () => sale.exchanges } },
-      free: { kind: "flag", caption: say.free },
+      ...(hasDetails && { "list.metered": {}, "list.tariff.tiers": {}, "list.tariff.tolerance_ppm": {} }),
+      free: { kind: "flag", caption: say.free, when: (values) => !values["list.metered"] },
       [path("price_minor")]: {
         caption: say.price(perUnit),
         hint: say.priceHint,
         required: true,
-        when: ({ free }) => !free,
+        when: ({ free, "list.metered": isMetered }) => !free && !isMetered,
       },
       ...(hasDetails && {
         "list.details.description": { caption: say.description },
@@ -56,6 +57,7 @@ export function ListingForm({ seller, progress: { title, agreement, request }, s
     [path("purposes")]: [""],
     ...valuesFromView(reusable, (earlier ?? {}) as JsonObject, currency),
     free: earlier?.list?.offer?.model === "free",
+    "list.metered": earlier?.list?.offer?.model === "tiered",
   };
   const preview = ({ free, [path("price_minor")]: price }: Values) => (
     <Section title={say.preview}>

@@ -2,7 +2,6 @@
 
 import type { Answer as Response } from "circula";
 import { to } from "../../../address.ts";
-import { money } from "../../../amount.ts";
 import { ask } from "../../../api.ts";
 import type { Subject } from "../../../api_types.ts";
 import { Answer } from "../../../components/Answer.tsx";
@@ -13,6 +12,7 @@ import { Tabs } from "../../../components/Tabs.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { RecordForm } from "../../../forms/RecordForm.tsx";
 import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
+import { listingPrice } from "../../../ledger/listing_price.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isLive, type Listing } from "../../../ledger/offers.ts";
 import { useLoaded } from "../../../loaded.ts";
@@ -51,7 +51,7 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
   return (
     <Answer of={loaded}>
       {({ listing, product, holders, operations }) => {
-        const { exchange, price_minor, currency } = listing.fields;
+        const { exchange, model } = listing.fields;
         const operation = operations.find((one) => one === query.get("tab")) ?? operations[0];
         const signsAlone = who.oid === exchange && (operation === "suspend" || operation === "delist");
         const showList = () =>
@@ -64,7 +64,7 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
               status={<ListingStatus listing={listing} />}
               actions={<Button href={to("listing", id)}>{say.viewPage}</Button>}
             >
-              {money(price_minor, currency)} · <Organisation oid={exchange} />
+              {listingPrice(listing.fields)} · <Organisation oid={exchange} />
             </PageHeader>
             {operation && (
               <>
@@ -81,7 +81,9 @@ export default function ManageListing({ path: [id = ""], query, who }: MemberPag
                   <ComplianceNotice product={product.id} version={listing.fields.product_version} />
                 )}
                 <RecordForm
-                  kind={`listing ${operation}`}
+                  kind={
+                    operation === "price" && model === "tiered" ? "listing tariff" : `listing ${operation}`
+                  }
                   by={who.oid}
                   fixed={{ [`${operation}.listing`]: listing.id }}
                   signers={signsAlone ? [] : majority(holders, who.oid, product)}

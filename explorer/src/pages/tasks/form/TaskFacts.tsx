@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { to } from "../../../address.ts";
-import { money } from "../../../amount.ts";
+import { count, money } from "../../../amount.ts";
 import { Facts } from "../../../components/Facts.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { capitalised } from "../../../language.ts";
@@ -10,13 +10,14 @@ import { CodeLabel } from "../../../ledger/CodeLabel.tsx";
 import { orderNumber } from "../../../ledger/deal/order_number.ts";
 import { quantityText } from "../../../ledger/deal/quantity.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
+import { words as meteringWords } from "../../../ledger/metering/words.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
 import { industryName, regionName } from "../../../ledger/places.ts";
 import { Occasion } from "../../../ledger/security/duty_columns.tsx";
 import { words as securityWords } from "../../../ledger/security/words.ts";
 import { words as ledgerWords, wordFor } from "../../../ledger/words.ts";
 import { listed } from "../../../listed.ts";
-import { moment } from "../../../time.ts";
+import { isoDay, moment, month } from "../../../time.ts";
 import { claimRows } from "../../disputes/DisputeCase.tsx";
 import { words as sellWords } from "../../sell/forms/words.ts";
 import { Deadline, milestoneOf } from "../columns.tsx";
@@ -54,7 +55,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     [common.data, title && <TitleName id={title} />],
     [role ? say[role === "maker" ? "applicant" : role] : common.party, parties],
     [
-      common.amount,
+      item.isMetered ? meteringWords().budget : common.amount,
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
     ],
     [say.account, account],
@@ -77,7 +78,14 @@ function dealRows(item: Item): Row[] {
   const dispute = stateOf(item, "dispute");
   const milestone = milestoneState(item);
   return [
-    [say.quantity, order && quantityText(order.quantity, item.ordered?.unit)],
+    [say.quantity, order && !item.isMetered && quantityText(order.quantity, item.ordered?.unit)],
+    [
+      meteringWords().month,
+      milestone?.trigger === "usage" &&
+        milestone.due_s !== "0" &&
+        month(isoDay(`${milestone.due_s}000`).slice(0, 7)),
+    ],
+    [meteringWords().sellerCount, item.usage && count(item.usage.seller_count?.units ?? 0)],
     [say.purpose, order?.purpose && <CodeLabel list="purposes" code={order.purpose} />],
     [say.region, text(order?.territory && regionName(order.territory))],
     [say.exchange, organisation((payout ?? item.funds)?.exchange)],

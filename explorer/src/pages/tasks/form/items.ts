@@ -4,6 +4,7 @@ import type { Shape } from "circula";
 import { ask } from "../../../api.ts";
 import type { Status } from "../../../api_types.ts";
 import type { Demand } from "../../../draft/signing_keys.ts";
+import { hasTariff } from "../../../forms/kinds/metering.ts";
 import { orderedProduct } from "../../../ledger/deal/quantity.ts";
 import { historyOf } from "../../../ledger/history.ts";
 import { loadTitles } from "../../../ledger/holdings.ts";
@@ -45,6 +46,9 @@ export interface Item extends Task {
   readonly ordered?: Shape<"ProductDescription"> | undefined;
   /** A listing made before rules 3 has none. */
   readonly details?: Shape<"ListingDetails"> | undefined;
+  /** The purchase order has a budget instead of a price. */
+  readonly isMetered?: boolean;
+  readonly usage?: Shape<"UsageState"> | undefined;
   /** The milestone's latest delivery. */
   readonly delivery?: Shape<"DeliveryComplete"> | undefined;
   /** The majority of the right to operate, which a dry run does not name. */
@@ -102,6 +106,7 @@ async function extrasOf(
     ]);
     return {
       ordered,
+      isMetered: order.total_minor !== "0" && (await hasTariff(order.listing)),
       details,
       signers: titles.flatMap((title) => majority(holders, order.seller || by, title)),
     };
@@ -114,6 +119,8 @@ async function extrasOf(
       funds: { account, exchange: contract.exchange, availableMinor: BigInt(state?.balance_minor ?? 0) },
     };
   }
+  if (next.action === "final_count" || next.action === "confirm_count")
+    return { usage: await subjectFields(`usage/${id}/${next.milestone}`, signal) };
   if (next.action === "accept") {
     const history = await historyOf<{ n?: number; complete?: Shape<"DeliveryComplete"> }>(subject, signal);
     const latest = history?.rows.findLast(({ fields }) => fields.complete && fields.n === next.milestone);

@@ -28,8 +28,9 @@ const modeByKind: Partial<Record<Shape<"ProductKind">, Shape<"DeliveryMode">>> =
 const isDownload = (mode: Shape<"DeliveryMode">) => mode === "file" || mode === "report";
 
 /** Uses the listing's delivery methods, or else the usual one for the product, and the acts that they require. */
-function licenceDefaults({ details, ordered }: Item): Values {
-  const modes = details?.modes?.length ? details.modes : [modeByKind[ordered?.kind ?? "dataset"] ?? "file"];
+function licenceDefaults({ details, ordered, isMetered }: Item): Values {
+  const offered = isMetered ? (["api"] as const) : details?.modes;
+  const modes = offered?.length ? offered : [modeByKind[ordered?.kind ?? "dataset"] ?? "file"];
   const acts = [
     modes.some((mode) => isDownload(mode) || mode === "api") && "view",
     !modes.every(isDownload) && "query",
@@ -67,6 +68,8 @@ const signContract: Responder = (item) => {
       each: paths(
         "text",
         "milestones",
+        "first_month",
+        "months",
         "acceptance_days",
         "licence.acts",
         ...(order?.purpose ? [] : ["licence.purposes"]),
@@ -121,6 +124,15 @@ const finishDelivery: Responder = (item) => {
   const isFixed = (mode === "file" || mode === "api") && item.next.action !== "deliver_again";
   return isFixed ? responses.slice(0, 1) : responses;
 };
+
+const countOf = ({ id, next }: Item) => ({ "count.contract": id, "count.milestone": String(next.milestone) });
+
+const finalCount = (item: Item, name: "finalCount" | "confirmCount"): TaskResponse => ({
+  name,
+  kind: "usage count",
+  fixed: { ...countOf(item), "count.final": true },
+  each: ["count.units", "count.log"],
+});
 
 const settlement = (item: Item): TaskResponse => ({
   name: "settle",
@@ -203,6 +215,11 @@ const responders: Readonly<Record<string, Responder>> = {
   resume: startDelivery,
   finish: finishDelivery,
   deliver_again: finishDelivery,
+  start_metering: (item) => [
+    { name: "startMetering", kind: "usage count", fixed: { ...countOf(item), "count.units": "0" } },
+  ],
+  final_count: (item) => [finalCount(item, "finalCount")],
+  confirm_count: (item) => [finalCount(item, "confirmCount")],
   end: ({ id }) => [{ name: "end", kind: "contract terminate", fixed: { "terminate.contract": id } }],
   accept: (item) =>
     (["accept", "reject"] as const).map((name) => ({

@@ -139,6 +139,9 @@ export const words = inBothLanguages(
       export: "Export filing",
       erasure: "Erasure report",
       acceptOrder: "Accept the order",
+      startMetering: "Start metering",
+      finalCount: "Final count",
+      confirmCount: "Your own count",
       rejectOrder: "Reject the order",
       sign: "Contract terms",
       hold: "Fund the contract",
@@ -171,6 +174,11 @@ export const words = inBothLanguages(
         "A request for unconditionally shared data can be refused only if it can no longer be granted.",
       askShare: "You can ask only once. The time limit restarts when the documents arrive.",
       providedShare: "Provide the data on the sharing platform first.",
+      startMetering:
+        "Do this before you serve the month's first call. The buyer can then no longer release the held funds.",
+      finalCount: "This count sets the bill and cannot be changed. The buyer then checks it.",
+      confirmCount:
+        "If your count is lower but within the tariff's tolerance, you pay for your count. If it is lower still and costs less, a dispute opens.",
       enforcePledge:
         "The purchaser, the registrar and the holder must also sign. With a court order, name a regulator under More options to sign instead of the holder.",
       releaseEarly:
@@ -326,6 +334,9 @@ export const words = inBothLanguages(
       export: "出境备案",
       erasure: "删除报告",
       acceptOrder: "接受订单",
+      startMetering: "开始计量",
+      finalCount: "最终调用量",
+      confirmCount: "己方调用量",
       rejectOrder: "拒绝订单",
       sign: "合同条款",
       hold: "预留合同款项",
@@ -357,6 +368,9 @@ export const words = inBothLanguages(
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",
       providedShare: "请先通过共享平台提供数据。",
+      startMetering: "请在提供当月首次调用前完成。此后买方不能再释放预留款项。",
+      finalCount: "账单以此调用量为准，上报后不可更改。随后由买方核对。",
+      confirmCount: "您的计量较低但在资费容差之内的，按您的计量计费；超出容差且费用更低的，将自动发起争议。",
       enforcePledge:
         "受让方、登记机构和出质人须共同签署。持有法院文书的，可在“更多选项”中指定监管机构代替出质人签署。",
       releaseEarly: "产权到期后质权将无法实现，请督促出质人续期。仅在债务已清偿或另有担保时解除质押。",

@@ -1,0 +1,47 @@
+import { count, share } from "../../amount.ts";
+import { type Column, Table } from "../../components/Table.tsx";
+import { type Tariff, type Tier, tiersOf } from "./tariff.ts";
+import { unitPrice } from "./unit_price.ts";
+import { words } from "./words.ts";
+
+interface Props {
+  readonly of: Tariff;
+  readonly currency: string;
+  /** A month's calls, to break down by tier. */
+  readonly calls?: bigint;
+}
+
+export function TariffTable({ of: tariff, currency, calls }: Props) {
+  const say = words();
+  const tiers = tiersOf(tariff);
+  const limit = tiers.at(-1)?.upTo;
+  const columns: Column<Tier>[] = [
+    {
+      title: say.callsPerMonth,
+      show: ({ after, upTo }) =>
+        upTo ? `${count(after + 1n)}–${count(upTo)}` : say.andMore(count(after + 1n)),
+    },
+    {
+      title: say.pricePerCall,
+      figures: true,
+      show: ({ micros }) => (micros ? unitPrice(micros, currency) : say.free),
+    },
+  ];
+  if (calls !== undefined) {
+    const beyond = (end: bigint) => (calls > end ? calls - end : 0n);
+    const within = ({ after, upTo = calls }: Tier) => beyond(after) - beyond(upTo);
+    columns.push(
+      { title: say.calls, figures: true, show: (tier) => count(within(tier)) },
+      { title: say.cost, figures: true, show: (tier) => unitPrice(within(tier) * tier.micros, currency) },
+    );
+  }
+  return (
+    <>
+      <Table caption={say.tariff} columns={columns} rows={tiers} />
+      <p class="quiet">
+        {say.tariffNote(share(tariff.tolerance_ppm ?? 0))}
+        {limit !== undefined && say.limit(count(limit))}
+      </p>
+    </>
+  );
+}
