@@ -76,15 +76,15 @@ std::span<const Command> all_commands() {
   static const std::vector<Command> all = [] {
     std::vector<Command> rows;
     for (const auto& group :
-         {up_commands(),           demo_commands(),         node_query_commands(), voter_commands(),
-          decide_commands(),       record_commands(),       query_commands(),      title_commands(),
-          tax_commands(),          asset_report_commands(), operation_commands(),  sharing_report_commands(),
-          draft_commands(),        sign_commands(),         approval_commands(),   usage_commands(),
-          settle_bills_commands(), import_commands(),       verify_commands(),     audit_commands(),
-          dcat_commands(),         reconcile_commands(),    policy_commands(),     digest_commands(),
-          org_commands(),          genesis_commands(),      key_commands(),        node_commands(),
-          invite_commands(),       rules_commands(),        backup_commands(),     recover_commands(),
-          bench_commands(),        context_commands(),      about_commands()}) {
+         {up_commands(),       demo_commands(),         node_query_commands(), voter_commands(),
+          decide_commands(),   record_commands(),       query_commands(),      title_commands(),
+          tax_commands(),      asset_report_commands(), operation_commands(),  sharing_report_commands(),
+          draft_commands(),    sign_commands(),         approval_commands(),   usage_commands(),
+          bill_run_commands(), import_commands(),       verify_commands(),     audit_commands(),
+          dcat_commands(),     reconcile_commands(),    policy_commands(),     digest_commands(),
+          org_commands(),      genesis_commands(),      key_commands(),        node_commands(),
+          invite_commands(),   rules_commands(),        backup_commands(),     recover_commands(),
+          bench_commands(),    context_commands(),      about_commands()}) {
       rows.insert(rows.end(), group.begin(), group.end());
     }
     return rows;

@@ -100,7 +100,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> sign_commands();
 [[nodiscard]] std::span<const Command> approval_commands();
 [[nodiscard]] std::span<const Command> usage_commands();
-[[nodiscard]] std::span<const Command> settle_bills_commands();
+[[nodiscard]] std::span<const Command> bill_run_commands();
 [[nodiscard]] std::span<const Command> up_commands();
 [[nodiscard]] std::span<const Command> demo_commands();
 [[nodiscard]] std::span<const Command> verify_commands();

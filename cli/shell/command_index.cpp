@@ -52,7 +52,7 @@ std::span<const HelpTopic> help_topics() {
       {"Try Circula", {"demo", "up", "page"}, {"down", "clock"}},
       {"Register and trade data",
        {"submit", "draft", "sign"},
-       {"import", "approval", "tasks", "digest", "revenue", "usage", "settle-bills"}},
+       {"import", "approval", "tasks", "digest", "revenue", "usage", "bill-run"}},
       {"Read the ledger",
        {"find", "title", "statement"},
        {"show", "history", "market", "overdue", "report", "tax-report"}},

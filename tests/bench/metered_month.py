@@ -79,7 +79,7 @@ def main(count):
         for who, command in (
             ("provider", "usage access.log --final"),
             ("buyer", "usage access.log --final"),
-            ("exchange-a", f"settle-bills --invoices {market.file('invoices').name}"),
+            ("exchange-a", f"bill-run --invoices {market.file('invoices').name}"),
         ):
             began = time.monotonic()
             rows = market.run(who, *command.split())["contracts"]

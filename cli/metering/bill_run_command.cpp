@@ -1,4 +1,4 @@
-// `circula settle-bills`: an exchange settles all accepted bills of a month's metered contracts.
+// `circula bill-run`: an exchange settles all accepted bills of a month's metered contracts.
 #include <fmt/core.h>
 #include <boost/json.hpp>
 #include <filesystem>
@@ -80,7 +80,7 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto subjects,
               client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + home.settings.oid, "subjects"));
   ContractBatch batch{{kSettleBillRecord, 1, {}, {"finance"}},
-                      "settle-bills",
+                      "bill-run",
                       tr("Accepted bills for {} that you can settle:\n", ledger::month_key(month.from)),
                       {{"month", ledger::month_key(month.from)}},
                       tr("Settle these bills?")};
@@ -93,7 +93,7 @@ Result<int> settle_bills(Shell& shell, const Arguments& arguments) {
   return run_contract_batch(names, arguments, std::move(batch));
 }
 
-constexpr Option kSettleBillsOptions[] = {
+constexpr Option kBillRunOptions[] = {
     {"--invoices", "PATH", "Use this directory of invoices named by contract id, or one file for all bills",
      Take::kValue, true},
     {"--month", "MONTH", "Settle this month: 2026-03, this or last (default: last)"},
@@ -101,8 +101,8 @@ constexpr Option kSettleBillsOptions[] = {
     kBatchKey,
     kBatchSigner,
 };
-const Command kSettleBillsCommands[] = {
-    {"settle-bills", "Settle a month's accepted bills for metered use", kSettleBillsOptions, &settle_bills,
+const Command kBillRunCommands[] = {
+    {"bill-run", "Settle a month's accepted bills for metered use", kBillRunOptions, &settle_bills,
      "--month 2026-03 --invoices invoices",
      "Exits with 4 if a contract was refused. The others are submitted, and it is safe to run the command "
      "again."},
@@ -110,6 +110,6 @@ const Command kSettleBillsCommands[] = {
 
 }  // namespace
 
-std::span<const Command> settle_bills_commands() { return kSettleBillsCommands; }
+std::span<const Command> bill_run_commands() { return kBillRunCommands; }
 
 }  // namespace circula::cli
