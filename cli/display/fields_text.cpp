@@ -17,7 +17,9 @@ std::string field_label(std::string_view field) {
   std::string label = term_text(field, "fields");
   if (label != field) return label;
   const std::string_view stem = field.substr(0, field.rfind('_'));
-  if (field.ends_with("_minor")) return tr("{} (minor units)", term_text(stem, "fields"));
+  // Not term_text(), for which "position" is a record's place in its envelope.
+  if (field.ends_with("_minor"))
+    return tr("{} (minor units)", word_or(Language::kChinese, "fields", stem, code_text(stem)));
   return field.ends_with("_s") || field.ends_with("_ms") ? term_text(stem, "fields") : label;
 }
 

@@ -295,19 +295,19 @@ class Market:
         join = ["draft", "clearing", "join", "--limit", "500.00"]
         for number, (parties, words) in enumerate([
                 (["exchange-a"], ["decide", "admit", home[1] / "member.json"]),
-                (["exchange-a", "harbour", "bank"], ["decide", "bank", oid, "CNY", "bank"]),
+                (["exchange-a", "bank"], ["decide", "bank", oid, "CNY", "bank"]),
                 (["harbour", "bank"], join), (["exchange-a", "bank"], join)]):
             draft = self.directory / f"clearing-{number}.json"
             self.run("", *words, "-o", draft, "--home", self.net / "homes" / parties[0])
             for party in parties:
                 self.run("", "sign", draft, "--yes", "--home", self.net / "homes" / party)
-            self.submit("exchange-a", draft)
+            self.run("", "submit", draft, "--home", self.net / "homes" / parties[0])
         self.submit("buyer", "clearing", "move", "--from", "@exchange-a", "--to", oid, "--amount", "5.00")
         journal = self.directory / "moved.journal"
         self.text("buyer", "statement", "--account", "--exchange", "@exchange-a", "-o", journal)
         assert "assets:moves between exchanges  5.00 CNY" in journal.read_text()
         self.submit("bank", "clearing", "paid", self.submit("exchange-a", "clearing", "cut"), "--reference", "C-1")
-        venues = self.run("regulator", "market")["venues"]
+        venues = self.run("auditor", "market")["venues"]
         assert venues[f"{oid}/CNY"]["clearing_minor"] == "-500", venues
         assert all(venue["bank_minor"] == venue["claimed_minor"] for venue in venues.values()), venues
 

@@ -29,6 +29,10 @@ export const traits: Readonly<Record<string, Traits>> = {
   ...each("payee party guarantor overflow advance.to seller buyer successor parent", organisation()),
   ...each("exchange guaranteed_at", organisation("exchange")),
   ...each("before before_ms", { hidden: true, required: false }),
+  ...each("move.from move.to paid.from paid.to received.from received.to", {
+    ...organisation("exchange"),
+    prominent: true,
+  }),
   "bank.after": organisation("bank"),
   // Title parameters are not stored until their first change, so their current value may have to be entered.
   "parameter.before": { required: false },

@@ -74,6 +74,7 @@ export const words = inBothLanguages(
       approval_rules: "These rules replace the whole policy. Each requires at least one key.",
       min_amount_minor:
         "For deals, payouts, pledges and mandates. Any amount in another currency also counts.",
+      "join.limit_minor": "The most that other exchanges may owe yours. Your settlement bank must also sign.",
       total_limit_minor: "Cancelled orders still count towards this limit.",
       "grant.products": "Leave empty to allow any product.",
       acceptance_days: "A delivery is deemed accepted after this period (1 to 90 days).",
@@ -182,6 +183,7 @@ export const words = inBothLanguages(
     hints: {
       approval_rules: "这些规则将替换整个策略。每条规则须至少要求一个密钥。",
       min_amount_minor: "适用于交易、出金、质押和授权委托。其他币种的金额一律视为达到门槛。",
+      "join.limit_minor": "其他交易机构对本机构的欠款上限。须由结算银行共同签署。",
       total_limit_minor: "已取消的订单仍占用该额度。",
       "grant.products": "留空表示不限产品。",
       acceptance_days: "期满未提出异议即视为验收（1 至 90 天）。",

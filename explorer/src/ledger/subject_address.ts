@@ -10,6 +10,7 @@ const customPages = new Map([
   ["contract", "deal"],
   ["dispute", "deal"],
   ["event", "sale"],
+  ["cycle", "cycle"],
   ["approval", "inbox"],
   ["reg_order", "regulatory-orders"],
   ["pledge", "pledge"],

@@ -40,6 +40,7 @@ export function Movements({ of }: { of: Statement }) {
 function Source({ of: { cause, reference, counter, party }, oid }: { of: Movement; oid: string }) {
   const { view } = words();
   const [kind, id = ""] = counter.split("/");
+  if (kind === "cycle") return <a href={to("cycle", idText(kind, id))}>{view.cycle}</a>;
   const sale = cause === "settle" ? reference : kind === "event" ? id : undefined;
   if (sale) return <a href={to("sale", idText("event", sale), { org: oid })}>{view.sale}</a>;
   if (kind === "hold") return <a href={to("deal", idText("contract", id))}>{view.contract}</a>;

@@ -8,6 +8,8 @@ import type { Movement } from "./load.ts";
 const englishCauses = {
   funds_in: "deposit",
   deposit_corrected: "deposit corrected",
+  move: "move between exchanges",
+  clearing: "clearing payment",
   settle: "sale",
   refund: "refund",
   period_close: "guarantee",
@@ -26,6 +28,8 @@ const englishCauses = {
 const kinds: Readonly<Record<string, readonly [string, ObjectKind?]>> = {
   funds_in: ["deposits"],
   deposit_corrected: ["deposits"],
+  move: ["moves between exchanges"],
+  clearing: ["clearing payments", "cycle"],
   hold: ["reserved for contracts", "contract"],
   hold_voided: ["reservations released", "contract"],
   hold_expired: ["reservations expired", "contract"],

@@ -28,7 +28,7 @@ export interface Movement {
   readonly reference: string;
   /** The subject on the other side. */
   readonly counter: string;
-  /** The owner of that subject if it is an account, or empty. */
+  /** The owner of that subject if it is an account or a position, or empty. */
   readonly party: string;
   readonly amountMinor: bigint;
   readonly balanceMinor: bigint;
@@ -72,6 +72,9 @@ export async function readStatement(
   };
 }
 
+/** Clearing has no cause on the ledger, so its lines are recognised by their counter subjects. */
+const clearingCauses: Readonly<Record<string, string>> = { position: "move", cycle: "clearing" };
+
 export function movementsOf(
   { index, time_ms, fields }: HistoryRow<Posted>,
   kind: AccountId["kind"],
@@ -94,10 +97,10 @@ export function movementsOf(
     return {
       entry: BigInt(index),
       timeMs: time_ms,
-      cause: isCorrection ? "deposit_corrected" : cause,
+      cause: isCorrection ? "deposit_corrected" : (clearingCauses[counter.split("/")[0] ?? ""] ?? cause),
       reference,
       counter,
-      party: counter.startsWith("account/") ? (counter.split(/[/@]/)[2] ?? "") : "",
+      party: /^(?:account\/[^/]*|position)\/([^@/]*)/.exec(counter)?.[1] ?? "",
       amountMinor,
       balanceMinor,
     };

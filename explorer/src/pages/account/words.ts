@@ -26,6 +26,7 @@ export const words = inBothLanguages(
     view: {
       waiver: "View waiver",
       seizure: "View seizure",
+      cycle: "View cycle",
       sale: "View sale",
       contract: "View contract",
       payout: "View payout",
@@ -34,6 +35,8 @@ export const words = inBothLanguages(
     causes: {
       funds_in: "Deposit",
       deposit_corrected: "Deposit correction",
+      move: "Move between exchanges",
+      clearing: "Clearing payment",
       settle: "Settlement",
       refund: "Refund",
       period_close: "Guarantee",
@@ -72,6 +75,7 @@ export const words = inBothLanguages(
     view: {
       waiver: "查看债务免除",
       seizure: "查看强制划转",
+      cycle: "查看清算批次",
       sale: "查看交易",
       contract: "查看合同",
       payout: "查看出金",
@@ -80,6 +84,8 @@ export const words = inBothLanguages(
     causes: {
       funds_in: "入金",
       deposit_corrected: "入金更正",
+      move: "跨机构划转",
+      clearing: "清算款",
       settle: "交易结算",
       refund: "退款",
       period_close: "保底",

@@ -9,6 +9,7 @@ import { organisationColumn, textColumn } from "../../ledger/columns.tsx";
 import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ownAccounts } from "./load.ts";
+import { MoveFunds } from "./MoveFunds.tsx";
 import { words } from "./words.ts";
 
 type Bank = Subject<Shape<"BankState">>;
@@ -32,14 +33,16 @@ async function loadBanks(oid: string, wanted: string, signal: AbortSignal): Prom
 /** Only a settlement bank can record a deposit, so members get instructions instead of a form. */
 export function AddFunds({ oid, query }: { oid: string; query: URLSearchParams }) {
   const say = words();
-  const wanted = `${query.get("exchange")}/${query.get("currency")}`;
+  const at = { exchange: query.get("exchange") ?? "", currency: query.get("currency") ?? "" };
+  const wanted = `${at.exchange}/${at.currency}`;
   const banks = useLoaded((signal) => loadBanks(oid, wanted, signal), [wanted]);
   const minor = query.get("minor") ?? "";
   const hasAmount = /^[1-9]\d{0,18}$/.test(minor) && banks.value?.[0]?.id === wanted;
   return (
     <>
+      {hasAmount && <MoveFunds oid={oid} at={at} missing={BigInt(minor)} />}
       <Section title={say.byTransfer}>
-        {hasAmount && <p class="key-value">{say.toTransfer(money(minor, query.get("currency") ?? ""))}</p>}
+        {hasAmount && <p class="key-value">{say.toTransfer(money(minor, at.currency))}</p>}
         <ol>
           <li>{say.steps.ask}</li>
           <li>{say.steps.transfer(oid)}</li>

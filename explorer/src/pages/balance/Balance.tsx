@@ -1,4 +1,4 @@
-import { ArrowDownToLine, ArrowUpFromLine } from "lucide-preact";
+import { ArrowDownToLine, ArrowLeftRight, ArrowUpFromLine } from "lucide-preact";
 import { to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
@@ -7,6 +7,7 @@ import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { supportsClearing } from "../../ledger/clearing.ts";
 import { useLoaded } from "../../loaded.ts";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { agreesWith } from "../../proof/same.ts";
@@ -29,6 +30,7 @@ function Balance({ oid }: { oid: string }) {
   const say = words();
   const loaded = useLoaded((signal) => loadFunds(oid, signal), []);
   const { accounts = [], funds = [] } = loaded.value ?? {};
+  const canMove = useLoaded(supportsClearing, []).value && funds.some((row) => row.avail > 0n);
   const proofs = accounts.map((one) => ({ href: `/v1/proofs/${one.subject}`, agrees: agreesWith(one) }));
   const claim = funds.find((row) => row.due > 0n);
   const actions = [
@@ -45,6 +47,11 @@ function Balance({ oid }: { oid: string }) {
     <Button icon={ArrowDownToLine} href={to("balance", { add: "1" })}>
       {say.addFunds}
     </Button>,
+    canMove && (
+      <Button icon={ArrowLeftRight} href={to("new", "clearing move")}>
+        {say.moveFunds}
+      </Button>
+    ),
     funds.some((row) => row.avail > 0n) && (
       <Button kind="primary" icon={ArrowUpFromLine} href={to("payout")}>
         {say.requestPayout}

@@ -2,6 +2,7 @@ import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
+import { clearingPartners } from "../../ledger/clearing.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { ifFound } from "../../ledger/subject_fields.ts";
@@ -54,6 +55,7 @@ async function obstacleFor(buyer: string, offer: Offer, sellers: readonly string
   if (offer.exchange === buyer) return { reason: "ownExchange" } as const;
   const { admitted_by: exchange } = (await read<Shape<"OrgState">>(`org/${buyer}`, signal)).fields;
   if (!exchange || exchange === offer.exchange) return undefined;
+  if ((await clearingPartners(offer.exchange, offer.currency, signal)).includes(exchange)) return undefined;
   const config = await ifFound(read<Shape<"Successors">>("config/successors", signal));
   // An exchange that has exited passes its members on, so the dry run decides for them.
   const hasSuccessor = config?.fields.successors?.some(

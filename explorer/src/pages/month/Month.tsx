@@ -4,6 +4,7 @@ import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figures } from "../../components/Figure.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -21,7 +22,9 @@ import { Reconciliation } from "./Reconciliation.tsx";
 import { UnsettledTable } from "./UnsettledTable.tsx";
 import { words } from "./words.ts";
 
-const views = ["bank", "open", "funds"] as const;
+const MonthCycles = lazy(() => import("./MonthCycles.tsx"));
+
+const allViews = ["bank", "open", "funds", "clearing"] as const;
 
 /** "#/month/2026-05": an exchange's position at the month's end, and its reconciliation with the bank. */
 export default exchangesOnly(({ who, path, query }) => {
@@ -34,8 +37,9 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
   const say = words();
   const { month, currency, nowMs } = books;
   const part = query.get("part");
+  const views = allViews.filter((name) => name !== "clearing" || books.parts.clearing !== undefined);
   const tab =
-    views.find((name) => name === query.get("tab")) ??
+    views.find((name) => name === (query.get("tab") ?? part)) ??
     (part === "transit" ? "open" : part ? "funds" : "bank");
   const panel = (name: typeof tab) => (name === tab ? "stack" : "stack print-only");
   const address = (other: string, changes = {}) => to("month", other, { currency, tab, ...changes });
@@ -76,6 +80,11 @@ function MonthEnd({ books, query }: { books: Books; query: URLSearchParams }) {
         <Parts books={books} />
         {books.isWhole && isOpened(part) && <PartLines key={part} books={books} part={part} />}
       </div>
+      {views.includes("clearing") && (
+        <div class={panel("clearing")}>
+          <MonthCycles books={books} />
+        </div>
+      )}
     </>
   );
 }

@@ -8,7 +8,7 @@ import { amountColumn, linkedColumn, textColumn } from "../../ledger/columns.tsx
 import type { Books } from "./load.ts";
 import { words } from "./words.ts";
 
-const names = ["available", "held", "transit", "suspense", "fund"] as const;
+const names = ["available", "held", "transit", "suspense", "fund", "clearing"] as const;
 type Part = (typeof names)[number];
 
 /** The claims that add up to the bank balance. */
@@ -24,11 +24,11 @@ export function Parts({ books: { parts, currency, exchange, month, isWhole } }: 
       columns={[
         exportedAs(
           textColumn(say.item, (part) => say.parts[part]),
-          (part) => csvLabels().funds[part],
+          (part) => (part === "clearing" ? say.parts[part] : csvLabels().funds[part]),
         ),
-        linkedColumn(amount, (part) => (parts[part] > 0n ? details(part) : undefined)),
+        linkedColumn(amount, (part) => (parts[part] ? details(part) : undefined)),
       ]}
-      rows={isWhole ? names : []}
+      rows={isWhole ? names.filter((part) => parts[part] !== undefined) : []}
       empty={say.tooMany}
       total={[say.total, figure(parts.bank, currency)]}
       headings={csvHeadings().totals(currency)}

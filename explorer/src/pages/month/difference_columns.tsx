@@ -13,7 +13,8 @@ import { isoDate, msPerDay } from "./bank/days.ts";
 import { words } from "./bank/words.ts";
 import type { Books } from "./load.ts";
 
-export function differenceColumns({ exchange, currency }: Books): Column<Difference>[] {
+export function differenceColumns(books: Books): Column<Difference>[] {
+  const { exchange, currency } = books;
   const say = words();
   return [
     {
@@ -41,7 +42,7 @@ export function differenceColumns({ exchange, currency }: Books): Column<Differe
       ({ movement }) =>
         movement && to("account", "bank", exchange, exchange, currency, isoDate(movement.posted).slice(0, 7)),
     ),
-    { title: say.nextStep, show: (row) => nextStep(row, `${exchange}-${currency}`) },
+    { title: say.nextStep, show: (row) => nextStep(row, books) },
   ];
 }
 
@@ -57,8 +58,8 @@ function Party({ id }: { id: string }) {
 /** Under rules 1, a deposit has only the id of its record. */
 const movementAddress = (id: string) => (isObjectId(id) ? subjectAddress(id) : to("record", id));
 
-function nextStep({ kind, line, movement }: Difference, account: string) {
-  const { remedies, view, reviewPayouts, recordDeposit } = words();
+function nextStep({ kind, line, movement }: Difference, { exchange, currency, parts }: Books) {
+  const { remedies, view, reviewPayouts, recordDeposit, reviewClearing } = words();
   // A returned payout is a credit too.
   const isPayout = movement?.id.startsWith("po-") || ((movement ?? line)?.amountMinor ?? 0n) < 0n;
   const page = isPayout ? "payouts" : "deposits";
@@ -66,10 +67,15 @@ function nextStep({ kind, line, movement }: Difference, account: string) {
   const unrecorded = isPayout ? (
     <a href={to(page)}>{reviewPayouts}</a>
   ) : (
-    <a href={to(page, "new", { account })}>{recordDeposit}</a>
+    <a href={to(page, "new", { account: `${exchange}-${currency}` })}>{recordDeposit}</a>
   );
   return [
-    movement ? <a href={movementAddress(movement.id)}>{view[page]}</a> : unrecorded,
+    movement ? (
+      <a href={movementAddress(movement.id)}>{view[movement.id.startsWith("cy-") ? "cycles" : page]}</a>
+    ) : (
+      unrecorded
+    ),
     <div class="quiet">{remedies[remedy]}</div>,
+    !movement && parts.clearing !== undefined && <a href={to("clearing", { currency })}>{reviewClearing}</a>,
   ];
 }

@@ -1,4 +1,5 @@
 // The books of an exchange as they stood at the end of a month, and what was open then.
+
 import type { Shape } from "circula";
 import type { RelatedSubject } from "../../api_types.ts";
 import { allPages } from "../../ledger/all_pages.ts";
@@ -6,6 +7,7 @@ import { ledgerTime } from "../../ledger/clock.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import { loadTasks, type TaskSubject } from "../../ledger/deal/next.ts";
 import { wasCutShort } from "../../loaded.ts";
+import { owedBefore } from "../clearing/load.ts";
 import { boundsOf, monthAfter, monthOf } from "../income/periods.ts";
 import {
   type Account,
@@ -50,6 +52,8 @@ export interface Books {
     readonly transit: bigint;
     readonly fund: bigint;
     readonly suspense: bigint;
+    /** Owed to other exchanges, net; undefined if the exchange had not joined clearing. */
+    readonly clearing: bigint | undefined;
     /** The rest: the bank's account is the sum of its parts. */
     readonly available: bigint;
   };
@@ -93,10 +97,11 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     const wanted = accountsOf(accounts, kind);
     return sum(await Promise.all(wanted.map((account) => balanceBefore(account, endMs, signal))));
   };
-  const [bank, fund, suspense, held, unsettled] = await Promise.all([
+  const [bank, fund, suspense, clearing, held, unsettled] = await Promise.all([
     balanceOf("bank"),
     balanceOf("fund"),
     balanceOf("susp"),
+    owedBefore(exchange, currency, dayAfter, signal),
     Promise.all(
       holds
         .filter(({ id, fields }) => isHere(fields) && !laterDeals.has(id.split("/")[0] ?? ""))
@@ -127,7 +132,11 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     held: held.filter(({ amountMinor }) => amountMinor > 0n),
     accounts,
     isWhole: !wasCutShort(signal),
-    parts: { ...parts, available: bank - parts.held - transit - suspense - fund },
+    parts: {
+      ...parts,
+      clearing,
+      available: bank - parts.held - transit - suspense - fund - (clearing ?? 0n),
+    },
   };
 }
 

@@ -14,7 +14,7 @@ export const words = inBothLanguages(
     print: "Print",
     expected: "Expected bank balance",
     tooMany: "Too many items to total",
-    tabs: { bank: "Reconciliation", open: "Open items", funds: "Balance breakdown" },
+    tabs: { bank: "Reconciliation", open: "Open items", funds: "Balance breakdown", clearing: "Clearing" },
 
     movements: "View movements",
     item: "Item",
@@ -27,6 +27,7 @@ export const words = inBothLanguages(
       held: "Held for contracts",
       transit: "Payouts in transit",
       suspense: "In suspense",
+      clearing: "Owed to other exchanges, net",
       fund: "Guarantee fund",
     },
 
@@ -71,7 +72,7 @@ export const words = inBothLanguages(
     print: "打印",
     expected: "银行账户账面余额",
     tooMany: "数据过多，无法汇总",
-    tabs: { bank: "银行对账", open: "未结事项", funds: "余额构成" },
+    tabs: { bank: "银行对账", open: "未结事项", funds: "余额构成", clearing: "清算" },
 
     movements: "查看收支明细",
     item: "项目",
@@ -84,6 +85,7 @@ export const words = inBothLanguages(
       held: "合同预留款项",
       transit: "在途出金",
       suspense: "暂存资金",
+      clearing: "应付其他交易机构净额",
       fund: "保证基金",
     },
 

@@ -18,7 +18,7 @@ const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
   products: ["PRODUCT", "LISTING"],
   trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "USAGE", "ACCEPTANCE", "DISPUTE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
-  money: ["FUNDS_IN", "PAYOUT"],
+  money: ["FUNDS_IN", "PAYOUT", "CLEARING"],
   members: ["ORG", "KEY", "POLICY", "DELEGATE"],
   registry: ["CERTIFY", "OBJECTION"],
   attestations: ["ATTEST"],
@@ -44,6 +44,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
   ],
   3: [
     "Attest",
+    "Clearing",
     "DetailedListing",
     "Usage",
     "ApprovalPolicy",

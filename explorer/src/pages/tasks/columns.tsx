@@ -68,7 +68,7 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
           <div class="quiet">
             {[isDeal(task) && orderNumber(task), milestoneOf(task)].filter(Boolean).join(" · ")}
           </div>
-          {task.next.occasion && (
+          {task.next.occasion && !task.payment && (
             <div class="quiet">
               <Occasion of={task.next.occasion} />
             </div>

@@ -1,5 +1,6 @@
 // An organisation's tasks, as reported by the node.
-import type { LedgerRecord } from "circula";
+
+import type { LedgerRecord, Shape } from "circula";
 import { to } from "../../address.ts";
 import {
   type CommonFields,
@@ -9,8 +10,12 @@ import {
   titleOf,
 } from "../../ledger/deal/next.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
+import { currencyInId } from "../../ledger/subject_address.ts";
 
-type TaskFields = CommonFields & { readonly milestones?: readonly { readonly amount_minor: string }[] };
+type TaskFields = CommonFields & {
+  readonly payments?: readonly Shape<"CyclePayment">[];
+  readonly milestones?: readonly { readonly amount_minor: string }[];
+};
 
 export interface Task extends TaskSubject<TaskFields> {
   readonly next: Next;
@@ -19,6 +24,8 @@ export interface Task extends TaskSubject<TaskFields> {
   readonly party: string | undefined;
   readonly amountMinor: string | undefined;
   readonly currency: string;
+  /** The payment of a clearing cycle that the task concerns. */
+  readonly payment?: Shape<"CyclePayment"> | undefined;
   /** The draft in the approval inbox that would complete this task. */
   readonly approval?: string | undefined;
   /** That draft is waiting for the reader. */
@@ -35,14 +42,19 @@ export interface Queue {
 
 export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: string): Task {
   const { fields } = subject;
-  const priced = next.milestone ? fields.milestones?.[next.milestone - 1] : fields;
+  const payment = fields.payments?.[Number(next.occasion ?? next.scope?.payment) - 1];
+  const priced = next.milestone ? fields.milestones?.[next.milestone - 1] : (payment ?? fields);
   return {
     ...subject,
     next,
+    payment,
     title: next.scope?.subject ?? titleOf(subject),
-    party: next.scope?.recipient ?? counterparty(subject, reader),
+    party:
+      (next.action === "pay_clearing" ? payment?.to : payment?.from) ??
+      next.scope?.recipient ??
+      counterparty(subject, reader),
     amountMinor: next.bill_minor ?? priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
-    currency: fields.currency ?? "",
+    currency: fields.currency ?? currencyInId(subject.id) ?? "",
   };
 }
 
@@ -53,8 +65,8 @@ export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract
 export const detailsAddress = (task: Task) =>
   isDeal(task) || task.kind === "dispute"
     ? to("deal", task.id)
-    : task.kind === "pledge"
-      ? to("pledge", task.id)
+    : task.kind === "pledge" || task.kind === "cycle"
+      ? to(task.kind, task.id)
       : to("object", task.kind, task.id);
 
 /** Identifies a task among those with the same action. */

@@ -64,7 +64,8 @@ export const words = inBothLanguages(
     },
     nextStep: "Next step",
     recordDeposit: "Record deposit",
-    view: { deposits: "View deposit", payouts: "View payout" },
+    view: { deposits: "View deposit", payouts: "View payout", cycles: "View cycle" },
+    reviewClearing: "Check whether it is a clearing payment",
     reviewPayouts: "Review payouts",
     party: "Payer or payee",
     remedies: {
@@ -194,7 +195,8 @@ export const words = inBothLanguages(
     },
     nextStep: "处理建议",
     recordDeposit: "记录入金",
-    view: { deposits: "查看该笔入金", payouts: "查看该笔出金" },
+    view: { deposits: "查看该笔入金", payouts: "查看该笔出金", cycles: "查看清算批次" },
+    reviewClearing: "核对是否为清算款",
     reviewPayouts: "查看出金",
     party: "付款方或收款方",
     remedies: {

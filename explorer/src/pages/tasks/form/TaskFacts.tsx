@@ -53,7 +53,9 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
   const brief: Row[] = [
     [say.orderNumber, isDeal(item) && orderNumber(item)],
     [common.data, title && <TitleName id={title} />],
-    [role ? say[role === "maker" ? "applicant" : role] : common.party, parties],
+    [role ? say[role === "maker" ? "applicant" : role] : common.party, !item.payment && parties],
+    [say.debtor, organisation(item.payment?.from)],
+    [say.creditor, organisation(item.payment?.to)],
     [
       item.isMetered ? meteringWords().budget : common.amount,
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
@@ -61,7 +63,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     [say.account, account],
     [
       securityWords()[Number(next.occasion) ? "year" : "cause"],
-      next.occasion && <Occasion of={next.occasion} />,
+      next.occasion && !item.payment && <Occasion of={next.occasion} />,
     ],
   ];
   if (isBrief) return <Facts rows={[...brief, ...applicationRows(item)]} />;

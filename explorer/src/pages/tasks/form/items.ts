@@ -82,7 +82,7 @@ async function extrasOf(
   signal: AbortSignal,
 ): Promise<Omit<Item, keyof Task | "nowMs" | "rules">> {
   const { id, kind, next, subject } = task;
-  if (next.scope) {
+  if (next.scope?.subject) {
     const protection = await subjectFields<Shape<"ProtectionState">>(
       `protection/${next.scope.subject}`,
       signal,

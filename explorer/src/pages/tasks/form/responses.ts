@@ -1,7 +1,9 @@
 // The responses to each of the node's actions: a kind of form, the values that the task determines, and the inputs.
+
 import { plainAmount, type Shape } from "circula";
 import type { Values } from "../../../forms/model.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
+import { clearingResponders } from "./clearing_responses.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 import { securityResponders } from "./security_responses.ts";
@@ -258,6 +260,7 @@ const responders: Readonly<Record<string, Responder>> = {
       fixed: { [`${name}.payout`]: id },
       each: [`${name}.bank_reference`],
     })),
+  ...clearingResponders,
   take_over: ({ id }) => [
     {
       name: "takeOver",

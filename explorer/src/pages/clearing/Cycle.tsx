@@ -1,0 +1,56 @@
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { Subject } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Badge } from "../../components/Badge.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { membersOnly } from "../../components/members_only.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { ledgerTime } from "../../ledger/clock.ts";
+import { Organisation } from "../../ledger/NameLinks.tsx";
+import { useLoaded } from "../../loaded.ts";
+import { Proof } from "../../proof/Proof.tsx";
+import { agreesWith } from "../../proof/same.ts";
+import { moment } from "../../time.ts";
+import { type Cycle, paymentsOf } from "./load.ts";
+import { Payments, statusAt } from "./Payments.tsx";
+import { words } from "./words.ts";
+
+const load = (id: string, signal: AbortSignal) =>
+  Promise.all([
+    ask<Subject<Cycle["fields"]>>(`/v1/subjects/cycle/${encodeURIComponent(id)}`, { signal }),
+    ledgerTime(signal),
+  ]);
+
+export default membersOnly(({ path: [id = ""] }) => {
+  const loaded = useLoaded((signal) => load(id, signal), [id]);
+  return <Answer of={loaded}>{([cycle, nowMs]) => <Details cycle={cycle} nowMs={nowMs} />}</Answer>;
+});
+
+function Details({ cycle, nowMs }: { cycle: Subject<Cycle["fields"]>; nowMs: number }) {
+  const say = words();
+  const { currency, cut_at_s, cut_by } = cycle.fields;
+  const payments = paymentsOf(cycle);
+  const isComplete = payments.every((payment) => statusAt(payment, nowMs) === "complete");
+  return (
+    <>
+      <PageHeader
+        context={<a href={to("clearing", { currency })}>{say.title}</a>}
+        title={say.cycle}
+        status={
+          <Badge tone={isComplete ? "valid" : "pending"}>
+            {isComplete ? say.statuses.complete : say.open}
+          </Badge>
+        }
+        proof={<Proof href={cycle.proof} agrees={agreesWith(cycle)} covers={say.coversCycle} />}
+      />
+      <Facts
+        rows={[
+          [say.cutOn, moment(`${cut_at_s}000`)],
+          [say.cutBy, <Organisation oid={cut_by} />],
+        ]}
+      />
+      <Payments payments={payments} currency={currency} atMs={nowMs} file={cycle.id} />
+    </>
+  );
+}

@@ -1,0 +1,26 @@
+import { plainAmount } from "circula";
+import type { Responder } from "./response.ts";
+
+const report =
+  (operation: "paid" | "received", name: "clearingPaid" | "clearingReceived"): Responder =>
+  ({ id, payment, amountMinor = "0", currency }) => [
+    {
+      name,
+      kind: `clearing ${operation}`,
+      fixed: {
+        [`${operation}.cycle`]: id,
+        [`${operation}.from`]: payment?.from,
+        [`${operation}.to`]: payment?.to,
+        [`${operation}.amount_minor`]: plainAmount(BigInt(amountMinor), currency),
+      },
+      each: [`${operation}.bank_reference`],
+    },
+  ];
+
+export const clearingResponders: Readonly<Record<string, Responder>> = {
+  cut_cycle: ({ currency }) => [
+    { name: "cutCycle", kind: "clearing cut", fixed: { "cut.currency": currency } },
+  ],
+  pay_clearing: report("paid", "clearingPaid"),
+  receive_clearing: report("received", "clearingReceived"),
+};
