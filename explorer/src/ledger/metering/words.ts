@@ -31,7 +31,7 @@ export const words = inBothLanguages(
     callsBehind: "Calls behind this payment",
     billedBy: "Basis of the bill",
     bases: {
-      unspecified: "",
+      unspecified: "Not billed",
       seller_count: "Seller's count",
       buyer_count: "Buyer's count",
       agreed_price: "Agreed price",
@@ -75,7 +75,7 @@ export const words = inBothLanguages(
     callsBehind: "本笔款项对应的调用量",
     billedBy: "计费依据",
     bases: {
-      unspecified: "",
+      unspecified: "未计费",
       seller_count: "卖方计量",
       buyer_count: "买方计量",
       agreed_price: "协商价格",

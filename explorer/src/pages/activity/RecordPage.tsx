@@ -12,7 +12,7 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
-import { imported } from "../../components/lazy.tsx";
+import { imported, lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
@@ -23,11 +23,12 @@ import { recordTypeLabel } from "../../ledger/labels/labels.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { moment } from "../../time.ts";
-import { Effects } from "./Effects.tsx";
 import { Inclusion } from "./Inclusion.tsx";
 import { type FinalRecord, loadRecord, numberIn, useRefreshWhile } from "./load.ts";
 import { ActivityLink, BlockLink, entryColumns, NotFound, Outcome } from "./parts.tsx";
 import { words } from "./words.ts";
+
+const Effects = lazy(async () => ({ default: (await import("./Effects.tsx")).Effects }));
 
 export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
   const index = numberIn(query.get("entry"));
