@@ -25,6 +25,7 @@ import {
   Package,
   ScrollText,
   Server,
+  Share2,
   ShieldAlert,
   ShieldCheck,
   ShoppingCart,
@@ -43,6 +44,7 @@ export const linkIcons = {
   tasks: ListTodo,
   inbox: Signature,
   case: FolderOpen,
+  sharing: Share2,
   month: CalendarCheck,
   data: Database,
   products: Package,
@@ -93,7 +95,7 @@ const seller: Link[] = [
   "disputes",
   "pledges",
 ];
-const supervisor: Link[] = ["case", "organisations", "titles", "regulatory-orders", "security"];
+const supervisor: Link[] = ["case", "sharing", "organisations", "titles", "regulatory-orders", "security"];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   exchange: [
@@ -115,10 +117,11 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   arbitrator: ["disputes", "records"],
   provider: seller,
   merchant: seller,
-  department: [...seller, "records"],
+  department: [...seller, "sharing", "records"],
   buyer: ["orders", "disputes", "licences", "balance", "security"],
   assessor: [...payee, "assessments", "records"],
   broker: payee,
+  tax_authority: ["sharing"],
 };
 
 export function memberLinks(who: Who): Link[] {
@@ -147,12 +150,14 @@ const sections: Readonly<Record<string, Link>> = {
   cycle: "clearing",
   deal: "orders",
   draft: "inbox",
+  entry: "catalogue",
   freeze: "regulatory-orders",
   listing: "catalogue",
   organisation: "organisations",
   payout: "payouts",
   pledge: "pledges",
   record: "activity",
+  share: "sharing",
   title: "titles",
 };
 

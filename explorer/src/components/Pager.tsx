@@ -12,28 +12,44 @@ export function usePaged<Item>(
   selection = "",
 ): { items: readonly Item[]; pager: ComponentChildren } {
   const [position, setPosition] = useState({ page: 0, selection });
-  const controls = useRef<HTMLDivElement>(null);
   if (usePrinting() || all.length <= size) return { items: all, pager: null };
 
   const last = Math.ceil(all.length / size) - 1;
   const page = position.selection === selection ? Math.min(position.page, last) : 0;
   const items = all.slice(page * size, (page + 1) * size);
+  const turn = (to: number) => setPosition({ page: to, selection });
+  return { items, pager: <Pager page={page} size={size} total={all.length} onTurn={turn} /> };
+}
+
+/** `page` counts from 0. */
+export function Pager({
+  page,
+  size,
+  total,
+  onTurn,
+}: {
+  page: number;
+  size: number;
+  total: number;
+  onTurn: (page: number) => void;
+}) {
+  const controls = useRef<HTMLDivElement>(null);
+  const end = Math.min(total, (page + 1) * size);
   const turn = (by: number) => () => {
-    setPosition({ page: page + by, selection });
+    onTurn(page + by);
     const list = controls.current?.parentElement;
     if (list && list.getBoundingClientRect().top < 0) list.scrollIntoView();
   };
   const say = words();
-  const pager = (
+  return (
     <div class="pager" ref={controls}>
       <span class="quiet" aria-live="polite">
-        {say.range(count(page * size + 1), count(page * size + items.length), count(all.length))}
+        {say.range(count(page * size + 1), count(end), count(total))}
       </span>
       <Button icon={ChevronLeft} label={say.previous} disabled={page === 0} onClick={turn(-1)} />
-      <Button icon={ChevronRight} label={say.next} disabled={page === last} onClick={turn(1)} />
+      <Button icon={ChevronRight} label={say.next} disabled={end === total} onClick={turn(1)} />
     </div>
   );
-  return { items, pager };
 }
 
 function usePrinting(): boolean {

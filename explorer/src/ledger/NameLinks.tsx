@@ -9,9 +9,9 @@ export function Organisation({ oid }: { oid: string }) {
   return <Named subject={`org/${oid}`} id={oid} page="organisation" />;
 }
 
-/** A title to data, or a product, by its name: "as-…" or "pd-…". It opens the title, or another page about it. */
+/** An asset, product or catalogue entry by its name. `page` selects the page for a title. */
 export function TitleName({ id, page = "title" }: { id: string; page?: string }) {
-  return <Named subject={titleSubject(id)} id={id} page={page} />;
+  return <Named subject={titleSubject(id)} id={id} page={id.startsWith("en-") ? "entry" : page} />;
 }
 
 function Named({ subject, id, page }: { subject: string; id: string; page: string }) {

@@ -6,7 +6,7 @@ import { subjectAddress, subjectKey } from "./subject_address.ts";
 /** A link to an organisation or object. An object without a name appears as its kind and the start of its id. */
 export function SubjectLink({ id }: { id: string }) {
   if (isOrganisationCode(id)) return <Organisation oid={id} />;
-  if (/^(as|pd)-/.test(id)) return <TitleName id={id} />;
+  if (/^(as|pd|en)-/.test(id)) return <TitleName id={id} />;
   const [kind = ""] = subjectKey(id).split("/");
   return (
     <a href={subjectAddress(id)} title={id}>

@@ -7,6 +7,8 @@ import type { Subject } from "../api_types.ts";
 interface NamedFields {
   readonly profile?: { readonly name: string };
   readonly title?: string;
+  readonly content?: { readonly name?: string };
+  readonly proposed?: { readonly name?: string };
   readonly description?: { readonly title: string };
 }
 
@@ -30,7 +32,11 @@ export function nameOf(subject: string): Promise<string | undefined> {
   const before = asked.get(subject);
   if (before) return before;
   const name = ask<Subject<NamedFields>>(`/v1/subjects/${subject}`).then(
-    ({ fields }) => fields.profile?.name ?? fields.title ?? fields.description?.title,
+    ({ fields }) =>
+      fields.profile?.name ??
+      fields.title ??
+      fields.description?.title ??
+      (fields.content?.name || fields.proposed?.name),
     () => {
       asked.delete(subject); // it may be had the next time
       return undefined;
@@ -42,5 +48,5 @@ export function nameOf(subject: string): Promise<string | undefined> {
 
 /** The key of the subject that an id such as "as-7k2m…" or "pd-7k2m…" names. */
 export function titleSubject(id: string): string {
-  return `${id.startsWith("pd-") ? "product" : "asset"}/${id}`;
+  return `${id.startsWith("pd-") ? "product" : id.startsWith("en-") ? "catalogue" : "asset"}/${id}`;
 }

@@ -5,6 +5,8 @@ const customPages = new Map([
   ["org", "organisation"],
   ["asset", "title"],
   ["product", "title"],
+  ["catalogue", "entry"],
+  ["share", "share"],
   ["listing", "listing"],
   ["order", "deal"],
   ["contract", "deal"],

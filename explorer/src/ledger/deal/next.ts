@@ -27,6 +27,8 @@ const partyFields = [
   "issuer",
   "holder",
   "lender",
+  "provider",
+  "receiver",
 ] as const;
 
 /** Fields with the same meaning in every kind of subject. */
@@ -34,6 +36,7 @@ export type CommonFields = Partial<
   Record<
     | (typeof partyFields)[number]
     | "product"
+    | "catalogue"
     | "subject"
     | "amount_minor"
     | "total_minor"
@@ -51,9 +54,9 @@ export function loadTasks<Fields = CommonFields>(
 }
 
 export function titleOf({ kind, id, fields }: TaskSubject<CommonFields>): string | undefined {
-  return kind === "asset" || kind === "product"
+  return kind === "asset" || kind === "product" || kind === "catalogue"
     ? id
-    : (fields.product ?? fields.subject ?? (fields.scope?.subject || undefined));
+    : (fields.product ?? fields.catalogue ?? fields.subject ?? (fields.scope?.subject || undefined));
 }
 
 export function counterparty({ fields, recovery }: TaskSubject<CommonFields>, reader?: string) {

@@ -13,7 +13,7 @@ export async function loadDuties(statuses: readonly Duty["status"][], signal: Ab
     signal,
   );
   const key = ({ action, subject, owed_by, occasion }: Duty) =>
-    `${action === "assess_risk" ? owed_by : subject} ${occasion}`;
+    `${action === "assess_risk" ? owed_by : subject} ${action} ${occasion}`;
   return [...new Map(all.map((duty) => [key(duty), duty])).values()].sort(
     (a, b) => Number(a.due_ms) - Number(b.due_ms),
   );

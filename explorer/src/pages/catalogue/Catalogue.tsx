@@ -1,28 +1,26 @@
-import { useMemo } from "preact/hooks";
 import { type PageProps, to } from "../../address.ts";
+import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { FileField } from "../../components/FileField.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { SearchField } from "../../components/SearchField.tsx";
+import { Tabs } from "../../components/Tabs.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type Entry, loadEntries } from "./load.ts";
+import { entries, exampleQueries, listings, loadOverview, searchText } from "./load.ts";
 import { Operators } from "./Operators.tsx";
 import { Results, setParameter } from "./Results.tsx";
-import { exampleQueries, indexed, maxQueryLength } from "./search.ts";
 import { words } from "./words.ts";
 
-/** Shown while the catalogue reloads after a visit to a product page. */
-let previous: readonly Entry[] | undefined;
+const FoundTitles = lazy(() => import("./FoundTitles.tsx"));
 
 export default function Catalogue({ query }: PageProps) {
-  const loaded = useLoaded(loadEntries, []);
-  previous = loaded.value ?? previous;
-  const entries = useMemo(() => previous?.map(indexed), [previous]);
-  const examples = exampleQueries(entries ?? []);
-  const text = query.get("q") ?? "";
+  const text = searchText(query);
+  const loaded = useLoaded((signal) => loadOverview(text, signal), [text]);
+  const examples = loaded.value ? exampleQueries(loaded.value.listed) : [];
   const say = words();
   return (
     <>
@@ -32,7 +30,7 @@ export default function Catalogue({ query }: PageProps) {
           isLarge
           hint={say.searchHint}
           initial={text}
-          onSearch={(typed) => setParameter("q", typed ? [typed.slice(0, maxQueryLength)] : [])}
+          onSearch={(typed) => setParameter("q", typed ? [typed] : [])}
         />
         <div class="row">
           {text ? (
@@ -49,17 +47,45 @@ export default function Catalogue({ query }: PageProps) {
           )}
         </div>
       </div>
-      <Answer of={{ ...loaded, value: entries }} isPart>
-        {(all) =>
-          all.length > 0 ? (
-            <Results entries={all} query={query} />
-          ) : (
-            <EmptyState title={say.empty} action={<Button href={to("sell")}>{say.sell}</Button>} />
-          )
-        }
+      <Answer of={loaded} isPart>
+        {(overview) => overview.q === text && <Parts {...overview} query={query} />}
       </Answer>
       <FileField />
       <Operators />
+    </>
+  );
+}
+
+const parts = ["listings", "entries", "titles"] as const;
+
+/** One search covers all parts. Unless the address selects one, the first with matches opens. */
+function Parts({
+  q,
+  totals,
+  titles,
+  query,
+}: Awaited<ReturnType<typeof loadOverview>> & Pick<PageProps, "query">) {
+  const say = words();
+  const matching = parts.filter((part) => totals[part] > 0);
+  const selected = parts.find((part) => part === query.get("tab") && (part !== "titles" || titles));
+  const current = selected ?? matching[0] ?? "listings";
+  if (matching.length === 0 && !q && current === "listings")
+    return <EmptyState title={say.empty} action={<Button href={to("sell")}>{say.sell}</Button>} />;
+  const tabs = parts
+    .filter((part) => part === "listings" || part === current || totals[part] > 0)
+    .map((tab) => ({
+      title: `${say.parts[tab]} ${count(totals[tab])}${tab === "titles" && titles?.next ? "+" : ""}`,
+      href: to("catalogue", { tab, ...(q && { q }) }),
+      isCurrent: tab === current,
+    }));
+  return (
+    <>
+      {tabs.length > 1 && <Tabs label={say.title} tabs={tabs} />}
+      {current === "titles" && titles ? (
+        <FoundTitles q={q} {...titles} />
+      ) : (
+        <Results key={current} of={current === "entries" ? entries : listings} query={query} />
+      )}
     </>
   );
 }

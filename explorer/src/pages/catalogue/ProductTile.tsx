@@ -19,10 +19,11 @@ import { Badge } from "../../components/Badge.tsx";
 import { Tile } from "../../components/Tile.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { AssessmentBadges } from "../../ledger/assessments/Badges.tsx";
+import type { AttestationFields } from "../../ledger/attestation_forms.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
 import { choiceTitle } from "../../ledger/words.ts";
 import { Price, Purposes } from "../listing/offer.tsx";
-import type { Entry } from "./load.ts";
+import type { Browsed } from "./load.ts";
 import { words } from "./words.ts";
 
 const categoryIcons = new Map(
@@ -43,19 +44,19 @@ const categoryIcons = new Map(
   }),
 );
 
-export function ProductTile({ entry }: { entry: Entry }) {
-  const { id, title, offer, product, supplier } = entry;
+export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
+  const { id, offer, product, supplier } = entry;
   const { category = "", description } = entry.details;
   return (
     <Tile
       href={to("listing", id)}
       icon={categoryIcons.get(category) ?? Database}
-      title={<UserText text={title} />}
-      subtitle={<UserText text={supplier.label} />}
-      badges={<AssessmentBadges of={entry.attestations} />}
+      title={<UserText text={product.title ?? id} />}
+      subtitle={<UserText text={supplier} />}
+      badges={<AssessmentBadges of={entry.attestations as AttestationFields[]} />}
       footer={
         <>
-          <Price of={offer} unit={product.unit} />
+          <Price of={offer} unit={product.unit} tariff={entry.tariff} />
           <RestrictionMark subject={`listing/${id}`}>
             <Badge>{choiceTitle(product.kind)}</Badge>
           </RestrictionMark>

@@ -1,61 +1,69 @@
+// Translates the catalogue's address into queries, which the node evaluates.
 import type { Shape } from "circula";
-import { statusOf } from "../../ledger/assessments/reports.ts";
-import type { AttestationFields } from "../../ledger/attestation_forms.ts";
-import { ledgerTime } from "../../ledger/clock.ts";
-import { publicSubjects } from "../../ledger/public_subjects.ts";
-import { type Offer, statusAt } from "../listing/offer.tsx";
+import { ask } from "../../api.ts";
+import type { SearchAnswer } from "../../api_types.ts";
+import { codeLabel } from "../../ledger/words.ts";
+import { type FacetName, nodeFacet } from "./facets.ts";
 
-export interface Entry {
-  readonly id: string;
-  readonly title: string;
-  readonly offer: Offer;
-  readonly details: Shape<"ListingDetails">;
-  readonly product: Shape<"ProductDescription">;
-  /** In force, for the listed version. */
-  readonly attestations: readonly AttestationFields[];
-  readonly supplier: Choice;
-  readonly exchange: Choice;
+export type Browsed = Shape<"Browsed">;
+export type Order = "newest" | "name" | "price-asc" | "price-desc";
+
+export interface Collection {
+  /** Parameters of GET /v1/browse that the user cannot change. */
+  readonly fixed: Readonly<Record<string, string>> & { readonly kind: "listing" | "catalogue" };
+  readonly facets: readonly FacetName[];
+  readonly orders: readonly Order[];
 }
 
-export interface Choice {
-  readonly value: string;
-  readonly label: string;
+export const listings: Collection = {
+  fixed: { kind: "listing" },
+  facets: ["category", "kind", "assessed", "standard", "price", "delivery", "supplier", "exchange"],
+  orders: ["newest", "name", "price-asc", "price-desc"],
+};
+
+export const entries: Collection = {
+  fixed: { kind: "catalogue" },
+  facets: ["attribute", "delivery", "provider"],
+  orders: ["newest", "name"],
+};
+
+export const searchText = (query: URLSearchParams) => (query.get("q") ?? "").slice(0, 200);
+
+export function browsePath(
+  { fixed, facets }: Collection,
+  query: URLSearchParams,
+  rest: Record<string, string>,
+) {
+  const filters = facets
+    .filter((name) => query.has(name))
+    .map((name) => [nodeFacet(name), query.getAll(name).join()]);
+  return `/v1/browse?${new URLSearchParams({ ...Object.fromEntries(filters), ...fixed, q: searchText(query), ...rest })}`;
 }
 
-/** Joins the current listings with their products, organisations and attestations, using one request per 1,000 subjects. */
-export async function loadEntries(signal: AbortSignal): Promise<Entry[]> {
-  const byId = async <Fields>(prefix: string) =>
-    new Map((await publicSubjects<Fields>(prefix, signal)).map(({ id, fields }) => [id, fields]));
-  const [listings, details, products, organisations, attestations] = await Promise.all([
-    byId<Offer>("listing/"),
-    byId<Entry["details"]>("listing_details/"),
-    byId<Partial<Shape<"ProductState"> & Shape<"ProductVersionState">>>("product/"),
-    byId<Shape<"OrgState">>("org/"),
-    publicSubjects<AttestationFields>("attestation/", signal),
+/** The number of matches in each part of the catalogue, before filters. */
+export async function loadOverview(q: string, signal: AbortSignal) {
+  const browse = (collection: Collection, limit: string) =>
+    ask<Browsed>(browsePath(collection, new URLSearchParams({ q }), { limit }), { signal });
+  const [listed, entered, titles] = await Promise.all([
+    browse(listings, q ? "0" : "4"),
+    browse(entries, "0"),
+    // This search has a lower length limit and needs OpenCC. The linked search page explains its errors.
+    q
+      ? ask<SearchAnswer>(`/v1/search?${new URLSearchParams({ q, kind: "asset,product" })}`, {
+          signal,
+        }).catch(() => undefined)
+      : undefined,
   ]);
-  // Read last, so that a new listing does not appear to start in the future.
-  const nowMs = await ledgerTime(signal);
-  const attested = new Map<string, AttestationFields[]>();
-  for (const { fields } of attestations.filter(
-    (one) => one.fields.scope?.version && statusOf(one, nowMs) === "valid",
-  )) {
-    const version = `${fields.scope?.subject}/${fields.scope?.version}`;
-    attested.set(version, [...(attested.get(version) ?? []), fields]);
-  }
-  const named = (oid = "") => ({ value: oid, label: organisations.get(oid)?.profile?.name ?? oid });
-  return [...listings].flatMap(([id, offer]) => {
-    const version = `${offer.product}/${offer.product_version}`;
-    const product = products.get(version)?.description;
-    if (!product || statusAt(offer, nowMs) !== "listed") return [];
-    return {
-      id,
-      title: product.title ?? id,
-      offer,
-      details: details.get(id) ?? {},
-      product,
-      attestations: attested.get(version) ?? [],
-      supplier: named(products.get(offer.product)?.maker),
-      exchange: named(offer.exchange),
-    };
-  });
+  const totals = { listings: listed.total, entries: entered.total, titles: titles?.found.length ?? 0 };
+  return { q, totals, titles, listed };
+}
+
+/** The most common purposes or, if listings name none, some product names. */
+export function exampleQueries({ facets, listings: newest }: Browsed): string[] {
+  const queries =
+    facets
+      .find(({ name }) => name === "purpose")
+      ?.options.map(({ value }) => codeLabel("purposes", value) ?? value) ??
+    newest.map(({ product }) => product.title ?? "");
+  return [...new Set(queries)].slice(0, 4);
 }

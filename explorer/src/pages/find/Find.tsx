@@ -47,7 +47,7 @@ export default function Find({ path: [query = ""] }: PageProps) {
           </PageHeader>
           <Table
             caption={say.results}
-            columns={columns()}
+            columns={foundColumns()}
             rows={found}
             rowKey={({ href }) => href}
             headings={csvHeadings().search()}
@@ -62,7 +62,7 @@ export default function Find({ path: [query = ""] }: PageProps) {
   );
 }
 
-function columns(): Column<Found>[] {
+export function foundColumns(): Column<Found>[] {
   const say = words();
   const nameOf = ({ kind, title, name, id }: Found) =>
     kind === "block" ? `${say.block} ${id}` : (title ?? name ?? id);

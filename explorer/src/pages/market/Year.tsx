@@ -14,6 +14,7 @@ import { byRole, type Market as Figures, sumOf, type YearView, yearBefore } from
 import { KeyFigures } from "./KeyFigures.tsx";
 import { Months } from "./Months.tsx";
 import { ByExchange, ByRole } from "./Parts.tsx";
+import { Unused } from "./unused/Unused.tsx";
 import { words } from "./words.ts";
 
 type Asked = Pick<YearView, "market" | "year">;
@@ -55,6 +56,7 @@ const sections = {
     <p class="quiet">{words().dormantMeans}</p>,
     <Institutions {...view} />,
   ],
+  unused: ({ year }: YearView) => <Unused year={year} />,
   standards: ({ year }: YearView) => <Coverage year={year} tab="standards" />,
   cdo: ({ year }: YearView) => <Coverage year={year} tab="cdo" />,
   comparison: (view: YearView) => <Comparison {...view} />,

@@ -9,6 +9,7 @@ export const words = inBothLanguages(
     tabs: {
       sales: "Sales",
       distribution: "Distribution",
+      unused: "Unused data",
       standards: "Standards",
       cdo: "Chief Data Officers",
       supply: "Data and participants",
@@ -83,6 +84,7 @@ export const words = inBothLanguages(
     tabs: {
       sales: "交易",
       distribution: "分布",
+      unused: "未使用数据",
       standards: "标准",
       cdo: "首席数据官",
       supply: "数据与机构",

@@ -53,7 +53,7 @@ export function TaskList({ queue: { tasks, nowMs }, filter }: { queue: Queue; fi
 }
 
 /** The first selected task determines the action of the batch. */
-function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
+export function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
   const say = words();
   const [addresses, setAddresses] = useState<readonly string[]>([]);
   const select = (chosen: readonly Task[]) => setAddresses(chosen.slice(0, maxBatch).map(addressOf));

@@ -10,7 +10,7 @@ import {
   titleOf,
 } from "../../ledger/deal/next.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
-import { currencyInId } from "../../ledger/subject_address.ts";
+import { currencyInId, subjectAddress } from "../../ledger/subject_address.ts";
 
 type TaskFields = CommonFields & {
   readonly payments?: readonly Shape<"CyclePayment">[];
@@ -65,8 +65,8 @@ export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract
 export const detailsAddress = (task: Task) =>
   isDeal(task) || task.kind === "dispute"
     ? to("deal", task.id)
-    : task.kind === "pledge" || task.kind === "cycle"
-      ? to(task.kind, task.id)
+    : ["pledge", "cycle", "catalogue", "share"].includes(task.kind)
+      ? subjectAddress(task.id)
       : to("object", task.kind, task.id);
 
 /** Identifies a task among those with the same action. */
@@ -88,6 +88,7 @@ const batchActions = [
   "accept_application",
   "examine",
   "issue",
+  "review_entry",
 ];
 
 /** A task with a warning must be opened, so that the warning is seen. */

@@ -80,7 +80,7 @@ export default function tests(): void {
     const downloads: Awaited<ReturnType<typeof csvHeadingsOn>> = [];
     const visited = new Map<string, string>();
 
-    test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator"])(
+    test.each(["visitor", "buyer", "vendor-b", "registrar", "bank", "exchange-a", "regulator", "department"])(
       "pages of %s",
       async (member) => {
         const { origin } = new URL(demo.link("exchange-a"));

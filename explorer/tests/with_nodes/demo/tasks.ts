@@ -26,6 +26,7 @@ export default function tests(): void {
     ["buyer", "accept"],
     ["registrar", "issue"],
     ["bank", "pay"],
+    ["department", "answer_share"],
     ["regulator", "decide_instead", (page) => page.getByLabel("Reason").fill("No evidence")],
   ])(
     "%s completes a task with the printed link and key: %s",

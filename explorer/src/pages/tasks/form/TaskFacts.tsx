@@ -20,6 +20,7 @@ import { listed } from "../../../listed.ts";
 import { isoDay, moment, month } from "../../../time.ts";
 import { claimRows } from "../../disputes/DisputeCase.tsx";
 import { words as sellWords } from "../../sell/forms/words.ts";
+import { requestRows, revisionRows } from "../../sharing/rows.tsx";
 import { Deadline, milestoneOf } from "../columns.tsx";
 import { isDeal } from "../task.ts";
 import { words as listWords } from "../words.ts";
@@ -61,6 +62,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
     ],
     [say.account, account],
+    ...sharingRows(item),
     [
       securityWords()[Number(next.occasion) ? "year" : "cause"],
       next.occasion && !item.payment && <Occasion of={next.occasion} />,
@@ -71,6 +73,12 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
   return (
     <Facts rows={[...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline]} />
   );
+}
+
+function sharingRows(item: Item): Row[] {
+  const entry = stateOf(item, "catalogue");
+  const request = stateOf(item, "share");
+  return entry ? revisionRows(entry) : request ? requestRows(request) : [];
 }
 
 function dealRows(item: Item): Row[] {

@@ -1,0 +1,115 @@
+import type { Shape } from "circula";
+import { to } from "../../address.ts";
+import { ask } from "../../api.ts";
+import type { Subject, Who } from "../../api_types.ts";
+import { Answer } from "../../components/Answer.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Facts } from "../../components/Facts.tsx";
+import { FileCheck } from "../../components/FileCheck.tsx";
+import { Columns, Section } from "../../components/Layout.tsx";
+import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
+import { PageHeader } from "../../components/PageHeader.tsx";
+import { Table } from "../../components/Table.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
+import { UserText } from "../../components/UserText.tsx";
+import { organisationColumn } from "../../ledger/columns.tsx";
+import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
+import type { Duty } from "../../ledger/security/duties.ts";
+import { dutyColumns } from "../../ledger/security/duty_columns.tsx";
+import { objectAddress } from "../../ledger/subject_address.ts";
+import { useLoaded } from "../../loaded.ts";
+import { SubjectProof } from "../../proof/Proof.tsx";
+import { RequestStatus } from "./Requests.tsx";
+import { requestRows, termsRows } from "./rows.tsx";
+import { type Operation, operationsFor, type RequestFields, timeMs } from "./stage.ts";
+import { words } from "./words.ts";
+
+export default membersOnly(Request);
+
+function Request({ path: [id = ""], who }: MemberPageProps) {
+  const loaded = useLoaded((signal) => load(id, signal), [id]);
+  return <Answer of={loaded}>{(value) => <Details {...value} who={who} />}</Answer>;
+}
+
+async function load(id: string, signal: AbortSignal) {
+  const request = await ask<Subject<RequestFields>>(`/v1/subjects/share/${encodeURIComponent(id)}`, {
+    signal,
+  });
+  const { duties, ledger_time_ms } = await ask<Shape<"Duties">>(`/v1/duties?of=${request.subject}`, {
+    signal,
+  });
+  return { request, duties, nowMs: Number(ledger_time_ms) };
+}
+
+/** At most one of these is offered at a time. */
+const nextSteps: readonly Operation[] = ["grant", "complete", "provided", "corrected"];
+
+function Details({ request, duties, nowMs, who }: Awaited<ReturnType<typeof load>> & { who: Who }) {
+  const say = words();
+  const { id, fields } = request;
+  const { name = "", catalogue = "", provider = "", receiver = "", decided_by } = fields;
+  const actions = operationsFor(fields, who, nowMs).map((operation) => (
+    <Button
+      kind={nextSteps.includes(operation) ? "primary" : undefined}
+      href={to("new", `share ${operation}`, { [`${operation}.share`]: id })}
+    >
+      {say.actions[operation]}
+    </Button>
+  ));
+  const events = (Object.keys(say.events) as (keyof typeof say.events)[])
+    .map((event) => ({ title: say.events[event], at: timeMs(fields[`${event}_at_s`]) }))
+    .filter(({ at }) => at);
+  const documents = new Map(
+    (["document", "supplement", "basis"] as const).map((field) => [
+      fields[field]?.digest ?? "",
+      say.documents[field],
+    ]),
+  );
+  const history = (
+    <Section title={say.history}>
+      <Timeline events={events} />
+      <a href={objectAddress(request.subject)}>{say.allRecords}</a>
+    </Section>
+  );
+  return (
+    <>
+      <PageHeader
+        context={<a href={to("sharing")}>{say.request}</a>}
+        title={<UserText text={name} />}
+        status={<RequestStatus of={fields} nowMs={nowMs} />}
+        actions={actions}
+        proof={<SubjectProof of={request} covers={say.requestCovers} />}
+      />
+      <Table<Partial<Duty>>
+        caption={say.deadlines}
+        columns={[...dutyColumns(who.oid), organisationColumn(say.owedBy, ({ owed_by }) => owed_by)]}
+        rows={duties}
+        empty={say.noDeadlines}
+      />
+      <Columns side={history}>
+        <Section title={say.request}>
+          <Facts
+            rows={[
+              [say.entry, <TitleName id={catalogue} />],
+              [say.provider, <Organisation oid={provider} />],
+              [say.receiver, <Organisation oid={receiver} />],
+              ...requestRows(fields, fields.requested),
+              [say.decidedBy, decided_by && <Organisation oid={decided_by} />],
+            ]}
+          />
+          <FileCheck
+            label={say.checkFile}
+            hint={say.checkFileHint}
+            matches={documents}
+            mismatch={say.fileDiffers}
+          />
+        </Section>
+        {timeMs(fields.granted_at_s) && (
+          <Section title={say.grantedTerms}>
+            <Facts rows={termsRows(fields.terms)} />
+          </Section>
+        )}
+      </Columns>
+    </>
+  );
+}
