@@ -183,9 +183,8 @@ void MoneySequence::finish_payout() {
 void MoneySequence::finish_payout(std::size_t index, bool is_paid) {
   const Payout payout = payouts_[index];
   const std::string reference = fmt::format("out {}", records_);
-  if (!attempt(is_paid ? "payout paid" : "payout returned", !is_paid || !now_.frozen.contains(payout.payee),
-               is_paid ? chain_.paid_spec(payout.id, reference) : chain_.returned_spec(payout.id, reference)))
-    return;
+  attempt(is_paid ? "payout paid" : "payout returned", true,
+          is_paid ? chain_.paid_spec(payout.id, reference) : chain_.returned_spec(payout.id, reference));
   payouts_.erase(payouts_.begin() + static_cast<std::ptrdiff_t>(index));
   books_[payout.at].in_transit -= payout.amount;
   if (!is_paid) return books_[payout.at].credit(payout.payee, payout.amount, now_);
@@ -365,8 +364,8 @@ void MoneySequence::count_as_buyer(Deal& deal) {
 
 void MoneySequence::settle(Deal& deal) {
   const Minor amount = deal.bill + (draw_.one_in(8) ? draw_.between(-1, 1) : 0);
-  const bool is_valid =
-      deal.stage == Stage::kAccepted && amount == deal.bill && !is_stayed(deal) && !is_product_frozen();
+  const bool is_valid = deal.stage == Stage::kAccepted && amount == deal.bill &&
+                        !now_.frozen.contains(deal.buyer) && !is_stayed(deal) && !is_product_frozen();
   if (!attempt(deal.claimant.empty() ? "settle" : "settle after a silent forum", is_valid,
                chain_.exchange_settle_spec("exchange", deal.id, 1, amount)))
     return;
@@ -432,8 +431,9 @@ void MoneySequence::end_dispute() {
   Deal& deal = draw_.of(deals_);
   const bool is_open = !deal.claimant.empty();
   if (is_open && draw_.one_in(6)) {
-    if (attempt("withdrawal", is_member(deal.claimant),
-                spec(deal.claimant, kRecordDispute, dispute_withdraw_body(deal.dispute))))
+    if (attempt("withdrawal", is_member(deal.buyer),
+                spec(deal.claimant, kRecordDispute, dispute_withdraw_body(deal.dispute),
+                     {deal.claimant == deal.buyer ? "provider" : deal.buyer})))
       deal.claimant.clear();
     return;
   }
