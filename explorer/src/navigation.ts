@@ -30,6 +30,7 @@ import {
   ShieldCheck,
   ShoppingCart,
   Signature,
+  Stamp,
   Store,
   Tag,
   Upload,
@@ -63,6 +64,7 @@ export const linkIcons = {
   payouts: ArrowUpFromLine,
   clearing: ArrowLeftRight,
   pledges: Landmark,
+  operations: Stamp,
   organisations: Building2,
   titles: ScrollText,
   "regulatory-orders": ShieldAlert,
@@ -95,7 +97,7 @@ const seller: Link[] = [
   "disputes",
   "pledges",
 ];
-const supervisor: Link[] = ["case", "sharing", "organisations", "titles", "regulatory-orders", "security"];
+const supervisor: Link[] = ["case", "sharing", "operations", "organisations", "titles", "regulatory-orders", "security"];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   exchange: [
@@ -116,8 +118,8 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   auditor: supervisor,
   arbitrator: ["disputes", "records"],
   provider: seller,
-  merchant: seller,
-  department: [...seller, "sharing", "records"],
+  merchant: [...seller, "operations"],
+  department: [...seller, "sharing", "operations", "records"],
   buyer: ["orders", "disputes", "licences", "balance", "security"],
   assessor: [...payee, "assessments", "records"],
   broker: payee,
@@ -153,6 +155,7 @@ const sections: Readonly<Record<string, Link>> = {
   entry: "catalogue",
   freeze: "regulatory-orders",
   listing: "catalogue",
+  operation: "operations",
   organisation: "organisations",
   payout: "payouts",
   pledge: "pledges",

@@ -9,6 +9,7 @@ import { governanceAdapters } from "./kinds/governance.ts";
 import { memberAdapters } from "./kinds/members.ts";
 import { meteringAdapters } from "./kinds/metering.ts";
 import { moneyAdapters } from "./kinds/money.ts";
+import { operationAdapters } from "./kinds/operations.ts";
 import { securityAdapters } from "./kinds/security.ts";
 import { sharingAdapters } from "./kinds/sharing.ts";
 import { titleAdapters } from "./kinds/titles.ts";
@@ -36,6 +37,7 @@ const adapters = {
   ...titleAdapters,
   ...assessmentAdapters,
   ...securityAdapters,
+  ...operationAdapters,
   ...sharingAdapters,
   ...tradeAdapters,
   ...disputeAdapters,

@@ -14,6 +14,7 @@ const customPages = new Map([
   ["event", "sale"],
   ["cycle", "cycle"],
   ["approval", "inbox"],
+  ["operation", "operation"],
   ["reg_order", "regulatory-orders"],
   ["pledge", "pledge"],
   ["certificate", "certificate"],

@@ -5,6 +5,8 @@ import { Table } from "../components/Table.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { AssetTables } from "../ledger/asset_report/AssetTables.tsx";
 import { words as assetWords } from "../ledger/asset_report/words.ts";
+import { ReportTables } from "../ledger/operation/ReportTables.tsx";
+import { words as operationWords } from "../ledger/operation/words.ts";
 import { BundleContent } from "./BundleContent.tsx";
 import type { Beside } from "./beside.ts";
 import { Finding } from "./Finding.tsx";
@@ -23,6 +25,16 @@ export function DocumentContent({ facts, beside }: { facts: DocumentFacts; besid
       </section>
     );
   }
+  if (facts.operation)
+    return (
+      <section class="stack">
+        <Finding
+          title={operationWords().report(facts.operation.year)}
+          claim={[<UserText text={facts.operation.operator.name} />, ` (${facts.operation.operator.id})`]}
+        />
+        <ReportTables report={facts.operation} />
+      </section>
+    );
   const isAudit = facts.report !== undefined;
   return (
     <>

@@ -1,6 +1,7 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
+import { publicPurposes } from "../../ledger/operation/terms.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
 import { lookUp } from "../lookup.ts";
 import { objects } from "../sources.ts";
@@ -74,9 +75,11 @@ export const tradeAdapters: Adapters = {
     inputs: () => ({ price_version: computed, total_minor: computed, ...budgetInputs() }),
     prefill: async (id) => ({ metered: await hasTariff(id) }),
     async complete(body) {
-      const { price_version, price_minor = 0 } = await body.state<Shape<"ListingState">>("listing");
+      const { product, price_version, price_minor = 0 } = await body.state<Shape<"ListingState">>("listing");
       await body.fill("price_version", () => price_version);
       if (body.text("budget")) body.set("total_minor", BigInt(body.text("budget")));
+      if (publicPurposes.includes(body.text("purpose")) && (await lookUp(`operated/${product}`)))
+        body.set("total_minor", 0n);
       await body.fill("total_minor", () => BigInt(price_minor) * BigInt(body.text("quantity") || 1));
     },
   },

@@ -29,6 +29,7 @@ const partyFields = [
   "lender",
   "provider",
   "receiver",
+  "operator",
 ] as const;
 
 /** Fields with the same meaning in every kind of subject. */
@@ -38,6 +39,7 @@ export type CommonFields = Partial<
     | "product"
     | "catalogue"
     | "subject"
+    | "operation_id"
     | "amount_minor"
     | "total_minor"
     | "secured_minor"
@@ -54,7 +56,7 @@ export function loadTasks<Fields = CommonFields>(
 }
 
 export function titleOf({ kind, id, fields }: TaskSubject<CommonFields>): string | undefined {
-  return kind === "asset" || kind === "product" || kind === "catalogue"
+  return ["asset", "product", "catalogue", "operated"].includes(kind)
     ? id
     : (fields.product ?? fields.catalogue ?? fields.subject ?? (fields.scope?.subject || undefined));
 }

@@ -22,8 +22,9 @@ export const words = inBothLanguages(
     causes: {
       E_NOT_CERTIFIED:
         "Sales are currently blocked: the certificate of the product or of a source is no longer valid.",
-      E_LICENCE_INACTIVE: "Sales are currently blocked: the licence to a source was revoked.",
+      E_LICENCE_INACTIVE: "Sales are currently blocked: the licence to a source was revoked or has ended.",
       E_ORG_SUSPENDED: "Sales are currently blocked: the exchange is suspended.",
+      E_PUBLIC_ASSET: "This public data is sold only as the products of an authorised operator.",
     },
     refused: "Sales are currently blocked.",
     order: "View the regulatory order",
@@ -46,8 +47,9 @@ export const words = inBothLanguages(
     ],
     causes: {
       E_NOT_CERTIFIED: "目前不可交易：本产品或其数据来源的登记凭证已失效。",
-      E_LICENCE_INACTIVE: "目前不可交易：数据来源的许可已被撤销。",
+      E_LICENCE_INACTIVE: "目前不可交易：数据来源的许可已被撤销或终止。",
       E_ORG_SUSPENDED: "目前不可交易：该数据交易机构已被暂停。",
+      E_PUBLIC_ASSET: "该公共数据资源只能通过运营机构的产品提供。",
     },
     refused: "目前不可交易。",
     order: "查看监管命令",

@@ -3,48 +3,22 @@ import { assetReport, LedgerError, type ProvenAssetReport } from "circula";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { ApiProblem, askForText, problemOf, thisNode } from "../../api.ts";
-import { Answer } from "../../components/Answer.tsx";
-import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { downloadText } from "../../download.ts";
 import { language } from "../../language.ts";
 import { AssetTables } from "../../ledger/asset_report/AssetTables.tsx";
 import { words } from "../../ledger/asset_report/words.ts";
-import { useLoaded } from "../../loaded.ts";
-import { checkProof, trustedPolicy, trustThisNode } from "../../proof/check.ts";
-import { NotChecked } from "../../proof/Proof.tsx";
-import { words as proofWords } from "../../proof/words.ts";
-
-async function load(holder: string, year: string, signal: AbortSignal) {
-  // This first proof renews an expired session, and the trust policy if the voters have changed.
-  const first = await checkProof(
-    await askForText(`/v1/proofs/income/${encodeURIComponent(holder)}/CNY`, { signal }),
-  );
-  if (first.reason === "policy") return "otherSigners";
-  return assetReport(thisNode(signal), await trustedPolicy(), holder, Number(year)).catch((fault) => {
-    if (fault instanceof LedgerError && fault.code === "E_PROOF") return "differs" as const;
-    throw new ApiProblem(problemOf(fault));
-  });
-}
+import { FromProofs, MatchBadge } from "../../proof/FromProofs.tsx";
 
 export default function ProvenReport({ holder, year }: { holder: string; year: string }) {
-  const loaded = useLoaded((signal) => load(holder, year, signal), []);
   return (
-    <Answer of={loaded} isPart>
-      {(result) => {
-        if (result === "otherSigners")
-          return <NotChecked why={result} trust={() => void trustThisNode().then(loaded.again)} />;
-        if (result === "differs")
-          return (
-            <Banner tone="down" title={proofWords().differs}>
-              {proofWords().differsWhy}
-            </Banner>
-          );
-        return <Report {...result} />;
-      }}
-    </Answer>
+    <FromProofs
+      first={`income/${encodeURIComponent(holder)}/CNY`}
+      compute={(node, policy) => assetReport(node, policy, holder, Number(year))}
+    >
+      {(result) => <Report {...result} />}
+    </FromProofs>
   );
 }
 
@@ -62,9 +36,7 @@ function Report({ report, document }: ProvenAssetReport) {
   return (
     <>
       <div class="spread">
-        <span title={proofWords().meaning}>
-          <Badge tone="valid">{proofWords().matches}</Badge>
-        </span>
+        <MatchBadge />
         <Button kind="primary" icon={Download} onClick={save}>
           {say.download}
         </Button>

@@ -12,6 +12,8 @@ import { statusOf } from "../../ledger/assessments/reports.ts";
 import { words as assessmentWords } from "../../ledger/assessments/words.ts";
 import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { priceCap } from "../../ledger/operation/price_cap.ts";
+import { words as operationWords } from "../../ledger/operation/words.ts";
 import { RestrictionBadge, RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -107,6 +109,16 @@ function Product({ page, reader }: { page: ProductPage; reader: string | undefin
                 <Organisation oid={obstacle.exchange} />,
               )
             : say[obstacle.reason]}
+        </Banner>
+      )}
+      {page.operated && (
+        <Banner
+          tone="info"
+          actions={
+            <Button href={to("operation", page.operated.operation_id)}>{operationWords().view}</Button>
+          }
+        >
+          {operationWords().ofPublicData(priceCap(page.operated))}
         </Banner>
       )}
       {!page.attestations && <Banner tone="warning">{assessmentWords().unavailable}</Banner>}

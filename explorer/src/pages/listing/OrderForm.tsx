@@ -18,6 +18,7 @@ import { TariffTable } from "../../ledger/metering/TariffTable.tsx";
 import { callsWithin } from "../../ledger/metering/tariff.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { publicPurposes } from "../../ledger/operation/terms.ts";
 import { codeLabel } from "../../ledger/words.ts";
 import { listed } from "../../listed.ts";
 import { AvailableFunds } from "./AvailableFunds.tsx";
@@ -38,22 +39,33 @@ function wholeNumber(text: string, max: number): number | undefined {
   return /^[1-9]\d*$/.test(digits) && Number(digits) <= max ? Number(digits) : undefined;
 }
 
+function purposeChoices({ purposes, operated }: ProductPage): readonly string[] {
+  if (operated) return [...new Set([...purposes, ...publicPurposes])];
+  return purposes.length > 0 ? purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
+}
+
+function pricingFor(page: ProductPage, purpose: string): Pick<ProductPage, "offer" | "tariff"> {
+  if (!page.operated || !publicPurposes.includes(purpose)) return page;
+  return { offer: { ...page.offer, model: "free", price_minor: "0" }, tariff: undefined };
+}
+
 export function OrderForm({ page, buyer }: { page: ProductPage; buyer: string }) {
-  const { id, offer, product, tariff } = page;
+  const { id, product } = page;
   const [typed, setTyped] = useState({ quantity: "1", days: "30" });
-  const [purpose, setPurpose] = useState(offer.purposes[0] ?? "");
+  const [purpose, setPurpose] = useState(page.purposes[0] ?? "");
+  const { offer, tariff } = pricingFor(page, purpose);
   const [budget, setBudget] = useState("");
   const [showsErrors, setShowsErrors] = useState(false);
   const [place, setPlace] = useState<Shape<"OrderPlace">>();
   const [placed, setPlaced] = useState<Uint8Array>();
   const { onBehalf, picker } = usePrincipal(buyer, "Order");
   const say = words();
-  const quantity = wholeNumber(typed.quantity, maxQuantity);
+  const quantity = tariff ? 1 : wholeNumber(typed.quantity, maxQuantity);
   const total = tariff
     ? (readAmount(budget, offer.currency) ?? 0n)
     : BigInt(offer.price_minor) * BigInt(quantity ?? 0);
   const lacksBudget = tariff && total === 0n;
-  const purposes = offer.purposes.length > 0 ? offer.purposes : ["", ...Object.keys(ledgerTerms.en.purposes)];
+  const purposes = purposeChoices(page);
 
   const review = () => {
     setShowsErrors(true);

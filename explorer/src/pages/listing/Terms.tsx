@@ -9,14 +9,14 @@ import type { ProductPage } from "./load.ts";
 import { Purposes } from "./offer.tsx";
 import { words } from "./words.ts";
 
-export function Terms({ page: { id, offer, details, tariff } }: { page: ProductPage }) {
+export function Terms({ page: { id, offer, details, purposes, tariff } }: { page: ProductPage }) {
   const { digest, salted } = offer.offer ?? {};
   const say = words();
   return (
     <Section title={say.terms}>
       <Facts
         rows={[
-          [say.purposes, <Purposes of={offer.purposes} />],
+          [say.purposes, <Purposes of={purposes} />],
           [
             say.payment,
             tariff ? meteringWords().payment : offer.model === "free" ? say.free : say.paymentTerms,

@@ -4,6 +4,7 @@ import type { Subject } from "../../api_types.ts";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { ledgerTime } from "../../ledger/clock.ts";
+import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { ifFound } from "../../ledger/subject_fields.ts";
 import { type Offer, statusAt } from "./offer.tsx";
@@ -16,7 +17,8 @@ export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
   const listing = await read<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
-  const [details, product, version, right, restriction, nowMs, attestations] = await Promise.all([
+  const [operated, details, product, version, right, restriction, nowMs, attestations] = await Promise.all([
+    ifFound(read<OperatedFields>(`operated/${offer.product}`, signal)),
     ifFound(read<Shape<"ListingDetails">>(`listing_details/${listing.id}`, signal)),
     read<Shape<"ProductState">>(`product/${offer.product}`, signal),
     read<Shape<"ProductVersionState">>(`product/${offer.product}/${offer.product_version}`, signal),
@@ -30,6 +32,10 @@ export async function loadListing(id: string, reader: string | undefined, signal
     offer.model === "tiered"
       ? await read<Shape<"TariffState">>(`tariff/${listing.id}/${offer.price_version}`, signal)
       : undefined;
+  const operation =
+    operated && (await read<OperationFields>(`operation/${operated.fields.operation_id}`, signal));
+  // Any member can order public data for a public purpose, without an account.
+  const cheapest = operated ? ({ ...offer, model: "free" } as const) : offer;
   const sellers = right.fields.holders?.map(({ oid = "" }) => oid) ?? [];
   return {
     id: listing.id,
@@ -39,12 +45,16 @@ export async function loadListing(id: string, reader: string | undefined, signal
     registration: product.fields,
     product: version.fields.description ?? {},
     sellers,
+    operated: operated?.fields,
+    purposes: offer.purposes.length > 0 ? offer.purposes : (operation?.fields.purposes ?? []),
     attestations,
     status: statusAt(offer, nowMs),
     restriction,
-    obstacle: reader ? await obstacleFor(reader, offer, sellers, signal) : undefined,
+    obstacle: reader ? await obstacleFor(reader, cheapest, sellers, signal) : undefined,
     nowMs,
-    subjects: [listing, details, tariff, product, version, right].filter((subject) => subject !== undefined),
+    subjects: [listing, details, operated, operation, tariff, product, version, right].filter(
+      (subject) => subject !== undefined,
+    ),
   };
 }
 

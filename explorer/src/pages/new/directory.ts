@@ -14,7 +14,7 @@ export interface Chain extends Pick<Shape<"ChainState">, "active" | "clock"> {
 }
 
 const typesByGroup: Readonly<Record<Group, readonly string[]>> = {
-  data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE", "PLEDGE"],
+  data: ["ASSET_REGISTER", "ASSET_UPDATE", "RIGHTS", "LICENCE", "PLEDGE", "OPERATION"],
   products: ["PRODUCT", "LISTING"],
   trade: ["ORDER", "CONTRACT", "HOLD", "DELIVERY", "USAGE", "ACCEPTANCE", "DISPUTE"],
   income: ["AGREEMENT", "SETTLE", "REFUND", "PERIOD_CLOSE"],
@@ -52,6 +52,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "Dispute",
     "PurchasedLicence",
     "AgreementV2",
+    "Operation",
     "PayoutRecovery",
     "Pledge",
     "RegEnforcement",

@@ -62,12 +62,12 @@ export const addressOf = ({ id, next }: Task) => addressOfTask(id, next);
 
 export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract";
 
-export const detailsAddress = (task: Task) =>
-  isDeal(task) || task.kind === "dispute"
-    ? to("deal", task.id)
-    : ["pledge", "cycle", "catalogue", "share"].includes(task.kind)
-      ? subjectAddress(task.id)
-      : to("object", task.kind, task.id);
+export function detailsAddress(task: Task): string {
+  if (isDeal(task) || task.kind === "dispute") return to("deal", task.id);
+  if (task.fields.operation_id) return to("operation", task.fields.operation_id);
+  if (["pledge", "cycle", "catalogue", "share", "operation"].includes(task.kind)) return subjectAddress(task.id);
+  return to("object", task.kind, task.id);
+}
 
 /** Identifies a task among those with the same action. */
 export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);

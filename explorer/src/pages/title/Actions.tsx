@@ -23,7 +23,11 @@ export function Actions({ register, standing: { state, rights, entries }, who }:
   const held = rights.filter(({ holders }) => holders.some(isReader)).map(({ kind }) => kind);
   const isPending = state === "applied" || state === "notice";
   const isOwn = isPending ? applicantsOf(register).includes(who.oid) : held.length > 0;
-  const isTradable = state === "in_force" && entries.reg_orders.length === 0 && !register.inherited?.freeze;
+  const isTradable =
+    state === "in_force" &&
+    entries.reg_orders.length === 0 &&
+    !register.inherited?.freeze &&
+    register.inherited?.code !== "E_PUBLIC_ASSET";
   const operates = isTradable && held.includes("operation");
   const form = (text: string, kind: string, path: string) => (
     <Button href={to("new", kind, { [path]: id })}>{text}</Button>

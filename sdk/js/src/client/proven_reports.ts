@@ -1,13 +1,23 @@
 // Fetches and verifies the proofs of the yearly reports.
-import { type AssetQuestion, type AssetReport, assetReportSteps, type Steps } from "../content/asset_report.ts";
-import { bytesOf } from "../crypto/bytes.ts";
+import {
+  type AssetQuestion,
+  type AssetReport,
+  assetReportSteps,
+  type Steps,
+} from "../content/asset_report.ts";
 import { type OperationReport, operationReportSteps } from "../content/operation_report.ts";
-import { objectId } from "../values/object_id.ts";
+import { bytesOf } from "../crypto/bytes.ts";
 import { Beside } from "../documents/beside.ts";
 import { documentPage } from "../documents/page.ts";
-import { assetProofsMax, assetReportVersion, type DocumentVersion, operationReportVersion } from "../documents/parts.ts";
+import {
+  assetProofsMax,
+  assetReportVersion,
+  type DocumentVersion,
+  operationReportVersion,
+} from "../documents/parts.ts";
 import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
 import { documentBytesMax } from "../proof/given_file.ts";
+import { objectId } from "../values/object_id.ts";
 import { LedgerError } from "../values/problem.ts";
 import { timeTextMs } from "../values/time.ts";
 import type { DocumentLanguage } from "../values/words.ts";
@@ -41,12 +51,22 @@ export async function assetReport(
 }
 
 /** The same for an operation ("op-…"). The session must be that of its department, its operator or an authority. */
-export async function operationReport(node: LedgerNode, policy: string, operation: string, year: number): Promise<ProvenReport<OperationReport>> {
+export async function operationReport(
+  node: LedgerNode,
+  policy: string,
+  operation: string,
+  year: number,
+): Promise<ProvenReport<OperationReport>> {
   const steps = operationReportSteps(objectId("operation", operation), year);
   return await proveReport(node, policy, steps, operationReportVersion);
 }
 
-async function proveReport<Report>(node: LedgerNode, policy: string, steps: Steps<Report>, version: DocumentVersion): Promise<ProvenReport<Report>> {
+async function proveReport<Report>(
+  node: LedgerNode,
+  policy: string,
+  steps: Steps<Report>,
+  version: DocumentVersion,
+): Promise<ProvenReport<Report>> {
   const proofs: string[] = [];
   const proven: BundleFacts[] = [];
   let step = steps.next();

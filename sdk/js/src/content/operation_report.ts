@@ -1,7 +1,14 @@
 // The yearly report of an authorised operation, computed only from verified bundles (docs/reference/proofs.md,
 // "Operation reports"). cli/proofs/operation_report.cpp must compute the same report.
 import { fromHex, toHex } from "../crypto/bytes.ts";
-import { AssetState, OperatedState, OperationState, OperationYearState, OrgState, ProductState } from "../generated/messages.ts";
+import {
+  AssetState,
+  OperatedState,
+  OperationState,
+  OperationYearState,
+  OrgState,
+  ProductState,
+} from "../generated/messages.ts";
 import { type BundleFacts, isAnswer } from "../proof/bundle_facts.ts";
 import { contentAs } from "../proof/subject.ts";
 import { objectText } from "../values/object_id.ts";
@@ -15,7 +22,18 @@ interface Named {
   readonly name: string;
 }
 
-type AmountItem = "settled" | "refunded" | "income" | "cost" | "subsidies" | "profit" | "tax" | "deduction" | "revenue_cap" | "excess" | "shortfall";
+type AmountItem =
+  | "settled"
+  | "refunded"
+  | "income"
+  | "cost"
+  | "subsidies"
+  | "profit"
+  | "tax"
+  | "deduction"
+  | "revenue_cap"
+  | "excess"
+  | "shortfall";
 export type OperationFigure =
   | { readonly item: AmountItem; readonly amount_minor: string }
   | { readonly item: "profit_rate" | "deviation" | "tolerance"; readonly ppm: number };
@@ -33,7 +51,10 @@ export interface OperationReport {
   readonly currency: string;
   readonly resources: readonly Named[];
   /** At the end of the year. */
-  readonly products: readonly (Named & { readonly unit: string; readonly price_cap_micros?: string })[];
+  readonly products: readonly (Named & {
+    readonly unit: OperatedState["unit"];
+    readonly price_cap_micros?: string;
+  })[];
   readonly figures: readonly OperationFigure[];
   readonly conclusion: "provisional" | "no_revenue_cap" | "within_tolerance" | "beyond_tolerance";
 }
@@ -41,10 +62,16 @@ export interface OperationReport {
 const day = (seconds: bigint) => timeText(seconds).slice(0, 10);
 const amount = (item: AmountItem, minor = 0n) => ({ item, amount_minor: String(minor) });
 
-function compareWithCap(totals: OperationYearState | undefined): Pick<OperationReport, "figures" | "conclusion"> {
+function compareWithCap(
+  totals: OperationYearState | undefined,
+): Pick<OperationReport, "figures" | "conclusion"> {
   const { settled_minor = 0n, refunded_minor = 0n, revenue_cap: cap } = totals ?? {};
   const income = settled_minor - refunded_minor;
-  const figures: OperationFigure[] = [amount("settled", settled_minor), amount("refunded", refunded_minor), amount("income", income)];
+  const figures: OperationFigure[] = [
+    amount("settled", settled_minor),
+    amount("refunded", refunded_minor),
+    amount("income", income),
+  ];
   if (!cap) return { figures, conclusion: "no_revenue_cap" };
   const { costs, cap_minor, tolerance_ppm } = cap;
   const distance = income > cap_minor ? income - cap_minor : cap_minor - income;
@@ -60,7 +87,10 @@ function compareWithCap(totals: OperationYearState | undefined): Pick<OperationR
   );
   // In hundredths of a percent, and only below 1,000 times the cap.
   if (distance < cap_minor * 1000n)
-    figures.push({ item: "deviation", ppm: Number((distance * 20_000n + cap_minor) / (2n * cap_minor)) * 100 });
+    figures.push({
+      item: "deviation",
+      ppm: Number((distance * 20_000n + cap_minor) / (2n * cap_minor)) * 100,
+    });
   figures.push({ item: "tolerance", ppm: tolerance_ppm });
   const isBeyond = distance * 1_000_000n > cap_minor * BigInt(tolerance_ppm);
   return { figures, conclusion: isBeyond ? "beyond_tolerance" : "within_tolerance" };
@@ -69,10 +99,14 @@ function compareWithCap(totals: OperationYearState | undefined): Pick<OperationR
 export function* operationReportSteps(id: Uint8Array, year: number): Steps<OperationReport> {
   const beforeMs = parseTime(`${year + 1}-01-01T00:00:00+08:00`) * 1000n;
   let provenMs = 2n ** 64n;
-  function* read<Fields extends object>(type: MessageType<Fields>, key: string, question: AssetQuestion = { ask: "value" }): Steps<Fields | undefined> {
+  function* read<Fields extends object>(
+    type: MessageType<Fields>,
+    key: string,
+    question: AssetQuestion = { ask: "value" },
+  ): Steps<Fields | undefined> {
     const facts = yield [key, question];
     if (facts.block.time_ms < provenMs) provenMs = facts.block.time_ms;
-    const found = question.ask === "value" ? facts.value : facts.answer.at(-1);
+    const found = question.ask === "value" ? facts.value : facts.events.at(-1);
     return found && contentAs(type, found.content);
   }
   function* party(oid: string): Steps<Named> {

@@ -22,7 +22,9 @@ export function operationValues(report: OperationReport, language: DocumentLangu
     resources: report.resources.map(named),
     products: report.products.map(({ price_cap_micros: micros, unit, ...product }) => ({
       ...named(product),
-      cap: micros ? `${unitPriceText(BigInt(micros), currency)} / ${word(language, "terms", unit)}` : label.no_price_cap,
+      cap: micros
+        ? `${unitPriceText(BigInt(micros), currency)} / ${word(language, "terms", unit)}`
+        : label.no_price_cap,
     })),
     figures: report.figures.map((one) => ({
       item: label[one.item],

@@ -2,6 +2,7 @@
 // and its language, so whoever has it makes it again, and compares every character (docs/reference/proofs.md).
 import { type AssetReport, assetReportFrom } from "../content/asset_report.ts";
 import { cutoffOf } from "../content/dated.ts";
+import { type OperationReport, operationReportFrom } from "../content/operation_report.ts";
 import { statementOf } from "../content/statement.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";
 import type { AcceptedCheckpoint } from "../crypto/policy.ts";
@@ -16,8 +17,12 @@ import { auditValues } from "./audit_sheet.ts";
 import type { Beside } from "./beside.ts";
 import { incomeValues } from "./income_sheet.ts";
 import { operationValues } from "./operation_sheet.ts";
-import { type OperationReport, operationReportFrom } from "../content/operation_report.ts";
-import { assetReportVersion, operationReportVersion, type DocumentParts, type DocumentVersion } from "./parts.ts";
+import {
+  assetReportVersion,
+  type DocumentParts,
+  type DocumentVersion,
+  operationReportVersion,
+} from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { subjectValues } from "./subject_sheet.ts";
 import { cutoffText, dayText, filled, minuteText, style, type Template, type Values } from "./texts.ts";
@@ -36,7 +41,13 @@ export function documentPage(
     if (version === assetReportVersion) return assetSheet(assetReportIn(proven), facts.checkpoint, language);
     if (version === operationReportVersion) {
       const yearly = operationReportIn(proven);
-      return sheet("operation", operationValues(yearly, language), BigInt(yearly.proven_ms), facts.checkpoint, language);
+      return sheet(
+        "operation",
+        operationValues(yearly, language),
+        BigInt(yearly.proven_ms),
+        facts.checkpoint,
+        language,
+      );
     }
     if ("subject" in facts) return bundleSheet(facts, beside, language);
     const [kind, values]: Filled =

@@ -1,7 +1,7 @@
 // Whether a document for people says what the proofs inside it show.
 import { Beside } from "../documents/beside.ts";
 import { type ChangedPassage, changesIn } from "../documents/changes.ts";
-import { assetReportIn, operationReportIn, type DocumentProof, documentPage } from "../documents/page.ts";
+import { assetReportIn, type DocumentProof, documentPage, operationReportIn } from "../documents/page.ts";
 import { assetReportVersion, operationReportVersion, readDocument } from "../documents/parts.ts";
 import { words } from "../generated/documents.ts";
 import { advices } from "../proof/advice.ts";
@@ -50,8 +50,8 @@ export function verifyDocument(
   const assets = parts.version === assetReportVersion ? assetReportIn(proven) : undefined;
   const operation = parts.version === operationReportVersion ? operationReportIn(proven) : undefined;
   const notes = assets ? words.en.asset_notes : operation && words.en.operation_report;
-  const shows = notes?.proven ?? (proven[0]?.shows ?? "");
-  const doesNotShow = notes?.unproven ?? (proven[0]?.doesNotShow ?? "");
+  const shows = notes?.proven ?? proven[0]?.shows ?? "";
+  const doesNotShow = notes?.unproven ?? proven[0]?.doesNotShow ?? "";
   const isSame = "the page says what its proof shows, to the last character";
   return {
     verified: true,

@@ -66,6 +66,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       order: { currency, purpose: "research" },
       contract: { currency, milestones: [{ amount_minor: "500" }] },
       event: { currency },
+      operation: { currency },
       pledge: { subject: id("asset"), right: "use", ppm: 7 },
       deposit: { currency, oid: low, amount_minor: "500" },
       org: { admitted_by: low, profile: { name: "Old", level: 2 } },
@@ -267,6 +268,8 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
         return some("9", "3");
       case "amount":
         return ["1,200.50"];
+      case "unit_price":
+        return ["0.0007"];
       case "currency":
         return ["USD"];
       case "time":

@@ -5,6 +5,7 @@ import type { Values } from "../../../forms/model.ts";
 import { isoDay, isoMoment } from "../../../time.ts";
 import { clearingResponders } from "./clearing_responses.ts";
 import { type Item, milestoneState, stateOf } from "./items.ts";
+import { operationResponders } from "./operation_responses.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 import { securityResponders } from "./security_responses.ts";
 import { sharingResponders } from "./sharing_responses.ts";
@@ -315,6 +316,7 @@ const responders: Readonly<Record<string, Responder>> = {
 
   review_policy: () => [{ name: "cancelPolicy", kind: "approval-policy cancel", fixed: {} }],
   ...securityResponders,
+  ...operationResponders,
   ...sharingResponders,
 
   review_recovery: ({ id }) => [

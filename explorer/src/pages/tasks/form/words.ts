@@ -120,6 +120,9 @@ export const words = inBothLanguages(
       submitEvidence: "Submit evidence",
       rule: "Issue ruling",
       releasePledge: "Release the pledge",
+      addResource: "Add a resource",
+      priceCap: "Set the price cap",
+      yearReport: "File the report",
       publishEntry: "Approve the revision",
       returnEntry: "Return the revision",
       reviseEntry: "Revise the entry",
@@ -175,6 +178,8 @@ export const words = inBothLanguages(
       issue: "Issue the certificate",
     },
     notes: {
+      yearReport:
+        "Download the report from the operation's page first: view the details, and select the year.",
       refuseShare:
         "A request for unconditionally shared data can be refused only if it can no longer be granted.",
       askShare: "You can ask only once. The time limit restarts when the documents arrive.",
@@ -320,6 +325,9 @@ export const words = inBothLanguages(
       submitEvidence: "提交证据",
       rule: "作出裁决",
       releasePledge: "解除质押",
+      addResource: "纳入资源",
+      priceCap: "制定上限收费标准",
+      yearReport: "报送报告",
       publishEntry: "审核通过",
       returnEntry: "退回修改",
       reviseEntry: "修改条目",
@@ -375,6 +383,7 @@ export const words = inBothLanguages(
       issue: "核发登记凭证",
     },
     notes: {
+      yearReport: "请先在授权运营页面下载报告：查看详情，再选择年度。",
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",
       askShare: "须一次性告知。答复期限自材料补齐之日起重新计算。",
       providedShare: "请先通过共享平台提供数据。",

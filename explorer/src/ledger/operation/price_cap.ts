@@ -1,0 +1,16 @@
+import type { Shape } from "circula";
+import { unitName } from "../deal/quantity.ts";
+import { unitPrice } from "../metering/unit_price.ts";
+import { words } from "./words.ts";
+
+interface Capped {
+  readonly price_cap_micros?: string;
+  readonly capped_at_s?: string;
+  readonly currency: string;
+  readonly unit: Shape<"ProductUnit">;
+}
+
+export const priceCap = ({ price_cap_micros, capped_at_s, currency, unit }: Capped) =>
+  price_cap_micros && capped_at_s !== "0"
+    ? `${unitPrice(price_cap_micros, currency)} / ${unitName(unit, false)}`
+    : words().notSet;
