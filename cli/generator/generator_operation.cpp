@@ -43,7 +43,7 @@ class OperationStory {
   void authorise() {
     accredit(department_, proto::ACTIVITY_DEPARTMENT);
     accredit(operator_, proto::ACTIVITY_OPERATOR);
-    proto::Operation body;
+    proto::AuthorisedOperation body;
     proto::OperationAuthorise& terms = *body.mutable_authorise();
     terms.set_operator_(operator_.oid);
     terms.set_currency("CNY");
@@ -64,7 +64,7 @@ class OperationStory {
 
   // The figures are one hundredth of the manual's example. Five sales exceed the cap by 10.91%.
   void cap_revenue() {
-    proto::Operation body;
+    proto::AuthorisedOperation body;
     proto::OperationRevenueCap& cap = *body.mutable_revenue_cap();
     cap.set_operation_id(bytes_of(id_));
     cap.set_year(static_cast<std::uint32_t>(ledger::civil_date(ledger::day_of(year_.diary.now_s())).year));
@@ -128,7 +128,7 @@ class OperationStory {
   }
 
   void launch() {
-    proto::Operation body;
+    proto::AuthorisedOperation body;
     body.mutable_add()->set_operation_id(bytes_of(id_));
     body.mutable_add()->set_asset(bytes_of(product_.item.sources.front()));
     year_.diary.write(ledger::kRecordOperation, body, {&department_.cdo(), &operator_.cdo()});

@@ -97,7 +97,15 @@ const seller: Link[] = [
   "disputes",
   "pledges",
 ];
-const supervisor: Link[] = ["case", "sharing", "operations", "organisations", "titles", "regulatory-orders", "security"];
+const supervisor: Link[] = [
+  "case",
+  "sharing",
+  "operations",
+  "organisations",
+  "titles",
+  "regulatory-orders",
+  "security",
+];
 
 const linksByKind: Readonly<Record<string, readonly Link[]>> = {
   exchange: [

@@ -201,19 +201,19 @@ Result<void> end_operation(Execution& execution, const proto::OperationEnd& body
   return {};
 }
 
-Result<void> apply_operation(Execution& execution, const proto::Operation& body) {
+Result<void> apply_operation(Execution& execution, const proto::AuthorisedOperation& body) {
   switch (body.op_case()) {
-    case proto::Operation::kAuthorise:
+    case proto::AuthorisedOperation::kAuthorise:
       return authorise_operator(execution, body.authorise());
-    case proto::Operation::kAdd:
+    case proto::AuthorisedOperation::kAdd:
       return add_public_resource(execution, body.add());
-    case proto::Operation::kPriceCap:
+    case proto::AuthorisedOperation::kPriceCap:
       return set_price_cap(execution, body.price_cap());
-    case proto::Operation::kRevenueCap:
+    case proto::AuthorisedOperation::kRevenueCap:
       return set_revenue_cap(execution, body.revenue_cap());
-    case proto::Operation::kEnd:
+    case proto::AuthorisedOperation::kEnd:
       return end_operation(execution, body.end());
-    case proto::Operation::OP_NOT_SET:
+    case proto::AuthorisedOperation::OP_NOT_SET:
       break;
   }
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
@@ -249,7 +249,7 @@ void operation_tasks(TaskList& list) {
 }
 
 constexpr RecordType kOperationRecords[] = {
-    record_type<proto::Operation, apply_operation>(kRecordOperation, 1, "OPERATION")};
+    record_type<proto::AuthorisedOperation, apply_operation>(kRecordOperation, 1, "OPERATION")};
 constexpr EffectType kOperationEffects[] = {
     effect_type<proto::OperationState>(kEffectOperation, "operation"),
     effect_type<proto::OperatedState>(kEffectOperated, "operated"),

@@ -6,7 +6,7 @@ namespace circula::ledger::testing {
 namespace {
 
 // The asset's applicant acts as the department.
-void operation_authorise(Turn& t, proto::Operation& body) {
+void operation_authorise(Turn& t, proto::AuthorisedOperation& body) {
   t.signer(t.registration(t.id).maker());
   body = operation_authorise_body(t.signer(t.trader()), t.in_days(t.one_of({40, 400, 400, 2000})));
   if (t.one_in(5)) return;
@@ -40,7 +40,7 @@ void operation_price_cap(Turn& t, proto::OperationPriceCap& op) {
   op.set_currency("CNY");
 }
 
-void operation_revenue_cap(Turn& t, proto::Operation& body) {
+void operation_revenue_cap(Turn& t, proto::AuthorisedOperation& body) {
   t.signer(t.one_in(6) ? t.anybody() : t.regulator());
   body = revenue_cap_body(short_id(t.id),
                           operating_years(t.read<proto::OperationState>("operation", t.id)).first);
@@ -50,7 +50,7 @@ void operation_revenue_cap(Turn& t, proto::Operation& body) {
   costs.set_margin_ppm(t.one_of({0U, 60'000U, 60'001U}));
 }
 
-void operation_end(Turn& t, proto::Operation& body) {
+void operation_end(Turn& t, proto::AuthorisedOperation& body) {
   if (t.one_in(3)) t.signer(t.regulator());
   signed_operation(t, t.id);
   body = operation_end_body(short_id(t.id));

@@ -15,9 +15,9 @@ namespace circula::ledger::testing {
 }
 
 // For the purpose "research".
-[[nodiscard]] inline proto::Operation operation_authorise_body(const std::string& operator_oid,
-                                                               Seconds to_s) {
-  proto::Operation body;
+[[nodiscard]] inline proto::AuthorisedOperation operation_authorise_body(const std::string& operator_oid,
+                                                                         Seconds to_s) {
+  proto::AuthorisedOperation body;
   proto::OperationAuthorise& authorise = *body.mutable_authorise();
   authorise.set_operator_(operator_oid);
   authorise.set_currency("CNY");
@@ -27,16 +27,18 @@ namespace circula::ledger::testing {
   return body;
 }
 
-[[nodiscard]] inline proto::Operation operation_add_body(const ShortId& operation, const ShortId& asset) {
-  proto::Operation body;
+[[nodiscard]] inline proto::AuthorisedOperation operation_add_body(const ShortId& operation,
+                                                                   const ShortId& asset) {
+  proto::AuthorisedOperation body;
   body.mutable_add()->set_operation_id(id_text(operation));
   body.mutable_add()->set_asset(id_text(asset));
   return body;
 }
 
-[[nodiscard]] inline proto::Operation price_cap_body(const ShortId& operation, const ShortId& product,
-                                                     std::int64_t price_micros) {
-  proto::Operation body;
+[[nodiscard]] inline proto::AuthorisedOperation price_cap_body(const ShortId& operation,
+                                                               const ShortId& product,
+                                                               std::int64_t price_micros) {
+  proto::AuthorisedOperation body;
   proto::OperationPriceCap& cap = *body.mutable_price_cap();
   cap.set_operation_id(id_text(operation));
   cap.set_product(id_text(product));
@@ -46,8 +48,9 @@ namespace circula::ledger::testing {
 }
 
 // The example of docs/reference/records/operations.md: a cap of 8,565,330.00 CNY.
-[[nodiscard]] inline proto::Operation revenue_cap_body(const ShortId& operation, std::uint32_t year) {
-  proto::Operation body;
+[[nodiscard]] inline proto::AuthorisedOperation revenue_cap_body(const ShortId& operation,
+                                                                 std::uint32_t year) {
+  proto::AuthorisedOperation body;
   proto::OperationRevenueCap& cap = *body.mutable_revenue_cap();
   cap.set_operation_id(id_text(operation));
   cap.set_year(year);
@@ -61,8 +64,8 @@ namespace circula::ledger::testing {
   return body;
 }
 
-[[nodiscard]] inline proto::Operation operation_end_body(const ShortId& operation) {
-  proto::Operation body;
+[[nodiscard]] inline proto::AuthorisedOperation operation_end_body(const ShortId& operation) {
+  proto::AuthorisedOperation body;
   body.mutable_end()->set_operation_id(id_text(operation));
   body.mutable_end()->set_reason("agreement terminated");
   return body;

@@ -42,10 +42,10 @@ class Operations : public ::testing::Test {
     return record;
   }
 
-  static RecordSpec by(const std::string& author, const proto::Operation& body) {
+  static RecordSpec by(const std::string& author, const proto::AuthorisedOperation& body) {
     return spec(author, kRecordOperation, body);
   }
-  static RecordSpec jointly(const proto::Operation& body, const std::string& with = "merchant") {
+  static RecordSpec jointly(const proto::AuthorisedOperation& body, const std::string& with = "merchant") {
     return spec("department", kRecordOperation, body, {with});
   }
   RecordSpec authorise(const std::string& name, Seconds to_s = at("2025-01-01")) {
@@ -146,8 +146,8 @@ TEST_F(Operations, need_both_credentials_and_both_signatures) {
             "E_POLICY");
   EXPECT_EQ(submit(by("department", operation_authorise_body(chain.oid("department"), at("2025-01-01")))),
             "E_REF");
-  EXPECT_EQ(submit(altered<proto::Operation>(authorise("merchant"),
-                                             [](auto& body) { body.mutable_authorise()->clear_purposes(); })),
+  EXPECT_EQ(submit(altered<proto::AuthorisedOperation>(
+                authorise("merchant"), [](auto& body) { body.mutable_authorise()->clear_purposes(); })),
             "E_FORMAT");
   EXPECT_EQ(tasks(operation_key(chain.made_by(authorise("merchant")))), "add_resource department;");
 }
@@ -337,7 +337,7 @@ TEST_F(Operations, leave_further_development_to_independent_buyers) {
 
 TEST_F(Operations, let_only_the_department_cap_their_own_products) {
   EXPECT_EQ(tasks(operated_key(sale.product)), "set_price_cap department;");
-  proto::Operation body = price_cap_body(op.id, sale.product, 1);
+  proto::AuthorisedOperation body = price_cap_body(op.id, sale.product, 1);
   EXPECT_EQ(submit(by("merchant", body)), "E_POLICY");
   EXPECT_EQ(submit(by("department", price_cap_body(op.id, op.asset, 1))), "E_REF");
   EXPECT_EQ(submit(by("department", price_cap_body(op.id, sale.product, -1))), "E_AMOUNT");
@@ -416,7 +416,7 @@ TEST_F(Operations, sell_only_for_their_purposes_and_free_for_public_ones) {
 
 TEST_F(Operations, trade_in_one_currency) {
   const ShortId asset = resource("Permits");
-  const ShortId id = chain.made_by(altered<proto::Operation>(
+  const ShortId id = chain.made_by(altered<proto::AuthorisedOperation>(
       authorise("merchant"), [](auto& body) { body.mutable_authorise()->set_currency("USD"); }));
   chain.must(jointly(operation_add_body(id, asset)));
   sale.product = chain.made_by(operated_product_spec(chain, "merchant", asset));
@@ -500,7 +500,7 @@ TEST_F(Operations, check_and_round_the_revenue_cap) {
   for (const std::uint32_t outside : {2022U, 2025U})
     EXPECT_EQ(submit(by("regulator", revenue_cap_body(op.id, outside))), "E_TERMS");
   const auto with = [&](const char* costs) {
-    proto::Operation body = revenue_cap_body(op.id, 2023);
+    proto::AuthorisedOperation body = revenue_cap_body(op.id, 2023);
     EXPECT_TRUE(
         google::protobuf::TextFormat::ParseFromString(costs, body.mutable_revenue_cap()->mutable_costs()));
     const std::string code = submit(by("regulator", body));
@@ -549,7 +549,7 @@ class RegionalOperations : public Operations {
 };
 
 TEST_F(RegionalOperations, respect_jurisdiction_and_rank) {
-  const proto::Operation body = revenue_cap_body(op.id, 2023);
+  const proto::AuthorisedOperation body = revenue_cap_body(op.id, 2023);
   EXPECT_EQ(submit(by("guangdong", body)), "E_SCOPE");
   EXPECT_EQ(submit(by("guangdong", operation_end_body(op.id))), "E_SCOPE");
   EXPECT_EQ(submit(by("fujian", body)), "E_OK");

@@ -52,7 +52,7 @@ const addedBodies: Readonly<Record<number, readonly string[]>> = {
     "Dispute",
     "PurchasedLicence",
     "AgreementV2",
-    "Operation",
+    "AuthorisedOperation",
     "PayoutRecovery",
     "Pledge",
     "RegEnforcement",

@@ -65,7 +65,8 @@ export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract
 export function detailsAddress(task: Task): string {
   if (isDeal(task) || task.kind === "dispute") return to("deal", task.id);
   if (task.fields.operation_id) return to("operation", task.fields.operation_id);
-  if (["pledge", "cycle", "catalogue", "share", "operation"].includes(task.kind)) return subjectAddress(task.id);
+  if (["pledge", "cycle", "catalogue", "share", "operation"].includes(task.kind))
+    return subjectAddress(task.id);
   return to("object", task.kind, task.id);
 }
 
