@@ -26,7 +26,7 @@ const answers = {
   ...served(`product/${product}`, { title: "Roads", maker: "seller" }),
   ...served(`product/${product}/1`, { description: { title: "Roads" } }),
   ...served(`right/${product}/O`, { holders: [{ oid: "seller", ppm: 1_000_000 }] }),
-  ...served(`listing/${listing}`, { ...offer, price_minor: "0", status: "suspended" }),
+  ...served(`listing/${listing}`, { ...offer, model: "free", price_minor: "0", status: "suspended" }),
   [`/v1/subjects/listing_details/${listing}`]: subject(`listing_details/${listing}`, {
     description: "<b>Speed</b> by road",
     category: "transport",
@@ -111,7 +111,7 @@ describePages("a listing", (pages) => {
   });
 
   test.each([
-    ["the listing is free", served(`listing/${listing}`, { ...offer, price_minor: "0" })],
+    ["the listing is free", served(`listing/${listing}`, { ...offer, model: "free", price_minor: "0" })],
     [
       "that exchange has a successor",
       served("config/successors", { successors: [{ oid: "west", duty: "exchange", successor: "east" }] }),

@@ -71,8 +71,6 @@ const signContract: Responder = (item) => {
       each: paths(
         "text",
         "milestones",
-        "first_month",
-        "months",
         "acceptance_days",
         "licence.acts",
         ...(order?.purpose ? [] : ["licence.purposes"]),
