@@ -138,7 +138,7 @@ export const organisations = (role?: string, exchange?: string): Source => ({
 
 /** The author's open objects come first, then its other objects, then public ones. */
 export function objects(...kinds: string[]): Source {
-  const isSearchable = kinds.some((kind) => ["asset", "product", "listing"].includes(kind));
+  const isSearchable = kinds.some((kind) => ["asset", "product", "listing", "catalogue"].includes(kind));
   return {
     async list(by) {
       const related = `/v1/related?to=org/${by}&kind=${kinds}`;

@@ -76,7 +76,8 @@ export function Control({ input, value, siblings, by, onChange, ...control }: Pr
     return (
       <input {...common} type="text" inputMode={kind === "number" ? "numeric" : "decimal"} maxLength={40} />
     );
-  if ((input.limit?.most ?? 0) > 200) return <textarea {...common} rows={3} maxLength={maxLength} />;
+  if ((input.limit?.most ?? 0) > 300 && !input.repeated)
+    return <textarea {...common} rows={3} maxLength={maxLength} />;
   return <input {...common} type="text" autocomplete="off" maxLength={maxLength} />;
 }
 

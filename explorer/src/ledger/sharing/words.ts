@@ -20,7 +20,7 @@ export const words = inBothLanguages(
     statuses: {
       unpublished: "未发布",
       published: "已发布",
-      retired: "已撤销",
+      retired: "已停用",
       in_review: "审核中",
       returned: "已退回",
     },

@@ -187,7 +187,7 @@ export const words = inBothLanguages(
     submitted: "最近提交",
     reviewedBy: "审核机构",
     proposed: "拟发布内容",
-    retirement: "提供部门申请撤销该条目。",
+    retirement: "提供部门申请停用该条目。",
     changed: "已变更",
     reviewDue: (day) => `审核期限：${day}`,
     returned: "主管部门已退回本次提交",
@@ -265,7 +265,7 @@ export const words = inBothLanguages(
     actions: {
       request: "申请使用",
       change: "修改",
-      retire: "撤销",
+      retire: "停用",
       publish: "审核通过",
       return: "退回",
       grant: "同意",
