@@ -342,6 +342,7 @@ TEST_F(Disputes, ordinary_claims_cannot_block_a_ruling) {
   id = chain.made_by(open());
   EXPECT_EQ(submit(agree(0)), "E_LIMIT");
   chain.must(rule(0));
+  EXPECT_EQ(submit(waive(1, "provider")), "E_CLAWBACK");
   chain.must(waive(kClaimsMax + 1));
   EXPECT_EQ(chain.account("claw", "provider").claims_size(), 1);
   EXPECT_EQ(owed("provider"), 600 - kClaimsMax - 1);

@@ -3,6 +3,8 @@
 #include "ledger/decisions/resolution.pb.h"
 #include "tests/ledger/asset_records.h"
 #include "tests/ledger/dispute_records.h"
+#include "tests/ledger/identity_records.h"
+#include "tests/ledger/record_numbers.h"
 #include "tests/node/api_server.h"
 
 namespace circula::node {
@@ -73,9 +75,9 @@ TEST_F(TasksApi, lists_a_dispute_for_the_respondent_the_forum_and_then_regulator
     return all;
   };
   EXPECT_EQ(everybodys(), "/reply_dispute /rule_dispute //");
-  chain.advance_ms(60 * ledger::testing::kDayMs);
-  chain.execute({});
-  EXPECT_EQ(everybodys(), "/reply_dispute /rule_dispute /rule_instead /");
+  chain.must(ledger::testing::spec("regulator", ledger::testing::kOrg,
+                                   ledger::testing::suspension(chain.oid("arbitrator"))));
+  EXPECT_EQ(everybodys(), "/reply_dispute //rule_instead /");
 }
 
 TEST_F(TasksApi, lists_a_recovery_key_for_its_institution_and_regulators) {
