@@ -5,6 +5,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/json.hpp>
 #include <charconv>
+#include <cmath>
 
 namespace circula::cli {
 namespace {
@@ -123,7 +124,7 @@ std::string logged_value(const boost::json::object& line, std::string_view name)
   if (object == nullptr) return {};
   const boost::json::value& value = object->at(name);
   if (value.is_string()) return std::string(value.get_string());
-  if (value.is_double()) return fmt::format("{:f}", value.get_double());
+  if (value.is_double()) return fmt::format("{:.0f}", std::floor(value.get_double()));
   return value.is_number() ? boost::json::serialize(value) : std::string();
 }
 

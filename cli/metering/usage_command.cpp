@@ -174,6 +174,8 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
   CIRCULA_TRY(check_attributed(counts, arguments));
 
+  if (arguments.has("extract"))
+    shell.terminal().note(tr("Saved the counted lines in {}", arguments.text("extract")));
   ContractBatch batch = counting_batch(rules, counts);
   std::size_t idle = 0;
   for (const MeteredContract& contract : contracts) {

@@ -51,7 +51,7 @@ TEST(LogLines, a_caller_cannot_shift_its_calls_or_break_the_log) {
 
 TEST(LogLines, times_need_an_offset) {
   const auto at = [](const std::string& time) {
-    return parse_log_line(R"({"status":200,"time":)" + time + "}", {});
+    return parse_log_line(R"({"status":200.0,"time":)" + time + "}", {});
   };
   for (const char* time :
        {R"("2026-02-28T16:00:00.999Z")", R"("2026-03-01 00:00:00 +0800")", R"("28/Feb/2026:11:00:00 -0500")",
