@@ -1,7 +1,4 @@
 // The responses to the tasks and duties of government sharing.
-import type { JsonObject } from "circula";
-import { formSpec } from "../../../forms/spec.ts";
-import { valuesFromView } from "../../../forms/values.ts";
 import { type Item, stateOf } from "./items.ts";
 import type { Responder, TaskResponse } from "./response.ts";
 
@@ -43,17 +40,21 @@ const review: Responder = (item) => {
 };
 
 const revise: Responder = (item) => {
-  const { proposed = {}, provider = "" } = stateOf(item, "catalogue") ?? {};
-  const { inputs } = formSpec("catalogue change", { by: provider });
-  const initial = valuesFromView(inputs, { change: proposed } as JsonObject, "");
+  const { code, name, ...rest } = stateOf(item, "catalogue")?.proposed ?? {};
+  // The API's view includes default values, so this lists every other field.
+  const others = Object.entries(rest).map(([field, value]) => {
+    const shown = value === 0 || value === "unspecified" ? "" : value;
+    return [`change.${field}`, typeof shown === "number" ? String(shown) : shown] as const;
+  });
   return [
     {
       name: "reviseEntry",
       kind: "catalogue change",
-      fixed: { "change.code": proposed.code },
-      initial,
+      fixed: { "change.code": code },
+      initial: { "change.name": name, ...Object.fromEntries(others) },
       each: ["change.name"],
-      more: inputs.filter(({ required }) => !required).map(({ path }) => path),
+      // The form itself displays the grounds that the attribute requires.
+      more: others.map(([path]) => path).filter((path) => !/conditions|legal_basis/.test(path)),
     },
     { name: "retireEntry", kind: "catalogue retire", fixed: { "retire.catalogue": item.id } },
   ];
