@@ -187,18 +187,21 @@ class Market:
         document = ["--document", self.file("operation")]
         for member, activity in ("@department", "department"), ("@merchant", "operator"):
             self.submit("regulator", "attest", "credential", member, "--for", activity, *document)
-        asset = self.submit("department", "asset", "--title", "Permits", "--class", "public", "--content", self.file("permits"))
+        asset = self.submit("department", "asset", "--title", "Permits", "--class", "public",
+                            "--content", self.file("permits"))
         self.submit("registrar", "certify", "notice", asset)
-        self.submit("registrar", "certify", "issue", asset, "--valid-to", "2031-01-01", "--holders", "@department=1000000")
+        self.submit("registrar", "certify", "issue", asset, "--valid-to", "2031-01-01",
+                    "--holders", "@department=1000000")
         both = ["department", "merchant"]
-        operation = self.agree(both, "operation", "authorise", "@merchant", "--to", "2030-01-01", "--purposes", "credit", *document)
+        operation = self.agree(both, "operation", "authorise", "@merchant", "--to", "2030-01-01",
+                               "--purposes", "credit", *document)
         self.agree(both, "operation", "add", operation, asset)
-        self.submit("regulator", "operation", "revenue-cap", operation, "--year", 2026, "--cost", "100.00", "--yield-ppm", 17_400,
-                    "--margin-ppm", 60_000)
+        self.submit("regulator", "operation", "revenue-cap", operation, "--year", 2026, "--cost", "100.00",
+                    "--yield-ppm", 17_400, "--margin-ppm", 60_000)
         self.submit("department", "operation", "end", operation, "--reason", "agreement terminated")
         self.submit("department", "attest", "year-report", operation, "--year", 2026, *document)
         self.run("merchant", "show", f"filing/{operation}/year_report/2026")
-        self.submit("department", "attest", "revoke", "year-report", operation, "--year", 2026, "--reason", "wrong file")
+        self.submit("department", "attest", "revoke", "year-report", operation, "--year", 2026, "--reason", "error")
 
     def perform(self, contract, amount):
         self.submit("buyer", "hold", "place", contract, "--expires", "2029-06-01")
