@@ -25,7 +25,9 @@ test("every field has a Chinese word", () => {
   const known = Object.keys(words.zh.fields);
   const missing = fields.filter((field) => !namesOf(field).some((name) => known.includes(name)));
   expect([...new Set(missing.map(({ name }) => name))]).toEqual([]);
-  expect(known.filter((name) => !fields.some((field) => namesOf(field).includes(name)))).toEqual([]);
+  // Both parts of a qualified entry, such as "refuse/share", must be fields.
+  const named = known.flatMap((key) => key.split("/"));
+  expect(named.filter((name) => !fields.some((field) => namesOf(field).includes(name)))).toEqual([]);
 });
 
 test("every event has one", () => {
