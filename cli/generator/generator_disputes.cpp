@@ -12,13 +12,13 @@ namespace proto = ledger::proto;
 using ledger::ShortId;
 
 constexpr SampleProduct kDisputedSample = {
-    {"Container dwell times", "集装箱堆存时长"},
+    {"Terminal pickup delays", "码头提箱等待时长"},
     proto::PRODUCT_KIND_DATASET,
     proto::PRODUCT_UNIT_MONTH,
     10'000,
     1,
     {"Time from discharge to collection, by terminal.", "各码头集装箱自卸船至提箱的时长。"},
-    {"Dwell time", "堆存时长"}};
+    {"Pickup delay", "提箱等待时长"}};
 
 // Each public function is one day of the story. The broker shares the revenue, and has no other income.
 class DisputeStory {
