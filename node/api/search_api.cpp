@@ -285,11 +285,14 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   const auto& cursor = question.cursor;
   const std::optional<NamePlace> after = cursor ? std::optional(cursor->place) : std::nullopt;
   bool in_pairs = cursor && cursor->in_pairs;
+  std::vector<std::string> kinds = question.kinds;
+  if (std::ranges::count(kinds, "asset") != 0 && std::ranges::count(kinds, "product") != 0)
+    kinds.emplace_back("voucher");  // shown as its title, which can be of either kind
   std::vector<NamePlace> places =
-      names.find(question.text, after, question.limit + 1, in_pairs, question.kinds);
+      names.find(question.text, after, question.limit + 1, in_pairs, kinds);
   if (places.empty() && !cursor) {
     in_pairs = true;
-    places = names.find(question.text, after, question.limit + 1, in_pairs, question.kinds);
+    places = names.find(question.text, after, question.limit + 1, in_pairs, kinds);
   }
   const bool more = places.size() > question.limit;
   if (more) places.pop_back();

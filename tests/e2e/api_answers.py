@@ -119,6 +119,8 @@ def search(caller):
     [found] = caller.call("search", "?q=Bus")["found"]
     for words in found["id"], "R1-2026", "SJ3512026070042", "none such":
         caller.call("search", "?q=" + quote(words))
+    voucher = "?q=SJ3512026070042"
+    assert caller.call("search", voucher + "&kind=asset,product") == caller.call("search", voucher)
     caller.call("listRelated", f"?to={found['subject']}&limit=1")
     caller.call("listRelated", f"?to={found['subject']}&open=1")
     caller.call("listTasks", "?limit=1000", client="regulator")

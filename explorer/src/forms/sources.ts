@@ -99,7 +99,11 @@ const distinct = (choices: Choice[]) =>
   );
 
 const searchFor = (kinds: readonly string[]) => async (text: string, signal: AbortSignal) => {
-  const query = new URLSearchParams({ q: Array.from(text).slice(0, 50).join("") });
+  // Both kinds of title together also match voucher numbers.
+  const searched = [["asset", "product"], ["listing"], ["catalogue"], ["org"]].filter((group) =>
+    group.some((kind) => kinds.includes(kind)),
+  );
+  const query = new URLSearchParams({ q: Array.from(text).slice(0, 50).join(""), kind: searched.join() });
   const { found } = await ask<SearchAnswer>(`/v1/search?${query}`, { signal });
   return distinct(
     found

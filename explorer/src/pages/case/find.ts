@@ -9,7 +9,10 @@ export const fileDigest = /^[0-9a-f]{64}$/;
 /** The titles that it may mean; several only for words, and for a digest that several titles cover. */
 export async function titlesFor(what: string, signal: AbortSignal): Promise<readonly string[]> {
   if (objectId.test(what)) return [what];
-  const { found } = await ask<SearchAnswer>(`/v1/search?${new URLSearchParams({ q: what })}`, { signal });
+  const { found } = await ask<SearchAnswer>(
+    `/v1/search?${new URLSearchParams({ q: what, kind: "asset,product" })}`,
+    { signal },
+  );
   const titles = found.filter(({ kind }) => kind === "asset" || kind === "product");
   const named = titles.find((title) => isWhole(title, what));
   return (named ? [named] : titles).map(({ id }) => id);

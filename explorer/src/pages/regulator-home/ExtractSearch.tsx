@@ -54,9 +54,12 @@ function Matches({ search, ...extract }: { search: string; date: string; disable
   const say = words();
   const titles = useLoaded(
     async (signal) => {
-      const { found } = await ask<SearchAnswer>(`/v1/search?${new URLSearchParams({ q: search })}`, {
-        signal,
-      });
+      const { found } = await ask<SearchAnswer>(
+        `/v1/search?${new URLSearchParams({ q: search, kind: "asset,product" })}`,
+        {
+          signal,
+        },
+      );
       return found.filter(({ kind, certificate }) => certificate && (kind === "asset" || kind === "product"));
     },
     [search],
