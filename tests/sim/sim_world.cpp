@@ -9,6 +9,7 @@
 #include "crypto/encoding.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/entry.h"
+#include "ledger/values/calendar.h"
 #include "tests/sim/sim_options.h"
 #include "tests/sim/sometimes.h"
 #include "tests/sim/stand_in_signatures.h"
