@@ -29,6 +29,9 @@ class Caller:
         self.clients = {"public": Client(self.port), "operator": Client(node["operator_port"])}
         self.document = Document(self.clients["public"].ask("GET", "/v1/openapi.json").body)
         self.answered, self.faults, self.calls = set(), [], 0
+        self.sign_in(market)
+
+    def sign_in(self, market):
         for who in "regulator", "merchant", "provider":
             self.clients[who] = Client(self.port, KeyFile(market.net / f"homes/{who}/keys/officer.pem"))
         self.clients["party"] = self.clients["regulator"]  # who may read all
@@ -173,6 +176,7 @@ def main():
         leave_evidence(market)
         caller.call("getEvidence", id=caller.call("listEvidence")["evidence"][0]["id"])
         market.fill()
+        caller.sign_in(market)  # the commands have opened more sessions than a key can keep
         read_subjects(caller)
         search(caller)
         read_log(caller)

@@ -50,8 +50,10 @@ class Market:
             result = self.run(party, "approval", "give", result["id"], "--yes")
         return result.get("id")
 
-    def certify(self, what, *more):
+    def certify(self, what, *more, wait=None):
         self.submit("registrar", "certify", "notice", what)
+        if wait:
+            self.run("exchange-a", "clock", "advance", "--by", wait)
         self.submit("registrar", "certify", "issue", what, "--valid-to", "2031-01-01", "--holders", "@provider=1000000",
                     *more)
 
@@ -71,7 +73,7 @@ class Market:
         """A month of calls, billed by the buyer's count and traced from the vendor's statement."""
         product = self.submit("provider", "product", "--title", "Arrivals", "--kind", "api", "--input", asset,
                               "--process", self.file("arrivals"))
-        self.certify(product)
+        self.certify(product, wait="14d")  # dispute() has introduced a notice period
         payees = [{"party": "@provider", "share_ppm": 600_000}, {"party": "@vendor-b", "share_ppm": 400_000}]
         agreement = self.agree(["provider", "vendor-b"], "agreement", self.file({"register": {
             "version": 1, "product": product, "currency": "CNY",
@@ -341,6 +343,9 @@ def empty_market():
         market.run("", "up", "--dir", market.net, "--voters", 1, "--learners", 1, "--rules", 1, "--clock", "scripted",
                    "--time", "2026-04-28T08:00:00+08:00")
         try:
+            # The regulator's learner can lag behind a record that another member has just submitted.
+            voter = re.search(r"http://[\d.:]+", market.text("exchange-a", "context", "show"))[0]
+            market.run("regulator", "context", "set", "--node", voter)
             yield market
         finally:
             market.run("", "down", "--dir", market.net)
