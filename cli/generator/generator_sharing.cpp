@@ -29,13 +29,16 @@ proto::CatalogueContent sample_entry(std::size_t department, SampleEntry entry) 
   const Bilingual& topic = fictional_department(department).topic;
   proto::CatalogueContent content;
   content.set_code(fmt::format("D{:02}-{:03}", department + 1, entry + 1));
-  content.set_name(fmt::format("{} {} {}{}", topic.english, kNames[entry].english, topic.chinese, kNames[entry].chinese));
+  content.set_name(
+      fmt::format("{} {} {}{}", topic.english, kNames[entry].english, topic.chinese, kNames[entry].chinese));
   content.set_summary(entry == kStatisticsEntry ? "Monthly totals by district. 按区县汇总的月度数据。"
                                                 : "Individual records with their status. 逐条记录及其状态。");
-  for (const char* item : {"District 区县", "Date 日期", entry == kStatisticsEntry ? "Total 合计" : "Status 状态"})
+  for (const char* item :
+       {"District 区县", "Date 日期", entry == kStatisticsEntry ? "Total 合计" : "Status 状态"})
     content.add_data_items(item);
   content.set_format("JSON");
-  content.set_update_frequency(entry == kStatisticsEntry ? proto::UPDATE_FREQUENCY_MONTHLY : proto::UPDATE_FREQUENCY_DAILY);
+  content.set_update_frequency(entry == kStatisticsEntry ? proto::UPDATE_FREQUENCY_MONTHLY
+                                                         : proto::UPDATE_FREQUENCY_DAILY);
   content.set_grade(entry + 1U);
   content.set_personal_information(proto::PERSONAL_INFORMATION_NONE);
   if (entry == kCaseFilesEntry) {
@@ -44,13 +47,15 @@ proto::CatalogueContent sample_entry(std::size_t department, SampleEntry entry) 
     return content;
   }
   content.add_modes(proto::DELIVERY_MODE_API);
-  content.set_attribute(entry == kRegisterEntry ? proto::SHARING_ATTRIBUTE_CONDITIONAL : proto::SHARING_ATTRIBUTE_UNCONDITIONAL);
+  content.set_attribute(entry == kRegisterEntry ? proto::SHARING_ATTRIBUTE_CONDITIONAL
+                                                : proto::SHARING_ATTRIBUTE_UNCONDITIONAL);
   if (entry == kRegisterEntry) content.set_conditions("Only to verify an application. 仅限核验办事申请。");
   return content;
 }
 
 std::string sample_entry_id(const GeneratorYearPlan& year, std::size_t department, SampleEntry entry) {
-  return bytes_of(ledger::catalogue_entry_id(department_at(year, department).oid, sample_entry(department, entry).code()));
+  return bytes_of(ledger::catalogue_entry_id(department_at(year, department).oid,
+                                             sample_entry(department, entry).code()));
 }
 
 void enter_sample(GeneratorYearPlan& year, std::size_t department, SampleEntry entry, bool is_reviewed) {
@@ -60,7 +65,9 @@ void enter_sample(GeneratorYearPlan& year, std::size_t department, SampleEntry e
   if (!is_reviewed) return;
   body.mutable_publish()->set_catalogue(sample_entry_id(year, department, entry));
   body.mutable_publish()->set_revision(1);
-  year.days_later(1, [&year, body] { year.diary.write(ledger::kRecordShare, body, {&year.member("regulator").officer()}); });
+  year.days_later(1, [&year, body] {
+    year.diary.write(ledger::kRecordShare, body, {&year.member("regulator").officer()});
+  });
 }
 
 struct SampleRequest {
@@ -107,8 +114,8 @@ void plan_sample_request(GeneratorYearPlan& year, std::int64_t day, const Sample
     fields.mutable_terms()->set_to_s(ledger::start_of_day(ledger::day_number({2025, 1, 1})));
     *fields.mutable_basis() = generated_digest(fmt::format("duty/{}", request.receiver));
     fields.set_scenario("Verify applications without paper certificates. 免提交纸质证明，在线核验办事申请。");
-    const std::string id = bytes_of(
-        object_of(year.diary.write(ledger::kRecordShare, body, {&department_at(year, request.receiver).cdo()})));
+    const std::string id = bytes_of(object_of(
+        year.diary.write(ledger::kRecordShare, body, {&department_at(year, request.receiver).cdo()})));
     if (request.answer_days)
       year.days_later(*request.answer_days, [&year, request, id] { answer_sample(year, request, id); });
   });
@@ -123,14 +130,16 @@ void plan_department(GeneratorYearPlan& year, std::size_t number) {
   });
   year.at_day(kCataloguesDay, [&year, number] {
     if (number % 5 == 2) enter_sample(year, number, kCaseFilesEntry, true);
-    for (const SampleEntry entry : {kStatisticsEntry, kRegisterEntry}) enter_sample(year, number, entry, true);
+    for (const SampleEntry entry : {kStatisticsEntry, kRegisterEntry})
+      enter_sample(year, number, entry, true);
   });
   for (std::size_t turn = 0; turn <= number % 4; ++turn) {
     SampleRequest request{number, number + 1 + 4 * turn, turn == 2 ? kStatisticsEntry : kRegisterEntry};
     constexpr std::int64_t kAnswerDays[] = {1, 2, 3, 6, 8, 9};  // from a Tuesday
     request.answer_days = number == kLateDepartment ? 23 : kAnswerDays[turn == 2 ? 0 : (number + turn) % 6];
     request.is_refused = turn == 1 && number % 3 == 0;
-    plan_sample_request(year, kRequestsFromDay + static_cast<std::int64_t>(56 * turn + 7 * (number / 3)), request);
+    plan_sample_request(year, kRequestsFromDay + static_cast<std::int64_t>(56 * turn + 7 * (number / 3)),
+                        request);
   }
 }
 

@@ -29,7 +29,8 @@ std::string found_rows(const boost::json::object& row) {
   text +=
       (kind == "asset" || kind == "product" ? "" : term_text(kind, "subjects") + " ") + short_id(id) + "\n";
   const std::string status = text_at(row, "status");
-  std::string more = term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
+  std::string more =
+      term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
   if (const std::string number = text_at(row, "certificate"); !number.empty())
     more += tr("  certificate {}", code_text(number));
   if (const std::string name = text_at(row, "name"); !name.empty()) more += "  " + quoted_text(name);

@@ -21,7 +21,8 @@ inline constexpr std::uint16_t kEffectOperationIncome = 3205;
 // Empty unless the title is a resource or a product of an operation.
 [[nodiscard]] std::optional<proto::OperatedState> operated_title(Execution& execution, const ShortId& title);
 // Empty unless the title is a product of an operation.
-[[nodiscard]] std::optional<proto::OperatedState> operated_product(Execution& execution, const ShortId& title);
+[[nodiscard]] std::optional<proto::OperatedState> operated_product(Execution& execution,
+                                                                   const ShortId& title);
 
 // REQUIRES: the operation exists.
 [[nodiscard]] proto::OperationState operation_of(Execution& execution, const std::string& id);
@@ -30,8 +31,9 @@ inline constexpr std::uint16_t kEffectOperationIncome = 3205;
 
 // Assigns a new product to the operation of its inputs, and keeps later versions within it.
 // REQUIRES: the guards have permitted the maker to derive from each input.
-[[nodiscard]] Result<void> assign_to_operation(Execution& execution, const ShortId& product, std::uint32_t version,
-                                               const std::string& maker, const proto::ProductDescription& description,
+[[nodiscard]] Result<void> assign_to_operation(Execution& execution, const ShortId& product,
+                                               std::uint32_t version, const std::string& maker,
+                                               const proto::ProductDescription& description,
                                                const std::string& field);
 
 // E_CURRENCY if the product belongs to an operation with another currency.

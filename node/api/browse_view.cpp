@@ -42,7 +42,8 @@ Result<std::optional<BrowseCard>> listing_card(const Backend& backend, const Lis
   namespace proto = ledger::proto;
   CIRCULA_TRY(const auto listing, stored_fields<proto::ListingState>(backend, ledger::listing_key(id)));
   if (!listing || listing->status() != proto::LISTING_STATUS_LISTED) return std::optional<BrowseCard>();
-  CIRCULA_TRY(const auto stored, stored_fields<proto::ListingDetails>(backend, ledger::listing_details_key(id)));
+  CIRCULA_TRY(const auto stored,
+              stored_fields<proto::ListingDetails>(backend, ledger::listing_details_key(id)));
   const proto::ListingDetails& details = stored ? *stored : proto::ListingDetails::default_instance();
   CIRCULA_TRY(const auto product, listed_product(backend, ledger::listing_key(id)));
   const std::string kind = facet_word<proto::ProductKind>(product.description.kind());

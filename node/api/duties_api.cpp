@@ -87,7 +87,8 @@ ledger::Result<std::set<views::Name>> duty_lists(const Caller& caller, const Tas
 
 ledger::Result<TaskPage> duty_candidates(const Backend& backend, const Caller& caller, const TaskQuery& query,
                                          const DutyFilter& filter, const ledger::WriteBehind& rows) {
-  if (!query.object.empty() && !filter.title) {  // a sharing request; an unreadable one looks like a missing one
+  if (!query.object.empty() &&
+      !filter.title) {  // a sharing request; an unreadable one looks like a missing one
     CIRCULA_TRY(const auto subject, backend.subject(query.object));
     TaskPage page;
     if (subject && caller.may_read_subject(query.object)) page.places.push_back({0, query.object});

@@ -88,8 +88,15 @@ ledger::Result<FoldedName> folded_name(const Backend& backend, const SubjectKey&
                        {},
                        folded_number(product.certificate()),
                        product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
-  if (proto::CatalogueState entry; subject.kind == SubjectKind::kCatalogue && entry.ParseFromString(subject.fields))
-    return with_owner(backend, entry.provider(), {key, folded_text(entry.content().name()), {}, folded_number(entry.content().code()), entry.status() != proto::CATALOGUE_STATUS_PUBLISHED, folded_entry_details(entry.content())});
+  if (proto::CatalogueState entry;
+      subject.kind == SubjectKind::kCatalogue && entry.ParseFromString(subject.fields))
+    return with_owner(backend, entry.provider(),
+                      {key,
+                       folded_text(entry.content().name()),
+                       {},
+                       folded_number(entry.content().code()),
+                       entry.status() != proto::CATALOGUE_STATUS_PUBLISHED,
+                       folded_entry_details(entry.content())});
   if (proto::OrgState organisation;
       subject.kind == SubjectKind::kOrg && organisation.ParseFromString(subject.fields))
     return FoldedName{key,

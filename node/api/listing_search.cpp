@@ -18,8 +18,7 @@ ledger::Result<ListedProduct> listed_product(const Backend& backend, const ledge
   CIRCULA_TRY(const auto product, stored_fields<proto::ProductState>(backend, ledger::product_key(id)));
   CIRCULA_TRY(const auto version, stored_fields<proto::ProductVersionState>(
                                       backend, ledger::product_key(id, state->product_version())));
-  return product && version ? ListedProduct{version->description(), product->maker()}
-                            : ListedProduct();
+  return product && version ? ListedProduct{version->description(), product->maker()} : ListedProduct();
 }
 
 ListingSearch::ListingSearch(std::string_view words) {
@@ -38,7 +37,8 @@ std::string ListingSearch::labelled(const std::string& list, const std::string& 
   return " " + code + (found == labels_.end() ? "" : found->second);
 }
 
-std::string ListingSearch::folded_details(const ledger::proto::ListingState& listing, const ledger::proto::ListingDetails& details) const {
+std::string ListingSearch::folded_details(const ledger::proto::ListingState& listing,
+                                          const ledger::proto::ListingDetails& details) const {
   namespace proto = ledger::proto;
   std::string text =
       details.description() + " " + details.coverage() + labelled("categories", details.category());

@@ -27,7 +27,8 @@ class ListingSearch {
   // Empty if the listing has no details. The name of an ended listing matches no query.
   [[nodiscard]] ledger::Result<std::optional<FoldedName>> name_of(const Backend& backend,
                                                                   std::string_view id) const;
-  [[nodiscard]] std::string folded_details(const ledger::proto::ListingState& listing, const ledger::proto::ListingDetails& details) const;
+  [[nodiscard]] std::string folded_details(const ledger::proto::ListingState& listing,
+                                           const ledger::proto::ListingDetails& details) const;
   // The code and its labels, each after a space.
   [[nodiscard]] std::string labelled(const std::string& list, const std::string& code) const;
 

@@ -126,7 +126,8 @@ std::optional<NamePlace::How> how_in_number(const Wanted& wanted, std::string_vi
 // The best places that were seen, at most as many as are wanted.
 class BestPlaces {
  public:
-  BestPlaces(const std::optional<NamePlace>& after, std::size_t limit, const std::vector<std::string>& kinds) : after_(after), limit_(limit), kinds_(kinds) {}
+  BestPlaces(const std::optional<NamePlace>& after, std::size_t limit, const std::vector<std::string>& kinds)
+      : after_(after), limit_(limit), kinds_(kinds) {}
 
   void see(const Wanted& wanted, const NameView& name) {
     if (!kinds_.empty() && std::ranges::count(kinds_, split_once(name.key, '/').first) == 0) return;
@@ -305,7 +306,8 @@ void NameIndex::take() {
 }
 
 std::vector<NamePlace> NameIndex::find(std::string_view text, const std::optional<NamePlace>& after,
-                                       std::size_t limit, bool in_pairs, const std::vector<std::string>& kinds) const {
+                                       std::size_t limit, bool in_pairs,
+                                       const std::vector<std::string>& kinds) const {
   const Wanted wanted(text, in_pairs);
   if (wanted.words.empty() || limit == 0) return {};
   BestPlaces best(after, limit, kinds);

@@ -58,7 +58,8 @@ class NameIndex {
   // The best `limit` places after `after`. Chinese has no blanks between words: `in_pairs` takes each two
   // characters for one. Unless `kinds` is empty, it restricts the search to those subject kinds.
   [[nodiscard]] std::vector<NamePlace> find(std::string_view text, const std::optional<NamePlace>& after,
-                                            std::size_t limit, bool in_pairs = false, const std::vector<std::string>& kinds = {}) const;
+                                            std::size_t limit, bool in_pairs = false,
+                                            const std::vector<std::string>& kinds = {}) const;
 
  private:
   class Chunk;

@@ -288,8 +288,7 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   std::vector<std::string> kinds = question.kinds;
   if (std::ranges::count(kinds, "asset") != 0 && std::ranges::count(kinds, "product") != 0)
     kinds.emplace_back("voucher");  // shown as its title, which can be of either kind
-  std::vector<NamePlace> places =
-      names.find(question.text, after, question.limit + 1, in_pairs, kinds);
+  std::vector<NamePlace> places = names.find(question.text, after, question.limit + 1, in_pairs, kinds);
   if (places.empty() && !cursor) {
     in_pairs = true;
     places = names.find(question.text, after, question.limit + 1, in_pairs, kinds);

@@ -27,15 +27,16 @@ Result<void> mark_asset_used(WriteBehind& rows, const std::string& id) {
 // The largest holder of the first right that the certificate includes.
 Result<std::string> largest_holder(const Backend& backend, const std::string& id) {
   for (const char right : {'H', 'U', 'O'}) {
-    CIRCULA_TRY(const auto table, stored_fields<ledger::proto::RightState>(backend, ledger::right_key(id, right)));
+    CIRCULA_TRY(const auto table,
+                stored_fields<ledger::proto::RightState>(backend, ledger::right_key(id, right)));
     if (table && !table->holders().empty())
       return std::ranges::max_element(table->holders(), {}, &ledger::proto::Holder::ppm)->oid();
   }
   return std::string();
 }
 
-Result<void> group_asset(const Backend& backend, const std::string& id, const ledger::proto::AssetState& asset,
-                         WriteBehind& rows) {
+Result<void> group_asset(const Backend& backend, const std::string& id,
+                         const ledger::proto::AssetState& asset, WriteBehind& rows) {
   for (const auto& source : asset.description().sources()) {
     CIRCULA_TRY(mark_asset_used(rows, source.asset()));
   }

@@ -9,7 +9,8 @@ Schema browsed_schema() {
       object({has("id", text()), has("supplier", text()), has("offer", named("ListingState")),
               has("details", named("ListingDetails")), has("product", named("ProductDescription")),
               may_have("tariff", named("Tariff")), has("attestations", list_of(named("AttestationState")))});
-  const Schema entry = object({has("id", text()), has("supplier", text()), has("fields", named("CatalogueState"))});
+  const Schema entry =
+      object({has("id", text()), has("supplier", text()), has("fields", named("CatalogueState"))});
   const Schema option = object({has("value", text()), has("matches", number()), may_have("name", text())});
   return object("A page of matching listings or catalogue entries, with the counts of their facets",
                 {has("total", number()), has("listings", list_of(listing)), has("entries", list_of(entry)),
@@ -17,8 +18,9 @@ Schema browsed_schema() {
 }
 
 Schema unused_schema() {
-  const Schema group = object({has("holder", text()), has("name", text()), has("kind", word_of({"asset", "catalogue"})),
-                               has("province", text()), has("total", number()), has("unused", number())});
+  const Schema group =
+      object({has("holder", text()), has("name", text()), has("kind", word_of({"asset", "catalogue"})),
+              has("province", text()), has("total", number()), has("unused", number())});
   return object("Assets and catalogue entries that have never been used",
                 {has("groups", list_of(group)), may_have("next", text())});
 }
@@ -36,7 +38,8 @@ Schema sharing_report_schema() {
 }  // namespace
 
 Schemas discovery_schemas() {
-  return {{"Browsed", browsed_schema()}, {"Unused", unused_schema()}, {"SharingReport", sharing_report_schema()}};
+  return {
+      {"Browsed", browsed_schema()}, {"Unused", unused_schema()}, {"SharingReport", sharing_report_schema()}};
 }
 
 }  // namespace circula::node::openapi

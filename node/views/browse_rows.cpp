@@ -50,7 +50,8 @@ bool passes_filter(const BrowseCard& card, const std::string& name, const std::s
 
 class CardMatcher {
  public:
-  CardMatcher(const BrowseQuery& query, const AttestedFacets& attested) : query_(query), attested_(attested) {}
+  CardMatcher(const BrowseQuery& query, const AttestedFacets& attested)
+      : query_(query), attested_(attested) {}
 
   void operator()(std::string_view key, BrowseCard& card) {
     if ((card.is_unpublished() && !query_.with_unpublished) || !has_terms(card)) return;
@@ -125,7 +126,8 @@ void add_facet(BrowseCard& card, std::string_view name, std::string_view value) 
   if (!value.empty()) card.add_facets()->append(name).append(":").append(value);
 }
 
-void put_card(ledger::WriteBehind& rows, const ledger::SubjectKey& key, const std::optional<BrowseCard>& card) {
+void put_card(ledger::WriteBehind& rows, const ledger::SubjectKey& key,
+              const std::optional<BrowseCard>& card) {
   if (card) return rows.publish(card_row(key), crypto::as_bytes(card->SerializeAsString()));
   ledger::WriteBatch batch;
   batch.remove(card_row(key));

@@ -76,7 +76,8 @@ Result<std::vector<Item>> unused_page(const WriteBehind& rows, const Bytes& pref
 
 }  // namespace
 
-Result<void> set_unused_group(WriteBehind& rows, const SubjectKey& key, const std::optional<UnusedGroup>& group) {
+Result<void> set_unused_group(WriteBehind& rows, const SubjectKey& key,
+                              const std::optional<UnusedGroup>& group) {
   CIRCULA_TRY(const auto before, usage_state(rows, key));
   return change_usage(rows, key, before, {before.is_used, group ? group->text() : ""});
 }
@@ -86,7 +87,8 @@ Result<void> mark_used(WriteBehind& rows, const SubjectKey& key) {
   return change_usage(rows, key, before, {true, before.group});
 }
 
-Result<std::vector<UnusedTotal>> unused_totals(const WriteBehind& rows, std::string_view first, std::size_t limit) {
+Result<std::vector<UnusedTotal>> unused_totals(const WriteBehind& rows, std::string_view first,
+                                               std::size_t limit) {
   const auto decode = [](const std::string& text, ByteView value) {
     UnusedGroup group;
     std::istringstream parts(text);

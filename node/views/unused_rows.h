@@ -36,7 +36,8 @@ struct UnusedTotal {
 };
 // `first` is the text of a group, or empty.
 [[nodiscard]] ledger::Result<std::vector<UnusedTotal>> unused_totals(const ledger::WriteBehind& rows,
-                                                                     std::string_view first, std::size_t limit);
+                                                                     std::string_view first,
+                                                                     std::size_t limit);
 // `first` is a subject key, or empty.
 [[nodiscard]] ledger::Result<std::vector<ledger::SubjectKey>> unused_items(const ledger::WriteBehind& rows,
                                                                            const UnusedGroup& group,

@@ -12,7 +12,9 @@ class BrowseApi : public testing::SharingServer {
     pass_days(1);
     return chain.put_on_sale(owner, title, price_minor, records::all_to(chain.oid(owner)));
   }
-  std::string listings(const std::string& query) { return table("/v1/browse?" + query, "listings", {"/product/title"}); }
+  std::string listings(const std::string& query) {
+    return table("/v1/browse?" + query, "listings", {"/product/title"});
+  }
   std::string total(const std::string& query) {
     backend.finalise();
     return serialize(get("/v1/browse?kind=catalogue&limit=0&" + query).json().at("total"));
@@ -23,7 +25,8 @@ class BrowseApi : public testing::SharingServer {
     for (const auto& one : page.at("facets").as_array()) {
       if (testing::text(one, "name") != name) continue;
       for (const auto& option : one.at("options").as_array())
-        options += chain.name_of(testing::text(option, "value")) + " " + serialize(option.at("matches")) + ";";
+        options +=
+            chain.name_of(testing::text(option, "value")) + " " + serialize(option.at("matches")) + ";";
     }
     return options;
   }
@@ -97,7 +100,8 @@ class BrowsedAssessments : public testing::ApiServer {
 
 TEST_F(BrowsedAssessments, must_all_be_in_force) {
   constexpr auto kKind = ledger::proto::ATTESTATION_KIND_CONFORMITY;
-  auto scope = ledger::title_scope(chain.put_on_sale("provider", "Roads", 1, records::all_to(chain.oid("provider"))).product, 1);
+  auto scope = ledger::title_scope(
+      chain.put_on_sale("provider", "Roads", 1, records::all_to(chain.oid("provider"))).product, 1);
   for (const int minutes : {1, 2}) {
     scope.set_standard("Q" + std::to_string(minutes));
     auto body = records::attest_body(kKind, scope);

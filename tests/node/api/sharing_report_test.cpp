@@ -18,14 +18,16 @@ TEST_F(SharingReport, counts_answer_times_in_working_days) {
   act("tax", "end", request(publish("D")));
   act("department", "ask", incomplete);
   pass_days(2);
-  EXPECT_EQ(figures({"/entries", "/sent", "/received", "/pending", "/overdue"}), "department 4 0 4 3 1;tax 0 4 0 0 0;");
+  EXPECT_EQ(figures({"/entries", "/sent", "/received", "/pending", "/overdue"}),
+            "department 4 0 4 3 1;tax 0 4 0 0 0;");
   act("department", "grant", late);  // Thursday: 2
   pass_days(4);
   act("department", "refuse", refused);  // Monday: 4
   act("tax", "complete", incomplete);
   pass_days(1);
   act("department", "grant", incomplete);  // 1 since the documents arrived
-  EXPECT_EQ(figures({"/answered", "/answered_late", "/refused", "/answer_days_total", "/answer_days_max", "/overdue"}),
+  EXPECT_EQ(figures({"/answered", "/answered_late", "/refused", "/answer_days_total", "/answer_days_max",
+                     "/overdue"}),
             "department 3 1 1 7 4 0;tax 0 0 0 0 0 0;");
 }
 
@@ -34,7 +36,8 @@ TEST_F(SharingReport, ranks_by_overdue_duties_of_any_period) {
   act("department", "grant", share);
   act("department", "provided", share);
   pass_days(330);
-  EXPECT_EQ(figures({"/received", "/overdue"}, "?period=2023"), "tax 0 1;department 1 0;") << "the use is unreported";
+  EXPECT_EQ(figures({"/received", "/overdue"}, "?period=2023"), "tax 0 1;department 1 0;")
+      << "the use is unreported";
   EXPECT_EQ(figures({"/received", "/overdue"}, "?period=2024"), "tax 0 1;department 0 0;");
   EXPECT_EQ(get("/v1/reports/sharing?period=last", "regulator").code(), "E_REQUEST");
   EXPECT_EQ(get("/v1/reports/sharing", "department").code(), "E_NOT_PARTY");

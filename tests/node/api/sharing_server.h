@@ -8,19 +8,26 @@ namespace circula::node::testing {
 
 class SharingServer : public ApiServer {
  protected:
-  SharingServer() : ApiServer({.rules = 3, .scopes = {{"department", {"1201", ""}}, {"regulator", {"12", ""}}, {"tax", {"12", ""}}}}) {
-    for (const char* name : {"department", "tax"}) chain.must(ledger::testing::department_credential_spec(chain.oid(name)));
+  SharingServer()
+      : ApiServer(
+            {.rules = 3,
+             .scopes = {{"department", {"1201", ""}}, {"regulator", {"12", ""}}, {"tax", {"12", ""}}}}) {
+    for (const char* name : {"department", "tax"})
+      chain.must(ledger::testing::department_credential_spec(chain.oid(name)));
   }
 
-  ledger::ShortId publish(const std::string& code,
-                          ledger::proto::SharingAttribute attribute = ledger::proto::SHARING_ATTRIBUTE_CONDITIONAL) {
-    return ledger::testing::published_entry(chain, "department", ledger::testing::entry_content(code, attribute));
+  ledger::ShortId publish(const std::string& code, ledger::proto::SharingAttribute attribute =
+                                                       ledger::proto::SHARING_ATTRIBUTE_CONDITIONAL) {
+    return ledger::testing::published_entry(chain, "department",
+                                            ledger::testing::entry_content(code, attribute));
   }
   ledger::ShortId request(const ledger::ShortId& entry) {
     const std::int64_t to_s = chain.now_s() + 700 * ledger::testing::kDay_s;
-    return chain.made_by(ledger::testing::share_spec("tax", ledger::testing::share_request_body(entry, to_s)));
+    return chain.made_by(
+        ledger::testing::share_spec("tax", ledger::testing::share_request_body(entry, to_s)));
   }
-  void act(const std::string& by, const std::string& operation, const ledger::ShortId& id, std::uint32_t number = 1) {
+  void act(const std::string& by, const std::string& operation, const ledger::ShortId& id,
+           std::uint32_t number = 1) {
     chain.must(ledger::testing::share_spec(by, ledger::testing::share_body(operation, id, number)));
   }
   void pass_days(std::uint64_t days) {
@@ -38,7 +45,8 @@ class SharingServer : public ApiServer {
       for (const auto& row : page.at(list).as_array()) {
         for (const char* member : members) {
           const auto& value = row.at_pointer(member);
-          rows += (value.is_string() ? chain.name_of(std::string(value.as_string())) : serialize(value)) + " ";
+          rows +=
+              (value.is_string() ? chain.name_of(std::string(value.as_string())) : serialize(value)) + " ";
         }
         rows.back() = ';';
       }

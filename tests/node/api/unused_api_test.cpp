@@ -9,7 +9,9 @@ namespace records = ledger::testing;
 
 class UnusedApi : public testing::SharingServer {
  protected:
-  std::string groups() { return table("/v1/unused?limit=1", "groups", {"/holder", "/kind", "/province", "/unused", "/total"}); }
+  std::string groups() {
+    return table("/v1/unused?limit=1", "groups", {"/holder", "/kind", "/province", "/unused", "/total"});
+  }
   std::string items(const std::string& holder, const std::string& query) {
     return table("/v1/unused/items?limit=1&holder=" + chain.oid(holder) + query, "found", {"/title"});
   }
@@ -24,7 +26,8 @@ TEST_F(UnusedApi, lists_certified_assets_without_a_product_agreement_or_licence)
 
   chain.must(chain.product_spec("provider", made, "Product"));
   chain.must(chain.agreement_spec("provider", agreed, records::all_to(chain.oid("provider"))));
-  chain.must(chain.by_cdos(records::kLicence, records::licence_body(chain, licensed, "buyer"), {"provider", "buyer"}));
+  chain.must(chain.by_cdos(records::kLicence, records::licence_body(chain, licensed, "buyer"),
+                           {"provider", "buyer"}));
   EXPECT_EQ(groups(), "provider asset 35 1 4;");
   EXPECT_EQ(items("provider", "&kind=asset&province=35"), "Idle;");
   EXPECT_EQ(get("/v1/market").json().at("months").as_array().back().at_pointer("/provinces/0/dormant"), 2)
