@@ -66,6 +66,7 @@ describe.skipIf(!program)("forms and `circula draft` (requires CIRCULA_BIN)", ()
       order: { currency, purpose: "research" },
       contract: { currency, milestones: [{ amount_minor: "500" }] },
       event: { currency },
+      cycle: { currency },
       dispute: { currency },
       operation: { currency },
       pledge: { subject: id("asset"), right: "use", ppm: 7 },
