@@ -8,8 +8,8 @@ constexpr Field kClearedCurrency = {"--currency", "CCY",       "Currency (defaul
                                     "currency",   Form::kText, "CNY"};
 constexpr Field kClearedCurrencyFields[] = {kClearedCurrency};
 constexpr Field kClearingJoinFields[] = {
-    {"--limit-minor", "N", "Maximum that other exchanges may owe yours, in minor units", "limit_minor",
-     Form::kNumber, kNeeded},
+    or_zero({"--limit-minor", "N", "Maximum that other exchanges may owe yours, in minor units",
+             "limit_minor", Form::kNumber, kNeeded}),
     kClearedCurrency,
 };
 constexpr Field kClearingMoveFields[] = {

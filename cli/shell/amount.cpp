@@ -74,7 +74,7 @@ ledger::Result<std::int64_t> parse_amount(std::string_view text, std::string_vie
   digits += point == std::string_view::npos ? std::string(decimals, '0') : std::string(part);
   if (allows_zero && shortest(digits).empty()) return std::int64_t{0};
   const auto minor = crypto::u64_from_decimal(shortest(digits));
-  if (!minor) return refuse(shortest(digits).empty() ? "no digits" : "too large");
+  if (!minor) return refuse(shortest(digits).empty() ? "it must be greater than 0" : "too large");
   if (*minor > static_cast<std::uint64_t>(INT64_MAX)) return refuse("too large");
   return static_cast<std::int64_t>(*minor);
 }
