@@ -93,6 +93,7 @@ test("a refusal is translated with its values, and an unknown one is kept", () =
   expect(translate("the record must come from A, the settlement bank of B")).toBe(
     "该记录必须由 B 的结算银行 A 发起",
   );
+  expect(translate("a dispute requires a ground")).toBe("提起争议须写明事由");
   expect(translate("unheard-of")).toBe("unheard-of");
 });
 

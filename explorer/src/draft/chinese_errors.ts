@@ -1,7 +1,7 @@
 import { translator } from "./messages.ts";
 
 const catalogues = import.meta.glob<Record<string, string>>(
-  "../../../cli/locale/zh/ledger{,-agreements,-approvals,-assets,-decisions,-market,-members,-money,-revenue,-state,-trade,-values}.json",
+  ["../../../cli/locale/zh/ledger*.json", "!**/ledger-{audit,format,proof,runs,storage}.json"],
   { eager: true, import: "default" },
 );
 
