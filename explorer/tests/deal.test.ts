@@ -46,13 +46,28 @@ describePages("a deal", (pages) => {
     expect(await page.locator("[aria-current=step]").innerText()).toContain("Delivery");
     const settled = page.locator(".timeline li", { hasText: "Settled (milestone 1)" });
     expect(await settled.innerText()).toContain("6,000.00");
-    expect(await settled.getByRole("link").getAttribute("href")).toBe("#/sale/ev-t5vqvvj8jnfyp7srakccnjbyww");
     const [download] = await Promise.all([
       page.waitForEvent("download"),
       page.locator(".side").getByRole("button", { name: "Download CSV" }).click(),
     ]);
     expect(readFileSync(await download.path(), "utf8")).toContain('"Settled, part 1",2026-04-24,,6000.00');
     expect(await barriers(page)).toEqual([]);
+  });
+
+  test("links a settlement for the seller, but not for the buyer, who cannot read it", async () => {
+    for (const [oid, links] of [
+      [seller, 2],
+      [buyer, 0],
+    ]) {
+      const who = { oid, name: "Reader", kinds: ["provider"], usage: "finance" };
+      const page = await pages.open(`#/deal/${id}`, { ...answers, "/v1/whoami": who });
+      await page.evaluate(() => localStorage.setItem("circula-session", "token"));
+      await page.reload();
+      await page.locator(".timeline li", { hasText: "Settled (milestone 1)" }).waitFor();
+      await page.locator(".who").waitFor();
+      expect(await page.locator("a[href='#/sale/ev-t5vqvvj8jnfyp7srakccnjbyww']").count()).toBe(links);
+      await page.context().close();
+    }
   });
 
   test("shows the consequence of a missed deadline", async () => {

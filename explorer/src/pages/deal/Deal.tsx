@@ -102,7 +102,7 @@ function Content({ deal, reader }: { deal: LoadedDeal; reader: string }) {
       )}
       <MissingFilings tasks={tasks.filter((task) => task !== own)} reader={reader} />
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}
-      <Columns side={<History deal={deal} />}>
+      <Columns side={<History deal={deal} reader={reader} />}>
         {deal.disputes?.map((dispute) => (
           <DisputeCase
             key={dispute.id}

@@ -12,6 +12,7 @@ import { csvLabels, releasedLabel } from "../../csv/labels.ts";
 import { csvText, downloadText, textCell } from "../../download.ts";
 import { isoDay } from "../../time.ts";
 import type { Deal } from "./load.ts";
+import { mayOpenSales } from "./load.ts";
 import { type Step, stepsOf } from "./steps.ts";
 import { words } from "./words.ts";
 
@@ -33,7 +34,7 @@ const bySeller = [
 const partyOf = ({ name }: Event) =>
   byBuyer.includes(name) ? "buyer" : bySeller.includes(name) ? "seller" : undefined;
 
-export function History({ deal }: { deal: Deal }) {
+export function History({ deal, reader }: { deal: Deal; reader: string | undefined }) {
   const { currency } = deal.terms;
   const say = words();
   const events: Event[] = [
@@ -59,7 +60,7 @@ export function History({ deal }: { deal: Deal }) {
   };
   const entries = events.map((event) => {
     const party = partyOf(event);
-    const href = event.event && !deal.isForForum ? to("sale", event.event) : event.href;
+    const href = event.event && mayOpenSales(deal, reader) ? to("sale", event.event) : event.href;
     const facts = [party && say[party], event.amountMinor && money(event.amountMinor, currency)];
     return {
       title: href ? <a href={href}>{nameOf(event)}</a> : nameOf(event),

@@ -9,6 +9,7 @@ import { words as meteringWords } from "../../ledger/metering/words.ts";
 import { isoMoment, lastValid, month } from "../../time.ts";
 import { words as disputeWords } from "../disputes/words.ts";
 import type { Deal } from "./load.ts";
+import { mayOpenSales } from "./load.ts";
 import { DealStatus, NextTask } from "./status.tsx";
 import { words } from "./words.ts";
 
@@ -27,7 +28,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     },
     {
       title: say.status,
-      show: (row) => <Outcome of={row} hasSplit={!deal.isForForum} currency={currency} />,
+      show: (row) => <Outcome of={row} hasSplit={mayOpenSales(deal, reader)} currency={currency} />,
       csv: ({ status }) => status,
     },
     {

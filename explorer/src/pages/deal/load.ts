@@ -100,3 +100,7 @@ async function payoutAfter({ seller, exchange, status, milestones }: Contract, s
       fields.payee === seller && fields.exchange === exchange && Number(fields.ordered_at_s) >= lastS,
   );
 }
+
+/** The sale page needs the settlement's receipt. On an exchange, the buyer is not a party to that record. */
+export const mayOpenSales = ({ isForForum, terms }: Deal, reader: string | undefined) =>
+  !isForForum && !(terms.exchange && terms.buyer === reader);
