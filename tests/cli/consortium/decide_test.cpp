@@ -420,6 +420,7 @@ TEST_F(DecidingTerms, requires_rules_3) {
 
 TEST_F(DecidingTerms, changes_every_parameter_and_shows_its_previous_value) {
   chain_.upgrade_to(3);
+  decide("parameter share-unconditional 2", {"exchange", "bank"});  // its default is 1
   for (const ChainParameter& parameter : chain_parameters()) {
     if (is_in_terms(parameter))
       decide("parameter " + std::string(parameter.name) + " 1", {"exchange", "bank"});

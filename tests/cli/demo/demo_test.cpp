@@ -87,8 +87,9 @@ TEST(DemoSuggestions, can_be_pasted_where_folders_have_spaces) {
     const std::string where = parsed->arguments.text("home", parsed->arguments.text("FILE"));
     EXPECT_TRUE(where.starts_with(cluster.directory + "/")) << line;
   }
-  EXPECT_EQ(paths, (std::vector<std::string_view>{"history", "statement", "overdue", "report sharing",
-                                                  "report assets", "verify", "page", "clock advance"}));
+  EXPECT_EQ(paths,
+            (std::vector<std::string_view>{"history", "statement", "statement", "overdue", "report sharing",
+                                           "report assets", "verify", "page", "clock advance"}));
 }
 
 }  // namespace
