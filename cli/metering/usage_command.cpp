@@ -88,6 +88,16 @@ Result<CallCounts> count_and_extract(const Arguments& arguments, CountingRules r
   return counts;
 }
 
+// The wrong log, such as the one rotated in at midnight, must not close a month with a bill of 0.
+Result<void> check_covers_month(const CallCounts& counts, const CountingRules& rules) {
+  if (!rules.is_final || !counts.by_contract.empty() ||
+      counts.other_months.count + counts.unreadable.count == 0)
+    return {};
+  return error(Code::E_FORMAT, fmt::format("the logs contain no billable call for {}; pass that month's "
+                                           "logs, or an empty file if there were no calls",
+                                           ledger::month_key(rules.month.from)));
+}
+
 // A wrong --contract-key must not end a month with too few calls.
 Result<void> check_attributed(const CallCounts& counts, const Arguments& arguments) {
   const std::uint64_t left_out = counts.unknown_key.count + counts.without_key.count;
@@ -173,6 +183,7 @@ Result<int> submit_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(select_contract(names, arguments, rules, contracts));
   CIRCULA_TRY(auto counts, count_and_extract(arguments, rules));
   CIRCULA_TRY(check_attributed(counts, arguments));
+  CIRCULA_TRY(check_covers_month(counts, rules));
 
   if (arguments.has("extract"))
     shell.terminal().note(tr("Saved the counted lines in {}", arguments.text("extract")));

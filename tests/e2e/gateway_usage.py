@@ -99,6 +99,9 @@ def main(market):
     expect("provider", f"{final} --month this", "units", ["301 E_TOO_SOON", "25 E_TOO_SOON", "0 E_TOO_SOON"], 4)
 
     market.end_month()
+    Path("april.log").write_text(Path("calls.log").read_text().replace("2026-03-15", "2026-04-01"))
+    for wrong_log in "april.log", "keys.csv --skip-unreadable":
+        assert "no billable call" in output("provider", f"usage {wrong_log} --contract {idle} --final", 4)
     for status in "submitted", "unchanged":
         expect("provider", final, "units", [f"301 {status}", f"25 {status}", status == "submitted" and "0 submitted"])
     output("provider", extract)
