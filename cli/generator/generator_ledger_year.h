@@ -28,7 +28,7 @@ struct GeneratorPlan {
   std::uint32_t scale_ppm = 20'000;  // 0.02
   crypto::Digest chain_id{};
   std::uint32_t notice_working_days = 5;  // of the chain's parameters
-  std::uint32_t rules = ledger::kProductionRules;
+  std::uint32_t rules = 1;
 };
 
 struct GeneratedEnvelope {

@@ -233,8 +233,14 @@ bool is_production(const proto::Genesis& genesis) {
   return genesis.clock() == proto::CLOCK_WALL && genesis.profile() == proto::PROFILE_PRODUCTION;
 }
 
+bool are_production_rules(std::uint64_t rules) {
+  const bool has_unguarded_licences =
+      has_feature(rules, Feature::kStandaloneLicences) && !has_feature(rules, Feature::kGuarantees);
+  return rules <= kProductionRules && !has_unguarded_licences;
+}
+
 bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules) {
-  return rules <= kProductionRules || !is_production(genesis);
+  return are_production_rules(rules) || !is_production(genesis);
 }
 
 std::string unapproved_rules_text(std::uint64_t rules) {

@@ -18,8 +18,8 @@
 namespace circula::ledger {
 
 inline constexpr std::uint32_t kFormatVersion = 1;  // of stored and signed bytes
-// The newest rules that are approved for production chains. Scripted and rehearsal chains may use later ones.
-inline constexpr std::uint32_t kProductionRules = 1;
+// The rules of a new production chain, and the newest that are approved for one.
+inline constexpr std::uint32_t kProductionRules = 3;
 inline constexpr std::uint32_t kNewestRules = 3;  // that this program has
 inline constexpr std::size_t kVotersMax = 9;      // more would slow Raft and add nothing
 
@@ -53,6 +53,8 @@ class Genesis {
 
 // Whether the chain is one that people depend on, and not scripted or a rehearsal.
 [[nodiscard]] bool is_production(const proto::Genesis& genesis);
+// Rules 2 were never approved, because they lack the economic guarantees.
+[[nodiscard]] bool are_production_rules(std::uint64_t rules);
 // Whether this chain may be founded with these rules, or upgraded to them. No record's outcome depends on it.
 [[nodiscard]] bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules);
 // The message for rules that are not.

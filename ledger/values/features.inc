@@ -148,3 +148,5 @@ CIRCULA_FEATURE(kMeteredUse, 3, "Prices of listings",
                 "Fixed or free", "Can also be [metered](metering.md), with a tiered tariff")
 CIRCULA_FEATURE(kClearing, 3, "Buying and selling at another exchange",
                 "Not possible", "Possible between exchanges that have joined [clearing](clearing.md)")
+CIRCULA_FEATURE(kIdempotentRegistration, 3, "Registering the same asset or product twice",
+                "Not detected", "Rejected if both records have an [idempotency key](assets.md#idempotency-keys)")

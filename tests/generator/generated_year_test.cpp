@@ -40,7 +40,7 @@ constexpr std::uint64_t kSeed = 7;
 // A chain of one node with a scripted clock and the waiting periods of production.
 class ScriptedChain {
  public:
-  explicit ScriptedChain(std::uint32_t rules = ledger::kProductionRules) : world(seeded_world(kSeed)) {
+  explicit ScriptedChain(std::uint32_t rules = 1) : world(seeded_world(kSeed)) {
     proto::Genesis message;
     message.set_format(ledger::kFormatVersion);
     message.set_rules(rules);
