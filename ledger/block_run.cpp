@@ -8,6 +8,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/confidential.h"
 #include "ledger/approvals/approval.h"
+#include "ledger/assets/idempotency.h"
 #include "ledger/controls/agency.h"
 #include "ledger/controls/policy_check.h"
 #include "ledger/decisions/stops.h"
@@ -217,6 +218,7 @@ Result<void> BlockRun::run_rule(Execution& execution, const SignedRecord& record
     if (auto good = check_expectations(execution, fields); !good) return good;
   }
   if (!done) return error(done.error().code, done.error().detail, record_field(done.error()));
+  CIRCULA_TRY(take_idempotency_key(execution, fields));
   if (auto good = execution.within_limits(); !good) return good;
   for (const proto::Expectation& expected : fields.expects()) {
     if (!execution.touched(expected.subject())) {

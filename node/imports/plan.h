@@ -53,7 +53,7 @@ struct Step {
   std::vector<std::string> usages;  // of the author's key, by preference
   std::uint32_t type = 0, version = 1;
   std::string body;
-  std::string nonce;  // only for a record that the ledger would accept twice
+  std::string nonce;  // the idempotency key of a registration
 };
 
 struct RowPlan {

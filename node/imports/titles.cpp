@@ -1,7 +1,8 @@
 #include "node/imports/titles.h"
 
-#include "crypto/hash.h"
 #include "ledger/assets/certificate.pb.h"
+#include "ledger/assets/idempotency.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/title.h"
 #include "ledger/values/calendar.h"
 
@@ -21,6 +22,23 @@ std::int64_t certificate_end(Row& row) {
   if (end <= row.now_s() || end > latest)
     row.report("valid_to", "term", ledger::day_key(end), ledger::day_key(latest));
   return end;
+}
+
+std::string current_titled_key(const Row& row, const std::string& owner, const ledger::ObjectId& id) {
+  if (const auto asset = row.read<proto::AssetState>(ledger::asset_key(id)))
+    return titled_key("asset", owner, asset->description().title());
+  const auto product = row.read<proto::ProductState>(ledger::product_key(id));
+  return titled_key("product", owner, product ? product->title() : "");
+}
+
+// Depends only on the row's title, and on how many imported objects have given that title up.
+std::string registration_nonce(const Row& row, const std::string& owner, const std::string& titled) {
+  constexpr unsigned kReusesMax = 1000;
+  for (unsigned reuses = 0;; ++reuses) {
+    std::string nonce = ledger::idempotency_nonce(titled + "/" + std::to_string(reuses));
+    const auto earlier = row.taken_by(ledger::registration_key(owner, nonce));
+    if (!earlier || reuses == kReusesMax || current_titled_key(row, owner, *earlier) == titled) return nonce;
+  }
 }
 
 }  // namespace
@@ -55,8 +73,8 @@ std::optional<ledger::ObjectId> find_title(Row& row, ledger::ObjectKind kind, co
 void plan_registration(Row& row, const std::string& owner, RecordVersion record,
                        const google::protobuf::Message& body) {
   certificate_end(row);
-  Step& step = row.send("register", owner, record, body);
-  step.nonce = crypto::sha256(step.body).text().substr(0, ledger::ObjectId::kSize);
+  if (!row.plan.problems.empty()) return;
+  row.send("register", owner, record, body).nonce = registration_nonce(row, owner, row.plan.keys.front());
 }
 
 void plan_certification(Row& row, const ledger::ObjectId& id, const std::string& owner,

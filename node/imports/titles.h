@@ -14,6 +14,7 @@ namespace circula::node::imports {
 [[nodiscard]] std::optional<ledger::ObjectId> find_title(Row& row, ledger::ObjectKind kind,
                                                          const std::string& owner);
 
+// REQUIRES that find_title() has found nothing.
 void plan_registration(Row& row, const std::string& owner, RecordVersion record,
                        const google::protobuf::Message& body);
 

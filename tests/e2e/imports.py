@@ -146,6 +146,23 @@ class NeverTwice(ImportChain):
         self.assertEqual(process.returncode, 0, output)
         self.assertCountEqual(self.asset_titles("merchant"), "ABCD")
 
+    def test_ledger_refuses_a_concurrent_import_that_differs(self):
+        self.certified_asset("Trams")
+        shutil.copytree(self.home("provider"), self.home("colleague"))
+        assets, products = ["Title", "SHA-256"], ["Title", "Description", "Source assets", "Price", "Exchange"]
+        offer = "Trams", "free", "@exchange-a"
+        for kind, head, first, second in (
+            ("assets", assets, ["Ferries", digest("1")], ["Ferries", digest("2")]),
+            ("assets", assets, ["Taxis", digest("3")], ["Cabs", digest("3")]),
+            ("products", products, ["Delays", "Daily", *offer], ["Delays", "Hourly", *offer]),
+        ):
+            with self.subTest(first[0]):
+                process, _, answer = self.at_prompt("colleague", kind, self.table([head, second], "second"))
+                self.assertEqual(self.load("provider", kind, self.table([head, first], "first"))["sent"], 1)
+                answer("y")
+                self.assertIn("already registered as", process.communicate()[0])
+                self.assertEqual(process.returncode, REJECTED)
+
     def test_leading_zeros_lost_in_a_spreadsheet(self):
         deposit = *AT_EXCHANGE, "--set", "member=@buyer,amount=5,value_date=2026-05-29"
         for kind, column, more in ("deposits", "reference", deposit), ("catalogue", "code", ("--set", "name=Loans")):
@@ -176,6 +193,8 @@ class NeverTwice(ImportChain):
         )
         self.assertEqual(self.load("officer", "sign", *new)["sent"], 1)
         self.assertIn("out of date", self.load("officer", "sign", *old, expected=REJECTED, as_json=False))
+        self.command("officer", "sign", *old)
+        self.assertIn("E_DUPLICATE", self.command("officer", "submit", *old, expected=REJECTED, as_json=False))
         self.assertEqual(self.asset_titles("vendor-b"), ["Grid"])
 
     def test_renamed_asset_is_changed(self):
@@ -190,7 +209,7 @@ class NeverTwice(ImportChain):
         replaced = self.load("provider", "assets", self.asset_table(["City buses"]), expected=REJECTED)
         self.assertEqual(problems(replaced), {(2, "content", "immutable")})
         reused = self.table([["Title", "SHA-256"], ["Buses", digest("other data")]])
-        self.assertEqual(next_steps(self.load("provider", "assets", reused, "--check")), ["register"])
+        self.assertEqual([self.load("provider", "assets", reused)["sent"] for _ in range(2)], [1, 0])
 
     def test_refusal_of_the_last_row_stops_all_rows(self):
         rows = [[f"Page {n}", digest(f"page {n}"), "public" if n == 69 else "collected"] for n in range(70)]
