@@ -3,7 +3,7 @@ if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang" OR NOT CIRCULA_SANITIZE MATCHES "ad
   return()
 endif()
 # Edge counters guide the fuzzer, and cost the other tests little enough to share one build with them.
-foreach(layer crypto ledger)
+foreach(layer crypto ledger cli)
   target_compile_options(circula_${layer} PRIVATE -fsanitize-coverage=inline-8bit-counters,pc-table)
 endforeach()
 
@@ -14,9 +14,14 @@ foreach(source ${fuzz_sources})
   target_compile_options(${target} PRIVATE -fsanitize=fuzzer)
   target_link_options(${target} PRIVATE -fsanitize=fuzzer)
   target_link_libraries(${target} PRIVATE circula_ledger circula_ledger_sample_proto circula_flags)
-  add_dependencies(sanitized_tests ${target})
   # A fixed seed and number of inputs, so that the result does not depend on the machine's speed.
   add_test(NAME ${target}.brief COMMAND ${target} -seed=1 -runs=20000)
-  set_tests_properties(${target}.brief PROPERTIES LABELS sanitized TIMEOUT 300)
+  set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
+  if(target MATCHES "^(table|xml|log)_fuzz$")  # CI does not build the command line with sanitizers
+    target_link_libraries(${target} PRIVATE circula_cli)
+  else()
+    add_dependencies(sanitized_tests ${target})
+    set_tests_properties(${target}.brief PROPERTIES LABELS sanitized)
+  endif()
 endforeach()
 target_sources(frame_fuzz PRIVATE ${CMAKE_SOURCE_DIR}/node/peers/frame.cpp)

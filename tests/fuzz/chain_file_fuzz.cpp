@@ -1,23 +1,13 @@
 // Exported chains: the input as it is, and as the content of a file whose digest is right, so that an audit
 // of it begins. It ends with findings or an error, never with less.
-#include <sys/mman.h>
-#include <unistd.h>
-
-#include <cstdlib>
-#include <string>
-
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "ledger/audit/audit_directory.h"
+#include "tests/fuzz/memory_file.h"
 
 namespace {
 
-void audit(std::string_view content) {
-  static const int file = memfd_create("chain", 0);
-  if (file < 0 || ftruncate(file, 0) != 0) std::abort();
-  if (pwrite(file, content.data(), content.size(), 0) != static_cast<ssize_t>(content.size())) std::abort();
-  (void)circula::ledger::audit_file("/proc/self/fd/" + std::to_string(file));
-}
+void audit(std::string_view content) { (void)circula::ledger::audit_file(memory_file(content)); }
 
 }  // namespace
 

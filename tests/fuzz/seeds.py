@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+"""Writes a fuzz target's first inputs, mostly from tests/vectors: seeds.py TARGET DIRECTORY."""
+import base64
+import gzip
+import json
+import re
+import sys
+import zipfile
+from pathlib import Path
+
+VECTORS = Path(__file__).resolve().parents[1] / "vectors"
+DECODERS = 10  # decoder_fuzz selects one by the first byte
+
+
+def files(*patterns):
+    return [path.read_bytes() for pattern in patterns for path in sorted(VECTORS.glob(pattern))]
+
+
+def golden_bytes():
+    texts = re.findall(r'"((?:[0-9a-f]{2}){5,})"', (VECTORS / "golden.json").read_text(encoding="utf-8"))
+    return [bytes.fromhex(text) for text in sorted(set(texts)) if len(text) != 64]
+
+
+def statements(name):
+    for case in (VECTORS / "reconciliation" / name).read_bytes().split(b"\ncase "):
+        yield b"\n".join(re.findall(rb"(?m)^\| (.*)", case)).replace(b"\\t", b"\t")
+
+
+def workbook_parts():
+    with zipfile.ZipFile(VECTORS / "reconciliation/may.xlsx") as book:
+        names = "workbook.xml", "_rels/workbook.xml.rels", "sharedStrings.xml", "worksheets/sheet1.xml"
+        return b"\0".join(book.read("xl/" + name) for name in names)
+
+
+def catalogues():
+    row = {"title": "Roads", "keyword": ["a", "b"], "publisher": {"name": "City"}, "distribution": [{"format": "CSV"}]}
+    return [json.dumps(value).encode() for value in (row, [row], {"dataset": [row]}, {"@graph": [row]})]
+
+
+def logs():
+    lines = [
+        b'::1 - ct-1 [04/May/2026:10:00:00 +0800] "GET /v1/a?key=k%201 HTTP/1.1" 200 5 "-" "agent\\x22" "k"\n',
+        b'{"time":"2026-05-04T10:00:00.5+08:00","status":200,"contract":"ct-1"}\r\n',
+        b'{"timestamp":1777860000.25,"status":"404","consumer":{"name":"k"}}',
+    ]
+    return [*lines, gzip.compress(b"".join(lines), mtime=0)]
+
+
+def zero_key():
+    pkcs8 = base64.b64encode(bytes.fromhex("302e020100300506032b657004220420") + bytes(32))
+    return b"-----BEGIN %s-----\n%s\n-----END %s-----\n" % (b"PRIVATE KEY", pkcs8, b"PRIVATE KEY")
+
+
+SEEDS = {
+    "canonical_fuzz": golden_bytes,
+    "chain_file_fuzz": lambda: [chain[:-37] for chain in files("audit/chain.export")],  # without the closing digest
+    "decoder_fuzz": lambda: [bytes([decoder]) + data for data in golden_bytes() for decoder in range(DECODERS)],
+    "frame_fuzz": golden_bytes,
+    "genesis_fuzz": lambda: golden_bytes() + files("finality/*genesis.json"),
+    "key_file_fuzz": lambda: [zero_key()],
+    "log_fuzz": logs,
+    "note_fuzz": lambda: files("*/*policy.txt", "proofs/checkpoint.txt"),
+    "proof_file_fuzz": lambda: [kind + file for file in files("proofs/*.json") for kind in (b"\2", b"\3")],
+    "table_fuzz": lambda: [*statements("tables.txt"), *statements("cells.txt"), *files("*/may*"), *catalogues()],
+    "xml_fuzz": lambda: [*statements("camt.txt"), workbook_parts()],
+}
+
+if __name__ == "__main__":
+    for number, seed in enumerate(SEEDS[sys.argv[1]]()):
+        Path(sys.argv[2], f"seed-{number}").write_bytes(seed)
