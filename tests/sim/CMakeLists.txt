@@ -1,6 +1,7 @@
 # Objects, not an archive: so its signatures stand before those of circula_crypto.
 set(sources liar.cpp link_faults.cpp lying_world.cpp market_rules.cpp memory_bounds.cpp node_disk.cpp
-    month_end_clients.cpp node_times.cpp officers.cpp random.cpp shrink.cpp sim_audit.cpp sim_clients.cpp sim_disk.cpp
+    scripted_clients.cpp governance_scripts.cpp
+    node_times.cpp officers.cpp random.cpp shrink.cpp sim_audit.cpp sim_clients.cpp sim_disk.cpp
     sim_faults.cpp sim_invariants.cpp sim_node.cpp sim_node_files.cpp sim_options.cpp sim_rules.cpp
     sim_snapshots.cpp sim_storage.cpp sim_world.cpp sometimes.cpp stand_in_signatures.cpp trade_clients.cpp
     ../ledger/asset_records.cpp ../ledger/deal_records.cpp ../ledger/test_chain.cpp ../ledger/trade_chain.cpp)

@@ -2,7 +2,7 @@
 //
 //   circula-sim --seed N --nodes K [--learners L] [--seconds S | --hours H] [--without FAULTS] [--trace]
 //   circula-sim … --lie LIE            one voter lies, and links lose words, instead of all other faults
-//   circula-sim … --market month-end   adds metering, disputes and clearing
+//   circula-sim … --market month-end   adds the record types of rules 3
 //   circula-sim … --clocks most-ahead  most clocks are ahead for half of the time, instead of all faults
 //   circula-sim … --plant BUG          the simulator itself has this bug: what a failure looks like
 //   circula-sim … --shrink FILE        looks for the fewest faults and nodes and the shortest time with which

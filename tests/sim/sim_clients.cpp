@@ -107,7 +107,7 @@ void World::client_turn() {
   const std::uint64_t governs_ppm = ledger::is_joint(members_.newest()) ? 200'000 : 20'000;
   const bool governs = faults_on_ && plan_.changes_members && random_.chance(governs_ppm);
   std::optional<ledger::EnvelopePtr> chosen = governs ? change_of_members() : decision();
-  if (!chosen && options_.ends_month) chosen = month_end_.next(random_, wall_ms());
+  if (!chosen && options_.ends_month) chosen = scripted_.next(random_, wall_ms());
   if (!chosen && random_.chance(800'000)) chosen = trade_.next(random_, wall_ms());
   const ledger::EnvelopePtr envelope = chosen ? *chosen : renaming();
   sent_.push_back({envelope->records()[0].id, envelope->id(), std::nullopt, 0});
@@ -158,7 +158,7 @@ void World::watch_acknowledgements() {
                                              static_cast<std::uint16_t>(ledger::Code::E_EXPIRED));
     sometimes<"a record is refused by a rule">(record.outcome !=
                                                static_cast<std::uint16_t>(ledger::Code::E_OK));
-    month_end_.learned(record.record_id, record.outcome);
+    scripted_.learned(record.record_id, record.outcome);
     trade_.learned(record.record_id, record.outcome);
     ++report_.acknowledged;
     if (faults_on_) ++report_.acknowledged_during_faults;

@@ -411,7 +411,7 @@ SimReport World::run() {
 SimReport World::finish_report() {
   report_.on_leveldb = plan_.files.has_value();
   report_.with_ed25519 = signatures_of(options_.seed) == Signatures::kEd25519;
-  report_.scripts_finished = month_end_.finished();
+  report_.scripts_finished = scripted_.finished();
   report_.settled = trade_.settled();
   report_.decided = officers_.enacted(members().front()->ledger());
   report_.clocks_set = times_.clocks_set();

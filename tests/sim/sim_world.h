@@ -45,10 +45,10 @@
 #include "tests/sim/liar.h"
 #include "tests/sim/link_faults.h"
 #include "tests/sim/market_rules.h"
-#include "tests/sim/month_end_clients.h"
 #include "tests/sim/node_times.h"
 #include "tests/sim/officers.h"
 #include "tests/sim/random.h"
+#include "tests/sim/scripted_clients.h"
 #include "tests/sim/sim_node.h"
 #include "tests/sim/trade_clients.h"
 
@@ -93,12 +93,12 @@ struct SimOptions {
   Lie lie = Lie::kNone;                 // of one voter
   bool most_clocks_were_ahead = false;  // by kAheadMs, for half of the time
 
-  bool ends_month = false;  // a minute after genesis, under the newest rules and with MonthEndClients
+  bool ends_month = false;  // a minute after genesis, under the newest rules and with ScriptedClients
 };
 
 struct SimReport {
   crypto::Digest trace_hash{};
-  std::map<std::string, std::uint64_t> scripts_finished;  // by MonthEndClients
+  std::map<std::string, std::uint64_t> scripts_finished;  // by ScriptedClients
   bool on_leveldb = false;
   bool with_ed25519 = false;
   std::uint64_t virtual_s = 0;
@@ -291,7 +291,7 @@ class World {
   ledger::testing::TradeChain chain_;
   Officers officers_{chain_};
   TradeClients trade_{chain_, officers_.banks()};
-  MonthEndClients month_end_{chain_, officers_.banks()};
+  ScriptedClients scripted_{chain_, officers_.banks()};
   MarketRules market_;
   std::vector<std::unique_ptr<SimNode>> nodes_;
   std::multimap<std::pair<std::uint64_t, std::uint64_t>, std::function<void()>>

@@ -1,20 +1,21 @@
-#include "tests/sim/month_end_clients.h"
+#include "tests/sim/scripted_clients.h"
 
 #include "tests/ledger/clearing_records.h"
 #include "tests/ledger/dispute_records.h"
 #include "tests/ledger/usage_records.h"
 
 namespace circula::sim {
-namespace {
 
 namespace records = ledger::testing;
+
+namespace {
 
 constexpr std::int64_t kMeteredBudget = 150'000;
 constexpr std::uint64_t kRepeatAfterMs = 3'000;
 
 }  // namespace
 
-MonthEndClients::MonthEndClients(records::TradeChain& chain, const std::vector<std::string>& banks)
+ScriptedClients::ScriptedClients(records::TradeChain& chain, const std::vector<std::string>& banks)
     : chain_(chain), banks_(banks) {
   const auto count = [](std::uint64_t units) {
     return Step{"dispute",
@@ -41,13 +42,16 @@ MonthEndClients::MonthEndClients(records::TradeChain& chain, const std::vector<s
                         metered_deal("wind " + number, {count(1'985'000), settle(115'750), open, rule})});
   }
   scripts_.push_back({"clearing", clearing_cycle()});
+  scripts_.push_back({"pledge and recall", pledge_and_recall()});
+  scripts_.push_back({"sharing and operation", sharing_and_operation()});
+  scripts_.push_back({"controls", controls()});
 }
 
-records::RecordSpec MonthEndClients::deposit(const std::string& name) {
+records::RecordSpec ScriptedClients::deposit(const std::string& name) {
   return records::spec(bank_ + ".finance", records::kFundsIn, chain_.funds_body(name, kMeteredBudget));
 }
 
-std::deque<MonthEndClients::Step> MonthEndClients::metered_deal(const std::string& title,
+std::deque<ScriptedClients::Step> ScriptedClients::metered_deal(const std::string& title,
                                                                 std::initializer_list<Step> ending) {
   const auto listing = [this](Ids& id) {
     return records::with_tariff(chain_.listing_spec("provider", {id["product"], id["agreement"]}, 0),
@@ -86,7 +90,7 @@ std::deque<MonthEndClients::Step> MonthEndClients::metered_deal(const std::strin
   return steps;
 }
 
-std::deque<MonthEndClients::Step> MonthEndClients::clearing_cycle() {
+std::deque<ScriptedClients::Step> ScriptedClients::clearing_cycle() {
   const auto by = [](const std::string& author, const ledger::proto::Clearing& body,
                      std::vector<std::string> signers = {}) {
     return records::spec(author, ledger::kRecordClearing, body, std::move(signers));
@@ -107,7 +111,7 @@ std::deque<MonthEndClients::Step> MonthEndClients::clearing_cycle() {
            }}};
 }
 
-std::optional<ledger::EnvelopePtr> MonthEndClients::next(Random& random, std::uint64_t now_ms) {
+std::optional<ledger::EnvelopePtr> ScriptedClients::next(Random& random, std::uint64_t now_ms) {
   Script& script = scripts_[random.below(scripts_.size())];
   if (script.steps.empty() || now_ms < script.sent_ms + kRepeatAfterMs) return std::nullopt;
   script.sent_ms = now_ms;
@@ -117,7 +121,7 @@ std::optional<ledger::EnvelopePtr> MonthEndClients::next(Random& random, std::ui
   return script.sent = chain_.envelope({script.steps.front().record(script.ids)});
 }
 
-void MonthEndClients::learned(const crypto::Digest& record, std::uint16_t outcome) {
+void ScriptedClients::learned(const crypto::Digest& record, std::uint16_t outcome) {
   for (Script& script : scripts_) {
     if (!script.sent || script.sent->records()[0].id != record) continue;
     script.sent.reset();
@@ -129,7 +133,7 @@ void MonthEndClients::learned(const crypto::Digest& record, std::uint16_t outcom
   }
 }
 
-std::map<std::string, std::uint64_t> MonthEndClients::finished() const {
+std::map<std::string, std::uint64_t> ScriptedClients::finished() const {
   std::map<std::string, std::uint64_t> counts;
   for (const Script& script : scripts_) counts[script.name] += script.steps.empty() ? 1U : 0U;
   return counts;

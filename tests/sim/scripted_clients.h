@@ -1,5 +1,5 @@
-// Clients that take metered contracts through a month end, with disputes and a clearing cycle. Each follows a script,
-// and repeats a step until a node reports that it succeeded.
+// Clients that use the record types of rules 3 around a month end. Each follows a script, and repeats a step until a
+// node reports that it succeeded.
 #pragma once
 
 #include <deque>
@@ -11,10 +11,10 @@
 
 namespace circula::sim {
 
-class MonthEndClients {
+class ScriptedClients {
  public:
   // `banks` are the settlement banks so far. The month is that of genesis.
-  MonthEndClients(ledger::testing::TradeChain& chain, const std::vector<std::string>& banks);
+  ScriptedClients(ledger::testing::TradeChain& chain, const std::vector<std::string>& banks);
 
   // Empty if the chosen client is waiting or has finished.
   std::optional<ledger::EnvelopePtr> next(Random& random, std::uint64_t now_ms);
@@ -39,6 +39,13 @@ class MonthEndClients {
 
   [[nodiscard]] std::deque<Step> metered_deal(const std::string& title, std::initializer_list<Step> ending);
   [[nodiscard]] std::deque<Step> clearing_cycle();
+  [[nodiscard]] std::deque<Step> pledge_and_recall();
+  [[nodiscard]] std::deque<Step> sharing_and_operation();
+  [[nodiscard]] std::deque<Step> controls();
+  [[nodiscard]] static Step fixed(const ledger::testing::RecordSpec& record, std::string name = {}) {
+    return {std::move(name), [record](Ids&) { return record; }};
+  }
+  [[nodiscard]] Step credential(const std::string& name);
   [[nodiscard]] ledger::testing::RecordSpec deposit(const std::string& name);
 
   ledger::testing::TradeChain& chain_;
