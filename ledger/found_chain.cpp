@@ -1,6 +1,7 @@
 #include "ledger/found_chain.h"
 
 #include "ledger/members/chain_family.h"
+#include "ledger/members/genesis_switches.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/terms.h"
@@ -15,7 +16,9 @@ void found_chain(Execution& execution, const proto::Genesis& genesis) {
   chain.set_origin(genesis.origin());
   chain.set_clock(genesis.clock());
   chain.set_profile(genesis.profile());
-  *chain.mutable_active() = genesis.active();
+  for (const proto::RecordVersion& entry : genesis.active()) {
+    if (!is_genesis_switch(genesis, entry)) *chain.add_active() = entry;
+  }
   for (const proto::GenesisOrganisation& organisation : genesis.organisations()) {
     const proto::OrgProfile& profile = organisation.profile();
     if (may_veto(organisation.kinds(), profile.region(), profile.industry()))
@@ -37,7 +40,7 @@ void found_chain(Execution& execution, const proto::Genesis& genesis) {
   for (const proto::SettlementBank& appointed : genesis.settlement_banks()) {
     appoint_bank(execution, appointed);
   }
-  initialise_terms(execution);
+  if (execution.rules().has(Feature::kTerms)) write_terms(execution, genesis_terms(genesis));
 }
 
 }  // namespace circula::ledger

@@ -11,6 +11,7 @@
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/genesis_switches.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/members/pending_upgrade.h"
 
@@ -78,6 +79,7 @@ Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& st
                                              const RuleBook& book, const SubjectTree::Progress& progress,
                                              bool keeps_height) {
   for (const proto::RecordVersion& active : genesis.message().active()) {
+    if (is_genesis_switch(genesis.message(), active)) continue;
     if (book.find_record_type(active.type(), active.version()) == nullptr) {
       return error(
           Code::E_FORMAT_VERSION,

@@ -133,9 +133,10 @@ Result<void> check_agreed_rules(const Ledger& ledger, const proto::RulesInForce&
     return error(Code::E_STATE, unapproved_rules_text(rules.number()));
   const auto members = read<proto::Configuration>(ledger, config_key("voters"));
   if (!members) return members.error();
-  if (rules_of(*members) + 1 != rules.number())
-    return error(Code::E_STATE, fmt::format("the chain is on rules {} and cannot upgrade to rules {}",
-                                            rules_of(*members), rules.number()));
+  if (has_feature(rules_of(*members), Feature::kUpgradeByResolution) || rules.number() <= rules_of(*members))
+    return error(Code::E_STATE,
+                 fmt::format("the chain is on rules {}, so a plan cannot upgrade it to rules {}",
+                             rules_of(*members), rules.number()));
   // Anybody may pass on what officers have signed, and the leader makes a block of it.
   if (auto good = check_configuration_step(*members, serialise_canonical(with_rules(*members, rules))); !good)
     return good;

@@ -74,9 +74,9 @@ std::string strangers_rows(const Session& session, const std::string& shown) {
 
 Result<void> check_rules(const Session& session) {
   if (has_feature(session.rules, ledger::Feature::kResolutions)) return {};
-  return error(
-      Code::E_STATE,
-      "this proposal requires rules 2, but the chain uses rules 1; see `circula rules` for the upgrade");
+  return error(Code::E_STATE,
+               "this proposal requires rules 2 or later, but the chain uses rules 1; see `circula rules` for "
+               "the upgrade");
 }
 
 // Whoever gets duties by it takes them on by signing.

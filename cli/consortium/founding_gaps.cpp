@@ -6,6 +6,7 @@
 
 #include "cli/shell/quoted_text.h"
 #include "ledger/format/genesis.h"
+#include "ledger/members/genesis_switches.h"
 #include "ledger/members/quorum.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/official_calendar.h"
@@ -26,6 +27,7 @@ class Gaps {
     look_at_registrars();
     look_at_exchanges();
     look_at_banks();
+    look_at_switches();
     look_at_others();
     look_at_calendar();
     look_at_voters();
@@ -82,6 +84,12 @@ class Gaps {
         add(fmt::format("No deal can be settled at {}: it has no settlement bank", name(*exchange)),
             kAppoint);
     }
+  }
+  void look_at_switches() {
+    if (ledger::genesis_terms(genesis_).compliance_required() && all_of(proto::ORG_KIND_REGULATOR).empty())
+      add("No product can be listed: compliance assessments are required, but there is no regulator to "
+          "accredit assessors",
+          kAdmit);
   }
   void look_at_others() {
     if (all_of(proto::ORG_KIND_ARBITRATOR).empty())

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "cli/consortium/founding_gaps.h"
+#include "cli/consortium/founding_switches.h"
 #include "cli/consortium/node_setup.h"
 #include "cli/consortium/official_holidays.h"
 #include "cli/shell/columns.h"
@@ -299,10 +300,13 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
                              organisation.oid(), quoted_text(organisation.profile().name())));
   }
   for (const auto& [oid, organisation] : by_oid) *message.add_organisations() = *organisation;
-  auto genesis = ledger::Genesis::decode(ledger::serialise_canonical(message));
-  if (!genesis) return genesis.error();
+  // Report invalid input before asking any question.
+  CIRCULA_TRY(ledger::Genesis::decode(ledger::serialise_canonical(message)));
   auto path = place_for_draft(arguments.text("output"), "genesis.draft.json");
   if (!path) return path.error();
+  CIRCULA_TRY(auto switches, choose_switches(shell, arguments, message));
+  auto genesis = ledger::Genesis::decode(ledger::serialise_canonical(message));
+  if (!genesis) return genesis.error();
   if (auto written = write_text(*path, ledger::write_genesis_file({genesis->bytes(), {}})); !written)
     return written.error();
   std::string text;
@@ -323,15 +327,8 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
   }
   if (!gap_rows.empty()) {
     gap_rows = tr("\nLimitations of this consortium, and the commands that remove them\n") + gap_rows;
-
-    if (ledger::is_production(genesis->message()))
-      gap_rows += "  " +
-                  advice_rows(tr("`circula decide` requires rules 2, which are not approved for production "
-                                 "chains: include every institution that you need in the genesis"),
-                              {2, 2, shell.terminal().width()}) +
-                  "\n";
-    else if (!has_feature(genesis->message().rules(), ledger::Feature::kResolutions))
-      gap_rows += tr("  `circula decide` requires rules 2: see `circula rules` for the upgrade\n");
+    if (!has_feature(genesis->message().rules(), ledger::Feature::kResolutions))
+      gap_rows += tr("  `circula decide` is not available under rules 1: see `circula rules upgrade`\n");
   }
   for (const std::string& doubt : doubtful_addresses(genesis->message()))
     shell.terminal().complain(shell.terminal().attention() + " " + doubt + "\n");
@@ -342,6 +339,8 @@ Result<int> assemble(Shell& shell, const Arguments& arguments) {
                 {"chain_id", crypto::to_hex(genesis->chain_id().view())},
                 {"fingerprint", genesis->fingerprint()},
                 {"founders", std::move(founders)},
+                {"rules", message.rules()},
+                {"switches", std::move(switches)},
                 {"gaps", std::move(gaps)}},
                tr("Fingerprints of the member files\n") + text + "\n" +
                    genesis_summary(*genesis, shell.terminal().width()) + gap_rows + next);
@@ -423,7 +422,11 @@ constexpr Option kAssembleOptions[] = {
     {"--origin", "NAME", "Name the chain, as a URL without a scheme"},
     {"--time", "TIME", "Start a scripted clock at TIME"},
     {"--finality-extra", "N", "Require N cosignatures beyond the quorum"},
-    {"--rules", "N", "Rules version: 1 (default), or 2 for scripted and rehearsal chains"},
+    {"--rules", "N", "Rules version: 3 (default) or 1; 2 only for scripted and rehearsal chains"},
+    {"--switches", "NAMES",
+     "Turn on compliance switches: all (recommended), none, or any of risk-required, compliance-required and "
+     "operation-required (default: ask on a terminal, otherwise none)",
+     Take::kList},
     {"--holidays", "DATES",
      "Weekday holidays, such as 2026-10-01/2026-10-07, or `official` for China's calendar", Take::kList},
     {"--workdays", "DATES", "Working days that fall on weekends", Take::kList},

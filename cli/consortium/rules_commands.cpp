@@ -13,7 +13,6 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
-#include "ledger/officers.h"
 #include "ledger/values/calendar.h"
 #include "node/runtime/clock.h"
 
@@ -26,9 +25,10 @@ Result<void> check_next_rules(const boost::json::object& status, std::uint64_t n
     return error(Code::E_STATE, fmt::format("node {} runs a version older than 0.2, which cannot upgrade the "
                                             "rules; upgrade it, or use --url to query another node",
                                             text_at(status, "node")));
-  if (number != in_force + 1)
-    return error(Code::E_STATE, fmt::format("the chain uses rules {}, so the next version must be {}, not {}",
-                                            in_force, in_force + 1, number));
+  if (number <= in_force)
+    return error(
+        Code::E_STATE,
+        fmt::format("the chain uses rules {}, so the new version must be higher, not {}", in_force, number));
   CIRCULA_TRY(check_rules_available(status, number));
   if (has_feature(in_force, ledger::Feature::kUpgradeByResolution))
     return error(Code::E_STATE, "a plan can only upgrade from rules 1; use `circula rules upgrade`");
@@ -82,7 +82,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
 
   RulesPlan plan{*chain, {}, {}};
   plan.rules.set_number(static_cast<std::uint32_t>(number));
-  plan.rules.set_program(std::string(ledger::kAgreedRulesProgram));
+  plan.rules.set_program(first_release_of_rules(number));
   plan.rules.set_from_ms(*from_ms);
   auto path = place_for_draft(arguments.text("output"), "rules.json");
   if (!path) return path.error();
@@ -102,7 +102,7 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
 }
 
 constexpr Option kRulesPlanOptions[] = {
-    {"NUMBER", "", "Next rules version, such as 2", Take::kValue, true},
+    {"NUMBER", "", "New rules version, such as 3", Take::kValue, true},
     {"--from", "TIME", "Upgrade no earlier than TIME (default: as soon as the chain allows)"},
     {"-o,--output", "FILE", "Write the plan to FILE (default: rules.json)"},
 };
@@ -126,7 +126,7 @@ const Command kRulesCommands[] = {
      "signatures are required, it writes a file and lists the signers. Run it again to continue. An upgrade "
      "is irreversible; see docs/operations/upgrades.md."},
     {"rules plan", "Draft a rules upgrade for officers to sign", kRulesPlanOptions, &plan_rules,
-     "2 -o rules.json",
+     "3 -o rules.json",
      "An upgrade of the rules is irreversible, and older binaries cannot follow the chain afterwards. See "
      "docs/operations/upgrades.md for the procedure."},
 };

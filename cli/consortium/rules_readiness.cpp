@@ -11,7 +11,13 @@ namespace circula::cli {
 
 Result<std::uint64_t> parse_rules_number(const std::string& text) {
   if (const auto number = crypto::u64_from_decimal(text)) return *number;
-  return error(Code::E_USAGE, fmt::format("the rules version must be a number such as 2, not \"{}\"", text));
+  return error(Code::E_USAGE, fmt::format("the rules version must be a number such as 3, not \"{}\"", text));
+}
+
+std::string first_release_of_rules(std::uint64_t number) {
+  constexpr const char* kFirstReleases[] = {"0.1.0", "0.2.0", "0.3.0"};
+  static_assert(std::size(kFirstReleases) == ledger::kNewestRules);
+  return kFirstReleases[number - 1];
 }
 
 Result<void> check_rules_available(const boost::json::object& status, std::uint64_t number) {
@@ -19,7 +25,7 @@ Result<void> check_rules_available(const boost::json::object& status, std::uint6
     return error(Code::E_FORMAT_VERSION,
                  fmt::format("this binary supports up to rules {}; install a version that supports rules {}",
                              ledger::kNewestRules, number));
-  if (number > ledger::kProductionRules && !flag_at(status, "rehearsal"))
+  if (!ledger::are_production_rules(number) && !flag_at(status, "rehearsal"))
     return error(Code::E_STATE, ledger::unapproved_rules_text(number));
   return {};
 }

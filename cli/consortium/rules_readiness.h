@@ -10,6 +10,9 @@ namespace circula::cli {
 
 [[nodiscard]] Result<std::uint64_t> parse_rules_number(const std::string& text);
 
+// REQUIRES: 1 <= number <= kNewestRules.
+[[nodiscard]] std::string first_release_of_rules(std::uint64_t number);
+
 // Requires that this binary supports the rules (E_FORMAT_VERSION) and approves them for the chain (E_STATE).
 [[nodiscard]] Result<void> check_rules_available(const boost::json::object& status, std::uint64_t number);
 

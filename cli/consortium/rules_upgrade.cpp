@@ -41,24 +41,33 @@ struct UpgradePause {
 };
 using UpgradeProgress = Result<std::optional<UpgradePause>>;
 
-// The upgrade from the rules in force to the next version.
+// One plan or resolution, from signing to activation.
 class UpgradeStep {
  public:
-  UpgradeStep(const UpgradeRequest& request, std::uint32_t number, UpgradeSigners signers,
+  UpgradeStep(const UpgradeRequest& request, UpgradeVersions versions, UpgradeSigners signers,
               std::uint64_t lead_ms)
       : request_(request),
-        number_(number),
+        versions_(versions),
         signers_(std::move(signers)),
         lead_ms_(lead_ms),
-        path_(fmt::format("{}/rules-{}.json", request.directory, number)) {}
+        path_(fmt::format("{}/rules-{}.json", request.directory, versions.to)) {}
 
   // `pending` is the upgrade that the node already has, if any.
   UpgradeProgress run(const boost::json::object& pending) {
     CIRCULA_TRY(warn_of_recoveries());
     const std::uint64_t pending_from_ms = number_at(pending, "from_ms");
     const bool has_expired =
-        !UpgradeDraft::is_resolution(number_) && now_ms() >= pending_from_ms + signers_.council.open_ms;
-    if (!pending.empty() && !has_expired) return activate(pending_from_ms);
+        !versions_.is_resolution() && now_ms() >= pending_from_ms + signers_.council.open_ms;
+    if (!pending.empty() && !has_expired) {
+      if (number_at(pending, "number") > versions_.to)
+        return error(
+            Code::E_STATE,
+            fmt::format(
+                "rules {} are already scheduled; replace that plan with `circula rules plan {} --from TIME`",
+                number_at(pending, "number"), versions_.to));
+      versions_.to = static_cast<std::uint32_t>(number_at(pending, "number"));
+      return activate(pending_from_ms);
+    }
 
     for (std::uint64_t margin_ms = kFirstMarginMs;; margin_ms *= 4) {
       CIRCULA_TRY(auto draft, load_or_create(margin_ms));
@@ -104,14 +113,14 @@ class UpgradeStep {
 
   Result<UpgradeDraft> load_or_create(std::uint64_t margin_ms) const {
     if (exists(path_)) {
-      CIRCULA_TRY(auto saved, UpgradeDraft::read(path_, request_.chain_id, number_));
+      CIRCULA_TRY(auto saved, UpgradeDraft::read(path_, request_.chain_id, versions_));
       if (now_ms() <= deadline_ms(saved)) return saved;
       terminal().note(tr("{} has expired, so its signatures must be collected again.", path_));
     }
     CIRCULA_TRY(const auto officers, signers_.choose(request_.names, {}, request_.signers));
     const bool is_local = std::ranges::all_of(
         officers, [&](const auto& officer) { return signers_.key_files.contains(officer.first); });
-    const bool is_resolution = UpgradeDraft::is_resolution(number_);
+    const bool is_resolution = versions_.is_resolution();
     const std::uint64_t earliest_ms = now_ms() + lead_ms_, lifetime_ms = signers_.council.open_ms;
     const std::uint64_t latest_ms = (is_resolution ? earliest_ms : now_ms()) + lifetime_ms;
     if (request_.from_ms > latest_ms)
@@ -123,7 +132,7 @@ class UpgradeStep {
       const std::uint64_t local_ms = request_.is_scripted ? margin_ms - kFirstMarginMs : margin_ms;
       from_ms = std::max(from_ms, earliest_ms + (is_local ? local_ms : kMailMarginMs));
     }
-    return UpgradeDraft(request_.chain_id, number_, from_ms, officers, now_ms(), now_ms() + lifetime_ms);
+    return UpgradeDraft(request_.chain_id, versions_, from_ms, officers, now_ms(), now_ms() + lifetime_ms);
   }
 
   Result<Officers> missing_officers(const UpgradeDraft& draft) const {
@@ -158,7 +167,7 @@ class UpgradeStep {
       CIRCULA_TRY(
           confirm(tr("Upgrade to rules {} from {}.\nThis is irreversible, and every node needs circula {} or "
                      "newer.\n",
-                     number_, ledger::format_time_ms(draft.rules().from_ms()), draft.rules().program()) +
+                     versions_.to, ledger::format_time_ms(draft.rules().from_ms()), draft.rules().program()) +
                   not_ready_text(terminal(), nodes_not_ready(status, draft.rules())) +
                   (local.empty() ? "" : tr("Signing as {}.\n", describe(local)))));
       is_confirmed_ = true;
@@ -186,7 +195,7 @@ class UpgradeStep {
                          {"sign_by_ms", std::to_string(deadline_ms(draft))}},
                         tr("Rules {} require an officer's signature from each of: {}\n  {}\nReturn the "
                            "signed file to the same path, and run this command again by {}.\n",
-                           number_, describe(absent), terminal().command({"sign", path_}),
+                           versions_.to, describe(absent), terminal().command({"sign", path_}),
                            ledger::format_time_ms(deadline_ms(draft)))};
   }
 
@@ -216,21 +225,21 @@ class UpgradeStep {
     if (!is_due)
       return UpgradePause{{{"status", "scheduled"}, {"from_ms", std::to_string(from_ms)}},
                           tr("Rules {} are scheduled for {}. Run this command again after that time.\n",
-                             number_, ledger::format_time_ms(from_ms))};
+                             versions_.to, ledger::format_time_ms(from_ms))};
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(request_.timeout_ms);
     while (true) {
       CIRCULA_TRY(const auto rules, request_.client.get("/v1/rules"));
-      if (number_at(rules, "in_force") >= number_) return std::nullopt;
+      if (number_at(rules, "in_force") >= versions_.to) return std::nullopt;
       if (std::chrono::steady_clock::now() >= deadline)
         return error(Code::E_TIMEOUT, fmt::format("rules {} are approved but not yet in force; see `circula "
                                                   "rules` for the cause, then run this command again",
-                                                  number_));
+                                                  versions_.to));
       std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
   }
 
   const UpgradeRequest& request_;
-  std::uint32_t number_;
+  UpgradeVersions versions_;
   UpgradeSigners signers_;
   std::uint64_t lead_ms_;
   std::string path_;
@@ -249,8 +258,9 @@ Result<int> upgrade_to_target(const UpgradeRequest& request, std::uint64_t targe
     }
     CIRCULA_TRY(auto signers, UpgradeSigners::find(request.names, request.home));
     CIRCULA_TRY(const auto parameters, request.names.fields("config/parameters"));
-    UpgradeStep step(request, static_cast<std::uint32_t>(in_force + 1), std::move(signers),
-                     number_at(parameters, "activation_lead_ms"));
+    UpgradeVersions versions{static_cast<std::uint32_t>(in_force), static_cast<std::uint32_t>(target)};
+    if (versions.is_resolution()) versions.to = versions.from + 1;
+    UpgradeStep step(request, versions, std::move(signers), number_at(parameters, "activation_lead_ms"));
     CIRCULA_TRY(const auto pause, step.run(object_at(rules, "agreed")));
     if (!pause) continue;
     result.insert(pause->fields.begin(), pause->fields.end());

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "cli/consortium/rules_readiness.h"
 #include "cli/shell/local_file.h"
 #include "cli/submit/quiet_submission.h"
 #include "cli/submit/submission.h"
@@ -11,30 +12,26 @@
 #include "crypto/try.h"
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/canonical.h"
-#include "ledger/officers.h"
+#include "ledger/values/feature.h"
 
 namespace circula::cli {
 namespace {
 
 constexpr std::uint32_t kUpgradeRecordType = 37, kUpgradeRecordVersion = 2;
 
-// The first release that implements each rules version.
-constexpr std::string_view kFirstReleases[] = {"0.1.0", ledger::kAgreedRulesProgram, "0.3.0"};
-static_assert(std::size(kFirstReleases) == ledger::kNewestRules);
-
 }  // namespace
 
-bool UpgradeDraft::is_resolution(std::uint32_t number) {
-  return has_feature(number - 1, ledger::Feature::kUpgradeByResolution);
+bool UpgradeVersions::is_resolution() const {
+  return has_feature(from, ledger::Feature::kUpgradeByResolution);
 }
 
-UpgradeDraft::UpgradeDraft(const Digest& chain_id, std::uint32_t number, std::uint64_t from_ms,
+UpgradeDraft::UpgradeDraft(const Digest& chain_id, UpgradeVersions versions, std::uint64_t from_ms,
                            const Officers& signers, std::uint64_t created_at_ms, std::uint64_t expires_at_ms)
     : plan_{chain_id, {}, {}}, expires_at_ms_(expires_at_ms) {
-  plan_.rules.set_number(number);
-  plan_.rules.set_program(std::string(kFirstReleases[number - 1]));
+  plan_.rules.set_number(versions.to);
+  plan_.rules.set_program(first_release_of_rules(versions.to));
   plan_.rules.set_from_ms(from_ms);
-  if (!is_resolution(number)) return;
+  if (!versions.is_resolution()) return;
   ledger::proto::Resolution body;
   *body.mutable_propose()->mutable_rules() = plan_.rules;
   ledger::proto::Record record;
@@ -69,16 +66,16 @@ Result<void> UpgradeDraft::parse(std::string_view text) {
 }
 
 Result<UpgradeDraft> UpgradeDraft::read(const std::string& path, const Digest& chain_id,
-                                        std::uint32_t number) {
+                                        UpgradeVersions versions) {
   CIRCULA_TRY(const auto text, read_text(path));
   UpgradeDraft draft;
-  if (draft.parse(text) && draft.plan_.chain_id == chain_id && draft.rules().number() == number &&
-      draft.rules().program() == kFirstReleases[number - 1] &&
-      draft.resolution_.has_value() == is_resolution(number))
+  if (draft.parse(text) && draft.plan_.chain_id == chain_id && draft.rules().number() == versions.to &&
+      draft.rules().program() == first_release_of_rules(versions.to) &&
+      draft.resolution_.has_value() == versions.is_resolution())
     return draft;
   return error(Code::E_DRAFT, fmt::format("{} is not a valid upgrade of this chain to rules {}; move it, or "
                                           "choose another directory with --drafts",
-                                          path, number));
+                                          path, versions.to));
 }
 
 std::string UpgradeDraft::text() const {

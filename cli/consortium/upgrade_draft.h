@@ -13,19 +13,25 @@
 
 namespace circula::cli {
 
+struct UpgradeVersions {
+  std::uint32_t from;
+  std::uint32_t to;
+
+  [[nodiscard]] bool is_resolution() const;
+};
+
 class UpgradeDraft {
  public:
   using Officers = std::map<PublicKey, std::string>;  // keys and their organisations
 
-  // A resolution names its signers; a plan accepts any. REQUIRES: 2 <= number <= kNewestRules, and a signer.
-  UpgradeDraft(const Digest& chain_id, std::uint32_t number, std::uint64_t from_ms, const Officers& signers,
-               std::uint64_t created_at_ms, std::uint64_t expires_at_ms);
+  // A resolution names its signers; a plan accepts any. REQUIRES: from < to <= kNewestRules, and a signer.
+  UpgradeDraft(const Digest& chain_id, UpgradeVersions versions, std::uint64_t from_ms,
+               const Officers& signers, std::uint64_t created_at_ms, std::uint64_t expires_at_ms);
   // E_DRAFT unless the file contains this upgrade and nothing else, because the caller goes on to sign it.
   [[nodiscard]] static Result<UpgradeDraft> read(const std::string& path, const Digest& chain_id,
-                                                 std::uint32_t number);
+                                                 UpgradeVersions versions);
   [[nodiscard]] std::string text() const;
 
-  [[nodiscard]] static bool is_resolution(std::uint32_t number);
   [[nodiscard]] const ledger::proto::RulesInForce& rules() const { return plan_.rules; }
   [[nodiscard]] const std::optional<DraftFile>& resolution() const { return resolution_; }
   [[nodiscard]] const Signatures& signatures() const {

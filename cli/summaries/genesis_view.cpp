@@ -17,7 +17,7 @@
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/format/json_field.h"
 #include "ledger/format/json_view.h"
-#include "ledger/members/terms.h"
+#include "ledger/members/genesis_switches.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/feature.h"
 
@@ -42,6 +42,7 @@ class Screen {
                   ? tr("Rehearsal only: records control the clock")
                   : tr("Rehearsal only: no veto window or public notice period"));
     if (message_.generated_keys()) row("", tr("Rehearsal only: anyone can derive the keys from the seed"));
+    row(tr("Rules"), std::to_string(message_.rules()));
     show_nodes();
     row(tr("Resilience"), failures());
     show_members();
@@ -51,7 +52,7 @@ class Screen {
     row(tr("Governance"),
         has_feature(message_.rules(), ledger::Feature::kResolutions)
             ? tr("Members can vote to change nodes, institutions, banks, holidays and limits")
-            : tr("Members can vote to change nodes. Other changes require an upgrade to rules 2 (`circula "
+            : tr("Members can vote to change nodes. Other changes require an upgrade of the rules (`circula "
                  "rules`)"));
     row(tr("Permanent"), tr("The chain's name, start time and clock"));
     if (const std::uint32_t extra = message_.parameters().finality_extra(); extra != 0)
@@ -149,7 +150,7 @@ class Screen {
     const auto usual = ledger::json_view(ledger::default_parameters(message_.profile()), all);
     // Genesis has no title terms: rules 2 start with the defaults, and rules 1 have none.
     const auto titles = ledger::json_view(ledger::default_title_terms(), all);
-    const auto terms = ledger::json_view(ledger::default_terms());
+    const auto terms = ledger::json_view(ledger::genesis_terms(message_));
     std::set<std::string_view> shown{"holidays", "workdays", "finality_extra"};
     std::string label = tr("Limits");
     for (const ChainParameter& parameter : chain_parameters()) {
@@ -158,6 +159,7 @@ class Screen {
       const auto& values = is_of_titles(parameter) ? titles : is_in_terms(parameter) ? terms : agreed;
       boost::json::object limit{{"parameter", parameter.field}};
       if (const std::uint64_t value = number_at(values, parameter.field); value != 0) limit["after"] = value;
+      if (flag_at(values, parameter.field)) limit["after"] = 1;
       row(label, summary_phrase("limit", limit));
       label.clear();
       shown.insert(parameter.field);

@@ -244,10 +244,7 @@ bool are_rules_approved(const proto::Genesis& genesis, std::uint64_t rules) {
 }
 
 std::string unapproved_rules_text(std::uint64_t rules) {
-  return fmt::format(
-      "rules {} are not approved for production: a production chain stays on rules {} until a release "
-      "approves later ones",
-      rules, kProductionRules);
+  return fmt::format("rules {} are not approved for production: use rules {}", rules, kProductionRules);
 }
 
 Bytes genesis_statement(const Digest& chain_id) { return statement(kGenesisContext, chain_id, {}); }

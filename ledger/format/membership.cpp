@@ -92,7 +92,10 @@ Result<void> check_rules_step(const proto::Configuration& now, const proto::Conf
   constexpr int kApprovalsMax = 64;  // of at most nine voters, and regulators
   const auto fault = [](const std::string& what) { return error(Code::E_FORMAT, what, "members"); };
   const proto::RulesInForce& rules = next.rules();
-  if (rules.number() != rules_of(now) + 1) return fault("an upgrade must go to the next rules version");
+  // A plan may skip versions, so that a production chain never executes a block under rules 2.
+  const bool by_resolution = has_feature(rules_of(now), Feature::kUpgradeByResolution);
+  if (rules.number() <= rules_of(now) || (by_resolution && rules.number() != rules_of(now) + 1))
+    return fault("an upgrade must go to the next rules version");
   if (rules.program().empty() || rules.program().size() > kProgramBytesMax ||
       !std::ranges::all_of(rules.program(), [](char c) { return c > ' ' && c < 0x7f; }))
     return fault("a rules upgrade must name the release that implements it");
@@ -105,7 +108,7 @@ Result<void> check_rules_step(const proto::Configuration& now, const proto::Conf
       !std::ranges::is_sorted(rules.approvals(), std::ranges::less_equal(), &proto::RulesApproval::officer))
     return fault("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   // Later rules have a record for it.
-  return rules.approvals().empty() != has_feature(rules_of(now), Feature::kUpgradeByResolution)
+  return rules.approvals().empty() != by_resolution
              ? fault(
                    "officer approvals are required to upgrade from rules 1, and not allowed for later "
                    "upgrades")

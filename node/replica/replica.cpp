@@ -393,6 +393,10 @@ void Replica::send_consensus(const consensus::Outgoing& outgoing) {
     for (const consensus::Entry& entry : append->entries) {
       const BlockPtr block = log_.block(height);
       if (block == nullptr || block->frame.header.term != entry.term.value) return;
+      // Release 0.1, which announces no version, would accuse the proposer of an upgrade.
+      if (!block->frame.configuration.empty() && !says_its_program(outgoing.to.value) &&
+          ledger::rules_of(members_->before(height)) != ledger::rules_of(members_->before(height + 1)))
+        return;
       if (!log_.in_memory().contains(height++)) old_blocks.push_back(block);
       frames.push_back(block->frame);
     }

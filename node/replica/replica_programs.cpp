@@ -25,7 +25,7 @@ void Replica::on_about(NodeNumber from, const proto::About& message) {
   peers_[from].rules = message.rules();
   peers_[from].messages = message.messages();
   if (!agreed_rules_ || message.agreed_from_ms() >= agreed_rules_->from_ms() ||
-      agreed_rules_->number() <= ledger::rules_of(members_->newest()))
+      has_feature(ledger::rules_of(members_->newest()), ledger::Feature::kUpgradeByResolution))
     return;
   proto::PeerMessage plan;
   *plan.mutable_agreed_rules() = *agreed_rules_;

@@ -42,7 +42,7 @@ Result<void> Replica::agree_on_rules(const ledger::proto::RulesInForce& rules) {
 }
 
 Result<void> Replica::take_plan(ledger::proto::RulesInForce rules) {
-  if (agreed_rules_ && agreed_rules_->number() == rules.number()) {
+  if (agreed_rules_) {
     const auto statement = [this](const auto& plan) {
       return ledger::rules_statement(genesis_.chain_id(), plan);
     };
@@ -120,13 +120,17 @@ std::string Replica::plan_waits_for() const {
   if (log_.executed_time_ms() >= ends_ms) return "a new plan, because this one has expired";
   if (members_->next() || ledger::is_joint(members_->newest())) return "a membership change in progress";
   const std::string reason = rules_wait_for(*agreed_rules_);
-  return reason.empty() ? "the block that activates the rules" : reason;
+  if (!reason.empty()) return reason;
+  // Release 0.2 ignores a plan that skips a version, and so does not transfer leadership for it.
+  if (leader() != 0 && rules_known_by(leader()) < agreed_rules_->number())
+    return fmt::format("node {}, the leader, to run {} or newer", leader(), agreed_rules_->program());
+  return "the block that activates the rules";
 }
 
 // By the plan of officers. Members change first: a step to new rules leaves them as they are.
 std::optional<MemberLog::Configuration> Replica::planned_step() const {
   if (members_->next() || !agreed_rules_ ||
-      agreed_rules_->number() != ledger::rules_of(members_->newest()) + 1)
+      has_feature(ledger::rules_of(members_->newest()), ledger::Feature::kUpgradeByResolution))
     return std::nullopt;
   return ledger::with_rules(members_->newest(), *agreed_rules_);
 }

@@ -51,7 +51,7 @@ NodeStatus Replica::status() const {
   if (const auto& next = members_->next(); next && ledger::rules_of(*next) > status.rules_in_force) {
     const std::string reason = rules_wait_for(next->rules());
     status.agreed_rules = {next->rules(), reason.empty() ? "the block that activates the rules" : reason};
-  } else if (agreed_rules_ && agreed_rules_->number() > status.rules_in_force) {
+  } else if (agreed_rules_ && !has_feature(status.rules_in_force, ledger::Feature::kUpgradeByResolution)) {
     status.agreed_rules = {*agreed_rules_, plan_waits_for()};
   }
   status.committed_height = log_.committed_height();

@@ -72,10 +72,7 @@ TEST_F(Founding, by_hand_ends_with_a_record_that_is_final) {
   const Ended submitted = at_home("a", {"submit", "org", "update", "--region", "3101", "--json"});
   EXPECT_EQ(submitted.exit, 0) << submitted.err;
   EXPECT_EQ(value_at(submitted.out, "/status"), "final") << submitted.out;
-  const Ended rules = at_home("a", {"rules", "plan", "2", "-o", file("rules.json")});
-  EXPECT_NE(rules.err.find("a production chain stays on rules 1"), std::string::npos) << rules.err;
-  const Ended upgrade = at_home("a", {"rules", "upgrade", "--yes"});
-  EXPECT_NE(upgrade.err.find("a production chain stays on rules 1"), std::string::npos) << upgrade.err;
+  EXPECT_EQ(status(url, "/rules/in_force"), "3");
 }
 
 // The first block of commands below a heading of the manual, without comments.

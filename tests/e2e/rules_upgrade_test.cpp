@@ -56,6 +56,7 @@ TEST_F(RulesUpgrade, advances_a_local_scripted_clock_unless_a_time_is_given) {
   bring_up({"--rules", "1", "--clock", "scripted", "--profile", "production", "--time",
             "2027-03-01T09:00:00+08:00"});
   EXPECT_EQ(progress({"--yes", "--from", "2027-03-20"}), "scheduled 1");
+  expect_refusal({"2"}, "rules 3 are already scheduled");
   EXPECT_EQ(progress(), "complete 3");
 }
 
@@ -63,11 +64,12 @@ TEST_F(RulesUpgrade, collects_signatures_by_file_and_resumes) {
   bring_up({"--rules", "1", "--clock", "scripted", "--profile", "production"});
   use_remote_home("exchange-a");
   const std::string plan = file("drafts/rules-2.json"), resolution = file("drafts/rules-3.json");
-  ASSERT_EQ(progress(), "signatures_required 1 3");
+  ASSERT_EQ(progress({"2", "--yes"}), "signatures_required 1 3");
   for (const char* officer : {"exchange-d", "regulator"}) sign(officer, plan);
-  ASSERT_EQ(progress(), "signatures_required 1 1");
+  ASSERT_EQ(progress({"2", "--yes"}), "signatures_required 1 1");
   sign("exchange-b", plan);
-  ASSERT_EQ(progress(), "scheduled 1");
+  ASSERT_EQ(progress({"2", "--yes"}), "scheduled 1");
+  ASSERT_EQ(progress(), "scheduled 1") << "the plan for rules 2 goes first";
   advance("7d");
 
   ASSERT_EQ(progress(), "signatures_required 2 3");

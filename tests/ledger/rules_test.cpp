@@ -148,7 +148,8 @@ TEST_F(RulesStep, changes_nothing_else) {
   proto::Configuration fewer = next;
   fewer.mutable_members()->RemoveLast();
   EXPECT_FALSE(follows(now(), fewer));
-  EXPECT_FALSE(follows(now(), with_rules(now(), chain_.signed_rules({"exchange"}, 3)))) << "one by one";
+  EXPECT_FALSE(follows(now(), with_rules(now(), chain_.signed_rules({"exchange"}, 0))));
+  EXPECT_FALSE(follows(next, with_rules(next, chain_.signed_rules({}, 4)))) << "only a plan skips versions";
   proto::RulesInForce unsigned_ones = rules;
   unsigned_ones.clear_approvals();
   EXPECT_FALSE(follows(now(), with_rules(now(), unsigned_ones)));
@@ -185,6 +186,23 @@ TEST(RulesUpgrades, are_each_observed_by_the_audit) {
   EXPECT_EQ(found.count(), 0U);
   ASSERT_EQ(found.observed().count, 2U);
   EXPECT_EQ(found.observed().kept[1].text, "rules 3 are in force from this block on");
+}
+
+TEST(RulesUpgrades, take_a_production_chain_from_rules_1_directly_to_rules_3) {
+  TestChain chain({.profile = proto::PROFILE_PRODUCTION, .rules = 1});
+  const auto plan = [&](std::uint32_t number) {
+    return chain.signed_rules({"exchange", "regulator"}, number);
+  };
+  for (const std::uint32_t number : {1U, 2U, 3U, 4U})
+    EXPECT_EQ(check_agreed_rules(chain.ledger(), plan(number), chain.time_ms()).has_value(), number == 3)
+        << number;
+  chain.execute({});
+  chain.configure(with_rules(chain.genesis().configuration(), plan(3)));
+  chain.reopen();  // requires the node secret, which rules 2 introduced
+  EXPECT_EQ(entry_of(chain, chain.ledger(), 1).rules, 1);
+  EXPECT_EQ(entry_of(chain, chain.ledger(), 2).rules, 3);
+  EXPECT_TRUE(chain.ledger().subject(config_key("terms")).value());
+  EXPECT_EQ(testing::audit_of(chain).value().findings.count(), 0U);
 }
 
 TEST(Resolution, is_no_record_of_rules_1) {

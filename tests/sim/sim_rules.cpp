@@ -1,4 +1,4 @@
-// A consortium that is upgraded node by node, and goes over to rules 2 while everything else goes wrong.
+// A consortium that is upgraded node by node, and moves to rules 2 or 3 while everything else goes wrong.
 #include "ledger/format/membership.h"
 #include "tests/sim/sim_world.h"
 #include "tests/sim/sometimes.h"
@@ -44,7 +44,8 @@ void World::saw_outdated(NodeNumber id) {
 void World::agree_on_rules() {
   if (ledger::rules_of(members_.newest()) != 1) return;
   chain_.set_time_ms(wall_ms());
-  const auto rules = chain_.signed_rules({"exchange", "regulator"});
+  const auto rules =
+      chain_.signed_rules({"exchange", "regulator"}, random_.chance(250'000) ? 2 : ledger::kNewestRules);
   for (SimNode* one : members()) {
     if (!one->alive() || times_.stands_still(one->id()) || !one->replica().agree_on_rules(rules)) continue;
     one->drain();
@@ -55,11 +56,11 @@ void World::agree_on_rules() {
 
 // Long after healing. Members change first, and a decision about them may have to wait.
 void World::check_rules() {
-  const bool changed = plan_.changes_rules && ledger::rules_of(members_.newest()) == 2;
+  const bool changed = plan_.changes_rules && ledger::rules_of(members_.newest()) != 1;
   if (changed) report_.rules_changed = 1;
   sometimes<"a world goes over to new rules">(changed);
   if (plan_.changes_rules && !changed && !plan_.changes_members && to_leave_ == 0)
-    throw Violation("converges", "the step to rules 2 was agreed on, and has not come");
+    throw Violation("converges", "the upgrade of the rules was agreed on, and has not come");
 }
 
 }  // namespace circula::sim

@@ -114,19 +114,18 @@ TEST_F(NewRules, are_planned_with_a_word_on_each_node_that_is_not_ready) {
   }
 }
 
-TEST_F(NewRules, are_the_next_ones_that_this_program_has) {
+TEST_F(NewRules, are_later_ones_that_this_program_has) {
   const auto refused = [&](const char* number) {
     const CommandRun done = ask({"rules", "plan", number, "-o", plan_});
     EXPECT_NE(done.exit, 0);
     EXPECT_FALSE(std::filesystem::exists(plan_));
     return done.err;
   };
-  EXPECT_NE(refused("3").find("the chain uses rules 1, so the next version must be 2, not 3"),
-            std::string::npos);
-  EXPECT_NE(refused("two").find("a number such as 2"), std::string::npos);
+  EXPECT_NE(refused("9").find("this binary supports up to"), std::string::npos);
+  EXPECT_NE(refused("two").find("a number such as 3"), std::string::npos);
   (void)chain.step_to_rules_2();
   backend.finalise();
-  EXPECT_NE(refused("2").find("the chain uses rules 2, so the next version must be 3, not 2"),
+  EXPECT_NE(refused("2").find("the chain uses rules 2, so the new version must be higher, not 2"),
             std::string::npos);
   EXPECT_NE(refused("3").find("use `circula rules upgrade`"), std::string::npos);
 }

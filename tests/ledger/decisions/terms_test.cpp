@@ -1,6 +1,7 @@
 // config/terms: its creation, bounds and switches.
 #include <gtest/gtest.h>
 
+#include "ledger/members/genesis_switches.h"
 #include "ledger/values/calendar.h"
 #include "tests/ledger/attest_records.h"
 #include "tests/ledger/audit_sample.h"
@@ -28,6 +29,37 @@ TEST(ChainTerms, start_at_genesis_with_the_switches_off) {
   EXPECT_EQ(terms.in_force_since_s(), chain_seconds(chain));
   EXPECT_FALSE(terms.risk_required() || terms.compliance_required());
   EXPECT_EQ(terms.erasure_working_days(), 15U);
+}
+
+TEST(ChainTerms, start_with_the_switches_that_genesis_turns_on) {
+  auto options = terms_options(3);
+  proto::Genesis genesis = DecidedChain(options).genesis().message();
+  const int record_types = genesis.active_size();
+  add_genesis_switch(genesis, "operation_required");
+  add_genesis_switch(genesis, "risk_required");
+  options.active.assign(genesis.active().begin(), genesis.active().end());
+  DecidedChain chain(options);
+  const proto::Terms terms = stored_terms(chain);
+  EXPECT_TRUE(terms.risk_required() && terms.operation_required() && !terms.compliance_required());
+  EXPECT_EQ(terms.risk_required_since_s(), chain_seconds(chain));
+  EXPECT_EQ(chain.read<proto::ChainState>(config_key("chain"))->active_size(), record_types);
+  set_term(chain, "risk_required", 0);
+  EXPECT_EQ(findings_in(chain), "");
+}
+
+TEST(ChainTerms, are_the_only_switches_of_genesis_and_require_rules_3) {
+  const auto opens = [](std::uint32_t rules, std::uint32_t field_number) {
+    proto::Genesis message = TestChain({.rules = rules}).genesis().message();
+    message.mutable_active(0)->set_type(0);
+    message.mutable_active(0)->set_version(field_number);
+    const Genesis genesis = Genesis::decode(serialise_canonical(message)).value();
+    MemoryStorage state, index;
+    return Ledger::open(genesis, state, index, rule_book()).has_value();
+  };
+  EXPECT_TRUE(opens(3, proto::Terms::kRiskRequiredFieldNumber));
+  EXPECT_FALSE(opens(2, proto::Terms::kRiskRequiredFieldNumber));
+  EXPECT_FALSE(opens(3, proto::Terms::kRiskDaysMaxFieldNumber));
+  EXPECT_FALSE(opens(3, UINT32_MAX));
 }
 
 TEST(ChainTerms, start_with_the_upgrade_and_survive_later_configurations) {

@@ -96,7 +96,7 @@ TEST_F(GenesisRules, the_chain_has_its_frame) {
   EXPECT_EQ(altered([](G& g) { g.clear_clock(); }), "E_FORMAT");
   EXPECT_EQ(altered([](G& g) { g.mutable_parameters()->clear_record_lifetime_max_ms(); }), "E_FORMAT");
   EXPECT_EQ(altered([](G& g) { g.set_profile(proto::PROFILE_PRODUCTION); }),
-            chain_.ledger().rules().number() <= kProductionRules ? "E_FORMAT" : "E_FORMAT_VERSION")
+            are_production_rules(chain_.ledger().rules().number()) ? "E_FORMAT" : "E_FORMAT_VERSION")
       << "generated keys with a wall clock";
   EXPECT_EQ(altered([](G& g) {
               g.mutable_configuration()->mutable_members(0)->set_role(proto::MEMBER_ROLE_LEARNER);

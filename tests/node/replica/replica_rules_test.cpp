@@ -96,6 +96,52 @@ TEST_F(ReplicaRules, wait_for_a_node_that_says_nothing_of_its_program) {
   EXPECT_EQ(blocks_after_a_tick(), 2U) << "who is gone holds nobody up";
 }
 
+TEST_F(ReplicaRules, are_withheld_from_a_node_that_announces_no_version) {
+  lead();
+  ASSERT_TRUE(node.replica->agree_on_rules(plan));
+  all_know(2);
+  node.replica->on_peer_down(4);
+  ASSERT_EQ(blocks_after_a_tick(), 2U);
+  const auto appends_after_reconnecting = [&](bool announces) {
+    node.replica->on_peer_down(4);
+    node.replica->on_peer_up(4);
+    if (announces) node.receive(4, about(2));
+    consensus::HeartbeatResponse alive;
+    alive.term = node.replica->raft()->term();
+    node.receive(4, H::say(alive));
+    return H::count(node.take(), 4, [](const proto::PeerMessage& message) {
+      return message.consensus().append().frames_size() > 0;
+    });
+  };
+  EXPECT_EQ(appends_after_reconnecting(false), 0U);
+  EXPECT_EQ(appends_after_reconnecting(true), 1U);
+}
+
+TEST_F(ReplicaRules, follow_the_later_of_two_plans_for_different_versions) {
+  chain.advance_ms(1'000);
+  ASSERT_TRUE(node.replica->agree_on_rules(plan));
+  ASSERT_TRUE(node.replica->agree_on_rules(chain.signed_rules({"exchange", "regulator"}, 3)));
+  EXPECT_FALSE(node.replica->agree_on_rules(plan));
+  EXPECT_EQ(node.replica->status().agreed_rules->rules.number(), 3U);
+}
+
+TEST_F(ReplicaRules, name_an_outdated_leader_and_drop_a_plan_that_another_has_overtaken) {
+  node.rules_known = 3;
+  node.start({});
+  const BlockPtr first = node.follow_node_2(1);
+  node.receive(2, H::append(1, H::link(first), {}, 1));
+  node.executed(first);
+  all_know(3);
+  node.receive(2, about(2));
+  ASSERT_TRUE(node.replica->agree_on_rules(chain.signed_rules({"exchange", "regulator"}, 3)));
+  EXPECT_TRUE(node.replica->status().agreed_rules->waits_for.starts_with("node 2, the leader"));
+  const BlockPtr second = node.block(H::link(first), 1, 2, {}, 1'000, step(plan));
+  node.receive(2, H::append(1, H::link(first), {second}, 2));
+  node.sync(node.take());
+  node.executed(second);
+  EXPECT_FALSE(node.replica->status().agreed_rules);
+}
+
 TEST_F(ReplicaRules, are_shown_with_what_they_wait_for) {
   lead();
   EXPECT_FALSE(node.replica->status().agreed_rules);
@@ -292,15 +338,17 @@ class DecidedRules : public ReplicaRules, public ::testing::WithParamInterface<b
   DecidedRules()
       : ReplicaRules(ledger::proto::CLOCK_WALL,
                      GetParam() ? ledger::proto::PROFILE_PRODUCTION : ledger::proto::PROFILE_REHEARSAL) {
-    // Decisions exist from rules 2 on, so the first block on the disk has brought those.
+    // The first block on the disk has brought the newest approved rules.
     node.rules_known = decided.number();
     node.start({first});
   }
   void enact() { node.executed(first, ledger::Members{now, next}); }
 
   const bool in_production = GetParam();
-  const ledger::proto::RulesInForce decided = chain.signed_rules({}, 3);
-  const MemberLog::Configuration now = ledger::with_rules(chain.genesis().configuration(), plan);
+  const ledger::proto::RulesInForce decided = chain.signed_rules({}, ledger::kProductionRules + 1);
+  const MemberLog::Configuration now =
+      ledger::with_rules(chain.genesis().configuration(),
+                         chain.signed_rules({"exchange", "regulator"}, ledger::kProductionRules));
   const MemberLog::Configuration next = ledger::with_rules(now, decided);
   const BlockPtr first = node.block(node.genesis(), 1, 2, {}, 1, ledger::serialise_canonical(now));
 };

@@ -125,7 +125,9 @@ export function checkRulesRepeated(now: Configuration, next: Configuration): voi
 
 function checkRulesStep(now: Configuration, next: Configuration): void {
   const { rules } = next;
-  if (!rules || rules.number !== numberOf(now.rules) + 1)
+  // Only the upgrade from rules 1 may skip versions.
+  const before = numberOf(now.rules);
+  if (!rules || rules.number <= before || (before > 1 && rules.number !== before + 1))
     throw step("an upgrade must go to the next rules version");
   if (!/^[!-~]+$/.test(rules.program) || rules.program.length > programCharactersMax) {
     throw step("a rules upgrade must name the release that implements it");
@@ -137,7 +139,7 @@ function checkRulesStep(now: Configuration, next: Configuration): void {
     throw step("a rules upgrade allows at most 64 well-formed approvals, sorted by officer key");
   }
   // Later rules have a record for it.
-  if ((rules.approvals.length === 0) === (numberOf(now.rules) === 1)) {
+  if ((rules.approvals.length === 0) === (before === 1)) {
     throw step("officer approvals are required to upgrade from rules 1, and not allowed for later upgrades");
   }
 }
