@@ -4,6 +4,7 @@
 
 #include <array>
 #include <exception>
+#include <filesystem>
 #include <memory>
 #include <opencc/SimpleConverter.hpp>
 #include <string>
@@ -17,6 +18,14 @@ namespace {
 
 bool is_ideograph(char32_t point) {
   return (point >= 0x3400 && point <= 0x9fff) || (point >= 0x20000 && point <= 0x323af);
+}
+
+// The tarball has its own dictionaries. Given a bare name, OpenCC uses those of the system.
+std::string opencc_configuration(const char* name) {
+  std::error_code failed;
+  const auto prefix = std::filesystem::read_symlink("/proc/self/exe", failed).parent_path().parent_path();
+  const auto bundled = prefix / "share/circula/opencc" / name;
+  return !failed && std::filesystem::exists(bundled, failed) ? bundled.string() : name;
 }
 
 class ChineseDictionaries {
@@ -51,8 +60,8 @@ class ChineseDictionaries {
     return decoded ? decoded->value : point;
   }
 
-  const opencc::SimpleConverter taiwan_{"tw2s.json"};
-  const opencc::SimpleConverter hong_kong_{"hk2s.json"};
+  const opencc::SimpleConverter taiwan_{opencc_configuration("tw2s.json")};
+  const opencc::SimpleConverter hong_kong_{opencc_configuration("hk2s.json")};
   Mutex mutex_;
   std::unordered_map<char32_t, char32_t> cache_ CIRCULA_GUARDED_BY(mutex_);  // bounded by is_ideograph()
 };
