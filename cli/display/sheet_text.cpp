@@ -18,7 +18,7 @@ std::string subtotal_label(const StatementSheet& sheet, const std::string& where
   if (where == "paid") return tr("Paid at the exchange");
   if (where == "reported") return tr("Reported, paid elsewhere");
   if (where == "suspense") return tr("Held in suspense");
-  if (sheet.is_debt()) return where == "in" ? tr("Incurred") : tr("Repaid");
+  if (sheet.is_debt()) return where == "in" ? tr("Incurred") : tr("Repaid or waived");
   return where == "in" ? tr("Money in") : tr("Money out");
 }
 

@@ -120,7 +120,7 @@ TEST_F(Sheets, say_to_whom_somebody_owes) {
   EXPECT_EQ(line_sentence(*sheet, sheet->lines[0], called), "refund, to @buyer");
   EXPECT_EQ(sheet->lines[1].what, "deposit");
   EXPECT_EQ(sheet->closing_minor, 20'000);
-  EXPECT_NE(sheet_summary(*sheet, called).find("  Repaid "), std::string::npos);
+  EXPECT_NE(sheet_summary(*sheet, called).find("  Repaid or waived "), std::string::npos);
 }
 
 TEST_F(Sheets, are_made_of_a_proven_file_without_a_node) {
