@@ -31,6 +31,7 @@ void plan_new_asset(Row& row, const std::string& owner) {
 
 // The registrar approves a pending request only if it matches the row.
 void plan_asset_change(Row& row, const proto::AssetState& state, const proto::TitleUpdate& update) {
+  if (!row.has_feature(ledger::Feature::kTitles)) return row.report("", "change_rules");
   const auto title =
       row.read<proto::TitleState>(ledger::title_key(ledger::short_id(update.change().subject())))
           .value_or(proto::TitleState());
