@@ -1,66 +1,14 @@
 // The Import page. `circula import --check` confirms that the ledger contains what the command would have written.
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { provePossession, publicKey, toHex } from "circula";
-import type { Browser } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
-import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
-import { newPerson, type PersonOptions, submitKeys } from "./people.ts";
+import { readFileSync } from "node:fs";
+import { toHex } from "circula";
+import { describe, expect, test } from "vitest";
+import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
+import { barriers, chromiumPath, slowMachineMs } from "../browser.ts";
+import { importFixture } from "./importing.ts";
+import { submitKeys } from "./people.ts";
 
 describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeout: slowMachineMs }, () => {
-  let market: Rehearsal;
-  let browser: Browser;
-  const errors: string[] = [];
-
-  beforeAll(async () => {
-    market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
-    browser = await startBrowser();
-  }, slowMachineMs);
-  afterEach(() => closePages(browser), slowMachineMs);
-  afterAll(async () => {
-    await browser?.close();
-    market?.end();
-    expect(errors).toEqual([]);
-  }, slowMachineMs);
-
-  const pathOf = (name: string) => join(market.directory, name);
-  const run = (member: string, line: string) => market.run(...line.split(" "), "--home", `homes/${member}`);
-  const upToDate = (member: string, line: string) =>
-    JSON.parse(run(member, `import ${line} --check --json`)).counts.done;
-  function write(name: string, ...lines: string[]): string {
-    writeFileSync(pathOf(name), lines.join("\r\n"));
-    return name;
-  }
-
-  async function importer(member: string, kind: string, options?: PersonOptions) {
-    const person = await newPerson(browser, market, member, (error) => errors.push(error), options);
-    const { page, press } = person;
-    await person.go(`#/import/${kind}`);
-    const choose = (name: string) => page.getByLabel(/^(Choose file|选择文件)$/).setInputFiles(pathOf(name));
-    return {
-      ...person,
-      choose,
-      sees: (text: string) => page.getByText(text).first().waitFor(),
-      shows: (label: string, rows: string) =>
-        page.locator(".key-figures > div", { hasText: new RegExp(`^${label}${rows}\\s*$`) }).waitFor(),
-      async check(name: string) {
-        await choose(name);
-        await press(/^(Check rows|检查数据)$/);
-      },
-      async sign(stage: string) {
-        await page
-          .locator(".columns", { has: page.getByRole("heading", { name: stage }) })
-          .locator(".confirmation .primary")
-          .press("Enter"); // a click could miss while the summaries load
-      },
-      async download(button: string | RegExp) {
-        const [file] = await Promise.all([page.waitForEvent("download"), press(button)]);
-        await file.saveAs(pathOf(file.suggestedFilename()));
-        return file.suggestedFilename();
-      },
-    };
-  }
+  const { pathOf, run, upToDate, write, importer, oid, url, chainId } = importFixture();
 
   test("a dropped file shows all its problems, and imports with fixes and an assigned column", async () => {
     const { page, check, press, shows, sign, sees } = await importer("provider", "catalogue");
@@ -123,7 +71,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await first.sign("Enter in the catalogue");
     await first.sees("Records accepted: 1,000");
     await first.sees("No confirmation yet");
-    await closePages(browser);
+    await first.page.context().close();
 
     const { check, sign, shows, sees } = await importer("merchant", "catalogue");
     await check(write("many.jsonl", ...rows.slice(1).reverse(), '{"code":"N-0","name":"Renamed"}'));
@@ -159,7 +107,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
       locale: "zh-CN",
     });
     await choose("shared.csv");
-    await page.locator("select[aria-label='“所属机构代码”的默认值']").selectOption(market.oid("department"));
+    await page.locator("select[aria-label='“所属机构代码”的默认值']").selectOption(oid("department"));
     await press("检查数据");
     await sign("发布条目");
     await shows("已是最新", "1");
@@ -187,6 +135,14 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await certify("2");
     expect(upToDate("provider", `assets ${template}`)).toBe(1);
 
+    const changed = write("changed.csv", "Title,Summary", "Road sensors,Hourly readings");
+    await provider.check(changed);
+    await provider.sign("Submit changes");
+    await registrar.check(await provider.download("Download rows"));
+    await registrar.sign("Approve changes");
+    await registrar.shows("Up to date", "1");
+    expect(upToDate("provider", `assets ${changed}`)).toBe(1);
+
     for (const { go, sees } of [provider, registrar]) {
       await go("#/import/products");
       await sees("drop it on this page");
@@ -196,7 +152,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
         "products.csv",
         "Title;Price;Description;Source assets;Exchange",
         ...[`Index;${price}`, "Times;free"].map(
-          (start) => `${start};Speeds;Road sensors;${market.oid("exchange-a")}`,
+          (start) => `${start};Speeds;Road sensors;${oid("exchange-a")}`,
         ),
       );
     await provider.check(products("1.234,50"));
@@ -215,6 +171,62 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await provider.sign("Change prices");
     run("exchange-a", `import sign ${await provider.download(/^price-/)} -y`);
     expect(upToDate("provider", "products products.csv")).toBe(2);
+
+    const index = (column: string, value: string) =>
+      write("index.csv", `Title,Exchange,${column}`, `Index,${oid("exchange-a")},${value}`);
+    await provider.check(index("Description", "Speeds by hour"));
+    await provider.sign("Update listing details");
+    await exchange.choose(await provider.download(/^describe-/));
+    await exchange.sign("Update listing details");
+    await exchange.sees("These drafts have been submitted");
+    expect(upToDate("provider", "products index.csv")).toBe(1);
+
+    await provider.check(index("Processing", "Median speed"));
+    await provider.sign("Register new versions");
+    await provider.sees("Needs a new listing");
+  });
+
+  test("a refused registration can be repeated on the same day, although its record id is spent", async () => {
+    const { check, press, sign, sees, shows } = await importer("vendor-b", "assets");
+    await check(write("retry.csv", "Title,Content digest", `Permits,${"12".repeat(32)}`));
+    await sees("Records to sign: 1");
+    run("regulator", "submit org suspend @vendor-b --reason audit --yes");
+    await sign("Apply for registration");
+    await shows("With problems", "1");
+    run("regulator", "submit org reinstate @vendor-b --yes");
+    await press("Check again");
+    await sign("Apply for registration");
+    await sees("Records accepted: 1");
+    await shows("Waiting", "1");
+  });
+
+  test.each([
+    ["dryrun", "E_REPLAY", "21"],
+    ["dryrun", "E_DUPLICATE", "22"],
+    ["records", "E_REPLAY", "23"],
+    ["records", "E_DUPLICATE", "24"],
+  ])("an import that is overtaken at /v1/%s plans again after %s", async (endpoint, code, byte) => {
+    const { page, check, sign, shows } = await importer("merchant", "assets");
+    const table = (name: string, ...rows: string[]) => write(name, "Title,Content digest,Summary", ...rows);
+    const contested = `Race ${byte},${byte.repeat(32)},`;
+    const rival = table("rival.csv", contested + (code === "E_REPLAY" ? "" : "Different"));
+    const requests = new RegExp(`/v1/${endpoint}\\?`);
+    let outcome: unknown;
+    await page.route(
+      requests,
+      async (route) => {
+        run("merchant", `import assets ${rival} -y`);
+        const response = await route.fetch();
+        [outcome] = (await response.json()).records;
+        await route.fulfill({ response });
+      },
+      { times: 1 },
+    );
+    await check(table("race.csv", contested, `Own ${byte},${byte.padEnd(64, "f")},`));
+    await sign("Apply for registration");
+    await shows("Waiting", "2");
+    expect(outcome).toMatchObject({ code });
+    expect(await page.locator(".refusal").count()).toBe(0);
   });
 
   test("a review that another import has overtaken is not sent", async () => {
@@ -228,13 +240,31 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await sees("Another import has registered");
   });
 
-  test("an exchange admits members, and refuses a draft that is not an import", async () => {
-    const { check, choose, sign, shows, sees } = await importer("exchange-a", "members");
-    const [oid, seed] = ["91350100M000100Y43", new Uint8Array(32).fill(7)];
-    const key = [publicKey(seed), provePossession(market.chainId, oid, seed)].map(toHex);
-    await check(write("members.csv", "Code,Name,Roles,Key,Proof", `${oid},Example Logistics,buyer,${key}`));
+  test("an exchange admits and updates members, and refuses a draft that is not an import", async () => {
+    const { check, choose, download, sign, shows, sees } = await importer("exchange-a", "members");
+    const code = "91350100M000100Y43";
+    run("new", `org init --name New --oid ${code} --kind buyer`);
+    run("new", `context set --node ${url()} --chain ${toHex(chainId())}`);
+    const { key, possession } = JSON.parse(run("new", `key show officer --possession ${code} --json`));
+    await check(
+      write(
+        "members.csv",
+        "Code,Name,Roles,Key,Proof",
+        `${code},Example Logistics,buyer,${key},${possession}`,
+      ),
+    );
     await sign("Admit members");
     await shows("Up to date", "1");
+
+    await check(write("members.csv", "Code,Name", `${code},Example Group`));
+    await sign("Update profiles");
+    const member = await importer("new", "catalogue", { keys: ["officer"] });
+    await member.choose(await download(/^update-/));
+    await member.sees("Example Group");
+    await member.sign("Update profiles");
+    await member.sees("These drafts have been submitted");
+    expect(upToDate("exchange-a", "members members.csv")).toBe(1);
+
     run("exchange-a", "draft approval-policy set --rule contract:5000.00:cdo,finance -o other.json");
     await choose("other.json");
     await sees("not one stage of an import");
@@ -245,7 +275,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
       keys: ["officer"],
     });
     const rows = ['T-1,"1,000.50"', "T-2,20"].map(
-      (start) => `${start},2026/5/29,${market.oid("buyer")},${market.oid("exchange-a")}`,
+      (start) => `${start},2026/5/29,${oid("buyer")},${oid("exchange-a")}`,
     );
     await page.route("**/v1/imports/plan", (route) =>
       route.continue({ postData: route.request().postData()?.replace("20.00", "90.00") ?? "" }),

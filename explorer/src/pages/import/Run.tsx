@@ -18,6 +18,7 @@ import { type PlannedRow, planRows } from "./plan.ts";
 import { ProblemTable, StatusTable } from "./RowTables.tsx";
 import { handoverText, type InputRow } from "./rows.ts";
 import { type Check, StageCycle } from "./StageCycle.tsx";
+import { isOvertaken } from "./stages.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -36,7 +37,7 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
   const say = words();
   const [chosen, setChosen] = useState({ shorten: false, redact: false, skip: false });
   const fixes = allFixes.filter((fix) => chosen[fix]);
-  const check = async (job: Check) => {
+  const plan = async (job: Check) => {
     const { rows, times } = await planRows({ kind, language, fixes }, input, job);
     return {
       rows,
@@ -45,6 +46,13 @@ export function Run({ kind, who, input, language, headingOf, onBack }: Props) {
         { ...job, kind, times },
       ),
     };
+  };
+  const check = async (job: Check) => {
+    const first = await plan(job);
+    const isStale = first.rows.some(({ step, problems }) =>
+      problems.some(({ problem, value }) => problem === "refused" && isOvertaken(step?.stage, value)),
+    );
+    return isStale ? plan(job) : first;
   };
   const option = (name: keyof typeof chosen) => (
     <Option

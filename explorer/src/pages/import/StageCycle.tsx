@@ -21,7 +21,7 @@ import { useLoaded } from "../../loaded.ts";
 import type { Job } from "./plan.ts";
 import { StageReview } from "./StageReview.tsx";
 import { sendStage } from "./sending.ts";
-import type { Stage } from "./stages.ts";
+import { isOvertaken, type Stage } from "./stages.ts";
 import { words } from "./words.ts";
 
 export interface Check extends Job {
@@ -57,9 +57,11 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
   const [unfinished, setUnfinished] = useState<readonly Stage[]>([]);
   const version = [round, settings, unlocked.length].join();
 
-  const onOutcomes = (outcomes: readonly Outcome[]) => {
+  const onOutcomes = ({ name }: Stage, outcomes: readonly Outcome[]) => {
     setSent((before) => before + outcomes.filter(isAccepted).length);
-    setRefusal((before) => before ?? outcomes.find((one) => !isAccepted(one) && one.code !== "E_REPLAY"));
+    setRefusal(
+      (before) => before ?? outcomes.find((one) => !isAccepted(one) && !isOvertaken(name, one.code)),
+    );
   };
   const advance = async (signal: AbortSignal) => {
     const job: Job = { signal, progress: (...state) => setProgress(state) };
@@ -68,7 +70,7 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
     if (stage) {
       const drafts = await sendStage(stage, unlocked, {
         ...job,
-        onOutcomes,
+        onOutcomes: (outcomes) => onOutcomes(stage, outcomes),
         onDelay: () => setProgress("delayed"),
       });
       if (drafts.length > 0) setUnfinished((before) => [...before, { ...stage, drafts }]);

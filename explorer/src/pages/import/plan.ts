@@ -44,7 +44,7 @@ export async function planRows(
 ): Promise<Plan> {
   const node = thisNode(signal);
   const headers = new Headers(node.fetchOptions?.headers);
-  // The ledger accepts a title twice, so a lagging node must not report it as absent.
+  // Rules 1 and 2 accept a title twice, so a lagging node must not report it as absent.
   if (columnNamed(options.kind, "title")) headers.set("Ledger-Min-Seq", "latest");
   node.fetchOptions = { ...node.fetchOptions, headers };
   const plan: Plan = { rows: [], times: { createdAtMs: 0n, expiresAtMs: 0n } };

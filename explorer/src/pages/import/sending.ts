@@ -33,7 +33,7 @@ export async function sendStage(
   return signed.filter((draft) => !complete.includes(draft));
 }
 
-/** The ledger would accept a second registration from a draft that another import has overtaken. */
+/** Rules 1 and 2 would accept a second registration from a draft that another import has overtaken. */
 async function checkTitlesAreNew({ records }: Draft, signal: AbortSignal): Promise<void> {
   const titles = records.flatMap(
     (record) =>

@@ -12,6 +12,10 @@ export interface Stage {
   readonly drafts: readonly Draft[];
 }
 
+/** Whether an outcome suggests that a concurrent import was first. A new plan then finds its result. */
+export const isOvertaken = (stage: string | undefined, code: string) =>
+  code === "E_REPLAY" || (code === "E_DUPLICATE" && stage === "register");
+
 const certification = { "Certify.notice": "notice", "Certify.issue": "certify" };
 
 /** By the record's body and a field that it sets. */
