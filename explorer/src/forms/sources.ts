@@ -118,14 +118,14 @@ const isTrader = ({ kinds = [] }: Shape<"OrgState">) =>
   !kinds.includes("department") &&
   !kinds.includes("exchange");
 
-/** Buyers and sellers come first. `exchange` omits the members of other exchanges. */
-export const organisations = (role?: string, exchange?: string): Source => ({
+/** Buyers and sellers come first. Those that no exchange admitted are always included. */
+export const organisations = (role?: string, includesMembersOf = (_exchange: string) => true): Source => ({
   async list() {
     const all = await firstPage<Shape<"OrgState">>(
       `/v1/subjects?prefix=org/&view=1&limit=${maxOrganisations}`,
     );
     const eligible = all
-      .filter(({ fields }) => !exchange || (fields.admitted_by || exchange) === exchange)
+      .filter(({ fields }) => !fields.admitted_by || includesMembersOf(fields.admitted_by))
       .filter(({ fields }) => !role || fields.kinds?.some((kind) => kind === role));
     const choices = distinct(eligible.map(({ id, fields }) => [id, fields.profile?.name ?? id])).sort(byText);
     if (role) return choices;

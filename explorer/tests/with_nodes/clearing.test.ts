@@ -79,6 +79,13 @@ describe.skipIf(!program || !chromiumPath)("clearing (needs CIRCULA_BIN)", { tim
     await confirm(page);
   }
 
+  async function offersDepositToGuest() {
+    await host.go("#/deposits/new");
+    const option = (oid: string) => host.page.locator(`fieldset option[value='${oid}']`);
+    await option(market.oid("buyer")).waitFor({ state: "attached" });
+    return (await option(guestOid).count()) > 0;
+  }
+
   beforeAll(async () => {
     market = rehearse("--clock", "scripted", "--time", "2026-06-30T09:00:00+08:00");
     browser = await startBrowser();
@@ -114,11 +121,13 @@ describe.skipIf(!program || !chromiumPath)("clearing (needs CIRCULA_BIN)", { tim
     await guest.page.getByText("Ordering requires an account at").waitFor();
 
     host = await signIn("exchange-a");
+    expect(await offersDepositToGuest()).toBe(false);
     await host.page.getByRole("link", { name: "Clearing", exact: true }).click();
     await host.page.getByRole("link", { name: "Join clearing" }).click();
     await host.page.getByLabel(/^Limit/).fill("50,000");
     await sign(host);
     run("bank", `approval give ${await awaitTask("bank", "sign_draft")} --yes`);
+    expect(await offersDepositToGuest()).toBe(true);
 
     await guest.go(`#/listing/${listing}`);
     await guest.page.getByRole("link", { name: "Order", exact: true }).click();

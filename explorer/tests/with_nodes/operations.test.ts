@@ -87,6 +87,18 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByLabel(/^Price cap/).fill("0.5005");
       await sign(department);
       expect(run("buyer", `show operated/${product}`)).toContain("0.5005 CNY");
+
+      const operator = await signIn("merchant");
+      for (const [holder, title, links] of [
+        [department, asset, ["Renew"]],
+        [operator, product, ["Sell", "Renew"]],
+      ] as const) {
+        await holder.go(`#/title/${title}`);
+        const actions = holder.page.locator(".actions:has(> a[href*='renew.subject']) > a");
+        await actions.first().waitFor();
+        expect(await actions.allTextContents()).toEqual(links);
+      }
+      await operator.page.context().close();
     });
 
     test("a buyer orders free of charge for the public interest, and sees no income", async () => {

@@ -9,13 +9,13 @@ import { Form } from "../../components/Form.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { DraftProps, NewRecord } from "../../draft/new_record.ts";
 import type { Input } from "../../forms/model.ts";
-import { organisations } from "../../forms/sources.ts";
 import { formSpec } from "../../forms/spec.ts";
 import { useBatch } from "../../forms/use_batch.tsx";
 import { subjectFields } from "../../ledger/subject_fields.ts";
 import { useLoaded } from "../../loaded.ts";
 import { isoDay } from "../../time.ts";
 import { maxBatch } from "../tasks/task.ts";
+import { depositors } from "./depositors.ts";
 import type { BankAccount } from "./load.ts";
 import { words } from "./words.ts";
 
@@ -57,7 +57,7 @@ export default function DepositForm({
     hints,
   });
   const changes: Readonly<Record<string, Partial<Input>>> = {
-    oid: { source: { ...organisations(undefined, exchange), dependsOn: ["exchange"] } },
+    oid: { source: depositors(exchange, currency) },
     guarantee_fund: { when: ({ oid }) => oid === exchange },
   };
   const inputs = spec.inputs.map((input) => ({ ...input, ...changes[input.path] }) as Input);
