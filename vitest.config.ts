@@ -1,5 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { sdkAlias } from "./explorer/sdk_alias.ts";
 
 /** Without recorded timings, Vitest starts with the largest files. The two slowest files are small. */
 class SlowestFirst extends BaseSequencer {
@@ -9,9 +10,10 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
+const packageTest = "sdk/js/tests/package/readme.test.ts";
+
 export default defineConfig({
-  resolve: { conditions: ["circula-source"] },
-  ssr: { resolve: { conditions: ["circula-source"] } },
+  resolve: { alias: [sdkAlias] },
   test: {
     // As tests/patience.h: no verdict depends on how fast a machine is.
     testTimeout: 120_000,
@@ -20,7 +22,12 @@ export default defineConfig({
     maxWorkers: 3,
     sequence: { sequencer: SlowestFirst },
     projects: [
-      { extends: true, test: { name: "sdk", include: ["sdk/js/tests/**/*.test.ts"] } },
+      {
+        extends: true,
+        test: { name: "sdk", include: ["sdk/js/tests/**/*.test.ts"], exclude: [packageTest] },
+      },
+      // Runs last, because packing rewrites the generated sources.
+      { extends: true, test: { name: "package", include: [packageTest], sequence: { groupOrder: 1 } } },
       {
         extends: true,
         test: {

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { defaultClientConditions, type Plugin, type UserConfig } from "vite";
+import type { Plugin, UserConfig } from "vite";
+import { sdkAlias } from "./sdk_alias.ts";
 
 /** The name under which Vite must emit the licences of the bundled packages. */
 const licenceFile = "licences.md";
@@ -10,8 +11,7 @@ export function singleFileConfig(input: string, allowed: readonly string[] = [])
     root: import.meta.dirname,
     base: "./",
     resolve: {
-      conditions: ["circula-source", ...defaultClientConditions],
-      alias: [{ find: /\?worker$/, replacement: "?worker&inline" }],
+      alias: [sdkAlias, { find: /\?worker$/, replacement: "?worker&inline" }],
     },
     publicDir: false,
     build: {

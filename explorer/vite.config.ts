@@ -1,5 +1,6 @@
-import { defaultClientConditions, defineConfig } from "vite";
+import { defineConfig } from "vite";
 import { firstLoad } from "./first_load.ts";
+import { sdkAlias } from "./sdk_alias.ts";
 
 // While you work on the pages, a node answers: CIRCULA_NODE=http://127.0.0.1:8401 npm run dev -w explorer
 const { CIRCULA_NODE: node = "http://127.0.0.1:8401" } = process.env;
@@ -14,7 +15,7 @@ const fromTheNode = {
 
 export default defineConfig({
   root: import.meta.dirname,
-  resolve: { conditions: ["circula-source", ...defaultClientConditions] },
+  resolve: { alias: [sdkAlias] },
   worker: { format: "es" },
   build: {
     outDir: "../build/web/pages",

@@ -8,7 +8,9 @@ export {
   giveApproval,
 } from "./client/approvals.ts";
 export { closeSession } from "./client/close_session.ts";
+export { type ConnectOptions, connect } from "./client/connect.ts";
 export { draftRecord } from "./client/drafting.ts";
+export { type EventFilter, followEvents } from "./client/events.ts";
 export { collectSummarySubjects, fetchNameProofs, type NameProof } from "./client/name_proofs.ts";
 export { ask, askText, type LedgerNode, NodeProblem, request } from "./client/node.ts";
 export {

@@ -321,7 +321,7 @@ std::string lines_of(const json::object& document) {
 // The SDK for JavaScript is built without C++, and takes its types from a copy.
 TEST_F(OpenApiDocument, stands_in_the_sdk_as_it_is_served) {
   const std::string copy = "sdk/js/openapi.json";
-  document["info"].as_object()["version"] = json::parse(read_source("sdk/js/package.json")).at("version");
+  document["info"].as_object()["version"] = json::parse(read_source("package.json")).at("version");
   const std::string served = lines_of(document);
   if (std::getenv("CIRCULA_RENEW") != nullptr) ledger::test::write_text(paths::source(copy), served);
   EXPECT_TRUE(read_source(copy) == served)

@@ -65,6 +65,8 @@ export async function request(
   path: string,
   { method, body }: Question = {},
 ): Promise<Response> {
+  if (/,\s*https?:/i.test(node.url))
+    throw new LedgerError("E_USAGE", `"${node.url}" lists several nodes; choose one with connect()`, "url");
   const isBytes = body instanceof Uint8Array;
   const headers = new Headers(node.fetchOptions?.headers);
   headers.set("Accept", "application/json, */*");

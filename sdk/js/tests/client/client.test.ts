@@ -2,6 +2,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { afterEach, describe, expect, it } from "vitest";
+import { connect } from "../../src/client/connect.ts";
+import { followEvents } from "../../src/client/events.ts";
 import { ask, askText, type LedgerNode } from "../../src/client/node.ts";
 import { openSession } from "../../src/client/session.ts";
 import { submit } from "../../src/client/submission.ts";
@@ -82,6 +84,60 @@ describe("a question to a node", () => {
   });
 });
 
+describe("connect()", () => {
+  const notReady = says({ code: "E_UNAVAILABLE", detail: "catching up" }, 503);
+
+  it("skips nodes that fail or are not ready", async () => {
+    const nodes = await Promise.all([
+      nodeThat((response) => response.destroy()),
+      nodeThat(notReady),
+      nodeThat(says({})),
+      nodeThat(says({})),
+    ]);
+    const urls = nodes.map(({ node }) => node.url);
+    const fetchOptions = { headers: { gateway: "a" } };
+    expect(await connect(urls.join(", "), { fetchOptions, timeoutMs: 120_000 })).toEqual({
+      url: urls[2],
+      fetchOptions,
+    });
+    expect(nodes.map(({ asked }) => asked[0]?.headers)).toMatchObject([
+      ...Array(3).fill(fetchOptions.headers),
+      undefined,
+    ]);
+  });
+
+  it("reports why no node is ready", async () => {
+    const { url } = (await nodeThat(notReady)).node;
+    await expect(connect([url], { timeoutMs: 120_000 })).rejects.toThrow(`${url}: catching up`);
+    const silent = (await nodeThat()).node.url;
+    await expect(connect(silent, { timeoutMs: 1 })).rejects.toThrow("no response within 1 ms");
+    await expect(connect(silent, { signal: AbortSignal.abort("stopped") })).rejects.toBe("stopped");
+  });
+
+  it("rejects invalid URLs", async () => {
+    for (const urls of ["", [], "node:8401", "http://"])
+      await expect(connect(urls)).rejects.toMatchObject({ code: "E_USAGE" });
+  });
+});
+
+describe("followEvents()", () => {
+  it("advances past empty pages, and stops within a page when aborted", async () => {
+    const { node, asked } = await nodeThat(
+      says({ events: [], after: "7" }),
+      says({ events: [{ index: "9" }], after: "12" }),
+      says({ events: [{ index: "13" }, { index: "14" }], after: "14" }),
+    );
+    const controller = new AbortController();
+    const events = followEvents({ ...node, signal: controller.signal }, { after: "latest", type: 23 });
+    for (const index of ["9", "13"]) expect((await events.next()).value).toEqual({ index });
+    controller.abort("stopped");
+    await expect(events.next()).rejects.toBe("stopped");
+    expect(asked.map(({ path }) => path)).toEqual(
+      ["latest", "7", "12"].map((after) => `/v1/events?wait_ms=25000&after=${after}&type=23`),
+    );
+  });
+});
+
 describe("a session", () => {
   const seed = new Uint8Array(32).fill(5);
   const chain = new Uint8Array(32).fill(7);
@@ -145,6 +201,11 @@ describe("an envelope", () => {
     ]);
     expect(asked[0]?.body).toBe(Buffer.from(envelope.bytes).toString("latin1"));
     expect(asked[0]?.path).toContain(`chain=${golden.genesis.chain_id}`);
+  });
+
+  it("is not sent to a list of URLs", async () => {
+    const { url } = (await nodeThat()).node;
+    await expect(submit({ url: `${url},${url}` }, envelope)).rejects.toThrow(/choose one with connect\(\)$/);
   });
 
   it("whose answer is lost is not sent again; the error says what to ask for", async () => {

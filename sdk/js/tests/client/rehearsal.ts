@@ -1,4 +1,4 @@
-// A consortium of its own on this machine, with one node, for as long as a test runs. CIRCULA_BIN names the program.
+// A consortium of its own on this machine, with one node by default, for as long as a test runs. CIRCULA_BIN names the program.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,7 +33,8 @@ export function rehearse(...options: string[]): Rehearsal {
     if (status !== 0) throw new Error(`circula ${words.join(" ")}: ${stderr}`);
     return stderr + stdout;
   };
-  run("up", "--dir", directory, "--voters", "1", "--learners", "0", ...options);
+  const voters = options.includes("--voters") ? [] : ["--voters", "1"];
+  run("up", "--dir", directory, ...voters, "--learners", "0", ...options);
   const home = (member: string) => join(directory, "homes", member);
   const settings = (member: string) => JSON.parse(readFileSync(join(home(member), "settings.json"), "utf8"));
   return {

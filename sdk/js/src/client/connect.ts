@@ -1,0 +1,36 @@
+import { LedgerError } from "../values/problem.ts";
+import { askText, type LedgerNode } from "./node.ts";
+
+export interface ConnectOptions extends Pick<LedgerNode, "signal" | "fetchOptions"> {
+  /** For each node. The default is 5 seconds. */
+  timeoutMs?: number;
+}
+
+/** Returns the first node that is ready. `urls` can be comma-separated, like `url` in a home's settings.json. */
+export async function connect(
+  urls: string | readonly string[],
+  { timeoutMs = 5000, ...options }: ConnectOptions = {},
+): Promise<LedgerNode> {
+  const candidates = (typeof urls === "string" ? urls.split(",") : urls).map((url) => url.trim());
+  const invalid = candidates.find((url) => !/^https?:\/\//i.test(url) || !URL.canParse(url));
+  if (invalid !== undefined || candidates.length === 0)
+    throw new LedgerError("E_USAGE", `invalid node URL "${invalid ?? ""}"; use the form https://HOST:PORT`);
+  const failures: string[] = [];
+  for (const url of candidates) {
+    const timeout = AbortSignal.timeout(timeoutMs);
+    const signal = options.signal ? AbortSignal.any([options.signal, timeout]) : timeout;
+    try {
+      await askText({ ...options, url, signal }, "/readyz");
+      return { ...options, url };
+    } catch (fault) {
+      options.signal?.throwIfAborted();
+      if (fault instanceof LedgerError) failures.push(`${url}: ${fault.detail}`);
+      else if (timeout.aborted) failures.push(`${url}: no response within ${timeoutMs} ms`);
+      else throw fault;
+    }
+  }
+  throw new LedgerError(
+    "E_CONNECT",
+    `no node is ready; check the URLs or retry later\n${failures.join("\n")}`,
+  );
+}
