@@ -7,6 +7,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/agreements/asked_royalties.h"
+#include "ledger/agreements/guarantors.h"
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/pins.h"
 #include "ledger/assets/asset.h"
@@ -408,6 +409,7 @@ Result<void> register_version(Execution& execution, const proto::AgreementRegist
   if (auto signed_by = require_each(execution, candidate->signers, kCdo, "register.terms", Code::E_COSIGN);
       !signed_by)
     return signed_by;
+  CIRCULA_TRY(require_guarantors(execution, candidate->terms));
   const std::uint32_t grade = product->grade();
   if (auto good = require_officers(execution, candidate->signers, grade, "register.terms"); !good)
     return good;

@@ -35,6 +35,25 @@ Result<MoneyByPayee> move_money(Execution& execution, const ShortId& id, const p
   return money;
 }
 
+// An exchange could otherwise empty its fund by refunding sham sales. Without approval, the buyer gets a claim.
+Result<Postings::Fund> approved_use_of_fund(Execution& execution, const proto::EventState& event) {
+  if (!execution.rules().has(Feature::kApprovedAdvances) || event.exchange().empty())
+    return Postings::Fund::kAdvances;
+  const proto::OrgProfile place = execution.read<proto::OrgState>(org_key(event.exchange()))->profile();
+  for (const Signer& signer : execution.signers()) {
+    if (signer.oid == event.exchange() || signer.oid == event.seller() || signer.oid == event.buyer())
+      continue;
+    const auto approver = execution.read<proto::OrgState>(org_key(signer.oid));
+    if (!approver || !has_kind(*approver, proto::ORG_KIND_REGULATOR)) continue;
+    if (!supervises(execution.codes(), *approver, place.region(), place.industry()))
+      return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry",
+                   "signers");
+    CIRCULA_TRY(execution.require(signer.oid, kExecutive, "signers"));
+    return Postings::Fund::kAdvances;
+  }
+  return Postings::Fund::kKeeps;
+}
+
 Result<void> give_back(Execution& execution, const proto::Refund& body) {
   if (body.event().size() != ShortId::kSize)
     return error(Code::E_FORMAT, "the event id must be 16 bytes", "event");
@@ -56,7 +75,8 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
     CIRCULA_TRY(execution.permit(
         Action::kPayOrRepay, Target::of_milestone(short_id(state->contract()), state->milestone()), "event"));
   }
-  return execute_refund(execution, body);
+  CIRCULA_TRY(const auto fund, approved_use_of_fund(execution, *state));
+  return execute_refund(execution, body, {.fund = fund});
 }
 
 constexpr RecordType kEventRefundRecords[] = {record_type<proto::Refund, give_back>(24, 1, "REFUND")};

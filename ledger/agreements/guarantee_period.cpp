@@ -72,6 +72,12 @@ Seconds end_of_version_days(const proto::AgreementState& agreement, int version)
   return std::min(end_s, start_of_day(day_of(agreement.versions(version).from_s())));
 }
 
+bool is_period_closed(const proto::AgreementState& agreement, const Period& period) {
+  return std::ranges::any_of(agreement.closed(), [&period](const proto::ClosedPeriod& closed) {
+    return closed.from_s() <= period.from && period.to <= closed.to_s();
+  });
+}
+
 Error spans_ended_guarantee(Seconds end_s) {
   return error(Code::E_NO_AGREEMENT,
                fmt::format("a guarantee ended on {}; close the period up to that date separately",

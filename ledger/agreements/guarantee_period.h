@@ -20,6 +20,9 @@ namespace circula::ledger {
 // The midnight that ends a version's days. A day on which the next version starts belongs to that version.
 [[nodiscard]] Seconds end_of_version_days(const proto::AgreementState& agreement, int version);
 
+// Whether every day of the period has been closed.
+[[nodiscard]] bool is_period_closed(const proto::AgreementState& agreement, const Period& period);
+
 // E_NO_AGREEMENT for a close that would include days before `end_s`, at which a guarantee ended.
 [[nodiscard]] Error spans_ended_guarantee(Seconds end_s);
 

@@ -5,8 +5,11 @@
 #include <limits>
 #include <set>
 
+#include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/agreement_terms.h"
+#include "ledger/agreements/guarantee_period.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/object_id.h"
 
@@ -26,18 +29,6 @@ void write_counter(Execution& execution, const SubjectKey& key, std::int64_t bef
   proto::CounterState state;
   state.set_value(after);
   execution.change(key, kEffectCounterChanged, effect, state);
-}
-
-std::int64_t counted(Execution& execution, const ShortId& agreement, std::string_view id) {
-  const auto state =
-      execution.read<proto::CounterState>(counter_key(agreement, id, {}, IncomeOrigin::kPosted));
-  return state ? state->value() : 0;
-}
-
-void count(Execution& execution, const ShortId& agreement, std::string_view id, std::int64_t by) {
-  const std::int64_t before = counted(execution, agreement, id);
-  assert(before + by >= 0);
-  write_counter(execution, counter_key(agreement, id, {}, IncomeOrigin::kPosted), before, before + by);
 }
 
 Error too_large(const SubjectKey& key) {
@@ -60,6 +51,36 @@ Result<void> write_earning(Execution& execution, const SubjectKey& key, std::int
   effect.set_change_minor(change_minor);
   effect.set_earned_minor(after);
   execution.change(key, kEffectEarned, effect, state);
+  return {};
+}
+
+// A sale that settles into a closed period would count towards no guarantee, so it counts when it is settled.
+// A counter stores the delay, so that its refunds reduce the same day.
+Seconds earning_time(Execution& execution, const ShortId& agreement, const IncomeSource& source) {
+  if (!execution.rules().has(Feature::kLateEarnings) || source.exchange.empty() ||
+      day_of(source.time_s) == day_of(execution.time_s()))
+    return source.time_s;
+  if (!is_period_closed(*execution.read<proto::AgreementState>(agreement_key(agreement)),
+                        {source.time_s, source.time_s + 1}))
+    return source.time_s;
+  const std::string delay = "@late-" + crypto::to_hex(source.event.view());
+  if (source.cause == proto::INCOME_CAUSE_SETTLE && internal_counter(execution, agreement, delay) == 0)
+    adjust_internal_counter(execution, agreement, delay, execution.time_s() - source.time_s);
+  return source.time_s + internal_counter(execution, agreement, delay);
+}
+
+// Adds to each party's sums for the day and the month: E_AMOUNT.
+Result<void> write_earnings(Execution& execution, const std::map<EarningKey, std::int64_t>& earnings,
+                            const IncomeSource& source) {
+  for (const auto& [key, minor] : earnings) {
+    if (minor == 0) continue;
+    const ShortId agreement = agreement_of(key.agreement);
+    const Seconds time_s = earning_time(execution, agreement, source);
+    for (const std::string& period : {day_key(time_s), month_key(time_s)}) {
+      CIRCULA_TRY(write_earning(execution,
+                                period_key(agreement, key.party, period, origin_at(source.exchange)), minor));
+    }
+  }
   return {};
 }
 
@@ -105,17 +126,30 @@ SubjectKey subject_of(const RevenueCarryKey& key, IncomeOrigin origin) {
                      key.royalty_list ? "royalty_steps" : "steps", origin);
 }
 
+std::int64_t internal_counter(Execution& execution, const ShortId& agreement, std::string_view id) {
+  const auto state =
+      execution.read<proto::CounterState>(counter_key(agreement, id, {}, IncomeOrigin::kPosted));
+  return state ? state->value() : 0;
+}
+
+void adjust_internal_counter(Execution& execution, const ShortId& agreement, std::string_view id,
+                             std::int64_t by) {
+  const std::int64_t before = internal_counter(execution, agreement, id);
+  assert(before + by >= 0);
+  write_counter(execution, counter_key(agreement, id, {}, IncomeOrigin::kPosted), before, before + by);
+}
+
 std::int64_t open_contracts(Execution& execution, const ShortId& agreement) {
-  return counted(execution, agreement, kOpenContracts);
+  return internal_counter(execution, agreement, kOpenContracts);
 }
 void adjust_open_contracts(Execution& execution, const ShortId& agreement, std::int64_t by) {
-  count(execution, agreement, kOpenContracts, by);
+  adjust_internal_counter(execution, agreement, kOpenContracts, by);
 }
 std::int64_t live_listings(Execution& execution, const ShortId& agreement) {
-  return counted(execution, agreement, kLiveListings);
+  return internal_counter(execution, agreement, kLiveListings);
 }
 void adjust_live_listings(Execution& execution, const ShortId& agreement, std::int64_t by) {
-  count(execution, agreement, kLiveListings, by);
+  adjust_internal_counter(execution, agreement, kLiveListings, by);
 }
 
 std::int64_t LedgerBook::counter(const RevenueCounterKey& key) const {
@@ -212,19 +246,6 @@ Result<void> IncomeBooking::write(Execution& execution) const {
     state.set_total_minor(total);
     state.set_lines(state.lines() + lines.size());
     execution.change(key, kEffectIncomeBooked, effect, state);
-  }
-  return {};
-}
-
-Result<void> write_earnings(Execution& execution, const std::map<EarningKey, std::int64_t>& earnings,
-                            std::int64_t time_s, IncomeOrigin origin) {
-  for (const auto& [key, minor] : earnings) {
-    if (minor == 0) continue;
-    for (const std::string& period : {day_key(time_s), month_key(time_s)}) {
-      auto written =
-          write_earning(execution, period_key(agreement_of(key.agreement), key.party, period, origin), minor);
-      if (!written) return written;
-    }
   }
   return {};
 }
@@ -351,7 +372,7 @@ Result<void> write_distribution(Execution& execution, const IncomeSource& source
   const IncomeOrigin origin = origin_at(source.exchange);
   write_book(execution, distribution.changes, origin);
   if (auto written = booking.write(execution); !written) return written;
-  return write_earnings(execution, earnings_of(distribution.nodes), source.time_s, origin);
+  return write_earnings(execution, earnings_of(distribution.nodes), source);
 }
 
 Result<void> write_refund(Execution& execution, const IncomeSource& source, const Refund& refund,
@@ -376,7 +397,7 @@ Result<void> write_refund(Execution& execution, const IncomeSource& source, cons
   const IncomeOrigin origin = origin_at(source.exchange);
   write_book(execution, refund.changes, origin);
   if (auto written = booking.write(execution); !written) return written;
-  return write_earnings(execution, earnings, source.time_s, origin);
+  return write_earnings(execution, earnings, source);
 }
 
 }  // namespace circula::ledger

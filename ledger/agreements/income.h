@@ -66,6 +66,11 @@ class LedgerBook final : public RevenueBook {
 
 [[nodiscard]] SubjectKey subject_of(const RevenueCounterKey& key, IncomeOrigin origin);
 [[nodiscard]] SubjectKey subject_of(const RevenueCarryKey& key, IncomeOrigin origin);
+// A counter that the ledger keeps for an agreement. Its id starts with '@', which the ids in terms cannot.
+[[nodiscard]] std::int64_t internal_counter(Execution& execution, const ShortId& agreement,
+                                            std::string_view id);
+void adjust_internal_counter(Execution& execution, const ShortId& agreement, std::string_view id,
+                             std::int64_t by);
 // Contracts whose income the agreement will share; `by` is added.
 [[nodiscard]] std::int64_t open_contracts(Execution& execution, const ShortId& agreement);
 void adjust_open_contracts(Execution& execution, const ShortId& agreement, std::int64_t by);
@@ -111,10 +116,6 @@ class IncomeBooking {
   std::map<std::string, std::vector<proto::IncomeLine>> lines_;
 };
 
-// What events of a time add to what the parties earned: its day's and its month's sums. E_AMOUNT.
-[[nodiscard]] Result<void> write_earnings(Execution& execution,
-                                          const std::map<EarningKey, std::int64_t>& earnings,
-                                          std::int64_t time_s, IncomeOrigin origin);
 // Earned by events in [from, to), whole days at UTC+8. Above int64 it stops there, beyond every guarantee.
 [[nodiscard]] std::int64_t earned_between(Execution& execution, const ShortId& agreement,
                                           std::string_view oid, const Period& days, IncomeOrigin origin);

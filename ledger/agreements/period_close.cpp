@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/guarantee_period.h"
+#include "ledger/agreements/guarantors.h"
 #include "ledger/agreements/income.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/posting.h"
@@ -13,6 +14,7 @@
 #include "ledger/state/parameters.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/object_id.h"
 
 namespace circula::ledger {
 namespace {
@@ -85,7 +87,8 @@ proto::IncomeLine top_up_line(const proto::PeriodClose& body, const proto::Agree
 // At the exchange a guarantor pays out of its account; what is not there is owed. The guarantee fund keeps
 // out of it: a guarantee is a bargain between two parties, and the exchange has signed neither it nor the
 // close.
-Result<MoneyByPayee> post_top_ups(Execution& execution, const Venue& venue, const std::vector<TopUp>& owed) {
+Result<MoneyByPayee> post_top_ups(Execution& execution, const Venue& venue, const std::vector<TopUp>& owed,
+                                  std::map<std::string, int>& open_items) {
   MoneyByPayee money;
   if (venue.exchange.empty()) return money;
   Postings postings(execution, venue, proto::MONEY_CAUSE_PERIOD_CLOSE, execution.new_id());
@@ -96,17 +99,18 @@ Result<MoneyByPayee> post_top_ups(Execution& execution, const Venue& venue, cons
     if (!missing) return missing.error();
     for (const auto& [debtor, minor] : *missing) money[debtor].owed_minor += minor;
   }
-  std::map<std::string, int> open_items;
   if (auto written = postings.write(open_items); !written) return written.error();
-  adjust_open_items(execution, open_items);
   return money;
 }
 
 Result<void> write_top_ups(Execution& execution, const proto::PeriodClose& body,
                            const proto::AgreementState& state, std::uint32_t version,
                            const std::string& exchange, const std::vector<TopUp>& owed) {
-  auto money = post_top_ups(execution, {exchange, state.currency()}, owed);
+  std::map<std::string, int> open_items;
+  release_guarantors(execution, short_id(body.agreement()), state, {body.from_s(), body.to_s()}, open_items);
+  auto money = post_top_ups(execution, {exchange, state.currency()}, owed, open_items);
   if (!money) return money.error();
+  adjust_open_items(execution, open_items);
   IncomeBooking booking({.cause = proto::INCOME_CAUSE_PERIOD_CLOSE,
                          .event = execution.new_id(),
                          .contract = {},
@@ -151,7 +155,8 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
   // A period before the first version has parties all the same: those who may be told that there is none.
   const RevenueAgreement* rules = agreements.version(agreement_name(id), std::max(version, 1U));
   assert(rules != nullptr && "an agreement has a version");
-  if (!parties_of(*rules).contains(execution.author_oid()))
+  if (!parties_of(*rules).contains(execution.author_oid()) &&
+      !awaits_close(execution, id, {body.from_s(), body.to_s()}, execution.author_oid()))
     return error(Code::E_ROLE, "only a party to the agreement can close its periods", "agreement");
   if (auto signed_by = execution.require(execution.author_oid(), kBusiness, "agreement"); !signed_by)
     return signed_by;

@@ -2,6 +2,7 @@
 
 #include "crypto/hash.h"
 #include "ledger/agreements/agreement_lookup.h"
+#include "ledger/agreements/guarantors.h"
 #include "ledger/agreements/pins.pb.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/values/object_id.h"
@@ -65,6 +66,7 @@ void release_version_parties(Execution& execution, const ShortId& agreement, std
   const RevenueAgreement* terms = agreements.version(agreement_name(agreement), version);
   assert(terms != nullptr);
   for (const std::string& oid : parties_of(*terms)) --open_items[oid];
+  retain_guarantors(execution, *terms, open_items);
 }
 
 }  // namespace circula::ledger

@@ -39,6 +39,7 @@ Result<void> join_clearing(Execution& execution, const proto::ClearingJoin& body
   CIRCULA_TRY(const auto bank, settlement_bank(execution, venue.exchange, venue.currency, "join.currency"));
   CIRCULA_TRY(execution.require(venue.exchange, kExecutive, "author"));
   CIRCULA_TRY(execution.require(bank.bank(), kExecutive, "signers"));
+  CIRCULA_TRY(check_still_in_charge(execution, venue.exchange, "author"));
   CIRCULA_TRY(set_participant_status(execution, venue, proto::PARTICIPANT_STATUS_ACTIVE));
   proto::PositionState position = position_of(execution, venue);
   if (position.joined_at_s() == 0) position.set_joined_at_s(execution.time_s());
@@ -105,7 +106,7 @@ Result<void> apply_clearing(Execution& execution, const proto::Clearing& body) {
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
-// A suspended exchange must be able to leave, because its release depends on it.
+// A suspended exchange can leave, because that only stops new deals.
 bool leaves_clearing(const proto::Clearing& body) { return body.has_leave(); }
 
 constexpr RecordType kClearingRecords[] = {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "ledger/agreements/agreement.pb.h"
 #include "ledger/agreements/event.pb.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/title.pb.h"
@@ -21,7 +22,7 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 25, 29, 30};
+constexpr std::uint32_t kTypesWithAmount[] = {4, 13, 16, 17, 19, 20, 21, 22, 23, 24, 25, 26, 29, 30};
 constexpr std::uint32_t kTypesWithGrade[] = {6,  7,  8,  11, 12, 13, 14, 15, 16, 17,
                                              19, 20, 21, 22, 23, 24, 25, 31, 32};
 
@@ -61,6 +62,18 @@ StakeItem position_stake(Execution& execution, BlockState& state, const SubjectK
                                   ? after.limit_minor()
                                   : std::abs(clearing_balance(after) - clearing_balance(before));
   return amount == 0 ? StakeItem() : StakeItem{{}, key.substr(key.rfind('/') + 1), amount};
+}
+
+// The sum of a new version's guarantees for one period. Only <kind>/<agreement>/<version> contains terms.
+StakeItem guarantee_stake(Execution& execution, const SubjectKey& key) {
+  if (std::ranges::count(key, '/') != 2) return {};
+  const auto version = *execution.read<proto::AgreementVersionState>(key);
+  if (version.terms().guarantees().empty()) return {};
+  StakeItem item{.currency =
+                     execution.read<proto::AgreementState>(agreement_key(first_id_in(key)))->currency()};
+  for (const proto::Guarantee& guarantee : version.terms().guarantees())
+    item.amount_minor += guarantee.amount_minor();
+  return item;
 }
 
 // The published grade applies until a regulator has approved a lower one.
@@ -104,6 +117,9 @@ StakeItem stake_item(Execution& execution, BlockState& state, const SubjectKey& 
       const auto waiver = *execution.read<proto::WaiverState>(key);
       return {{}, waiver.currency(), waiver.amount_minor()};
     }
+    case SubjectKind::kAgreement:
+    case SubjectKind::kTerms:
+      return guarantee_stake(execution, key);
     case SubjectKind::kPayout:
       return payout_stake(execution, key);
     case SubjectKind::kPosition:

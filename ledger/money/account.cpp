@@ -60,6 +60,7 @@ Result<void> require_account(Execution& execution, std::string_view oid, const V
 
 Result<void> require_trading_account(Execution& execution, std::string_view oid, const Venue& venue,
                                      std::string_view field) {
+  CIRCULA_TRY(check_still_in_charge(execution, venue.exchange, field));
   CIRCULA_TRY(const std::string home, home_of_guest(execution, oid, venue.exchange, field));
   if (home.empty()) return {};
   std::string detail = fmt::format("{} has its accounts at {}, not at {}", oid, home, venue.exchange);

@@ -52,6 +52,7 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
   const ShortId id = short_id(body.deposit());
   const SubjectKey key = deposit_key(id);
   Postings postings(execution, venue, proto::MONEY_CAUSE_FUNDS_IN, id);
+  if (execution.rules().has(Feature::kMergedClaims)) postings.set_claims_max(kRulingClaimsMax);
   if (before_minor > kept_minor) {
     const auto from = deposit->guarantee_fund() ? Postings::From::kFund : Postings::From::kAccount;
     if (auto taken =

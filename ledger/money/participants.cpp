@@ -8,9 +8,26 @@
 
 namespace circula::ledger {
 
+Result<void> check_still_in_charge(Execution& execution, const std::string& exchange,
+                                   std::string_view field) {
+  if (!execution.rules().has(Feature::kClearing)) return {};
+  const std::string successor = exchange_in_charge(execution, exchange);
+  if (successor == exchange || is_former_member(execution, exchange)) return {};
+  return error(Code::E_STATE,
+               fmt::format("exchange {} has been replaced; use its successor, {}", exchange, successor),
+               std::string(field));
+}
+
 proto::ClearingState clearing_of(Execution& execution, const std::string& currency) {
   if (!execution.rules().has(Feature::kClearing)) return {};
-  return execution.read<proto::ClearingState>(clearing_key(currency)).value_or(proto::ClearingState());
+  auto clearing =
+      execution.read<proto::ClearingState>(clearing_key(currency)).value_or(proto::ClearingState());
+  for (proto::ClearingParticipant& participant : *clearing.mutable_participants()) {
+    if (participant.status() == proto::PARTICIPANT_STATUS_ACTIVE &&
+        exchange_in_charge(execution, participant.exchange()) != participant.exchange())
+      participant.set_status(proto::PARTICIPANT_STATUS_LEAVING);
+  }
+  return clearing;
 }
 
 proto::ParticipantStatus participant_status(const proto::ClearingState& clearing,

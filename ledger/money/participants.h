@@ -7,7 +7,11 @@
 
 namespace circula::ledger {
 
-// Reads nothing before rules 3.
+// E_STATE if the exchange has a successor but is still a member. Reads nothing before rules 3.
+[[nodiscard]] Result<void> check_still_in_charge(Execution& execution, const std::string& exchange,
+                                                 std::string_view field);
+
+// An exchange that has a successor is leaving, even without CLEARING `leave`. Reads nothing before rules 3.
 [[nodiscard]] proto::ClearingState clearing_of(Execution& execution, const std::string& currency);
 
 // UNSPECIFIED if the exchange has never joined.

@@ -123,6 +123,12 @@ Result<void> register_payout_account(Execution& execution, const proto::PayoutAc
           fmt::format("payout account {} is already registered; withdraw it first", described(other)),
           "register");
   }
+  if (change.row == kPayoutAccountsMax && execution.rules().has(Feature::kReusedPayoutAccounts)) {
+    const auto& rows = change.accounts.accounts();
+    change.row = static_cast<int>(
+        std::ranges::find(rows, proto::PAYOUT_ACCOUNT_STATUS_WITHDRAWN, &proto::PayoutAccount::status) -
+        rows.begin());
+  }
   if (change.row == kPayoutAccountsMax)
     return error(Code::E_LIMIT,
                  fmt::format("{} has reached the limit of {} payout accounts", body.payee(), change.row),

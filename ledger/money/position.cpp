@@ -35,6 +35,12 @@ Result<void> check_cash(Execution& execution, const Venue& venue, std::int64_t o
                field);
 }
 
+bool has_overdue_payable(const Execution& execution, const proto::PositionState& position) {
+  return std::ranges::any_of(position.payables(), [&](const proto::ClearingDebt& debt) {
+    return debt.pay_by_s() <= execution.time_s();
+  });
+}
+
 bool can_move(Execution& execution, const Venue& from, const Venue& to, std::int64_t amount_minor) {
   return check_move_route(execution, from, to) && check_move_capacity(execution, from, to, amount_minor);
 }
@@ -76,10 +82,7 @@ Result<void> check_move_route(Execution& execution, const Venue& from, const Ven
 Result<void> check_move_capacity(Execution& execution, const Venue& from, const Venue& to,
                                  std::int64_t amount_minor) {
   const proto::PositionState source = position_of(execution, from), target = position_of(execution, to);
-  const auto is_overdue = [&](const proto::ClearingDebt& debt) {
-    return debt.pay_by_s() <= execution.time_s();
-  };
-  if (std::ranges::any_of(source.payables(), is_overdue))
+  if (has_overdue_payable(execution, source))
     return error(
         Code::E_LIMIT,
         fmt::format(
@@ -128,9 +131,14 @@ Result<void> check_cash_covers(Execution& execution, Postings& postings, const s
 
 Result<void> check_guest_payout(Execution& execution, const proto::PayoutOrder& order) {
   const Venue host{order.exchange(), order.currency()};
-  if (!has_position(execution, host) || position_of(execution, host).position_minor() <= 0) return {};
+  if (!has_position(execution, host)) return {};
+  const std::int64_t left_minor =
+      stored_balance(execution, AccountKind::kAvailable, order.payee(), host) - order.amount_minor();
+  if (position_of(execution, host).position_minor() <= left_minor) return {};
   CIRCULA_TRY(const std::string home, home_of_guest(execution, order.payee(), host.exchange, "order.payee"));
-  if (home.empty() || !can_move(execution, host, {home, host.currency}, order.amount_minor())) return {};
+  if (home.empty() || has_overdue_payable(execution, position_of(execution, {home, host.currency})) ||
+      !can_move(execution, host, {home, host.currency}, order.amount_minor()))
+    return {};
   return error(Code::E_CROSS_EXCHANGE,
                fmt::format("this exchange keeps its cash for its own members until the next cut; move {} "
                            "with `clearing move --from {} --to {}`, and order the payout there",
@@ -160,15 +168,13 @@ void release_cash(Execution& execution, const proto::PayoutState& payout) {
 }
 
 Result<void> check_clearing_settled(Execution& execution, const Venue& venue, const std::string& field) {
-  const auto status = participant_status(clearing_of(execution, venue.currency), venue.exchange);
-  if (status == proto::PARTICIPANT_STATUS_UNSPECIFIED) return {};
-  if (status == proto::PARTICIPANT_STATUS_LEFT) {
-    const proto::PositionState position = position_of(execution, venue);
-    if (position.receivable_minor() == 0 && position.payables().empty()) return {};
-  }
+  if (!has_position(execution, venue)) return {};
+  const proto::PositionState position = position_of(execution, venue);
+  if (position.position_minor() == 0 && position.receivable_minor() == 0 && position.payables().empty())
+    return {};
   return error(
       Code::E_OPEN_ITEMS,
-      fmt::format("the exchange must first submit `clearing leave` for {}, and settle its last cycle",
+      fmt::format("the exchange has an open {} clearing position; cut a cycle and record its payments first",
                   venue.currency),
       field);
 }

@@ -46,7 +46,7 @@ void write_position(Execution& execution, const Venue& venue, const proto::Posit
 [[nodiscard]] Result<void> reserve_cash(Execution& execution, const proto::PayoutOrder& order,
                                         const std::string& field);
 void release_cash(Execution& execution, const proto::PayoutState& payout);
-// E_OPEN_ITEMS unless the exchange has left clearing, and neither owes nor is owed anything.
+// E_OPEN_ITEMS unless the exchange neither owes nor is owed anything in clearing.
 [[nodiscard]] Result<void> check_clearing_settled(Execution& execution, const Venue& venue,
                                                   const std::string& field);
 

@@ -194,15 +194,26 @@ Result<void> Postings::add_claim(const std::string& debtor, const std::string& c
                                  std::int64_t amount_minor) {
   if (amount_minor == 0) return {};
   Account& owed = account(AccountKind::kOwed, debtor);
-  if (owed.state.claims_size() >= claims_max_) {
-    return error(Code::E_LIMIT,
-                 fmt::format("{} has reached the limit of {} unpaid refunds", debtor, claims_max_),
-                 "amount_minor");
+  auto& claims = *owed.state.mutable_claims();
+  const bool merges = execution_.rules().has(Feature::kMergedClaims);
+  // Guarantees cost nothing to create, so they must not exhaust the balance that refunds need.
+  if (merges && cause_ == proto::MONEY_CAUSE_PERIOD_CLOSE && owed.state.balance_minor() > kBalanceMax / 2)
+    overflowed_ = true;
+  const auto latest = std::ranges::find(claims.rbegin(), claims.rend(), creditor, &proto::Claim::creditor);
+  if (merges && claims.size() >= kClaimsMax && latest != claims.rend()) {
+    latest->set_left_minor(latest->left_minor() + amount_minor);
+  } else if (claims.size() < std::max(claims_max_, merges ? kMergedClaimsMax : 0)) {
+    proto::Claim& claim = *claims.Add();
+    claim.set_creditor(creditor);
+    claim.set_cause(bytes_of(cause));
+    claim.set_left_minor(amount_minor);
+  } else {
+    return error(
+        Code::E_LIMIT,
+        merges ? fmt::format("{} has too many creditors; a claim must first be repaid or waived", debtor)
+               : fmt::format("{} has reached the limit of {} unpaid refunds", debtor, claims_max_),
+        "amount_minor");
   }
-  proto::Claim& claim = *owed.state.add_claims();
-  claim.set_creditor(creditor);
-  claim.set_cause(bytes_of(cause));
-  claim.set_left_minor(amount_minor);
   const SubjectKey other =
       creditor.empty() ? key(AccountKind::kFund, venue_.exchange) : key(AccountKind::kDue, creditor);
   post(AccountKind::kOwed, debtor, amount_minor, other);
@@ -235,6 +246,10 @@ Result<void> Postings::waive(const std::string& creditor, const std::string& deb
 
 Result<void> Postings::take_back(const std::string& oid, From from, std::int64_t amount_minor,
                                  const std::string& bank, const SubjectKey& counter) {
+  // A bank has no claim against itself, so it would keep the frozen money and also pass it on.
+  if (oid == bank && execution_.rules().has(Feature::kFrozenCorrections)) {
+    CIRCULA_TRY(check_not_frozen(oid, "correct.deposit"));
+  }
   std::int64_t taken =
       from == From::kFund ? take_up_to(AccountKind::kFund, venue_.exchange, amount_minor, counter) : 0;
   taken += take_what_is_there(oid, amount_minor - taken, counter);
@@ -251,7 +266,11 @@ Result<std::map<std::string, std::int64_t>> Postings::give_back(
   std::map<std::string, std::int64_t> missing;
   for (const auto& [debtor, amount_minor] : debtors) {
     if (debtor == creditor) continue;  // owes itself nothing
-    const std::int64_t taken = take_what_is_there(debtor, amount_minor, to);
+    // A beneficiary closes a period alone, which must not let money out of a suspended guarantor's account.
+    const bool is_deferred =
+        cause_ == proto::MONEY_CAUSE_PERIOD_CLOSE && execution_.rules().has(Feature::kGuarantorSafeguards) &&
+        execution_.read<proto::OrgState>(org_key(debtor))->status() == proto::ORG_STATUS_SUSPENDED;
+    const std::int64_t taken = is_deferred ? 0 : take_what_is_there(debtor, amount_minor, to);
     paid += taken;
     missing[debtor] = amount_minor - taken;
   }

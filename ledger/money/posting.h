@@ -21,7 +21,9 @@ namespace circula::ledger {
 
 // Keeps an account's row small; a debtor with as many claims pays some first (E_LIMIT).
 inline constexpr int kClaimsMax = 64;
-// A debtor must not block a ruling by collecting ordinary claims. These still fit into one subject.
+// With Feature::kMergedClaims, only new creditors get further entries, up to this total.
+inline constexpr int kMergedClaimsMax = 192;
+// A debtor must not block a ruling or a deposit correction by collecting ordinary claims. These still fit into one subject.
 inline constexpr int kRulingClaimsMax = 256;
 // Claims that one record fills, whoever's: beyond it money stays available to its owner, who can still not
 // have it paid out while it owes something.

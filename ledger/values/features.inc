@@ -116,6 +116,19 @@ CIRCULA_FEATURE(kConfidentialTerms, 3, "[Terms of agreements](agreements.md#conf
                 "Public", "Public or confidential")
 CIRCULA_FEATURE(kGuaranteePeriods, 3, "[Guarantees](agreements.md#guarantee-periods)",
                 "Pay for any range of days that a party closes", "Pay once per calendar month, quarter or year")
+CIRCULA_FEATURE(kLateEarnings, 3, "A sale [settled after its period was closed](agreements.md#late-settlements)",
+                "Counts towards no guarantee", "Counts on the day of its settlement")
+CIRCULA_FEATURE(kGuarantorSafeguards, 3, "[Guarantors](agreements.md#guarantors) at an exchange",
+                "Need no finance key, are debited while suspended, and can exit before the last close",
+                "Give finance approval, owe the top-up while suspended, and cannot exit before the last close")
+CIRCULA_FEATURE(kApprovedAdvances, 3, "Advances from the guarantee fund for a [refund](agreements.md#refund)",
+                "Automatic", "Require a regulator's signature")
+CIRCULA_FEATURE(kMergedClaims, 3, "[Claims](money.md#postings) beyond a debtor's first 64",
+                "Rejected", "Merged per creditor")
+CIRCULA_FEATURE(kFrozenCorrections, 3, "A frozen bank's [correction](money.md#funds_in-correct) of its own deposit",
+                "Allowed, but debits nothing", "Rejected if it would debit the bank")
+CIRCULA_FEATURE(kReusedPayoutAccounts, 3, "Withdrawn [payout](money.md#payout) accounts",
+                "Count towards the limit of 64", "Are replaced when the limit is reached")
 CIRCULA_FEATURE(kGuarantees, 3, "Violations of the [guarantees](../../guarantees.md)",
                 "Reported by the audit", "Fail the audit")
 CIRCULA_FEATURE(kApprovalInbox, 3, "Collecting signatures for a draft",

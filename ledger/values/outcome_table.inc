@@ -295,8 +295,8 @@ CIRCULA_CODE(1802, E_BANK, kExecution, 403, false, 5,
              "exchange must appoint one.",
              "Not the settlement bank", "非指定结算银行")
 CIRCULA_CODE(1901, E_FUNDS, kExecution, 409, false, 4,
-             "The amount exceeds the organisation's available balance.",
-             "Check the balance with `circula statement --account`, then make a deposit or reduce the amount.",
+             "The amount exceeds the organisation's available balance, or the exchange's cash in clearing.",
+             "Reduce the amount. Otherwise make a deposit if your balance is too low (`circula statement --account`), or wait for clearing if the exchange lacks cash.",
              "Insufficient funds", "可用资金不足")
 CIRCULA_CODE(1902, E_HOLD_EXISTS, kExecution, 409, false, 4,
              "The milestone already has a hold.",

@@ -165,7 +165,11 @@ void MoneySequence::order_payout() {
 }
 
 void MoneySequence::pay_out(const std::string& name, std::size_t at, Minor amount) {
-  const bool is_sent_home = name == "guest" && at == 0 && books_[0].position > 0 && can_move(0, amount);
+  const bool is_home_late = std::ranges::any_of(cycles_, [&](const Cycle& cycle) {
+    return cycle.debtor == 1 && !cycle.is_paid && cycle.due_s <= chain_.now_s();
+  });
+  const bool is_sent_home = name == "guest" && at == 0 && !is_home_late &&
+                            books_[0].position > books_[0].available[name] - amount && can_move(0, amount);
   const RecordSpec record = with_body<proto::Payout>(chain_.payout_spec(name, amount), [&](auto& body) {
     body.mutable_order()->set_exchange(oid(kModelExchanges[at]));
   });
@@ -405,9 +409,11 @@ void MoneySequence::refund() {
   Deal& deal = draw_.of(deals_);
   if (deal.stage != Stage::kSettled) return;
   const Minor amount = around(disputable(deal));
-  if (attempt("refund", amount <= disputable(deal) && !is_stayed(deal),
-              chain_.exchange_refund_spec("provider", deal.event, amount)))
-    reverse(deal, amount, true);
+  RecordSpec record = chain_.exchange_refund_spec("provider", deal.event, amount);
+  const bool is_approved = amount % 4 != 0;
+  if (is_approved) record.signers.emplace_back("regulator");
+  if (attempt("refund", amount <= disputable(deal) && !is_stayed(deal), record))
+    reverse(deal, amount, is_approved);
 }
 
 void MoneySequence::start_dispute(Deal& deal, const std::string& claimant) {

@@ -110,7 +110,12 @@ RecordSpec TradeChain::product_spec(const std::string& owner, const ShortId& ass
 
 RecordSpec TradeChain::agreement_spec(const std::string& owner, const ShortId& product,
                                       const RevenueAgreement& terms) const {
-  return by_cdos(kAgreement, agreement_body(product, terms), signers_of(owner, terms));
+  RecordSpec record = by_cdos(kAgreement, agreement_body(product, terms), signers_of(owner, terms));
+  if (terms.guaranteed_at.empty()) return record;
+  std::set<std::string> keys;
+  for (const Guarantee& guarantee : terms.guarantees) keys.insert(name_of(guarantee.guarantor) + ".finance");
+  record.signers.insert(record.signers.end(), keys.begin(), keys.end());
+  return record;
 }
 
 RecordSpec TradeChain::listing_spec(const std::string& owner, const OnSale& sale,

@@ -329,6 +329,7 @@ class TradeSequence {
       RecordSpec record =
           chain_.refund_spec("provider", by, ShortId::from(crypto::as_bytes(state.event())), amount);
       if (by == "provider") record.signers.clear();
+      if (TestChain::usual_rules() >= 3) record.signers.emplace_back("regulator");  // approves an advance
       return {"refund", record, [=](TradeModel& m) { return m.refund(c, n, amount, by); }};
     }
     return funds();

@@ -431,7 +431,7 @@ TEST_F(Agreements, guarantee_at_an_exchange_that_keeps_both_sides_accounts) {
   terms.guaranteed_at = chain_.oid("provider");
   EXPECT_NE(register_terms(terms), "E_OK") << "no exchange";
   terms.guaranteed_at = chain_.oid("exchange");
-  EXPECT_EQ(register_terms(terms), "E_OK");
+  EXPECT_EQ(register_terms(terms), TestChain::usual_rules() < 3 ? "E_OK" : "E_POLICY") << "no finance key";
 }
 
 }  // namespace

@@ -405,24 +405,55 @@ TEST_F(Clearing, stops_new_deals_but_not_signed_ones_when_either_exchange_leaves
   }
 }
 
-TEST_F(Clearing, delays_an_exchanges_release_until_it_has_left_and_settled) {
+TEST_F(Clearing, delays_an_exchanges_release_until_it_has_settled) {
   add_exchange("successor");
   const auto refusal = [&] { return decide(release(kHost, "successor"), {kHost, "successor"}).detail; };
-  EXPECT_THAT(refusal(), HasSubstr("clearing leave"));
   member("local", kHost);
   deposit("local", kHost, 700);
   must(move(kHost, kHome, 700, "local"));
   EXPECT_EQ(submit(spec("local", kOrg, exit_of(oid("local")), {kHost})), "E_OPEN_ITEMS");
   must(leave(kHost));
-  EXPECT_THAT(refusal(), HasSubstr("clearing leave"));
+  EXPECT_THAT(refusal(), HasSubstr("clearing position"));
   const ShortId id = chain_.made_by(cut());
-  EXPECT_THAT(refusal(), HasSubstr("clearing leave"));
+  EXPECT_THAT(refusal(), HasSubstr("clearing position"));
   must(paid(id));
   EXPECT_EQ(refusal(), "");
 
   // Its member's account elsewhere stays open, although the successor has not joined.
   must(received(id));
   deposit("local", kHome, 1);
+}
+
+TEST_F(Clearing, releases_an_exchange_that_refuses_to_leave) {
+  decided(release(kHost, kHome));
+  EXPECT_EQ(submit(move(kHome, kHost, 1)), "E_CROSS_EXCHANGE");
+}
+
+TEST_F(Clearing, excludes_a_replaced_exchange_even_after_its_reinstatement) {
+  const OnSale sale = on_sale();
+  must(move(kHome, kHost, 100));
+  must(spec("regulator", kOrg, suspension(oid(kHost))));
+  proto::Proposal handover = standing(kHost, {}, "", kHome);
+  *handover.mutable_standing()->mutable_after() = handover.standing().before();
+  decided(handover);
+  must(spec("regulator", kOrg, reinstatement(oid(kHost))));
+  EXPECT_EQ(submit(move(kHome, kHost, 1)), "E_CROSS_EXCHANGE");
+  EXPECT_EQ(submit(join(kHost)), "E_STATE");
+  EXPECT_EQ(submit(order(sale)), "E_STATE");
+  must(received(chain_.made_by(cut(kHome))));
+  chain_.pay_out("guest", 100);
+}
+
+TEST_F(Clearing, sends_home_no_more_than_the_position_and_nothing_to_a_late_exchange) {
+  deposit("guest", kHost, 5'000);
+  deposit("buyer", kHome, 101);
+  must(move(kHome, kHost, 100, "buyer"));
+  must(cut());
+  must(move(kHome, kHost, 1, "buyer"));
+  EXPECT_EQ(submit(chain_.payout_spec("guest", 4'999)), "E_OK");
+  EXPECT_EQ(submit(chain_.payout_spec("guest", 1)), "E_CROSS_EXCHANGE");
+  move_clock(10 * kDayMs);
+  EXPECT_EQ(submit(chain_.payout_spec("guest", 1)), "E_OK");
 }
 
 // exchange owes exchange-2 100.

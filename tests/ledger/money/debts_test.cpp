@@ -1,4 +1,5 @@
 // What is owed after refunds and guarantees, and how it is filled (records 24 and 28).
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/trade_deals.h"
 
 namespace circula::ledger::testing {
@@ -38,7 +39,7 @@ TEST_F(Debts, the_guarantee_fund_advances_and_gets_it_back) {
   chain_.feed_guarantee_fund(500);
   const ShortId event = chain_.settle_whole("provider", "buyer", contract(), 1, 1'000);
   chain_.pay_out("provider", 686);
-  chain_.must(chain_.exchange_refund_spec("provider", event, 1'000));
+  chain_.must(also_signed_by(chain_.exchange_refund_spec("provider", event, 1'000), {"regulator"}));
   EXPECT_EQ(chain_.balance(AccountKind::kFund, "exchange"), 0);
   EXPECT_EQ(chain_.balance(AccountKind::kDue, "buyer"), 186);
   EXPECT_EQ(chain_.available("buyer"), 9'000 + 20 + 294 + 500);

@@ -220,6 +220,14 @@ TEST_F(PayoutAccounts, have_room_for_so_many) {
     ASSERT_EQ(submit("provider", body), "E_OK") << at;
   }
   EXPECT_EQ(submit("provider", registration()), "E_LIMIT");
+
+  proto::PayoutRequest withdrawn;
+  withdrawn.mutable_withdraw()->set_payee(chain_.oid("provider"));
+  withdrawn.mutable_withdraw()->set_exchange(chain_.oid("exchange"));
+  withdrawn.mutable_withdraw()->set_currency("CNY");
+  *withdrawn.mutable_withdraw()->mutable_account() = body.register_().account();
+  ASSERT_EQ(submit("bank.finance", withdrawn), "E_OK");
+  EXPECT_EQ(submit("provider", registration()), TestChain::usual_rules() < 3 ? "E_LIMIT" : "E_OK");
 }
 
 }  // namespace

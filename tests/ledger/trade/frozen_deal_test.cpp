@@ -1,4 +1,5 @@
 // A freeze keeps a deal's money in place, and puts neither party in default.
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/title_safeguards.h"
 
 namespace circula::ledger::testing {
@@ -64,7 +65,7 @@ TEST_P(FrozenDeals, a_frozen_exchanges_fund_advances_no_refund) {
   chain.pay_out("provider", 1'000);
   freeze_account("exchange");
   upgrade();
-  chain.must(chain.exchange_refund_spec("provider", event, 1'000));
+  chain.must(also_signed_by(chain.exchange_refund_spec("provider", event, 1'000), {"regulator"}));
   EXPECT_EQ(chain.balance(AccountKind::kFund, "exchange"), guarded() ? 1'000 : 0);
   EXPECT_EQ(chain.balance(AccountKind::kDue, "buyer"), guarded() ? 1'000 : 0);
 }
