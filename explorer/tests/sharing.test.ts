@@ -17,10 +17,11 @@ test.each<[string, RequestFields, string]>([
   ["requested", { answer_due_s: "10", attribute: "unconditional" }, "grant | end | grant,end"],
   ["incomplete", { status: "incomplete" }, "grant,refuse | complete,end | grant,refuse,end"],
   ["refused", { status: "refused", decided_by: "regulator" }, " |  | grant"],
-  ["granted", { ...inUse, provided_at_s: "0" }, "provided | end | end"],
+  ["granted", { ...inUse, provided_at_s: "0" }, "provided | end | suspend,end"],
   ["provided", inUse, "suspend | correct,end | suspend,end"],
+  ["provided", { ...inUse, resumed_by: "regulator" }, " | correct,end | suspend,end"],
   ["correcting", { ...inUse, correction: { defect: "Gaps" } }, "corrected,suspend | end | suspend,end"],
-  ["suspended", { ...inUse, status: "suspended", suspended_by: "regulator" }, "end | end | resume,end"],
+  ["suspended", { ...inUse, status: "suspended", suspended_by: "regulator" }, " | end | resume,end"],
   ["expired", { ...inUse, terms: { to_s: "10" } }, " |  | "],
 ])("the next steps of a request that is %s: %j", (stage, changes, operations) => {
   const request = { ...asked, ...changes };

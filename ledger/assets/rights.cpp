@@ -186,7 +186,8 @@ Result<void> check_gainers(Execution& execution, const Registered& subject, cons
 Result<void> permit_disposal(Execution& execution, const Move& move, std::uint64_t ppm,
                              const std::string& field) {
   return execution.permit(Action::kDispose,
-                          Target::shares(short_id(move.subject), right_letter(move.right), move.from, ppm),
+                          Target::shares(short_id(move.subject), right_letter(move.right), move.from, ppm)
+                              .passed(move.from, move.to),
                           field);
 }
 

@@ -354,7 +354,9 @@ Result<void> permit_approval(Execution& execution, const Registered& subject,
     CIRCULA_TRY(execution.permit(Action::kReclassify, Target::title(subject.id()), field));
   }
   if (!moves) return check_requesters(execution, subject, asked, field);
-  CIRCULA_TRY(execution.permit(Action::kDispose, Target::title(subject.id()), field));
+  const auto& recipients = asked.has_transfer() ? asked.transfer().to() : asked.surrender().to();
+  CIRCULA_TRY(execution.permit(Action::kDispose,
+                               Target::title(subject.id()).passed(giver_of(asked), recipients), field));
   CIRCULA_TRY(active_organisation(execution, giver_of(asked), field));
   return {};
 }

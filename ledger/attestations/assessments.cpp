@@ -5,7 +5,9 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/title.h"
+#include "ledger/attestations/parties.h"
 #include "ledger/attestations/renewal.h"
+#include "ledger/members/quorum.h"
 #include "ledger/members/terms.h"
 #include "ledger/values/apportion.h"
 
@@ -65,6 +67,20 @@ Result<void> check_valuation_claim(const proto::Attest& body) {
   return {};
 }
 
+// Otherwise one local regulator could accredit a company, and then grant it government data.
+Result<void> check_accreditable(Execution& execution, const proto::AttestationState*,
+                                proto::AttestationState& state) {
+  const std::string& oid = state.scope().organisation();
+  if (state.scope().activity() != proto::ACTIVITY_DEPARTMENT || is_government_body(execution, oid)) return {};
+  const auto issuer = *execution.read<proto::OrgState>(org_key(state.issuer()));
+  if (may_veto(issuer.kinds(), issuer.profile().region(), issuer.profile().industry())) return {};
+  return error(Code::E_SCOPE,
+               fmt::format("{} is not registered as a government body; only a national regulator can "
+                           "accredit it as a department",
+                           oid),
+               "scope.organisation");
+}
+
 Result<void> appoint_cdo(Execution& execution, const proto::AttestationState*,
                          proto::AttestationState& state) {
   CIRCULA_TRY(execution.require(state.issuer(), kOfficer, "signers"));
@@ -113,7 +129,8 @@ const AttestationRule kCredentialRule = {.kind = proto::ATTESTATION_KIND_CREDENT
                                          .scopes = {kScopeOrganisation | kScopeActivity},
                                          .issuer = Issuer::kRegulator,
                                          .days_max = &proto::Terms::credential_days_max,
-                                         .check_claim = check_credential_claim};
+                                         .check_claim = check_credential_claim,
+                                         .on_issue = check_accreditable};
 const AttestationRule kCdoRule = {.kind = proto::ATTESTATION_KIND_CDO,
                                   .scopes = {kScopeOrganisation},
                                   .issuer = Issuer::kClient,

@@ -70,6 +70,12 @@ std::set<std::string> title_owners(Execution& execution, const ShortId& title) {
   return {state.applicants().begin(), state.applicants().end()};
 }
 
+bool is_government_body(Execution& execution, const std::string& oid) {
+  const proto::OrgState state = party_state(execution, oid);
+  return has_kind(state, proto::ORG_KIND_DEPARTMENT) || has_kind(state, proto::ORG_KIND_TAX_AUTHORITY) ||
+         has_kind(state, proto::ORG_KIND_REGULATOR);
+}
+
 Result<std::set<std::string>> find_clients(Execution& execution, const proto::AttestationScope& scope) {
   if (scope.subject().empty()) return std::set{scope.organisation()};
   CIRCULA_TRY(const auto title, find_registered(execution, scope.subject(), "scope.subject"));

@@ -11,6 +11,9 @@ namespace circula::ledger {
 // The holders of any right to the title, or its applicants before certification.
 [[nodiscard]] std::set<std::string> title_owners(Execution& execution, const ShortId& title);
 
+// True for the kinds department, tax authority and regulator.
+[[nodiscard]] bool is_government_body(Execution& execution, const std::string& oid);
+
 // Returns the clients that must sign: the scope's organisation or client, all applicants, or after certification the
 // holders of a majority of one right. If the signers have no majority, the largest holders complete one.
 [[nodiscard]] Result<std::set<std::string>> find_clients(Execution& execution,

@@ -11,6 +11,7 @@
 #include "ledger/members/terms.h"
 #include "ledger/operations/operation_year.h"
 #include "ledger/operations/public_data.h"
+#include "ledger/operations/reserved_data.h"
 #include "ledger/pledges/pledge.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/lending.h"
@@ -138,6 +139,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
   CIRCULA_TRY(const auto title, find_certified(execution, body.asset(), "add.asset"));
   CIRCULA_TRY(check_addable_resource(execution, title));
   CIRCULA_TRY(list_resource_operator(execution, body, operation.operator_()));
+  CIRCULA_TRY(reserve_data(execution, title, operation));
 
   proto::LicenceGrant grant;
   grant.set_subject(body.asset());
@@ -190,9 +192,10 @@ Result<void> end_operation(Execution& execution, const proto::OperationEnd& body
   CIRCULA_TRY(as_regulator ? require_operation_regulator(execution, operation)
                            : execution.require(operation.department(), kExecutive, "end.operation_id"));
   for (const proto::OperationResource& resource : operation.resources()) {
+    const Registered asset = *read_registered(execution, short_id(resource.asset()));
+    if (as_regulator) bar_reserved_data(execution, asset);
     if (is_grant_running(execution, resource.grant()))
-      revoke_standalone_licence(execution, *read_registered(execution, short_id(resource.asset())),
-                                resource.grant(), body.reason());
+      revoke_standalone_licence(execution, asset, resource.grant(), body.reason());
   }
   operation.set_ended_at_s(execution.time_s());
   operation.set_ended_by(as_regulator ? author : operation.department());
@@ -256,11 +259,13 @@ constexpr EffectType kOperationEffects[] = {
     effect_type<proto::OperationProductAdded>(kEffectOperationProduct, "product added"),
     effect_type<proto::RevenueCap>(kEffectRevenueCap, "revenue cap set"),
     effect_type<proto::OperationIncome>(kEffectOperationIncome, "income counted"),
+    effect_type<proto::ReservedState>(kEffectReserved, "data reserved"),
 };
 constexpr SubjectFields kOperationSubjects[] = {
     subject_fields<proto::OperationState>(SubjectKind::kOperation, "operation/"),
     subject_fields<proto::OperatedState>(SubjectKind::kOperated, "operated/"),
     subject_fields<proto::OperationYearState>(SubjectKind::kOperationYear, "operation_year/"),
+    subject_fields<proto::ReservedState>(SubjectKind::kReserved, "reserved/"),
 };
 
 }  // namespace

@@ -8,17 +8,20 @@
 #include "ledger/market/price_cap.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/terms.h"
+#include "ledger/operations/downstream.h"
 #include "ledger/operations/operation.h"
+#include "ledger/operations/reserved_data.h"
 #include "ledger/trade/lending.h"
 
 namespace circula::ledger {
 namespace {
 
-// An expired credential still qualifies, so that a department cannot wait out its restrictions.
+// An expired credential still qualifies, so that a department cannot wait out its restrictions. A revocation
+// releases only an organisation that is not a government body.
 bool is_restricted_department(Execution& execution, const std::string& oid) {
   const auto credential = execution.read<proto::AttestationState>(
       attested_key(proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(oid, proto::ACTIVITY_DEPARTMENT)));
-  return credential && credential->revoked_at_s() == 0;
+  return credential && (credential->revoked_at_s() == 0 || is_government_body(execution, oid));
 }
 
 std::optional<Veto> public_data_veto(const Result<void>& check) {
@@ -27,11 +30,12 @@ std::optional<Veto> public_data_veto(const Result<void>& check) {
 }
 
 std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& target) {
-  if (target.version != 0 ||
-      (!operated_title(execution, target.id) && !chain_terms(execution).operation_required()))
-    return std::nullopt;
+  if (target.version != 0) return std::nullopt;
   const auto title = read_registered(execution, target.id);
   if (!title || !is_public_resource(execution, *title)) return std::nullopt;
+  if (!operated_title(execution, target.id) && !chain_terms(execution).operation_required() &&
+      !has_reserved_data(execution, *title))
+    return std::nullopt;
   return Veto{error(
       Code::E_PUBLIC_ASSET,
       fmt::format(
@@ -39,8 +43,44 @@ std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& 
           shown_key(title->key())))};
 }
 
+// A new title to reserved data must be a public resource, which makes it reserved too.
+std::optional<Veto> reserved_twin_guard(Execution& execution, const Target& target) {
+  if (target.kind == Target::Kind::kData) {
+    if (!is_reserved_data(execution, target.digest)) return std::nullopt;
+  } else if (const auto title = read_registered(execution, target.id);
+             !title || !has_reserved_data(execution, *title) || is_public_resource(execution, *title)) {
+    return std::nullopt;
+  }
+  return Veto{error(Code::E_PUBLIC_ASSET,
+                    "the data is reserved for authorised operation; only a department can apply for a title "
+                    "to it, with the class public")};
+}
+
+std::optional<Veto> operated_resource_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_title(execution, target.id).value_or(proto::OperatedState());
+  for (const proto::ResourceOperator& row : operated.operators()) {
+    if (is_grant_running(execution, row.grant()))
+      return Veto{
+          error(Code::E_IN_USE,
+                fmt::format("the asset is a resource of {}; end the operation or revoke its licence first",
+                            object_text(ObjectKind::kOperation, short_id(row.operation_id()))))};
+  }
+  return std::nullopt;
+}
+
+// Whether the shares go back to the title's applicants, for example from the custodian of a seizure.
+bool returns_to_applicants(Execution& execution, const Target& target) {
+  if (target.recipients.empty()) return false;
+  const proto::TitleState title = title_of(execution, *read_registered(execution, target.id));
+  const auto is_applicant = [&](const std::string& oid) {
+    return std::ranges::count(title.applicants(), oid) != 0;
+  };
+  return !is_applicant(target.provider) && std::ranges::all_of(target.recipients, is_applicant);
+}
+
 // A share or a standalone licence would be a sale without a price cap or counted income.
 std::optional<Veto> public_disposal_guard(Execution& execution, const Target& target) {
+  if (returns_to_applicants(execution, target)) return std::nullopt;
   const auto operated = operated_product(execution, target.id);
   if (!operated) return reserved_resource_guard(execution, target);
   return Veto{
@@ -74,13 +114,6 @@ std::optional<Veto> public_provision_guard(Execution& execution, const Target& t
 
 std::optional<Veto> public_derivation_guard(Execution& execution, const Target& target) {
   const auto operated = operated_title(execution, target.id).value_or(proto::OperatedState());
-  if (!operated.operation_id().empty()) {
-    const std::string oid = operation_of(execution, operated.operation_id()).operator_();
-    if (!are_affiliated(execution, target.oid, oid)) return std::nullopt;
-    return Veto{error(
-        Code::E_REDEVELOP,
-        fmt::format("the operator {} and its affiliates cannot derive from the operation's products", oid))};
-  }
   const auto row = std::ranges::find(operated.operators(), target.oid, &proto::ResourceOperator::operator_);
   const bool is_product_input = target.kind == Target::Kind::kVersion;  // rather than an asset's source
   if (!is_product_input || row == operated.operators().end() || !is_grant_running(execution, row->grant()))
@@ -104,11 +137,15 @@ constexpr Action kPublicSales[] = {Action::kList, Action::kSell};
 constexpr Action kPublicProvisions[] = {Action::kProvide};
 constexpr Action kPublicDerivations[] = {Action::kDerive};
 constexpr Action kPublicPayouts[] = {Action::kPayAnywhere};
-constexpr Guard kPublicDataGuards[] = {{kPublicDisposals, public_disposal_guard},
-                                       {kPublicSales, public_sale_guard},
-                                       {kPublicProvisions, public_provision_guard},
-                                       {kPublicDerivations, public_derivation_guard},
-                                       {kPublicPayouts, treasury_account_guard}};
+constexpr Action kPublicTwins[] = {Action::kCertify, Action::kAdopt};
+constexpr Action kPublicDeregistrations[] = {Action::kDeregister};
+constexpr Action kDownstreamUses[] = {Action::kList, Action::kSell, Action::kLendDirect, Action::kDerive};
+constexpr Guard kPublicDataGuards[] = {
+    {kPublicDisposals, public_disposal_guard},         {kPublicSales, public_sale_guard},
+    {kPublicProvisions, public_provision_guard},       {kPublicDerivations, public_derivation_guard},
+    {kPublicPayouts, treasury_account_guard},          {kPublicTwins, reserved_twin_guard},
+    {kPublicDeregistrations, operated_resource_guard}, {kDownstreamUses, ended_operation_guard},
+    {kPublicDerivations, redevelopment_guard},         {kPublicProvisions, operator_stake_guard}};
 
 }  // namespace
 

@@ -20,10 +20,12 @@ constexpr RecordType kShareRecords[] = {record_type<proto::Share, apply_share>(k
 constexpr EffectType kShareEffects[] = {
     effect_type<proto::CatalogueState>(kEffectCatalogue, "catalogue entry"),
     effect_type<proto::ShareState>(kEffectShare, "sharing request"),
+    effect_type<proto::ShareBarState>(kEffectShareBar, "sharing bar"),
 };
 constexpr SubjectFields kShareSubjects[] = {
     subject_fields<proto::CatalogueState>(SubjectKind::kCatalogue, "catalogue/"),
     subject_fields<proto::ShareState>(SubjectKind::kShare, "share/"),
+    subject_fields<proto::ShareBarState>(SubjectKind::kShareBar, "share_bar/"),
 };
 
 }  // namespace

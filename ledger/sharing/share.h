@@ -18,5 +18,6 @@ extern const Family kShareFamily;
 inline constexpr std::uint16_t kRecordShare = 31;
 inline constexpr std::uint16_t kEffectCatalogue = 3101;
 inline constexpr std::uint16_t kEffectShare = 3102;
+inline constexpr std::uint16_t kEffectShareBar = 3103;
 
 }  // namespace circula::ledger

@@ -128,7 +128,9 @@ void add_provider_duties(Execution& execution, const proto::ShareState& share, T
   for (Duty& duty : provider_duties(share, execution.time_s())) {
     duty.evidence = list.key;
     if (duty.action == "provide_share" && duty.done_s == 0)
-      duty.permitted = check_share_departments(execution, share, {});
+      duty.permitted = share.status() == proto::SHARE_STATUS_SUSPENDED
+                           ? error(Code::E_STATE, "the sharing is suspended")
+                           : check_share_departments(execution, share, {});
     list_share_duty(share, std::move(duty), list);
   }
 }

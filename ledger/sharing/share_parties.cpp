@@ -2,17 +2,18 @@
 
 #include <fmt/core.h>
 
-#include "ledger/attestations/parties.h"
+#include "ledger/attestations/overruling.h"
 #include "ledger/members/identity.h"
 #include "ledger/sharing/sharing_checks.h"
 
 namespace circula::ledger {
 namespace {
 
-// The credential's issuer keeps its role, even if the provider moves to another region.
-bool oversees_share_provider(Execution& execution, const std::string& oid, const proto::ShareState& share) {
-  return oid == share.regulator() ? is_regulator(execution, oid)
-                                  : oversees_department(execution, oid, share.provider());
+Error decided_by_superior(const std::string& regulator) {
+  return error(
+      Code::E_SCOPE,
+      fmt::format("{} made this decision; only that regulator or a superior one can change it", regulator),
+      "author");
 }
 
 bool has_share_standing(Execution& execution, const proto::ShareState& share, ShareAuthor allowed) {
@@ -45,6 +46,11 @@ const char* share_standing_text(ShareAuthor allowed) {
 
 }  // namespace
 
+bool oversees_share_provider(Execution& execution, const std::string& oid, const proto::ShareState& share) {
+  return oid == share.regulator() ? is_regulator(execution, oid)
+                                  : oversees_department(execution, oid, share.provider());
+}
+
 Result<void> require_share_author(Execution& execution, const proto::ShareState& share, ShareAuthor allowed) {
   if (!has_share_standing(execution, share, allowed))
     return error(Code::E_ROLE, share_standing_text(allowed), "author");
@@ -67,15 +73,21 @@ Result<void> require_share_regulator(Execution& execution, const proto::ShareSta
 Result<void> check_share_precedence(Execution& execution, const proto::ShareState& share,
                                     const std::string& earlier) {
   if (earlier.empty() || earlier == share.provider()) return {};
-  proto::AttestationState supervised;
-  supervised.add_clients(share.provider());
-  supervised.add_clients(share.receiver());
+  if (can_overrule_for(execution, execution.author_oid(), earlier, {share.provider(), share.receiver()}))
+    return {};
+  return decided_by_superior(earlier);
+}
+
+Result<void> check_share_rank(Execution& execution, const proto::ShareState& share,
+                              const std::string& earlier) {
   const std::string& author = execution.author_oid();
-  if (author != share.provider() && can_overrule(execution, author, earlier, supervised)) return {};
-  return error(
-      Code::E_SCOPE,
-      fmt::format("{} made this decision; only that regulator or a superior one can change it", earlier),
-      "author");
+  if (earlier.empty() || earlier == author || !is_regulator(execution, earlier) ||
+      !active_organisation(execution, earlier, {}))
+    return {};
+  if (author == share.provider() ||
+      can_overrule_for(execution, earlier, author, {share.provider(), share.receiver()}))
+    return decided_by_superior(earlier);
+  return {};
 }
 
 }  // namespace circula::ledger

@@ -17,6 +17,10 @@ enum class ShareAuthor : std::uint8_t {
   kAnyParty,    // those, or the receiver
 };
 
+// The credential's issuer keeps its role, even if the provider moves to another region.
+[[nodiscard]] bool oversees_share_provider(Execution& execution, const std::string& oid,
+                                           const proto::ShareState& share);
+
 // A department signs with a cdo key. A regulator that is one of the two departments has only that role.
 [[nodiscard]] Result<void> require_share_author(Execution& execution, const proto::ShareState& share,
                                                 ShareAuthor allowed);
@@ -27,5 +31,10 @@ enum class ShareAuthor : std::uint8_t {
 // Whether the author may override an act of `earlier`, which is empty, the provider or a regulator: E_SCOPE.
 [[nodiscard]] Result<void> check_share_precedence(Execution& execution, const proto::ShareState& share,
                                                   const std::string& earlier);
+
+// As check_share_precedence(), but refuses only the provider and subordinate regulators, so that one side's regulator
+// cannot exclude the other's.
+[[nodiscard]] Result<void> check_share_rank(Execution& execution, const proto::ShareState& share,
+                                            const std::string& earlier);
 
 }  // namespace circula::ledger

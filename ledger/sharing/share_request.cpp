@@ -10,6 +10,7 @@
 #include "ledger/members/terms.h"
 #include "ledger/sharing/catalogue.h"
 #include "ledger/sharing/share.h"
+#include "ledger/sharing/share_bar.h"
 #include "ledger/sharing/share_parties.h"
 #include "ledger/sharing/share_terms.h"
 #include "ledger/sharing/sharing_checks.h"
@@ -129,6 +130,11 @@ void record_share_answer(const Execution& execution, proto::ShareState& share, p
   if (share.answered_at_s() == 0) share.set_answered_at_s(execution.time_s());
 }
 
+void start_provision_period(Execution& execution, proto::ShareState& share) {
+  share.set_provide_due_s(working_days_later(execution, execution.time_s(),
+                                             chain_terms(execution).share_provision_working_days()));
+}
+
 // A regulator can also replace a grant, whose narrow terms may amount to a refusal.
 Result<void> check_open_to_grant(const Execution& execution, const proto::ShareState& share) {
   if (share.status() != proto::SHARE_STATUS_GRANTED || execution.author_oid() == share.provider())
@@ -143,16 +149,19 @@ Result<void> grant_share(Execution& execution, const proto::ShareGrant& body, pr
   const Seconds now_s = execution.time_s();
   CIRCULA_TRY(check_open_to_grant(execution, share));
   CIRCULA_TRY(check_share_precedence(execution, share, share.decided_by()));
+  CIRCULA_TRY(check_share_rank(execution, share, share.resumed_by()));
   CIRCULA_TRY(const auto entry, find_shareable_entry(execution, share.catalogue(), "grant.share"));
   CIRCULA_TRY(check_share_departments(execution, share, "grant.share"));
-  CIRCULA_TRY(auto terms, granted_share_terms(body.terms(), share.requested(), now_s));
+  proto::ShareTerms widest = share.requested();
+  // The provider released the data on this condition.
+  if (share.provided_at_s() != 0) widest.set_retention_days(share.terms().retention_days());
+  CIRCULA_TRY(auto terms, granted_share_terms(body.terms(), widest, now_s));
+  CIRCULA_TRY(lift_all_share_bars(execution, share));
   share.set_grade(std::max(share.grade(), entry.content().grade()));
   if (execution.author_oid() == share.provider() && share.grade() >= kGradeImportant) {
     CIRCULA_TRY(execution.require(share.provider(), kOfficer, "signers"));
   }
-  if (share.granted_at_s() == 0 || share_over_at(share, now_s) != 0)
-    share.set_provide_due_s(
-        working_days_later(execution, now_s, chain_terms(execution).share_provision_working_days()));
+  if (share.granted_at_s() == 0 || share_over_at(share, now_s) != 0) start_provision_period(execution, share);
   if (share.granted_at_s() == 0) share.set_granted_at_s(now_s);
   *share.mutable_terms() = std::move(terms);
   share.clear_reason();
@@ -165,7 +174,7 @@ bool must_grant_share(Execution& execution, const proto::ShareState& share) {
   const auto entry = find_shareable_entry(execution, share.catalogue(), {});
   return share.attribute() == proto::SHARING_ATTRIBUTE_UNCONDITIONAL && entry &&
          entry->content().attribute() == share.attribute() && check_share_departments(execution, share, {}) &&
-         execution.time_s() < share.requested().to_s();
+         execution.time_s() < share.requested().to_s() && !is_share_barred(execution, share);
 }
 
 Result<void> refuse_share(Execution& execution, const proto::ShareReason& body, proto::ShareState& share) {
@@ -177,6 +186,7 @@ Result<void> refuse_share(Execution& execution, const proto::ShareReason& body, 
   share.set_reason(body.reason());
   share.set_refused_at_s(execution.time_s());
   record_share_answer(execution, share, proto::SHARE_STATUS_REFUSED);
+  bar_share(execution, share);
   return {};
 }
 
@@ -242,13 +252,22 @@ Result<void> authorise_over_suspension(Execution& execution, const proto::ShareS
 
 // A regulator can take over a suspension; otherwise, suspending first would keep the right to resume.
 Result<void> suspend_share(Execution& execution, const proto::ShareReason& body, proto::ShareState& share) {
-  CIRCULA_TRY(check_share_provided(execution, share));
+  if (execution.author_oid() == share.provider()) {
+    CIRCULA_TRY(check_share_provided(execution, share));
+  } else {
+    CIRCULA_TRY(
+        check_share_status(execution, share, {proto::SHARE_STATUS_GRANTED, proto::SHARE_STATUS_SUSPENDED}));
+    CIRCULA_TRY(check_share_rank(execution, share, share.decided_by()));
+  }
+  CIRCULA_TRY(check_share_rank(execution, share, share.resumed_by()));
   if (share.suspended_by() == execution.author_oid())
     return error(Code::E_STATE, "the sharing is already suspended");
   CIRCULA_TRY(authorise_over_suspension(execution, share));
+  if (share.provided_at_s() == 0 && execution.time_s() < share.provide_due_s()) share.clear_provide_due_s();
   share.set_status(proto::SHARE_STATUS_SUSPENDED);
   share.set_reason(body.reason());
   share.set_suspended_by(execution.author_oid());
+  bar_share(execution, share);
   return {};
 }
 
@@ -257,6 +276,11 @@ Result<void> resume_share(Execution& execution, const proto::ShareResume& /*body
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_SUSPENDED}));
   CIRCULA_TRY(authorise_over_suspension(execution, share));
   CIRCULA_TRY(check_share_departments(execution, share, "resume.share"));
+  const std::string& author = execution.author_oid();
+  if (author != share.suspended_by() && oversees_share_provider(execution, author, share))
+    share.set_resumed_by(author);
+  if (share.provide_due_s() == 0) start_provision_period(execution, share);
+  lift_share_bars(execution, share);
   share.set_status(proto::SHARE_STATUS_GRANTED);
   share.clear_reason();
   share.clear_suspended_by();
@@ -269,13 +293,16 @@ Result<void> end_share(Execution& execution, const proto::ShareReason& body, pro
                                   proto::SHARE_STATUS_GRANTED, proto::SHARE_STATUS_SUSPENDED}));
   const std::string& author = execution.author_oid();
   if (author == share.provider()) {
-    // Suspending and ending must not undo a regulator's grant.
-    if (share.status() != proto::SHARE_STATUS_SUSPENDED || share.decided_by() != author) {
+    // Suspending and ending must not undo a regulator's grant or suspension.
+    if (share.suspended_by() != author || share.decided_by() != author) {
       CIRCULA_TRY(execution.require(share.receiver(), kCdo, "signers"));
     }
   } else if (author != share.receiver()) {
     CIRCULA_TRY(check_share_precedence(execution, share, share.decided_by()));
+    CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
+    CIRCULA_TRY(check_share_rank(execution, share, share.resumed_by()));
   }
+  bar_share(execution, share);
   share.set_status(proto::SHARE_STATUS_ENDED);
   share.set_reason(body.reason());
   share.set_ended_at_s(execution.time_s());

@@ -90,6 +90,12 @@ struct Target {
     purposes = std::move(licensed);
     return std::move(*this).by(std::move(to));
   }
+  // This title or these shares, as transferred or surrendered to a list of proto::Holder.
+  [[nodiscard]] Target passed(std::string from, const auto& holders) && {
+    provider = std::move(from);
+    for (const auto& holder : holders) recipients.push_back(holder.oid());
+    return std::move(*this);
+  }
   // This version, as sold by an exchange contract.
   [[nodiscard]] Target under(const ObjectId& deal) && {
     contract = deal;
@@ -102,7 +108,7 @@ struct Target {
   std::string digest = {};
   std::string oid = {}, exchange = {}, currency = {};
   std::string provider = {};
-  std::vector<std::string> purposes = {};
+  std::vector<std::string> purposes = {}, recipients = {};
   std::optional<ObjectId> contract = {};
   std::uint32_t milestone = 0;
   char right = 0;

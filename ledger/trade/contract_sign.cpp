@@ -20,6 +20,7 @@
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/operated_deals.h"
 #include "ledger/trade/purchased_licence.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
@@ -197,6 +198,7 @@ Result<void> sign_contract(Execution& execution, const proto::ContractSign& body
     adjust_open_contracts(execution, short_id(agreement), 1);
   pin_versions(execution, id, {state.agreements(), state.versions()});
   mark_contracted(execution, short_id(body.order()), *order, id);
+  CIRCULA_TRY(check_public_licence(execution, *order, body.licence()));
   const proto::LicenceState licence = licence_of(id, body, *order);
   CIRCULA_TRY(permit_licensed_sale(execution, licence, "sign.licence"));
   grant_licence(execution, id, licence);

@@ -2,8 +2,8 @@
 
 #include "crypto/try.h"
 #include "ledger/agreements/asked_royalties.h"
-#include "ledger/assets/operated.h"
 #include "ledger/assets/product_lineage.h"
+#include "ledger/trade/operated_deals.h"
 
 namespace circula::ledger {
 namespace {
@@ -27,7 +27,7 @@ Result<void> pin_reported_version(Execution& execution, const proto::ContractRep
       Target::at_version(id, product ? product->versions() : 0).provided(report.seller(), report.buyer()),
       "report.product"));
   if (!product) return {};
-  CIRCULA_TRY(check_operation_currency(execution, id, report.currency(), "report.currency"));
+  CIRCULA_TRY(check_operated_report(execution, report));
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, id, product->versions(), "report.product"));
   CIRCULA_TRY(
       check_royalties_at(execution, id, product->versions(), report.signed_at_s(), "report.agreement"));

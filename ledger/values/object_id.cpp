@@ -29,6 +29,7 @@ constexpr std::pair<std::string_view, ObjectKind> kBelonging[] = {
     {"hold", ObjectKind::kContract},           {"reported_version", ObjectKind::kContract},
     {"usage", ObjectKind::kContract},          {"bill", ObjectKind::kContract},
     {"tariff", ObjectKind::kListing},          {"royalties", ObjectKind::kProduct},
+    {"share_bar", ObjectKind::kCatalogue},
 };
 
 }  // namespace

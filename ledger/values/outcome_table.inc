@@ -441,7 +441,7 @@ CIRCULA_CODE(3202, E_PRICE_GUIDE, kExecution, 422, false, 4,
              "Lower the price, or ask the department to set the cap with `operation price-cap`.",
              "Price cap missing or exceeded", "未设定或超出上限收费标准")
 CIRCULA_CODE(3203, E_REDEVELOP, kExecution, 403, false, 4,
-             "An operator and its affiliates cannot derive from the products of their operation.",
+             "An operator and its affiliates cannot make, hold or sell derivatives of their operation's products.",
              "Have the operator register the product directly from the operation's resources.",
              "Redevelopment not allowed", "运营机构不得参与再开发")
 CIRCULA_CODE(3701, E_QUORUM, kExecution, 409, false, 4,

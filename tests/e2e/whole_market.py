@@ -120,7 +120,7 @@ class Market:
         self.agree(["department", "regulator"], "share", "extend", request, "--working-days", 1, "--reason", "review")
         self.submit("department", "share", "grant", request)
         self.submit("department", "share", "provided", request)
-        self.submit("tax-authority", "share", "end", request, "--reason", "no longer needed")
+        self.submit("regulator", "share", "end", request, "--reason", "no longer needed")
         self.submit("tax-authority", "attest", "use", request, "--year", 2026, "--document", self.file("log"))
 
     def trade(self):

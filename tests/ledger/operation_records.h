@@ -108,6 +108,13 @@ struct TestOperation {
     sale.agreement = chain.agree("merchant", sale.product, all_to(chain.oid("merchant")));
   }
 
+  // Reports and settles a sale to "buyer", and returns the event.
+  ShortId sell(TradeChain& chain, std::int64_t amount_minor) const {
+    const auto body = chain.contract_body("merchant", "buyer", sale.product, sale.agreement, {amount_minor});
+    const ShortId deal = chain.made_by(spec("merchant", kContract, body, {"buyer", "department"}));
+    return chain.settle("merchant", "buyer", deal, 1, amount_minor);
+  }
+
   ShortId asset, id{}, grant{};
   OnSale sale;
 };

@@ -51,7 +51,7 @@ export type SubjectFields = { readonly [Name in TextField]?: string } & {
 const publicKinds =
   `org key asset product right certificate agreement pins listing listing_details bank trade_certificate config
   attestation decision resolution title data voucher objection reg_order recall frozen unfrozen grant catalogue
-  clearing pledged operation operated protection royalties tariff`.split(/\s+/);
+  clearing pledged operation operated reserved protection royalties tariff`.split(/\s+/);
 
 export const isPublicKind = (kind: string) => publicKinds.includes(kind);
 

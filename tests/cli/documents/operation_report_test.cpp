@@ -34,8 +34,7 @@ class OperationReports : public node::testing::ApiServer {
     cap(70'000);
     chain.must(
         records::spec("regulator", ledger::kRecordOperation, records::revenue_cap_body(operation_.id, 2023)));
-    const auto event =
-        chain.sell("merchant", operation_.sale.product, operation_.sale.agreement, 950'000'000);
+    const auto event = operation_.sell(chain, 950'000'000);
     chain.set_time_ms(ledger::ledger_ms(ledger::parse_time("2024-01-01").value()));
     cap(1);
     chain.must(product);

@@ -6,135 +6,14 @@
 #include "ledger/decisions/resolution.pb.h"
 #include "ledger/money/payout_request.pb.h"
 #include "ledger/operations/operation_year.h"
-#include "ledger/tasks.h"
 #include "tests/ledger/audit/planted_chain.h"
-#include "tests/ledger/audit_sample.h"
-#include "tests/ledger/chain_terms.h"
 #include "tests/ledger/dispute_records.h"
 #include "tests/ledger/identity_records.h"
-#include "tests/ledger/lending_records.h"
-#include "tests/ledger/operation_records.h"
-#include "tests/ledger/pledge_records.h"
-#include "tests/ledger/title_records.h"
-#include "tests/ledger/trade_records.h"
+#include "tests/ledger/operations/operation_fixture.h"
 #include "tests/ledger/usage_records.h"
 
 namespace circula::ledger::testing {
 namespace {
-
-// The operation runs from spring 2023 to early 2024.
-class Operations : public ::testing::Test {
- protected:
-  explicit Operations(const TestChain::Options& options = {.rules = 3}) : chain(options) {}
-  void TearDown() override { EXPECT_EQ(findings_in(chain), ""); }
-
-  std::string submit(const RecordSpec& record) { return chain.submit_name(record); }
-  void wait_until(Seconds time) {
-    chain.set_time_ms(ledger_ms(time));
-    chain.execute({});
-  }
-  static Seconds at(const char* date) { return parse_time(date).value(); }
-  template <class Body, class Change>
-  static RecordSpec altered(RecordSpec record, Change change) {
-    auto body = parse_canonical<Body>(record.body, Code::E_FORMAT).value();
-    change(body);
-    record.body = serialise_canonical(body);
-    return record;
-  }
-
-  static RecordSpec by(const std::string& author, const proto::AuthorisedOperation& body) {
-    return spec(author, kRecordOperation, body);
-  }
-  static RecordSpec jointly(const proto::AuthorisedOperation& body, const std::string& with = "merchant") {
-    return spec("department", kRecordOperation, body, {with});
-  }
-  RecordSpec authorise(const std::string& name, Seconds to_s = at("2025-01-01")) {
-    return jointly(operation_authorise_body(chain.oid(name), to_s), name);
-  }
-  ShortId resource(const std::string& title) {
-    return certified(chain, "department", public_asset_body(title));
-  }
-  void cap(std::int64_t micros) { chain.must(by("department", price_cap_body(op.id, sale.product, micros))); }
-  void list(std::int64_t price_minor = 50) {
-    cap(price_minor * kMicrosPerMinor);
-    sale.listing = chain.made_by(chain.listing_spec("merchant", sale, price_minor));
-  }
-  RecordSpec order(std::int64_t total_minor, const std::string& purpose = "research") {
-    return altered<proto::Order>(chain.order_spec("buyer", sale.listing, total_minor, 1, 1, kDay),
-                                 [&](auto& body) { body.mutable_place()->set_purpose(purpose); });
-  }
-  ShortId contract(std::int64_t total_minor = 50) {
-    chain.fund("buyer", total_minor);
-    return chain.signed_contract(sale, "merchant", "buyer", {total_minor});
-  }
-  void complete_free_deal() {
-    const ShortId placed = chain.made_by(order(0, "public-interest"));
-    chain.must(chain.order_accept_spec("merchant", placed));
-    proto::Contract body = chain.sign_body(placed, {0});
-    body.mutable_sign()->mutable_licence()->set_purposes(0, "public-interest");
-    const ShortId deal = chain.made_by(chain.sign_spec(body, "merchant", "buyer"));
-    chain.deliver("merchant", deal, 1);
-    chain.must(chain.accept_spec("buyer", deal, 1));
-    EXPECT_EQ(chain.milestone(deal, 1).status(), proto::CONTRACT_STATUS_CLOSED);
-  }
-  RecordSpec transfer(const ShortId& title, const std::string& holder = "department") {
-    return spec(holder + ".cdo", kRights, transfer_body(chain, title, holder, {{"buyer", 1}}, 1),
-                {"buyer.cdo", "registrar"});
-  }
-  RecordSpec pledge(const ShortId& title, const std::string& holder = "department") {
-    accredit(chain, "broker");
-    chain.must(spec("broker", kRecordAttest, valuation_body(title, chain.oid(holder)), {holder}));
-    return spec(holder + ".cdo", kRecordPledge, pledge_open_body(title, 1, chain.oid("bank"), chain.now_s()),
-                {"bank", "registrar"});
-  }
-  static RecordSpec approval(const ShortId& request) {
-    proto::TitleDecision body;
-    body.mutable_answer()->set_title_request(id_text(request));
-    return title_spec("registrar", kCertify, 2, body);
-  }
-  // The outcomes of every way in which a department could use an asset outside an operation.
-  std::vector<std::string> direct_uses(const ShortId& asset) {
-    const ShortId agreement = chain.agree("department", asset, all_to(chain.oid("department")));
-    proto::AssetRegister copy = asset_body("Copy");
-    proto::AssetSource& source = *copy.mutable_description()->mutable_sources(0);
-    source.set_how(proto::SOURCE_KIND_DERIVED);
-    source.set_asset(id_text(asset));
-    proto::TitleUpdate change;
-    change.mutable_change()->set_subject(id_text(asset));
-    *change.mutable_change()->mutable_description() = asset_state(chain, asset).description();
-    change.mutable_change()->mutable_description()->set_asset_class(proto::ASSET_CLASS_ENTERPRISE);
-    return {submit(spec("department", kContract,
-                        chain.contract_body("department", "buyer", asset, agreement, {100}), {"buyer"})),
-            submit(transfer(asset)),
-            submit(pledge(asset)),
-            submit(spec("department", kLicence, licence_body(chain, asset, "merchant"), {"merchant"})),
-            submit(chain.product_spec("department", asset, "Own product")),
-            submit(spec("department.cdo", kAssetRegister, copy)),
-            submit(approval(chain.made_by(spec("department", 7, change))))};
-  }
-
-  proto::OperationState state() { return chain.read<proto::OperationState>(operation_key(op.id)).value(); }
-  proto::OperationYearState year(std::uint32_t number = 2023) {
-    return chain.read<proto::OperationYearState>(operation_year_key(op.id, number)).value();
-  }
-  std::string tasks(const SubjectKey& key) {
-    const auto read = [this](const SubjectKey& subject) { return chain.ledger().subject(subject); };
-    const auto found = find_tasks(chain.genesis(), read, chain.time_ms(), std::span(&key, 1), {}).value();
-    std::string text;
-    for (const Task& task : found.front().tasks)
-      text += fmt::format("{} {};", task.action, chain.name_of(task.actors.at(0)));
-    for (const Duty& duty : found.front().duties) {
-      if (duty.done_s == 0)
-        text +=
-            fmt::format("{} {} by {};", chain.name_of(duty.owed_by), duty.occasion, day_key(duty.due_s - 1));
-    }
-    return text;
-  }
-
-  TradeChain chain;
-  TestOperation op{chain};
-  OnSale& sale = op.sale;
-};
 
 TEST_F(Operations, need_both_credentials_and_both_signatures) {
   EXPECT_EQ(submit(authorise("provider")), "E_CRED");
@@ -226,7 +105,7 @@ TEST_F(Operations, reserve_other_resources_only_if_required) {
   EXPECT_EQ(submit(jointly(operation_add_body(op.id, asset))), "E_OK");
 }
 
-TEST_F(Operations, if_required_restrict_a_department_until_its_credential_is_revoked) {
+TEST_F(Operations, if_required_restrict_a_department_even_without_its_credential) {
   proto::Attest brief = credential_body(chain.oid("department"));
   brief.set_to_s(chain.now_s() + 1);
   chain.must(spec("regulator", kRecordAttest, brief));
@@ -236,8 +115,15 @@ TEST_F(Operations, if_required_restrict_a_department_until_its_credential_is_rev
   EXPECT_EQ(submit(transfer(asset)), "E_PUBLIC_ASSET");
   const auto scope = credential_scope(chain.oid("department"), proto::ACTIVITY_DEPARTMENT);
   chain.must(spec("regulator", kRecordAttest, attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL, scope)));
-  EXPECT_EQ(submit(transfer(asset)), "E_OK");
-  EXPECT_EQ(submit(transfer(op.asset)), "E_PUBLIC_ASSET");
+  EXPECT_EQ(submit(transfer(asset)), "E_PUBLIC_ASSET");
+
+  const RecordSpec by_company =
+      transfer(certified(chain, "merchant", public_asset_body("Roads")), "merchant");
+  EXPECT_EQ(submit(by_company), "E_PUBLIC_ASSET");
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
+                                     credential_scope(chain.oid("merchant"), proto::ACTIVITY_DEPARTMENT))));
+  EXPECT_EQ(submit(by_company), "E_OK");
 }
 
 TEST_F(Operations, if_required_spare_earlier_contracts_and_pledges) {
@@ -441,7 +327,9 @@ TEST_F(Operations, stop_sales_when_they_end_but_not_signed_contracts) {
   EXPECT_EQ(year().settled_minor(), 50);
   EXPECT_EQ(tasks(operation_key(op.id)), "department 2023 by 2024-03-31;");
   // A new operation does not revive the product.
-  chain.must(jointly(operation_add_body(chain.made_by(authorise("merchant")), op.asset)));
+  chain.must(spec("department", kRecordOperation,
+                  operation_add_body(chain.made_by(authorise("merchant")), op.asset),
+                  {"merchant", "regulator"}));
   EXPECT_EQ(submit(order(0, "public-interest")), "E_LICENCE_INACTIVE");
   EXPECT_EQ(submit(chain.sign_spec(chain.sign_body(accepted, {50}), "merchant", "buyer")),
             "E_LICENCE_INACTIVE");
@@ -465,7 +353,7 @@ TEST_F(Operations, follow_the_worked_example) {
   chain.must(by("regulator", revenue_cap_body(op.id, 2023)));
   EXPECT_EQ(year().revenue_cap().profit_minor(), 58'050'000);
   EXPECT_EQ(year().revenue_cap().cap_minor(), 856'533'000);
-  const ShortId event = chain.sell("merchant", sale.product, sale.agreement, 950'000'000);
+  const ShortId event = op.sell(chain, 950'000'000);
   EXPECT_EQ(revenue_excess(year()), 93'467'000);
   EXPECT_TRUE(is_beyond_tolerance(year()));
   chain.must(chain.refund_spec("merchant", "buyer", event, 93'467'000 - 85'653'300));
@@ -536,17 +424,6 @@ TEST_F(Operations, require_a_report_on_each_year_by_31_March) {
            attest_revoke_body(proto::ATTESTATION_KIND_YEAR_REPORT, year_report_body(op.id, 2023).scope())));
   EXPECT_THAT(tasks(key), ::testing::StartsWith("department 2023"));
 }
-
-class RegionalOperations : public Operations {
- protected:
-  RegionalOperations() : Operations({.rules = 3, .scopes = {{"department", {"350200", ""}}}}) {
-    for (const auto& [name, region] : {std::pair("fujian", 35U), {"guangdong", 44U}}) {
-      auto entry = chain.organisation_entry(name, test_oid(900 + region), {proto::ORG_KIND_REGULATOR}, "");
-      entry.mutable_profile()->set_region(std::to_string(region * 10'000));
-      admit_by_resolution(chain, entry);
-    }
-  }
-};
 
 TEST_F(RegionalOperations, respect_jurisdiction_and_rank) {
   const proto::AuthorisedOperation body = revenue_cap_body(op.id, 2023);

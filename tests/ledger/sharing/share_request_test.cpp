@@ -235,12 +235,93 @@ TEST_F(SharingRequests, are_resumed_only_with_the_authority_that_suspended_them)
   EXPECT_EQ(act("department", "suspend", id), "E_SCOPE");
   EXPECT_EQ(act("department", "resume", id), "E_SCOPE");
   EXPECT_EQ(act("fujian", "resume", id), "E_SCOPE");
-  EXPECT_EQ(act("regulator", "resume", id), "E_OK");
+  EXPECT_EQ(act("guangdong", "resume", id), "E_OK");
   EXPECT_EQ(act("department", "end", id), "E_POLICY");
   EXPECT_EQ(act("department", "suspend", id), "E_OK");
   EXPECT_EQ(act("fujian", "suspend", id), "E_OK");
   EXPECT_EQ(act("department", "resume", id), "E_SCOPE");
+  EXPECT_EQ(act("department", "end", id), "E_POLICY");
+  EXPECT_EQ(act("guangdong", "end", id), "E_SCOPE");
+  EXPECT_EQ(act("fujian", "resume", id), "E_OK");
+  EXPECT_EQ(act("department", "suspend", id), "E_OK");
   EXPECT_EQ(act("department", "end", id), "E_OK");
+}
+
+TEST_F(SharingRequests, cannot_be_repeated_to_escape_a_regulator) {
+  admit_local_regulators();
+  for (const std::string operation : {"refuse", "suspend", "end"}) {
+    SCOPED_TRACE(operation);
+    const ShortId stopped = id;
+    if (operation != "refuse") provide();
+    request(conditional);
+    EXPECT_EQ(act("regulator", operation, stopped), "E_OK");
+    if (operation == "suspend") chain.must(share_spec("tax", share_body("end", stopped)));
+    EXPECT_EQ(grant(""), "E_POLICY");
+    EXPECT_EQ(submit("department", share_body("grant", id), {"fujian"}), "E_POLICY");
+    EXPECT_EQ(submit("department", share_body("grant", id), {"regulator"}), "E_OK");
+    request(conditional);
+  }
+}
+
+TEST_F(SharingRequests, are_barred_by_each_regulator_separately) {
+  admit_local_regulators();
+  const ShortId other_entry = id;
+  request(unconditional);
+  provide();
+  const ShortId suspended = id;
+  EXPECT_EQ(act("fujian", "suspend", suspended), "E_OK");
+  request(unconditional);
+  EXPECT_EQ(act("guangdong", "end", id), "E_OK");
+  EXPECT_EQ(act("fujian", "resume", suspended), "E_OK");
+  EXPECT_EQ(act("department", "grant", other_entry), "E_OK");
+  request(unconditional);
+  EXPECT_EQ(grant(""), "E_POLICY");
+  EXPECT_EQ(act("department", "refuse", id), "E_OK");
+  EXPECT_EQ(submit("department", share_body("grant", id), {"guangdong"}), "E_OK");
+}
+
+TEST_F(SharingRequests, are_not_suspended_against_a_superior_decision) {
+  admit_local_regulators();
+  provide();
+  EXPECT_EQ(act("department", "suspend", id), "E_OK");
+  EXPECT_EQ(act("fujian", "resume", id), "E_OK");
+  EXPECT_EQ(act("department", "suspend", id), "E_SCOPE");
+  EXPECT_EQ(act("guangdong", "suspend", id), "E_OK");
+  EXPECT_EQ(act("regulator", "resume", id), "E_OK");
+  EXPECT_EQ(act("guangdong", "suspend", id), "E_SCOPE");
+  EXPECT_EQ(act("fujian", "end", id), "E_SCOPE");
+  EXPECT_EQ(act("regulator", "suspend", id), "E_OK");
+  request(conditional);
+  EXPECT_EQ(act("regulator", "grant", id), "E_OK");
+  EXPECT_EQ(act("fujian", "suspend", id), "E_SCOPE");
+}
+
+TEST_F(SharingRequests, can_be_suspended_by_a_regulator_before_the_provision) {
+  EXPECT_EQ(grant(""), "E_OK");
+  EXPECT_EQ(act("regulator", "suspend", id), "E_OK");
+  EXPECT_EQ(act("department", "provided", id), "E_STATE");
+  EXPECT_EQ(pending(key), "");
+  wait_until("2026-02-27");
+  EXPECT_EQ(act("regulator", "resume", id), "E_OK");
+  wait_until("2026-03-27");
+  EXPECT_EQ(act("regulator", "suspend", id), "E_OK");
+  EXPECT_EQ(pending(key), "provide_share department 2026-03-26 overdue blocked");
+}
+
+TEST_F(SharingRequests, keep_the_duty_to_erase_provided_data_in_a_replacement) {
+  provide("retention_days: 1");
+  proto::Share body = share_body("grant", id);
+  EXPECT_EQ(submit("regulator", body), "E_OK");
+  EXPECT_EQ(state().terms().retention_days(), 1U);
+  body.mutable_grant()->mutable_terms()->set_retention_days(2);
+  EXPECT_EQ(submit("regulator", body), "E_SCOPE_EXCEEDS");
+}
+
+TEST_F(SharingRequests, are_open_to_a_company_only_with_a_national_credential) {
+  admit_local_regulators();
+  EXPECT_EQ(chain.submit_name(department_credential_spec(chain.oid("broker"), "fujian")), "E_SCOPE");
+  EXPECT_EQ(chain.submit_name(department_credential_spec(chain.oid("broker"))), "E_OK");
+  request(conditional, "broker");
 }
 
 TEST_F(SharingRequests, require_a_report_for_each_year_of_use_and_an_erasure) {

@@ -14,10 +14,12 @@ namespace circula::ledger::testing {
 class SharingFixture : public ::testing::Test {
  protected:
   explicit SharingFixture(const RuleBook& book = rule_book())
-      : chain(TestChain::Options{.rules = 3,
-                                 .book = &book,
-                                 .time_ms = ledger_ms(start_of("2026-02-09") + 3600),
-                                 .scopes = {{"department", {"350200", ""}}, {"tax", {"440300", ""}}}}) {
+      : chain(TestChain::Options{
+            .rules = 3,
+            .book = &book,
+            .time_ms = ledger_ms(start_of("2026-02-09") + 3600),
+            .scopes = {
+                {"department", {"350200", ""}}, {"broker", {"350200", ""}}, {"tax", {"440300", ""}}}}) {
     if (&book == &rule_book()) load_official_calendar(chain);  // planted rules enact no resolutions
     for (const char* name : {"department", "tax"}) chain.must(department_credential_spec(chain.oid(name)));
   }

@@ -101,6 +101,8 @@ class ApiVisibility : public testing::ApiServer {
         {"bill", {hex + "/1", proof ? kNoPartyAbsence : kNoParty}},
         {"pledge", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"share", {hex, proof ? kNoPartyAbsence : kNoParty}},
+        {"share_bar", {hex + "/" + member, proof ? kNoPartyAbsence : kNoParty}},
+        {"reserved", {digest, proof ? kEverybody : kNotThere}},
         {"withdrawal", {hex, proof ? kNoPartyAbsence : kNoParty}},
         {"custody", {hex + "/" + member, proof ? kParty : kPartyNotThere}},
         {"event", {hex, proof ? kNoPartyAbsence : kNoParty}},

@@ -68,9 +68,12 @@ export function operationsFor(
     provided: isProvider && stage === "granted",
     correct: isReceiver && stage === "provided",
     corrected: isProvider && !isOver && hasDefect(request),
-    suspend: decides && (stage === "provided" || stage === "correcting"),
+    suspend:
+      (isAuthority && stage === "granted") ||
+      ((isAuthority || (isProvider && !request.resumed_by)) &&
+        (stage === "provided" || stage === "correcting")),
     resume: stage === "suspended" && (isAuthority || request.suspended_by === who.oid),
-    end: !isOver && (isReceiver || isAuthority || (isProvider && stage === "suspended")),
+    end: !isOver && (isReceiver || isAuthority || request.suspended_by === who.oid),
   };
   return (Object.keys(offered) as Operation[]).filter((operation) => offered[operation]);
 }

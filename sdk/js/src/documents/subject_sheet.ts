@@ -79,6 +79,7 @@ const belonging: Readonly<Record<string, ObjectKind>> = {
   pins: "agreement",
   pledged: "asset",
   unfrozen: "asset",
+  share_bar: "catalogue",
   protection: "asset",
   reported_version: "contract",
   royalties: "product",

@@ -1,0 +1,139 @@
+// Attempts to take public data out of an operation's caps, its reservation or a regulator's `end`.
+#include "tests/ledger/duty_records.h"
+#include "tests/ledger/operations/operation_fixture.h"
+
+namespace circula::ledger::testing {
+namespace {
+
+class OperationEvasions : public RegionalOperations {
+ protected:
+  // Makes `sale` a listed product that "buyer" has derived from the operator's.
+  void buy_and_derive() {
+    list();
+    proto::Contract body = chain.sign_body(chain.ordered(sale, "buyer"), {50});
+    body.mutable_sign()->mutable_licence()->add_acts(proto::LICENCE_ACT_DERIVE);
+    chain.fund("buyer", 50);
+    (void)chain.settle_whole("merchant", "buyer", chain.made_by(chain.sign_spec(body, "merchant", "buyer")),
+                             1, 50);
+    sale.product = chain.made_by(derivation("buyer", proto::INPUT_BASIS_LICENCE));
+    chain.certify(sale.product, "buyer");
+    sale.agreement = chain.agree("buyer", sale.product, all_to(chain.oid("buyer")));
+    sale.listing = chain.made_by(chain.listing_spec("buyer", sale, 900));
+  }
+  RecordSpec derivation(const std::string& maker, proto::InputBasis basis) {
+    return operated_product_spec(chain, maker, sale.product, basis, 1);
+  }
+  RecordSpec licence_to(const std::string& name) {
+    return spec("buyer", kLicence, licence_body(chain, sale.product, name), {name});
+  }
+  RecordSpec move(const ShortId& title, const std::string& from, const std::string& to) {
+    return spec(from + ".cdo", kRights, transfer_body(chain, title, from, {{to, 1}}, 1),
+                {to + ".cdo", "registrar"});
+  }
+  RecordSpec deregistration() {
+    proto::TitleUpdate body;
+    body.mutable_deregister()->set_subject(id_text(op.asset));
+    return spec("department", 7, body);
+  }
+  std::string certify_twin(const std::string& applicant, const proto::AssetRegister& body) {
+    const ShortId twin = registered(chain, applicant, body);
+    chain.must(chain.notice_spec(twin));
+    wait_until(chain.now_s() + 30 * kDay);
+    const NamedShares all{{applicant, 1'000'000}};
+    return submit(spec("registrar.cdo", kCertify, issue_body(chain, twin, all, all, all), {"registrar"}));
+  }
+};
+
+TEST_F(OperationEvasions, by_a_new_operator_or_title_need_the_regulator_that_ended_the_operation) {
+  chain.must(by("regulator", operation_end_body(op.id)));
+  accredit(chain, "provider");
+  const ShortId id = chain.made_by(authorise("provider"));
+  EXPECT_EQ(submit(jointly(operation_add_body(id, op.asset), "provider")), "E_POLICY");
+  chain.must(approval(chain.made_by(deregistration())));
+  const ShortId twin = resource("Company register");
+  RecordSpec record = jointly(operation_add_body(id, twin), "provider");
+  record.signers.emplace_back("fujian");
+  EXPECT_EQ(submit(record), "E_POLICY");
+  record.signers.back() = "regulator";
+  EXPECT_EQ(submit(record), "E_OK");
+  chain.must(by("department", operation_end_body(id)));
+  EXPECT_EQ(submit(jointly(operation_add_body(chain.made_by(authorise("merchant")), twin))), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_new_licence_do_not_revive_derivatives) {
+  buy_and_derive();
+  const auto uses = [&] {
+    return std::vector{submit(chain.order_spec("provider", sale.listing, 900, 1, 1, kDay)),
+                       submit(licence_to("provider")), submit(derivation("buyer", proto::INPUT_BASIS_OWN))};
+  };
+  EXPECT_THAT(uses(), ::testing::Each("E_OK"));
+  chain.must(by("department", operation_end_body(op.id)));
+  chain.must(jointly(operation_add_body(chain.made_by(authorise("merchant")), op.asset)));
+  EXPECT_THAT(uses(), ::testing::Each("E_LICENCE_INACTIVE"));
+}
+
+TEST_F(OperationEvasions, by_a_buyer_do_not_return_derivatives_to_the_operator) {
+  buy_and_derive();
+  EXPECT_EQ(submit(move(sale.product, "buyer", "merchant")), "E_REDEVELOP");
+  EXPECT_EQ(submit(licence_to("merchant")), "E_REDEVELOP");
+  EXPECT_EQ(submit(derivation("merchant", proto::INPUT_BASIS_LICENCE)), "E_REDEVELOP");
+  EXPECT_EQ(submit(move(sale.product, "buyer", "provider")), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_free_order_get_no_commercial_licence) {
+  list();
+  const ShortId placed = chain.made_by(order(0, "public-interest"));
+  chain.must(chain.order_accept_spec("merchant", placed));
+  proto::Contract body = chain.sign_body(placed, {0});
+  const auto sign = [&] { return submit(chain.sign_spec(body, "merchant", "buyer")); };
+  proto::LicenceTerms& terms = *body.mutable_sign()->mutable_licence();
+  terms.set_purposes(0, "public-interest");
+  terms.add_purposes("research");
+  EXPECT_EQ(sign(), "E_PURPOSE");
+  terms.mutable_purposes()->RemoveLast();
+  for (const auto act :
+       {proto::LICENCE_ACT_DERIVE, proto::LICENCE_ACT_REDISTRIBUTE, proto::LICENCE_ACT_OPERATE}) {
+    terms.set_acts(1, act);
+    EXPECT_EQ(sign(), "E_SCOPE_EXCEEDS");
+  }
+  terms.set_acts(1, proto::LICENCE_ACT_PROCESS);
+  EXPECT_EQ(sign(), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_reported_deal_need_the_department) {
+  const auto body = chain.contract_body("merchant", "buyer", sale.product, sale.agreement, {999'900});
+  EXPECT_EQ(submit(spec("merchant", kContract, body, {"buyer"})), "E_POLICY");
+  EXPECT_EQ(submit(spec("merchant", kContract, body, {"buyer", "department"})), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_deregistration_leave_the_data_reserved) {
+  EXPECT_EQ(submit(deregistration()), "E_IN_USE");
+  chain.must(by("department", operation_end_body(op.id)));
+  chain.must(approval(chain.made_by(deregistration())));
+  EXPECT_EQ(certify_twin("department", asset_body("Company register")), "E_PUBLIC_ASSET");
+  EXPECT_EQ(certify_twin("provider", public_asset_body("Company register")), "E_PUBLIC_ASSET");
+  EXPECT_THAT(direct_uses(resource("Company register")), ::testing::Each("E_PUBLIC_ASSET"));
+}
+
+TEST_F(OperationEvasions, by_a_false_claim_do_not_block_the_owner_of_the_data) {
+  chain.must(spec("registrar.cdo", kCertify, revoke_body(op.asset), {"registrar"}));
+  EXPECT_EQ(certify_twin("provider", asset_body("Company register")), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_custodian_can_only_return_seized_shares) {
+  for (const auto& [title, owner] : {std::pair(op.asset, "department"), {sale.product, "merchant"}}) {
+    const ShortId recall = chain.made_by(recall_spec(title));
+    proto::RegSeize body = seizure_body(chain, recall);
+    body.set_from(chain.oid(owner));
+    chain.must(seizure_spec(body));
+    chain.must(lifting_spec(recall));
+    EXPECT_EQ(submit(transfer(title, "broker")), "E_PUBLIC_ASSET");
+    RecordSpec back = move(title, "broker", owner);
+    EXPECT_EQ(submit(back), "E_OK");
+    back.signers.pop_back();
+    EXPECT_EQ(submit(approval(chain.made_by(back))), "E_OK");
+  }
+}
+
+}  // namespace
+}  // namespace circula::ledger::testing
