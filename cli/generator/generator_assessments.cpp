@@ -72,10 +72,8 @@ bool is_assessed_voluntarily(std::size_t portfolio) { return portfolio % 3 != 2;
 
 void refuse_subsidiary_valuation(GeneratorYearPlan& year) {
   const GeneratedAsset& asset = asset_of(year, kProviderPortfolio, AssetRole::kCore);
-  proto::OrgProfile profile;
-  profile.set_parent(asset.applicant->oid);
   const GeneratedOrganisation& subsidiary =
-      admit_newcomer(year, proto::ORG_KIND_ASSESSOR, {"Marine Appraisal", "海事评估"}, profile);
+      admit_newcomer(year, proto::ORG_KIND_ASSESSOR, {"Marine Appraisal", "海事评估"}, {}, asset.applicant);
   accredit_assessor(year, subsidiary, {proto::ACTIVITY_VALUATION});
   year.diary.write(kGeneratedAttestType, generated_valuation(year, asset.id, *asset.applicant, 30'000'000),
                    {&subsidiary.officer(), &asset.applicant->cdo()}, Code::E_RELATED,

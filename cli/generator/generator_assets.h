@@ -98,7 +98,8 @@ void label_dormant_provinces(GeneratorYearPlan& year);
 // Admits an organisation with a fictional name. Only its officer key is registered.
 const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, ledger::proto::OrgKind kind,
                                             const Bilingual& business,
-                                            const ledger::proto::OrgProfile& profile);
+                                            const ledger::proto::OrgProfile& profile,
+                                            const GeneratedOrganisation* parent = nullptr);
 [[nodiscard]] ledger::proto::Rights transfer_body(const RightName& right, const std::string& from,
                                                   const std::string& to, std::uint32_t ppm);
 // Who holds most of a right, and the keys of all its holders, the largest one's first.

@@ -185,13 +185,19 @@ void move_clock(GeneratorYearPlan& year) {
 }  // namespace
 
 const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, proto::OrgKind kind,
-                                            const Bilingual& business, const proto::OrgProfile& profile) {
+                                            const Bilingual& business, const proto::OrgProfile& profile,
+                                            const GeneratedOrganisation* parent) {
   const std::size_t number = year.truth.counts["traders"] + year.newcomers.size() + 1;
   GeneratedOrganisation& newcomer = year.newcomers.emplace_back(seeded_trader(year.seed, number, kind));
   newcomer.name = fictional_name(number, business);
   proto::Org body = admission_body(year, newcomer);
   body.mutable_register_()->mutable_profile()->MergeFrom(profile);
-  year.diary.write(1, body, {&year.member("exchange-a").officer()});
+  std::vector signers{&year.member("exchange-a").officer()};
+  if (parent != nullptr) {
+    body.mutable_register_()->mutable_profile()->set_parent(parent->oid);
+    signers.push_back(&parent->officer());
+  }
+  year.diary.write(1, body, signers);
   return newcomer;
 }
 

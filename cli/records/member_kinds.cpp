@@ -59,6 +59,8 @@ constexpr Field kMember = {"ORG", "", "Organisation (@alias or oid)", "oid", For
 constexpr Field kOptionalReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
 constexpr Field kRegion = {"--region", "CODE", "Region code (GB/T 2260)", "profile.region"};
 constexpr Field kIndustry = {"--industry", "CODE", "Industry code (GB/T 4754)", "profile.industry"};
+constexpr Field kParent = {"--parent", "ORG", "Parent organisation; under rules 3, it must also sign",
+                           "profile.parent", Form::kOrganisation};
 
 constexpr Field kRegisterFields[] = {
     {"--oid", "OID", "Unified social credit code of the new organisation", "oid", Form::kText, kNeeded},
@@ -71,6 +73,7 @@ constexpr Field kRegisterFields[] = {
      "possession", Form::kText, kNeeded},
     kRegion,
     kIndustry,
+    kParent,
 };
 constexpr Field kUpdateFields[] = {
     {"--name", "NAME", "Name of the organisation", "profile.name", Form::kName},
@@ -78,7 +81,7 @@ constexpr Field kUpdateFields[] = {
     kIndustry,
     derived("oid"),
     derived("profile.level"),
-    derived("profile.parent"),
+    kParent,
     derived("profile.licence"),
     derived("profile.contact")};
 constexpr Field kSuspendFields[] = {kMember, kOptionalReason};

@@ -366,7 +366,8 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
   if (!number) return number.error();
 
   title.set_data(body.description().content().digest());
-  CIRCULA_TRY(execution.permit(Action::kAdopt, Target::data(title.data()), "adopt.description.content"));
+  CIRCULA_TRY(execution.permit(Action::kAdopt, Target::data(title.data()).by(body.applicant()),
+                               "adopt.description.content"));
   CIRCULA_TRY(check_adoption(execution, body));
   title.set_ends_s(body.valid_to_s());
   title.set_national_no(body.national_no());

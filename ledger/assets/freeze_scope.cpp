@@ -6,6 +6,7 @@
 #include "ledger/assets/product.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/unfrozen.pb.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
 
 namespace circula::ledger {
@@ -102,6 +103,22 @@ std::vector<std::string> listed_digests(Execution& execution, const ShortId& id)
   return {title.data(), title.grouped()};
 }
 
+// Anybody can apply with a public digest, so freezing an application must not extend a regulator's jurisdiction.
+bool binds_twin(Execution& execution, const std::string& regulator, const Registered& application,
+                const Target& twin) {
+  const proto::TitleState frozen = title_of(execution, application);
+  const auto has_applied = [&](const std::string& oid) {
+    return std::ranges::count(frozen.applicants(), oid) != 0;
+  };
+  if (twin.kind == Target::Kind::kData)
+    return has_applied(twin.oid) || has_jurisdiction_over(execution, regulator, twin.oid);
+  const auto registered = read_registered(execution, twin.id);
+  assert(registered && "only a registered title has digests");
+  const SupervisedPlace place = supervised_place(execution, *registered);
+  return has_jurisdiction_in(execution, regulator, {place.region, place.industry}) ||
+         std::ranges::any_of(title_of(execution, *registered).applicants(), has_applied);
+}
+
 // Another title to the same data would replace a frozen one, whichever organisation holds it.
 std::optional<Veto> frozen_twin_guard(Execution& execution, const Target& target) {
   if (!execution.rules().has(Feature::kFrozenTwins)) return std::nullopt;
@@ -111,9 +128,13 @@ std::optional<Veto> frozen_twin_guard(Execution& execution, const Target& target
     for (const ShortId& twin : listed_titles(execution, data)) {
       // A mere application must not extend its source's freeze to somebody else's data.
       const auto listed = read_registered(execution, twin);
-      auto found = listed && !listed->certificate().empty()
+      if (!listed) continue;
+      const auto is_out_of_scope = [&](const StandingOrder& order) {
+        return !binds_twin(execution, order.regulator, *listed, target);
+      };
+      auto found = !listed->certificate().empty()
                        ? freeze_guard(execution, Target::title(twin))
-                       : freeze_of_title(execution, twin, Reach::kItself);
+                       : freeze_of_title(execution, twin, Reach::kItself, is_out_of_scope);
       if (found) return found;
     }
   }

@@ -159,9 +159,17 @@ Result<void> withdraw(Execution& execution, const proto::ObjectionWithdraw& body
   return {};
 }
 
-Result<void> require_judge(Execution& execution, const Open& open) {
-  if (auto good = check_unrelated(execution, execution.author_oid(), open.state.objector(), "author"); !good)
-    return good;
+// Nobody decides after the regulator, so it can reject even its own affiliate's objection.
+Result<void> check_impartial(Execution& execution, const std::string& judge,
+                             const proto::ObjectionState& objection, bool upholds) {
+  if (execution.rules().has(Feature::kDecidableObjections) && !upholds &&
+      execution.time_s() >= objection.decide_by_s())
+    return {};
+  return check_unrelated(execution, judge, objection.objector(), "author");
+}
+
+Result<void> require_judge(Execution& execution, const Open& open, bool upholds) {
+  if (auto good = check_impartial(execution, execution.author_oid(), open.state, upholds); !good) return good;
   if (execution.time_s() < open.state.decide_by_s()) {
     const auto registrar = require_independent_registrar(execution, open.subject);
     return registrar ? Result<void>() : registrar.error();
@@ -203,7 +211,7 @@ Result<void> resolve(Execution& execution, const proto::ObjectionResolve& body) 
   }
   auto found = find_open(execution, body.objection(), "resolve.objection");
   if (!found) return found.error();
-  if (auto signed_by = require_judge(execution, *found); !signed_by) return signed_by;
+  if (auto signed_by = require_judge(execution, *found, body.upheld()); !signed_by) return signed_by;
   found->state.set_status(body.upheld() ? proto::OBJECTION_STATUS_UPHELD : proto::OBJECTION_STATUS_REJECTED);
   found->state.set_decided_by(execution.author_oid());
   found->state.set_reason(body.reason());
@@ -257,7 +265,7 @@ void judge_task(Execution& execution, const proto::ObjectionState& objection, Ta
                      .permitted = check_unrelated(execution, registrar, objection.objector(), {})});
   }
   list.add({.action = "decide_instead", .role = "regulator", .due_ms = due_ms});
-  if (list.candidate.empty() || !check_unrelated(execution, list.candidate, objection.objector(), {})) return;
+  if (list.candidate.empty() || !check_impartial(execution, list.candidate, objection, false)) return;
   const auto regulator = active_organisation(execution, list.candidate, {});
   const SupervisedPlace place = supervised_place(execution, *subject);
   if (regulator && supervises(execution.codes(), *regulator, place.region, place.industry))

@@ -3,10 +3,12 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
 #include "ledger/state/task.h"
 #include "ledger/values/text.h"
@@ -16,6 +18,10 @@ namespace {
 
 constexpr std::size_t kOrderReasonMax = 200;
 constexpr int kOrdersMax = 16;  // on one target at a time
+// Other regulators must leave space for national orders, and for genuine titles in a title list.
+constexpr int kLocalTitleOrdersMax = 12;
+constexpr int kLocalMoneyOrdersMax = 48;
+constexpr std::size_t kLocalListedTitlesMax = 256;
 
 using Ids = google::protobuf::RepeatedPtrField<std::string>;
 
@@ -60,6 +66,16 @@ Result<SupervisedPlace> place_of(Execution& execution, const proto::RegFreeze& b
 
 // --- What it stands on
 
+Result<void> check_reserved_orders(Execution& execution, int in_force, int local_max) {
+  if (!execution.rules().has(Feature::kRegulatorRanks) || in_force < local_max ||
+      is_national_regulator(execution, execution.author_oid()))
+    return {};
+  return error(
+      Code::E_LIMIT,
+      fmt::format("the target already has {} freezes; lift one, or ask a national regulator", in_force),
+      "freeze");
+}
+
 Result<void> add_order(Ids& orders, const ShortId& id) {
   if (orders.size() >= kOrdersMax)
     return error(Code::E_LIMIT, "the target has reached the limit of 16 freezes", "freeze");
@@ -78,11 +94,14 @@ Result<void> mark_title(Execution& execution, const std::string& subject, const 
   proto::TitleState title = title_of(execution, *registered);
   if (lifted) {
     drop_order(*title.mutable_reg_orders(), id);
-  } else if (auto added = add_order(*title.mutable_reg_orders(), id); !added) {
-    return added;
+  } else {
+    CIRCULA_TRY(check_reserved_orders(execution, title.reg_orders_size(), kLocalTitleOrdersMax));
+    CIRCULA_TRY(add_order(*title.mutable_reg_orders(), id));
   }
   // Twins are found through the title list, which lacks unpublished applications. A full list must not prevent a freeze.
-  if (!lifted && !title.data().empty() && execution.rules().has(Feature::kFrozenTwins))
+  if (!lifted && !title.data().empty() && execution.rules().has(Feature::kFrozenTwins) &&
+      (is_national_regulator(execution, execution.author_oid()) ||
+       listed_titles(execution, title.data()).size() < kLocalListedTitlesMax))
     (void)list_in_data(execution, title.data(), registered->id());
   write_title(execution, registered->id(), kEffectTitleStopped, title);
   return {};
@@ -103,6 +122,8 @@ Result<void> mark_data(Execution& execution, const std::string& data, const Shor
 Result<void> mark_accounts(Execution& execution, const std::string& oid, const std::string& exchange,
                            const std::string& currency, const ShortId& id, bool lifted) {
   if (lifted) return lift_accounts(execution, oid, id);
+  const auto frozen = execution.read<proto::FrozenState>(frozen_key(oid));
+  CIRCULA_TRY(check_reserved_orders(execution, frozen ? frozen->accounts_size() : 0, kLocalMoneyOrdersMax));
   proto::FrozenAccounts accounts;
   accounts.set_reg_order(std::string(id.text()));
   accounts.set_exchange(exchange);
@@ -125,14 +146,16 @@ Result<void> mark(Execution& execution, const proto::RegFreeze& body, const Shor
   }
 }
 
-// Whoever ordered it, also when what is frozen has moved elsewhere since; or a regulator of the whole country.
+// The issuer can lift its order even if the target has since left its jurisdiction.
 Result<void> require_lifter(Execution& execution, const proto::RegOrderState& order) {
   const auto author = active_organisation(execution, execution.author_oid(), "author");
   if (!author) return author.error();
   if (has_kind(*author, proto::ORG_KIND_REGULATOR) &&
       !can_lift_freeze(execution, execution.author_oid(), order.regulator()))
     return error(Code::E_SCOPE,
-                 fmt::format("only {} or a national regulator can lift this freeze", order.regulator()),
+                 execution.rules().has(Feature::kRegulatorRanks)
+                     ? fmt::format("only {} or a superior regulator can lift this freeze", order.regulator())
+                     : fmt::format("only {} or a national regulator can lift this freeze", order.regulator()),
                  "author");
   return require_regulator_of(execution, {author->profile().region(), author->profile().industry()});
 }
@@ -216,7 +239,24 @@ Result<void> issue_freeze(Execution& execution, const proto::RegFreeze& body) {
 bool can_lift_freeze(Execution& execution, const std::string& oid, const std::string& issuer) {
   const auto organisation = execution.read<proto::OrgState>(org_key(oid));
   return organisation && has_kind(*organisation, proto::ORG_KIND_REGULATOR) &&
-         (oid == issuer || supervises(execution.codes(), *organisation, {}, {}));
+         (oid == issuer || supervises(execution.codes(), *organisation, {}, {}) ||
+          (execution.rules().has(Feature::kRegulatorRanks) && outranks(execution, oid, issuer)));
+}
+
+Result<void> check_order_liftable(Execution& execution, const ShortId& order, const std::string& issuer) {
+  if (can_lift_freeze(execution, execution.author_oid(), issuer)) return {};
+  return error(Code::E_SCOPE,
+               fmt::format("regulatory order {} of {} freezes this property; only a regulator that can lift "
+                           "all its freezes can dispose of it",
+                           object_text(ObjectKind::kRegOrder, order), issuer),
+               "author");
+}
+
+Result<void> check_orders_liftable(Execution& execution, const ShortId& title) {
+  for (const StandingOrder& order : standing_orders(execution, Target::title(title))) {
+    CIRCULA_TRY(check_order_liftable(execution, order.id, order.regulator));
+  }
+  return {};
 }
 
 }  // namespace circula::ledger

@@ -13,6 +13,7 @@
 #include "ledger/assets/title_records.h"
 #include "ledger/format/canonical.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/values/apportion.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
@@ -98,6 +99,8 @@ Result<void> ask_change(Execution& execution, const proto::TitleChange& body) {
   if (serialise_canonical(before) == wanted)
     return error(Code::E_DUPLICATE, "nothing would change", "change.description");
   if (auto good = check_form_texts(before, body.description()); !good) return good;
+  CIRCULA_TRY(require_relocation_approval(execution, {before.region(), before.industry()},
+                                          {body.description().region(), body.description().industry()}));
   proto::TitleRequestState asked;
   *asked.mutable_change() = body;
   return ask_registrar(execution, *subject, std::move(asked));

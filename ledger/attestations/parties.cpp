@@ -138,7 +138,7 @@ bool regulates(Execution& execution, const std::string& oid, const proto::Attest
 bool can_overrule(Execution& execution, const std::string& oid, const std::string& regulator,
                   const proto::AttestationState& attestation) {
   const proto::OrgState earlier = party_state(execution, regulator);
-  if (!has_kind(earlier, proto::ORG_KIND_REGULATOR) || earlier.status() == proto::ORG_STATUS_EXITED)
+  if (!regulates(execution, regulator, attestation) || earlier.status() == proto::ORG_STATUS_EXITED)
     return regulates(execution, oid, attestation);
   const proto::OrgState later = party_state(execution, oid);
   return oid == regulator ||

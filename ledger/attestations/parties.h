@@ -29,7 +29,7 @@ namespace circula::ledger {
 [[nodiscard]] bool regulates(Execution& execution, const std::string& oid,
                              const proto::AttestationState& attestation);
 // Whether `oid` may override an act of `regulator`: it is that regulator or has a strictly wider jurisdiction. The
-// acts of a former regulator pass to those that regulate the attestation.
+// acts of a regulator that no longer has jurisdiction pass to those that regulate the attestation.
 [[nodiscard]] bool can_overrule(Execution& execution, const std::string& oid, const std::string& regulator,
                                 const proto::AttestationState& attestation);
 

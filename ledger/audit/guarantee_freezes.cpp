@@ -7,6 +7,7 @@
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/audit/guarantee_checks.h"
+#include "ledger/members/identity.h"
 #include "ledger/money/account.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/contract_exchange.h"
@@ -19,6 +20,20 @@ std::string frozen_target(const proto::RegFreeze& freeze) {
   if (freeze.has_organisation()) return freeze.organisation();
   if (freeze.has_account()) return freeze.account().oid();
   return id_in_field(freeze.has_subject() ? freeze.subject() : freeze.data());
+}
+
+// False also if the issuer changed later in the block, because its scope at the entry is then unknown.
+bool is_national_order(const AuditedEntry& entry, const SubjectKey& key) {
+  const auto read = [&](const SubjectKey& name, auto& fields) {
+    const auto subject = entry.ledger->subject(name);
+    return subject && *subject && (*subject)->newest_entry < entry.index &&
+           fields.ParseFromString((*subject)->fields);
+  };
+  proto::RegOrderState order;
+  proto::OrgState issuer;
+  return read(key, order) && read(org_key(order.regulator()), issuer) &&
+         has_kind(issuer, proto::ORG_KIND_REGULATOR) && issuer.status() != proto::ORG_STATUS_EXITED &&
+         issuer.profile().region().empty() && issuer.profile().industry().empty();
 }
 
 }  // namespace
@@ -118,6 +133,13 @@ void FreezesCheck::check_twins(const std::string& id, const GuaranteeFacts& fact
   }
   for (const auto& [target, orders] : orders_) {
     if (!facts.are_twins(id, target)) continue;
+    // A local freeze of an application does not bind other applicants everywhere.
+    const auto is_national = [&](const auto& order) {
+      return is_national_order(sink.entry.audited(), order.first);
+    };
+    if (!facts.title(target).certified && facts.title(target).maker != facts.title(id).maker &&
+        std::ranges::none_of(orders, is_national))
+      continue;
     // Older rules did not list a frozen application under its digest.
     const bool inherited = !facts.title(target).certified &&
                            std::ranges::all_of(orders, [](const auto& order) { return order.second.legacy; });

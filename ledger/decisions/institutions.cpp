@@ -78,6 +78,12 @@ std::vector<proto::OrgKind> duties_of(const proto::OrgState& organisation) {
   return duties;
 }
 
+Result<void> check_not_replaced(Execution& execution, const std::string& exchange, const std::string& field) {
+  const std::string successor = exchange_in_charge(execution, exchange);
+  if (successor == exchange) return {};
+  return error(Code::E_STATE, fmt::format("{} has already been replaced by {}", exchange, successor), field);
+}
+
 // An active one that does the same.
 Result<void> check_successor(Execution& execution, const std::string& oid, const std::string& successor,
                              proto::OrgKind duty, const std::string& field) {
@@ -92,6 +98,9 @@ Result<void> check_successor(Execution& execution, const std::string& oid, const
   if (duty == proto::ORG_KIND_REGISTRAR && organisation->registrar_code().empty())
     return error(Code::E_REF,
                  fmt::format("{} has no registrar code, so it cannot issue certificates", successor), field);
+  if (duty == proto::ORG_KIND_EXCHANGE) {
+    CIRCULA_TRY(check_not_replaced(execution, successor, field));
+  }
   const auto known = execution.read<proto::Successors>(config_key("successors"));
   return known ? check_room(*known, field) : Result<void>();
 }
@@ -175,6 +184,24 @@ bool vetoes(const proto::Standing& standing) {
   return may_veto(standing.kinds(), standing.region(), standing.industry());
 }
 
+// An exchange can block its release with any open item, so a `standing` that only names a successor rescues its members.
+bool is_exchange_handover(const Execution& execution, const proto::StandingChange& change) {
+  return execution.rules().has(Feature::kSuspensionRemedies) && !change.successor().empty() &&
+         has(change.before().kinds(), proto::ORG_KIND_EXCHANGE) && same(change.before(), change.after());
+}
+
+Result<void> check_exchange_handover(Execution& execution, const proto::StandingChange& change,
+                                     const proto::OrgState& exchange) {
+  if (exchange.status() != proto::ORG_STATUS_SUSPENDED)
+    return error(
+        Code::E_STATE,
+        "only a suspended exchange can get a successor without leaving; ask a regulator to suspend it",
+        "standing.oid");
+  CIRCULA_TRY(check_not_replaced(execution, change.oid(), "standing.oid"));
+  return check_successor(execution, change.oid(), change.successor(), proto::ORG_KIND_EXCHANGE,
+                         "standing.successor");
+}
+
 // What an organisation is no longer, or is again.
 Result<void> check_kinds(Execution& execution, const proto::StandingChange& change) {
   const std::string field = "standing.after.kinds";
@@ -254,13 +281,18 @@ void admit(Execution& execution, const proto::GenesisOrganisation& admitted) {
 }
 
 Result<void> check_standing(Execution& execution, const proto::StandingChange& change) {
-  const auto organisation = active_organisation(execution, change.oid(), "standing.oid");
-  if (!organisation) return organisation.error();
+  if (const auto active = active_organisation(execution, change.oid(), "standing.oid");
+      !active &&
+      (active.error().code != Code::E_ORG_SUSPENDED || !execution.rules().has(Feature::kSuspensionRemedies)))
+    return active.error();
+  const auto organisation = execution.read<proto::OrgState>(org_key(change.oid()));
   const proto::Standing &before = change.before(), &after = change.after();
   if (!same(standing_of(*organisation), before))
     return error(Code::E_CONFLICT,
                  fmt::format("{} has changed since the proposal was made; propose it again", change.oid()),
                  "standing.before");
+  if (is_exchange_handover(execution, change))
+    return check_exchange_handover(execution, change, *organisation);
   if (same(before, after)) return error(Code::E_DUPLICATE, "nothing would change", "standing.after");
   const std::uint32_t rules = execution.rules().number();
   if (auto good = check_region(rules, after.region(), "standing.after.region"); !good) return good;
@@ -291,7 +323,8 @@ void change_standing(Execution& execution, const proto::StandingChange& change) 
     take_code(execution, after.registrar_code(), change.oid());
   follow_regulator(execution, change.oid(), vetoes(after));
   if (!change.successor().empty())
-    hand_on(execution, change.oid(), change.successor(), {proto::ORG_KIND_REGISTRAR});
+    hand_on(execution, change.oid(), change.successor(),
+            {is_exchange_handover(execution, change) ? proto::ORG_KIND_EXCHANGE : proto::ORG_KIND_REGISTRAR});
 }
 
 Result<void> check_release(Execution& execution, const proto::Release& release) {

@@ -5,13 +5,13 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/custody.h"
-#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/money/frozen.h"
 #include "ledger/money/posting.h"
 #include "ledger/pledges/pledge.h"
@@ -20,16 +20,6 @@ namespace circula::ledger {
 namespace {
 
 constexpr const char* kSeizedOrderField = "seize.reg_order";
-
-// Otherwise a regional regulator could use its own freeze to remove property from another regulator's.
-Result<void> check_liftable(Execution& execution, const ShortId& order, const std::string& regulator) {
-  if (can_lift_freeze(execution, execution.author_oid(), regulator)) return {};
-  return error(Code::E_SCOPE,
-               fmt::format("regulatory order {} of {} freezes this property; only a regulator that can lift "
-                           "all its freezes can seize it",
-                           object_text(ObjectKind::kRegOrder, order), regulator),
-               "author");
-}
 
 Result<void> require_custodian(Execution& execution, const proto::RegSeize& body) {
   CIRCULA_TRY(active_organisation(execution, body.to(), "seize.to"));
@@ -69,9 +59,10 @@ Result<void> seize_shares(Execution& execution, const proto::RegFreeze& freeze, 
     return error(Code::E_FORMAT, "the order freezes a title; specify a right, and no amount or account",
                  "seize.right");
   CIRCULA_TRY(const auto title, find_certified(execution, freeze.subject(), kSeizedOrderField));
-  for (const StandingOrder& order : standing_orders(execution, Target::title(title.id()))) {
-    CIRCULA_TRY(check_liftable(execution, order.id, order.regulator));
-  }
+  const SupervisedPlace place = supervised_place(execution, title);
+  if (!has_jurisdiction_in(execution, execution.author_oid(), {place.region, place.industry}))
+    return error(Code::E_SCOPE, "the target is outside the regulator's region or industry", "author");
+  CIRCULA_TRY(check_orders_liftable(execution, title.id()));
   CIRCULA_TRY(const std::uint32_t ppm, seizable_ppm(execution, title.id(), body));
   if (body.right() == proto::RIGHT_KIND_USE &&
       held_ppm(right_table(execution, title.id(), body.right()), body.to()) == 0) {
@@ -100,7 +91,7 @@ Result<void> seize_money(Execution& execution, const proto::RegSeize& body) {
   bool is_named = false;
   for (const proto::FrozenAccounts& accounts : frozen.accounts()) {
     if (!covers(accounts, venue)) continue;
-    CIRCULA_TRY(check_liftable(execution, short_id(accounts.reg_order()), accounts.regulator()));
+    CIRCULA_TRY(check_order_liftable(execution, short_id(accounts.reg_order()), accounts.regulator()));
     is_named |= accounts.reg_order() == body.reg_order();
   }
   if (!is_named)
@@ -129,7 +120,7 @@ Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
     return error(Code::E_ROLE, "only a regulator can issue a regulatory order", "author");
   if (order.lifted_at_s() != 0)
     return error(Code::E_STATE, "the freeze has already been lifted", kSeizedOrderField);
-  CIRCULA_TRY(check_liftable(execution, short_id(body.reg_order()), order.regulator()));
+  CIRCULA_TRY(check_order_liftable(execution, short_id(body.reg_order()), order.regulator()));
   CIRCULA_TRY(execution.require(author, kOfficer, "author"));
   CIRCULA_TRY(execution.require(author, kCdo, "author"));
   if (order.freeze().has_data())
@@ -137,6 +128,9 @@ Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
                  kSeizedOrderField);
   if (!execution.exists(org_key(body.from())))
     return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.from()), "seize.from");
+  if (!has_jurisdiction_over(execution, author, body.from()))
+    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry",
+                 "seize.from");
   CIRCULA_TRY(require_custodian(execution, body));
   const SubjectKey key = seizure_key(execution.new_id());
   if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));

@@ -7,6 +7,7 @@
 #include "crypto/try.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/quorum.h"
 
 namespace circula::ledger {
@@ -75,6 +76,25 @@ Result<void> require_key_approvals(Execution& execution, const std::string& oid,
   const auto& regulators = execution.chain().chain.regulators();
   approvers.insert(approvers.end(), regulators.begin(), regulators.end());
   return require_second_institution(execution, oid, target, approvers);
+}
+
+Result<void> require_last_key_approval(Execution& execution) {
+  const proto::Configuration nodes = members_now(execution);
+  std::vector<std::string> operators;
+  std::size_t approvals = 0;
+  for (const proto::Member& node : nodes.members()) {
+    if (!votes(node)) continue;
+    operators.push_back(node.oid());
+    if (execution.has_signed(node.oid(), kOfficer)) ++approvals;
+  }
+  const std::size_t needed = decision_quorum(voter_count(nodes));
+  if ((approvals < needed && has_regulator_approval(execution, {}, {})) ||
+      require_voter_officers(execution, operators, needed))
+    return {};
+  return error(
+      Code::E_QUORUM,
+      "revoking the last officer key requires a national regulator, or officers of two thirds of the voters",
+      "signers");
 }
 
 }  // namespace circula::ledger

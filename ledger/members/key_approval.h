@@ -13,4 +13,8 @@ namespace circula::ledger {
 [[nodiscard]] Result<void> require_key_approvals(Execution& execution, const std::string& oid,
                                                  const proto::OrgState& target);
 
+// An organisation without an officer key cannot oppose a recovery, which gives control of its property in every region.
+// Revoking that key therefore requires a national regulator, or officers of two thirds of the voters: E_QUORUM.
+[[nodiscard]] Result<void> require_last_key_approval(Execution& execution);
+
 }  // namespace circula::ledger

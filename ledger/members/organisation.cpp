@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/format/organisation_profile.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/feature.h"
@@ -21,6 +22,19 @@ Result<void> check_parent(Execution& execution, std::string_view oid, const prot
   if (profile.parent() == oid) return error(Code::E_REF, "an organisation cannot be its own parent", field);
   if (execution.exists(org_key(profile.parent()))) return {};
   return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", profile.parent()), field);
+}
+
+// Naming a parent disqualifies it and its other subsidiaries as neutral parties, and removing one hides a conflict of interest.
+Result<void> require_parent_approvals(Execution& execution, const proto::OrgProfile& before,
+                                      const proto::OrgProfile& after) {
+  if (!execution.rules().has(Feature::kApprovedProfiles) || before.parent() == after.parent()) return {};
+  const RegionAndIndustry place{before.region(), before.industry()};
+  if (!before.parent().empty() && !has_regulator_approval(execution, place, place))
+    return error(
+        Code::E_POLICY,
+        fmt::format("the organisation's regulator must also sign to remove its parent {}", before.parent()),
+        "signers");
+  return after.parent().empty() ? Result<void>() : execution.require(after.parent(), kExecutive, "signers");
 }
 
 Result<void> check_kinds(const proto::OrgRegister& body) {
@@ -63,6 +77,7 @@ Result<void> register_org(Execution& execution, const proto::OrgRegister& body) 
           check_new_key(execution, body.oid(), body.first_key(), body.possession(), "register.first_key");
       !good)
     return good;
+  CIRCULA_TRY(require_parent_approvals(execution, {}, body.profile()));
 
   proto::OrgRegistered effect;
   *effect.mutable_kinds() = body.kinds();
@@ -115,6 +130,10 @@ Result<void> update_org(Execution& execution, const proto::OrgUpdate& body) {
                  "an institution's region and industry can be set only in the genesis or by the voters",
                  "update.profile.region");
   }
+  const proto::OrgProfile& before = organisation->profile();
+  CIRCULA_TRY(require_relocation_approval(execution, {before.region(), before.industry()},
+                                          {body.profile().region(), body.profile().industry()}));
+  CIRCULA_TRY(require_parent_approvals(execution, before, body.profile()));
   *organisation->mutable_profile() = body.profile();
   proto::OrgUpdated effect;
   *effect.mutable_profile() = body.profile();
@@ -145,6 +164,23 @@ bool is_own_suspension(Execution& execution, const std::string& by) {
          exchange_in_charge(execution, by) == execution.author_oid();
 }
 
+// Whether the author, a regulator of `oid`, takes precedence over the authority that suspended it.
+bool overrules_suspension(Execution& execution, const std::string& oid, const std::string& by) {
+  if (!execution.rules().has(Feature::kRegulatorRanks)) return !is_regulator(execution, by);
+  const std::string& author = execution.author_oid();
+  return author != by && (!has_jurisdiction_over(execution, by, oid) || outranks(execution, author, by));
+}
+
+Result<void> overrule_suspension(Execution& execution, const std::string& oid, const std::string& by) {
+  if (!execution.rules().has(Feature::kRegulatorRanks) || by.empty() || by == execution.author_oid())
+    return {};
+  if (!overrules_suspension(execution, oid, by))
+    return error(Code::E_SCOPE, fmt::format("only {} or a superior regulator can lift this suspension", by),
+                 "author");
+  record_overruling(execution, by, oid);
+  return {};
+}
+
 // What a regulator has suspended only a regulator reinstates. It also takes an exchange's suspension over, or
 // the exchange could be there first, and lift it when it likes.
 Result<void> change_standing(Execution& execution, const std::string& oid, bool suspend,
@@ -158,7 +194,9 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
   const bool by_regulator = is_regulator(execution, target->suspended_by());
   const bool regulates = is_regulator(execution, execution.author_oid());
   if (suspend) {
-    const bool takes_over = target->status() == proto::ORG_STATUS_SUSPENDED && regulates && !by_regulator;
+    CIRCULA_TRY(check_may_sanction(execution, oid));
+    const bool takes_over = target->status() == proto::ORG_STATUS_SUSPENDED && regulates &&
+                            overrules_suspension(execution, oid, target->suspended_by());
     return set_status(execution, oid, takes_over ? proto::ORG_STATUS_SUSPENDED : proto::ORG_STATUS_ACTIVE,
                       proto::ORG_STATUS_SUSPENDED, reason, field);
   }
@@ -166,6 +204,9 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
     return error(Code::E_ROLE,
                  fmt::format("a regulator suspended {}, so only a regulator can reinstate it", oid),
                  "author");
+  if (regulates) {
+    CIRCULA_TRY(overrule_suspension(execution, oid, target->suspended_by()));
+  }
   return set_status(execution, oid, proto::ORG_STATUS_SUSPENDED, proto::ORG_STATUS_ACTIVE, reason, field);
 }
 

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/key_approval.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/successors.h"
@@ -143,7 +144,8 @@ Result<void> rotate(Execution& execution, const proto::KeyRotate& body) {
 Result<void> check_may_revoke(Execution& execution, const std::string& oid,
                               const proto::OrgState& organisation) {
   if (oid == execution.author_oid()) return execution.require(oid, kOfficer, "author");
-  return check_authority(execution, organisation);
+  CIRCULA_TRY(check_authority(execution, organisation));
+  return check_may_sanction(execution, oid);
 }
 
 // Whoever stole an organisation's only officer key would object to every recovery. A regulator takes it from
@@ -174,6 +176,8 @@ Result<void> revoke(Execution& execution, const proto::KeyRevoke& body) {
     if (!kept && !may_take_the_last(execution, key->oid(), *organisation)) return kept;
     if (!kept && has_protected_vote(execution, key->oid())) {
       CIRCULA_TRY(require_key_approvals(execution, key->oid(), *organisation));
+    } else if (!kept && execution.rules().has(Feature::kRegulatorRanks)) {
+      CIRCULA_TRY(require_last_key_approval(execution));
     }
     write_officers(execution, key->oid(), *organisation);
   }

@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
@@ -209,6 +210,7 @@ Result<void> require_pledge_releaser(Execution& execution, const proto::PledgeSt
     return execution.require(pledge.lender(), kExecutive, "release.pledge");
   // Affiliation is not checked: a holder could protect a sham pledge by naming the regulator as its parent.
   CIRCULA_TRY(require_pledge_regulator(execution, author, title, "author"));
+  CIRCULA_TRY(check_orders_liftable(execution, title.id()));
   if (has_document) return {};
   return error(Code::E_FORMAT, "a regulator must supply a court's order as the document", "release.document");
 }

@@ -60,6 +60,17 @@ CIRCULA_FEATURE(kApprovedKeyRecovery, 3, "[Key recovery](members.md#key-recover)
                 "Requires a second institution; for an institution's key, two thirds of the voters")
 CIRCULA_FEATURE(kStrictRenames, 3, "[Renaming an organisation](members.md#org-update)",
                 "Any text, if the region and industry are unchanged", "The new name must be a valid name")
+CIRCULA_FEATURE(kApprovedProfiles, 3, "[Changing a region, industry or parent](members.md#org-update)",
+                "No regulator or parent signs",
+                "A new parent signs; a regulator approves a move or the removal of a parent")
+CIRCULA_FEATURE(kRegulatorRanks, 3, "[Precedence among regulators](members.md#precedence)",
+                "Any regulator in scope can lift a suspension or revoke a last key",
+                "A superior regulator's acts bind lower regulators and exchanges")
+CIRCULA_FEATURE(kSuspensionRemedies, 3, "[Suspended organisations](common.md#organisation-status)",
+                "Cannot renew titles, and their roles cannot change",
+                "Can renew titles; a resolution can change their roles or appoint a successor")
+CIRCULA_FEATURE(kDecidableObjections, 3, "Overdue [objections](assets.md#objection) by a regulator's affiliate",
+                "That regulator cannot decide them", "That regulator can reject them")
 CIRCULA_FEATURE(kNodeLimits, 3, "[Learners](governance.md#node-limits)",
                 "Unlimited", "4 per organisation, and 8 additions per 30 days")
 CIRCULA_FEATURE(kStopExemptions, 3, "[Emergency stops](governance.md#resolution-stop)",

@@ -234,7 +234,7 @@ class Market:
             "terms": {"rounding": "largest_remainder", "steps": steps}}}))
         listing = self.agree(["provider", "exchange-a"], "listing", "list", product, "--exchange", "@exchange-a",
                              "--agreement", agreement, "--price", "100.00", "--offer", self.file("offer"))
-        self.submit("buyer", "org", "update", "--region", "81")
+        self.agree(["buyer", "regulator"], "org", "update", "--region", "81")
         order = self.submit("buyer", "order", "place", listing, "--purpose", "credit", "--open-until", "2030-01-01")
         assert attestations_for(order) == [("attest_risk", product), ("attest_export", product)]
         self.submit("provider", "attest", "risk", product, "--recipient", "@buyer", "--document", self.file("risk"))

@@ -43,7 +43,7 @@ class RightsScenario {
     body.mutable_update()->set_oid(chain_.oid("merchant"));
     body.mutable_update()->mutable_profile()->set_name("merchant");
     body.mutable_update()->mutable_profile()->set_parent(chain_.oid("registrar-2"));
-    EXPECT_EQ(outcome(chain_, spec("merchant", 1, body)), "E_OK");
+    EXPECT_EQ(outcome(chain_, spec("merchant", 1, body, {"registrar-2"})), "E_OK");
   }
 
   void run_block(std::size_t records) {

@@ -39,8 +39,12 @@ inline void relocate(TestChain& chain, const std::string& name, const std::strin
   proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
   profile = chain.read<proto::OrgState>(org_key(chain.oid(name)))->profile();
   profile.set_region(region);
-  if (!parent.empty()) profile.set_parent(chain.oid(parent));
-  require_ok(chain.submit(spec(name, kOrg, body, {"exchange"})));
+  std::vector<std::string> signers{"exchange", "regulator"};
+  if (!parent.empty()) {
+    profile.set_parent(chain.oid(parent));
+    signers.push_back(parent);
+  }
+  require_ok(chain.submit(spec(name, kOrg, body, signers)));
 }
 
 }  // namespace circula::ledger::testing

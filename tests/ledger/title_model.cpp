@@ -676,7 +676,8 @@ std::string TitleModel::resolve(const TitleStep& step) {
   if (found == objections.end()) return "E_NOT_FOUND";
   Objection& objection = found->second;
   if (objection.status != Heard::kOpen) return "E_STATE";
-  if (are_related(step.author, objection.objector)) return "E_RELATED";
+  const bool rejects_overdue = rules >= 3 && !step.yes && time_s >= objection.decide_by_s;
+  if (!rejects_overdue && are_related(step.author, objection.objector)) return "E_RELATED";
   Title& title = titles.at(objection.title);
   if (time_s < objection.decide_by_s + (broken == 10 ? 1 : 0)) {
     if (Outcome may = check_registrar(step, title, true); may != "E_OK") return may;

@@ -430,7 +430,7 @@ TitleRun::TitleRun() {
   body.mutable_update()->set_oid(chain_.oid("merchant"));
   body.mutable_update()->mutable_profile()->set_name("merchant");
   body.mutable_update()->mutable_profile()->set_parent(chain_.oid("registrar-2"));
-  require_ok(chain_.submit(spec("merchant", kOrg, body)));
+  require_ok(chain_.submit(spec("merchant", kOrg, body, {"registrar-2"})));
   chain_.keep();
   start_.rules = chain_.ledger().rules().number();
   start_.time_s = static_cast<std::int64_t>(chain_.time_ms() / 1000);

@@ -64,7 +64,9 @@ describe.skipIf(!program || !chromiumPath)(
 
     beforeAll(async () => {
       market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
-      submit("buyer", "org update --region 810000");
+      run("buyer", "draft org update --region 810000 -o move.json");
+      run("buyer", "sign move.json --yes");
+      run("regulator", "sign move.json --submit --yes");
       browser = await startBrowser();
       provider = await signIn("provider");
       buyer = await signIn("buyer");

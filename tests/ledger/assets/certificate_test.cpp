@@ -36,7 +36,7 @@ void set_parent(TestChain& chain, const std::string& child, const std::string& p
   body.mutable_update()->set_oid(chain.oid(child));
   body.mutable_update()->mutable_profile()->set_name(child);
   body.mutable_update()->mutable_profile()->set_parent(chain.oid(parent));
-  ASSERT_EQ(outcome(chain, spec(child, 1, body)), "E_OK");
+  ASSERT_EQ(outcome(chain, spec(child, 1, body, {parent})), "E_OK");
 }
 
 TEST(Certify, a_certificate_opens_three_tables_and_has_a_number) {

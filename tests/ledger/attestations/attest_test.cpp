@@ -66,7 +66,7 @@ class Attestations : public ::testing::Test {
     proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
     profile = chain.read<proto::OrgState>(org_key(chain.oid(child)))->profile();
     profile.set_parent(chain.oid(parent));
-    require_ok(chain.submit(spec(child, kOrg, body)));
+    require_ok(chain.submit(spec(child, kOrg, body, {parent, "regulator"})));
   }
   void make_regulator(const std::string& name, const std::string& region) {
     proto::Proposal proposal;

@@ -195,6 +195,25 @@ TEST_F(Leaving, hands_the_members_of_an_exchange_on) {
   EXPECT_EQ(submit(exit), "E_OK");
 }
 
+TEST_F(Leaving, is_not_needed_to_replace_a_suspended_exchange) {
+  if (chain_.ledger().rules().number() < 3) chain_.upgrade_to(3);
+  member("seller", "exchange");
+  chain_.fund("exchange", 1);
+  chain_.fund("seller", 100);
+  const proto::Proposal handover =
+      standing("exchange", {proto::ORG_KIND_EXCHANGE}, org("exchange").registrar_code(), "exchange-2");
+  EXPECT_SAYS(refusal(handover), "E_STATE: only a suspended exchange");
+  must(spec("regulator", kOrg, testing::suspension(oid("exchange"))));
+  decided(handover);
+  EXPECT_SAYS(refusal(handover), "already been replaced");
+  pay_out("seller");
+  must(spec("regulator", kOrg, testing::reinstatement(oid("exchange"))));
+  EXPECT_EQ(submit(spec("exchange", kOrg, testing::suspension(oid("seller")))), "E_SCOPE");
+  EXPECT_EQ(submit(spec("seller", kOrg, testing::exit_of(oid("seller")), {"exchange-2"})), "E_OK");
+  pay_out("exchange");
+  EXPECT_EQ(refusal(exchange_leaves()), "");
+}
+
 // Exchange, exchange-8, exchange-9: members of the first are the last one's, and have had accounts at each.
 TEST_F(Leaving, follows_one_successor_after_the_other) {
   member("seller", "exchange");

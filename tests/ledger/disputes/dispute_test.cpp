@@ -239,7 +239,7 @@ TEST_F(Disputes, a_regulator_replaces_a_related_forum_at_once) {
   proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
   profile = chain.read<proto::OrgState>(org_key(chain.oid("arbitrator")))->profile();
   profile.set_parent(chain.oid("provider"));
-  chain.must(spec("arbitrator", kOrg, body));
+  chain.must(spec("arbitrator", kOrg, body, {"provider"}));
   id = chain.made_by(open());
   EXPECT_EQ(duties(dispute_key(id)), "provider reply_dispute 2026-04-15 open");
   EXPECT_EQ(submit(rule(600)), "E_RELATED");

@@ -29,7 +29,7 @@ class Organisations : public ::testing::Test {
     body.mutable_update()->set_oid(chain_.oid("provider"));
     body.mutable_update()->mutable_profile()->set_name("provider");
     alter(*body.mutable_update()->mutable_profile());
-    return by("provider", body);
+    return by("provider", body, {"regulator"});
   }
   DealChain chain_;
   const std::string member_ = test_oid(500);

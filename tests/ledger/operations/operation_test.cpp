@@ -214,7 +214,7 @@ TEST_F(Operations, leave_further_development_to_independent_buyers) {
   EXPECT_FALSE(chain.read<proto::OperatedState>(operated_key(chain.made_by(derived))));
   proto::Org subsidiary = registration(chain, "subsidiary", test_oid(500));
   subsidiary.mutable_register_()->mutable_profile()->set_parent(chain.oid("merchant"));
-  chain.must(spec("exchange", kOrg, subsidiary));
+  chain.must(spec("exchange", kOrg, subsidiary, {"merchant"}));
   chain.must(
       spec("subsidiary", kKey, addition(chain, "subsidiary.cdo", test_oid(500), proto::KEY_USAGE_CDO)));
   EXPECT_EQ(submit(operated_product_spec(chain, "subsidiary", sale.product, proto::INPUT_BASIS_LICENCE, 1)),

@@ -1,0 +1,84 @@
+#include "ledger/members/jurisdiction.h"
+
+#include <fmt/core.h>
+
+#include "ledger/members/chain_family.h"
+#include "ledger/members/identity.h"
+
+namespace circula::ledger {
+namespace {
+
+SubjectKey overruled_key(const std::string& authority, const std::string& oid) {
+  return unique_key("overruled", crypto::sha256(authority + "/" + oid));
+}
+
+}  // namespace
+
+bool has_jurisdiction_in(Execution& execution, const std::string& regulator, const RegionAndIndustry& place) {
+  if (regulator.empty()) return false;
+  const auto state = execution.read<proto::OrgState>(org_key(regulator));
+  return state && state->status() != proto::ORG_STATUS_EXITED &&
+         supervises(execution.codes(), *state, place.region, place.industry);
+}
+
+bool has_jurisdiction_over(Execution& execution, const std::string& regulator, const std::string& oid) {
+  const auto state = execution.read<proto::OrgState>(org_key(oid));
+  return state &&
+         has_jurisdiction_in(execution, regulator, {state->profile().region(), state->profile().industry()});
+}
+
+bool is_national_regulator(Execution& execution, const std::string& regulator) {
+  return has_jurisdiction_in(execution, regulator, {});
+}
+
+bool outranks(Execution& execution, const std::string& regulator, const std::string& other) {
+  return is_national_regulator(execution, regulator) || (has_jurisdiction_over(execution, regulator, other) &&
+                                                         !has_jurisdiction_over(execution, other, regulator));
+}
+
+bool has_regulator_approval(Execution& execution, const RegionAndIndustry& from,
+                            const RegionAndIndustry& to) {
+  for (const Signer& signer : execution.signers()) {
+    // A suspended organisation can be among the signers of a key revocation.
+    if (execution.has_signed(signer.oid, kExecutive) && active_organisation(execution, signer.oid, {}) &&
+        has_jurisdiction_in(execution, signer.oid, from) && has_jurisdiction_in(execution, signer.oid, to))
+      return execution.require(signer.oid, kExecutive, "signers").has_value();
+  }
+  for (const std::string& national : execution.chain().chain.regulators()) {
+    if (active_organisation(execution, national, {}) && is_national_regulator(execution, national))
+      return execution.require(national, kExecutive, "signers").has_value();
+  }
+  return false;
+}
+
+Result<void> require_relocation_approval(Execution& execution, const RegionAndIndustry& from,
+                                         const RegionAndIndustry& to) {
+  if (!execution.rules().has(Feature::kApprovedProfiles) || from == to ||
+      has_regulator_approval(execution, from, to))
+    return {};
+  return error(Code::E_POLICY,
+               "a regulator that covers both the old and the new region and industry must also sign",
+               "signers");
+}
+
+void record_overruling(Execution& execution, const std::string& authority, const std::string& oid) {
+  const SubjectKey key = overruled_key(authority, oid);
+  if (!execution.exists(key)) take_unique(execution, key, org_key(oid));
+}
+
+Result<void> check_may_sanction(Execution& execution, const std::string& oid) {
+  const std::string& author = execution.author_oid();
+  if (!execution.rules().has(Feature::kRegulatorRanks) || is_national_regulator(execution, author)) return {};
+  if (is_regulator(execution, oid) && !outranks(execution, author, oid))
+    return error(Code::E_SCOPE,
+                 fmt::format("only a superior regulator can suspend {} or revoke its keys", oid), "author");
+  if (!execution.exists(overruled_key(author, oid))) return {};
+  return error(
+      Code::E_SCOPE,
+      fmt::format(
+          "a regulator lifted your suspension of {}; ask that regulator to suspend it or revoke its keys",
+          oid),
+      "author");
+}
+
+}  // namespace circula::ledger
