@@ -7,7 +7,7 @@
 #include "ledger/audit/audit_effects.h"
 #include "ledger/audit/guarantee_facts.h"
 #include "ledger/duties/recall.pb.h"
-#include "ledger/members/identity.pb.h"
+#include "ledger/members/identity.h"
 #include "ledger/money/account.pb.h"
 
 namespace circula::ledger {
@@ -60,12 +60,17 @@ class SeizureAudit final : public AuditRule {
     bool changed_later = false;  // in the same block
   };
 
-  static bool was_national_regulator(const AuditedEntry& entry, const std::string& oid) {
-    const Stored<proto::OrgState> organisation(entry, org_key(oid));
-    const proto::OrgProfile& profile = organisation.fields.profile();
-    return organisation.changed_later ||
-           (std::ranges::count(organisation.fields.kinds(), proto::ORG_KIND_REGULATOR) != 0 &&
-            profile.region().empty() && profile.industry().empty());
+  static bool was_superior(const AuditedEntry& entry, const std::string& oid, const std::string& issuer) {
+    const Stored<proto::OrgState> upper(entry, org_key(oid)), lower(entry, org_key(issuer));
+    const Stored<proto::AddedCodes> added(entry, config_key("codes"));
+    if (upper.changed_later || lower.changed_later || added.changed_later) return true;
+    const CodeBook codes(entry.ledger->rules().number(), added.fields);
+    const auto contains = [&](const proto::OrgState& regulator, const proto::OrgProfile& place) {
+      return regulator.status() != proto::ORG_STATUS_EXITED &&
+             supervises(codes, regulator, place.region(), place.industry());
+    };
+    return contains(upper.fields, {}) || (contains(upper.fields, lower.fields.profile()) &&
+                                          !contains(lower.fields, upper.fields.profile()));
   }
 
   // The right or venue from which the seizure may take. Empty if there is none.
@@ -74,7 +79,7 @@ class SeizureAudit final : public AuditRule {
     const Stored<proto::RegOrderState> order(entry, reg_order_key(id_in_field(seize.reg_order())));
     if (order.fields.lifted_at_s() != 0 && !order.changed_later) return {};
     if (order.fields.regulator() != seizure.regulator() &&
-        !was_national_regulator(entry, seizure.regulator()))
+        !was_superior(entry, seizure.regulator(), order.fields.regulator()))
       return {};
     const proto::RegFreeze& freeze = order.fields.freeze();
     if (freeze.has_subject() && seize.right() != proto::RIGHT_KIND_UNSPECIFIED)

@@ -140,6 +140,11 @@ TEST_F(Jurisdiction, over_seizures_and_credentials_follows_the_owner) {
   EXPECT_EQ(submit(spec("beijing", kRecordAttest, credential)), "E_OK");
 }
 
+TEST_F(Jurisdiction, a_province_seizes_under_its_citys_freeze) {
+  const ShortId order = chain.made_by(plain_freeze_spec(id_text(sale.product), "xiamen"));
+  EXPECT_EQ(submit(seizure_spec(seizure_body(chain, order), "fujian")), "E_OK");
+}
+
 TEST_F(Jurisdiction, local_freezes_leave_space_for_superiors) {
   for (const auto& [target, limit] : {std::pair(id_text(sale.product), 12), {chain.oid("provider"), 48}}) {
     RecordSpec lifting;
