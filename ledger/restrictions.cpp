@@ -21,7 +21,10 @@ Result<ShortId> find_saleable_object(Execution& execution, const SubjectKey& key
 }
 
 Result<void> run_sale_check(Execution& execution, const SubjectKey& key, const ShortId& id) {
-  if (kind_of(key) == SubjectKind::kAsset) return execution.permit(Action::kSell, Target::newest(id), {});
+  if (kind_of(key) == SubjectKind::kAsset) {
+    CIRCULA_TRY(execution.permit(Action::kSell, Target::newest(id), {}));
+    return check_clean_lineage(execution, Target::title(id), {});
+  }
   if (kind_of(key) == SubjectKind::kProduct)
     return check_ancestors(execution, Action::kSell, id, execution.read<proto::ProductState>(key)->versions(),
                            {});

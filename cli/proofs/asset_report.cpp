@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/agreements/income.pb.h"
+#include "ledger/assets/pledged_shares.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/attestations/attestation.h"

@@ -4,6 +4,7 @@
 #include <boost/json/fwd.hpp>
 
 #include "cli/display/subject_words.h"
+#include "ledger/assets/pledged_shares.pb.h"
 #include "ledger/pledges/pledge.pb.h"
 #include "ledger/proof/bundle.h"
 

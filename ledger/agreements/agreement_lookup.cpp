@@ -2,6 +2,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "ledger/state/registry.h"
 
 namespace circula::ledger {
 
@@ -66,6 +67,12 @@ const RevenueAgreement* AgreementLookup::in_force(std::string_view product, std:
 
 SubjectKey governing_key(const ShortId& product) {
   return unique_key("agreement-product", crypto::sha256(product.view()));
+}
+
+std::string LedgerAgreements::shown_id(const std::string& product) const {
+  const ShortId id = product_of(product);
+  const bool is_asset = execution_.rules().has(Feature::kFullLineage) && execution_.exists(asset_key(id));
+  return is_asset ? object_text(ObjectKind::kAsset, id) : product;
 }
 
 std::optional<ShortId> LedgerAgreements::find_governing(const ShortId& product) const {

@@ -40,6 +40,8 @@ class AgreementLookup : public AgreementSource {
   }
   // Of an agreement that exists. Valid as long as the object.
   [[nodiscard]] const proto::AgreementState* state(std::string_view agreement) const;
+  // The engine names assets like products. Returns the id to show in an error.
+  [[nodiscard]] virtual std::string shown_id(const std::string& product) const { return product; }
 
  private:
   [[nodiscard]] virtual std::optional<ShortId> find_governing(const ShortId& product) const = 0;
@@ -60,6 +62,8 @@ class AgreementLookup : public AgreementSource {
 class LedgerAgreements final : public AgreementLookup {
  public:
   explicit LedgerAgreements(Execution& execution) : execution_(execution) {}
+
+  [[nodiscard]] std::string shown_id(const std::string& product) const override;
 
   // Unspecified if version 1 of the record registered the terms. REQUIRES: the agreement has this version.
   [[nodiscard]] proto::GuaranteePeriod guarantee_period(const ShortId& agreement,

@@ -38,7 +38,7 @@ Result<void> check_secured(Execution& execution, const RoyaltyRates& rates, cons
         fmt::format(
             "the licence for {} requires a royalty of {} ppm of the gross, which the agreement does not "
             "always pay; put that royalty directly after the taxes, which must leave enough for it",
-            licensed->key(), ppm),
+            licensed->text(), ppm),
         field);
   }
   return {};

@@ -42,7 +42,8 @@ Result<CascadeAgreements> check_cascade(const RevenueAgreement& agreement, const
   });
   if (!size) return size.error();
   if (other_currency) return *other_currency;
-  found.unresolved = std::move(size->unresolved);
+  for (const std::string& product : size->unresolved)
+    found.unresolved.push_back(agreements.shown_id(product));
   return found;
 }
 

@@ -19,7 +19,7 @@ inline constexpr int kCascadeMomentsMax = 64;
 // Who shares the income of a product at a moment.
 struct CascadeAgreements {
   std::set<std::string> names;          // agreements of its products, also those not in force then
-  std::vector<std::string> unresolved;  // products without an agreement in force
+  std::vector<std::string> unresolved;  // titles without an agreement in force, as errors show them
 };
 
 // The worst case of the cascade of `agreement` by the versions in force at `time_s`, all in one currency:

@@ -20,12 +20,10 @@ proto::CustodyState custody_of(Execution& execution, const ShortId& source, cons
   return execution.read<proto::CustodyState>(custody_key(source, oid)).value_or(proto::CustodyState());
 }
 
-void begin_custody(Execution& execution, const ShortId& source, const std::string& oid,
-                   std::uint32_t product_version) {
+void begin_custody(Execution& execution, const ShortId& source, const std::string& oid) {
   if (!execution.rules().has(Feature::kDuties)) return;
   proto::CustodyState state;
   state.set_received_at_s(execution.time_s());
-  state.set_product_version(product_version);
   execution.change(custody_key(source, oid), kEffectCustody, state, state);
 }
 

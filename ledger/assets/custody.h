@@ -13,8 +13,7 @@ extern const Family kCustodyFamily;
 [[nodiscard]] proto::CustodyState custody_of(Execution& execution, const ShortId& source,
                                              const std::string& oid);
 // Both do nothing under earlier rules.
-void begin_custody(Execution& execution, const ShortId& source, const std::string& oid,
-                   std::uint32_t product_version = 0);
+void begin_custody(Execution& execution, const ShortId& source, const std::string& oid);
 void end_custody(Execution& execution, const ShortId& source, const std::string& oid);
 
 // The exclusive deadline for an erasure that a recall or withdrawal requires now.

@@ -47,8 +47,7 @@ std::optional<Veto> freeze_of_title(Execution& execution, const ShortId& id, Rea
   const auto registered = read_registered(execution, id);
   if (!registered) return std::nullopt;
   const proto::TitleState title = title_of(execution, *registered);
-  const std::string target =
-      object_text(registered->asset() == nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id);
+  const std::string target = registered->text();
   if (auto found = freeze_among(execution, title.reg_orders(), reach, target, skip)) return found;
   for (const std::string& data : {title.data(), title.grouped()}) {
     if (auto found = freeze_of_data(execution, data, reach, target, skip)) return found;
@@ -71,6 +70,22 @@ std::vector<ShortId> with_all_sources(Execution& execution, std::vector<ShortId>
       append_sources(asset->description(), upstream);
   }
   return upstream;
+}
+
+// Newest version first. A product from earlier rules can exceed the limits, at which the search stops.
+std::vector<ShortId> ancestors_of_versions(Execution& execution, const ShortId& product, std::uint32_t newest,
+                                           std::uint32_t count) {
+  std::vector<ShortId> ancestors;
+  std::set<std::string> seen;
+  for (std::uint32_t back = 0; back < count && ancestors.size() <= kProductAncestorsMax; ++back) {
+    const auto made = execution.read<proto::ProductVersionState>(product_key(product, newest - back));
+    if (!made) break;
+    for (const std::string& id : made->ancestors()) {
+      if (ancestors.size() <= kProductAncestorsMax && seen.insert(id).second)
+        ancestors.push_back(short_id(id));
+    }
+  }
+  return ancestors;
 }
 
 std::optional<Veto> first_freeze(Execution& execution, const Target& target, const SkipOrder& skip) {
@@ -217,15 +232,14 @@ std::int64_t last_lifting(Execution& execution, const Target& target) {
 std::vector<ShortId> upstream_titles(Execution& execution, const Target& target) {
   const bool all_derivatives = execution.rules().has(Feature::kFrozenDerivatives);
   if (target.kind == Target::Kind::kTitle && !all_derivatives) return {};
-  std::optional<proto::ProductVersionState> made;
-  if (target.kind == Target::Kind::kVersion) {
-    made = execution.read<proto::ProductVersionState>(product_key(target.id, target.version));
-  } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
-    made = execution.read<proto::ProductVersionState>(product_key(target.id, found->product()->versions()));
-  }
   std::vector<ShortId> upstream;
-  if (made) {
-    for (const std::string& ancestor : made->ancestors()) upstream.push_back(short_id(ancestor));
+  if (target.kind == Target::Kind::kVersion) {
+    upstream = ancestors_of_versions(execution, target.id, target.version, 1);
+  } else if (const auto found = read_registered(execution, target.id); found && found->product() != nullptr) {
+    const std::uint32_t newest = found->product()->versions();
+    upstream = ancestors_of_versions(
+        execution, target.id, newest,
+        target.kind == Target::Kind::kTitle ? std::min(newest, kProductVersionsMax) : 1);
   }
   if (!all_derivatives) return upstream;
   if (const auto asset = execution.read<proto::AssetState>(asset_key(target.id)))

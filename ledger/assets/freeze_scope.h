@@ -23,6 +23,7 @@ void record_lifting(Execution& execution, const proto::RegFreeze& freeze);
 [[nodiscard]] std::int64_t last_lifting(Execution& execution, const Target& target);
 
 // The titles from which the target inherits freezes: a version's ancestors, then source assets, breadth first.
+// From rules 3, a product as a title has the ancestors of all its versions.
 [[nodiscard]] std::vector<ShortId> upstream_titles(Execution& execution, const Target& target);
 
 struct StandingOrder {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 
@@ -13,30 +14,28 @@ namespace {
 // They keep the title's row within its 16 KiB.
 constexpr int kLentMax = 48;
 constexpr int kBarredMax = 64;
+constexpr int kLentReserved = 8;  // of both limits, for licences from the holders
 
 bool is_barred(const proto::TitleState& title, const std::string& licensee) {
   return std::ranges::find(title.barred(), licensee) != title.barred().end();
 }
 
+bool can_lift_bar(const Execution& execution, const proto::LentRight& lent) {
+  return lent.derives() && lent.below().empty() && lent.from_s() <= execution.time_s();
+}
+
 // Moves the licensee's products to another of its licences, if one can replace a licence with this parent.
 bool pass_on_use(const Execution& execution, proto::TitleState& title, const std::string& licensee,
-                 const std::string& parent) {
+                 const std::string& parent, bool can_start_later = false) {
   for (proto::LentRight& lent : *title.mutable_lent()) {
     if (!lent.derives() || lent.licensee() != licensee) continue;
     const bool is_from_third_party = !lent.below().empty() && lent.below() != parent;
-    if (is_from_third_party && execution.rules().has(Feature::kLastingBars)) continue;
+    const bool is_early = !can_start_later && execution.time_s() < lent.from_s();
+    if ((is_from_third_party || is_early) && execution.rules().has(Feature::kLastingBars)) continue;
     lent.set_used(true);
     return true;
   }
   return false;
-}
-
-// Licences that ended in their time.
-void drop_over(const Execution& execution, proto::TitleState& title) {
-  auto& all = *title.mutable_lent();
-  for (int at = all.size() - 1; at >= 0; --at) {
-    if (all[at].to_s() <= execution.time_s()) all.DeleteSubrange(at, 1);
-  }
 }
 
 void set_barred(proto::TitleState& title, const std::string& licensee, bool barred) {
@@ -46,11 +45,46 @@ void set_barred(proto::TitleState& title, const std::string& licensee, bool barr
   if (!barred && found != all.end()) all.erase(found);
 }
 
+// Licences start and expire without an effect, so each reader of `used` and `barred` first applies the elapsed time.
+void advance_licences(const Execution& execution, proto::TitleState& title) {
+  const bool lasting = execution.rules().has(Feature::kLastingBars);
+  std::vector<proto::LentRight> expired;
+  auto& all = *title.mutable_lent();
+  for (int at = all.size() - 1; at >= 0; --at) {
+    proto::LentRight& lent = all[at];
+    if (lasting && can_lift_bar(execution, lent) && is_barred(title, lent.licensee())) {
+      set_barred(title, lent.licensee(), false);
+      lent.set_used(true);
+    }
+    if (execution.time_s() < lent.to_s()) continue;
+    if (lasting && lent.used()) expired.push_back(lent);
+    all.DeleteSubrange(at, 1);
+  }
+  for (const proto::LentRight& lent : expired)
+    pass_on_use(execution, title, lent.licensee(), lent.below(), /*can_start_later=*/true);
+}
+
+// Whether a majority of the product's right O could make it again, at no higher royalty.
+bool operators_can_derive(Execution& execution, const ShortId& product, const proto::LicensedInput& licensed,
+                          const proto::TitleState& input, const proto::RightState& use) {
+  const proto::RightState operators = right_table(execution, product, proto::RIGHT_KIND_OPERATION);
+  std::uint64_t ppm = 0;
+  for (const proto::Holder& holder : operators.holders()) {
+    const auto covers_product = [&](const proto::LentRight& lent) {
+      return lent.licensee() == holder.oid() && can_lift_bar(execution, lent) &&
+             lent.royalty_ppm() <= licensed.royalty_ppm();
+    };
+    if (held_ppm(use, holder.oid()) > 0 || std::ranges::any_of(input.lent(), covers_product))
+      ppm += holder.ppm();
+  }
+  return ppm >= kHolderQuorumPpm;
+}
+
 }  // namespace
 
 Result<void> lend(const Execution& execution, proto::TitleState& title, const proto::LentRight& lent,
                   const std::string& field) {
-  drop_over(execution, title);
+  advance_licences(execution, title);
   auto& all = *title.mutable_lent();
   const bool was_barred = lent.derives() && is_barred(title, lent.licensee());
   if (was_barred && !lent.below().empty() && execution.rules().has(Feature::kLastingBars))
@@ -59,22 +93,33 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
         fmt::format("a licence of {} was revoked, so only the title's holders can license it to derive again",
                     lent.licensee()),
         field);
-  if (was_barred) set_barred(title, lent.licensee(), false);
+  const bool lifts_bar =
+      was_barred && (can_lift_bar(execution, lent) || !execution.rules().has(Feature::kLastingBars));
+  if (lifts_bar) set_barred(title, lent.licensee(), false);
+  const bool is_limited = !lent.below().empty() && execution.rules().has(Feature::kReservedLicences);
+  const int taken = all.size() + (is_limited ? kLentReserved : 0);
   // Each may have to be barred one day.
-  if (all.size() >= kLentMax || all.size() + title.barred_size() >= kBarredMax)
+  if (taken >= kLentMax || taken + title.barred_size() >= kBarredMax)
     return error(
         Code::E_LIMIT,
         fmt::format("no more licences can be granted under this title (current licences: {})", all.size()),
         field);
   *all.Add() = lent;
   // What it has made stands by this one from now on.
-  if (was_barred) all[all.size() - 1].set_used(true);
+  if (lifts_bar) all[all.size() - 1].set_used(true);
   return {};
+}
+
+bool is_licence_used(Execution& execution, const Registered& subject, const std::string& grant) {
+  proto::TitleState title = title_of(execution, subject);
+  advance_licences(execution, title);
+  const auto found = std::ranges::find(title.lent(), grant, &proto::LentRight::grant);
+  return found != title.lent().end() && found->used();
 }
 
 std::vector<std::string> take_back(const Execution& execution, proto::TitleState& title,
                                    const std::string& grant) {
-  drop_over(execution, title);
+  advance_licences(execution, title);
   // What is passed on stands behind the licence that it comes from.
   std::set<std::string> ended{grant};
   std::set<std::pair<std::string, std::string>> used;  // licensee and parent
@@ -97,7 +142,8 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
 Result<proto::LicensedInput> licensed_input(Execution& execution, const Registered& input,
                                             const std::string& maker, const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
-    return error(Code::E_INPUT_BASIS, fmt::format("{} has no certificate in force", input.key()),
+    return error(Code::E_INPUT_BASIS,
+                 fmt::format("{} has no certificate in force", title_in_error(execution, input)),
                  field + ".subject");
   const proto::TitleState title = title_of(execution, input);
   std::optional<std::uint32_t> royalty_ppm;
@@ -156,12 +202,17 @@ Result<void> check_licences_stand(Execution& execution, const Registered& produc
     if (!below.contains(licensed.input())) continue;  // of another version
     const auto input = read_registered(execution, short_id(licensed.input()));
     if (!input) continue;
-    const proto::TitleState lender = title_of(execution, *input);
+    proto::TitleState lender = title_of(execution, *input);
+    advance_licences(execution, lender);
     if (!is_barred(lender, product.applicant())) continue;
-    if (held_ppm(right_table(execution, input->id(), proto::RIGHT_KIND_USE), product.applicant()) > 0)
+    const proto::RightState use = right_table(execution, input->id(), proto::RIGHT_KIND_USE);
+    if (held_ppm(use, product.applicant()) > 0) continue;
+    if (execution.rules().has(Feature::kLastingBars) &&
+        operators_can_derive(execution, product.id(), licensed, lender, use))
       continue;
     return error(Code::E_LICENCE_INACTIVE,
-                 fmt::format("the licence for {}, an input of {}, was revoked", input->key(), product.key()),
+                 fmt::format("the licence for {}, an input of {}, was revoked",
+                             title_in_error(execution, *input), title_in_error(execution, product)),
                  field);
   }
   return {};

@@ -19,6 +19,8 @@ inline constexpr int kLicensedMax = 64;  // licensed inputs of a product, over a
 // Adds a licence, and drops those that are over: E_LICENCE_INACTIVE, E_LIMIT.
 [[nodiscard]] Result<void> lend(const Execution& execution, proto::TitleState& title,
                                 const proto::LentRight& lent, const std::string& field);
+// Whether the licensee's products depend on this current licence.
+[[nodiscard]] bool is_licence_used(Execution& execution, const Registered& subject, const std::string& grant);
 // Takes a licence back, and all that was passed on from it; their ids, ascending.
 [[nodiscard]] std::vector<std::string> take_back(const Execution& execution, proto::TitleState& title,
                                                  const std::string& grant);
@@ -34,7 +36,7 @@ void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inp
                                          const std::vector<proto::LicensedInput>& inputs,
                                          const std::string& field);
 // Of what is sold, `below` has all that it is made of (16 bytes each): no licence that the product was made by has been taken
-// back, unless its maker has some of right U. E_LICENCE_INACTIVE.
+// back, unless its maker has some of right U or, from rules 3, its holders can derive from the input. E_LICENCE_INACTIVE.
 [[nodiscard]] Result<void> check_licences_stand(Execution& execution, const Registered& product,
                                                 const std::set<std::string>& below, const std::string& field);
 

@@ -5,15 +5,18 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/operated.h"
+#include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/product_lineage.h"
 #include "ledger/assets/protection.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
+#include "ledger/assets/title_request.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/values/apportion.h"
@@ -137,7 +140,23 @@ Result<void> check_still_made(const proto::ProductState& state, const std::strin
 
 Result<void> permit_product_change(Execution& execution, const std::string& product, std::string_view field) {
   if (!execution.rules().has(Feature::kGuardedProducts)) return {};
-  return execution.permit(Action::kChange, Target::title(short_id(product)), field);
+  return execution.permit(Action::kChange, Target::newest(short_id(product)), field);
+}
+
+// Transfers and standalone licences cover all versions. REQUIRES: the new version is written.
+Result<void> check_extended_product(Execution& execution, const ShortId& id, std::uint32_t version,
+                                    const std::string& field) {
+  if (!execution.rules().has(Feature::kFrozenDerivatives)) return {};
+  if (version > kProductVersionsMax ||
+      upstream_titles(execution, Target::title(id)).size() > kProductAncestorsMax)
+    return error(Code::E_LIMIT,
+                 "a product can have at most 1,024 versions, with 256 upstream titles in total; register a "
+                 "new product",
+                 field);
+  const proto::TitleState title = title_of(execution, *read_registered(execution, id));
+  const auto is_current = [&](const proto::LentRight& lent) { return execution.time_s() < lent.to_s(); };
+  if (std::ranges::none_of(title.lent(), is_current)) return {};
+  return check_clean_lineage(execution, Target::at_version(id, version), field);
 }
 
 Result<void> make_version(Execution& execution, const proto::ProductVersion& body) {
@@ -153,6 +172,10 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
   if (state->status() == proto::ASSET_STATUS_CERTIFIED) {
     auto held = require_operators(execution, body.product(), grade, kExecutive, "version.product");
     if (!held) return held;
+    // A version can burden the whole product with royalties and gates.
+    const Registered product(short_id(body.product()), *state);
+    CIRCULA_TRY(require_signers_lenders(execution, product.id(), "version.product"));
+    CIRCULA_TRY(require_signers_transferees(execution, product, "version.product"));
   }
   CIRCULA_TRY(permit_product_change(execution, body.product(), "version.product"));
   if (description.kind() != state->kind())
@@ -178,7 +201,7 @@ Result<void> make_version(Execution& execution, const proto::ProductVersion& bod
     note_use(execution, lineage->licensed, state->maker());
   }
   write_version(execution, id, description, *lineage, *std::move(state));
-  return {};
+  return check_extended_product(execution, id, body.version(), field + ".inputs");
 }
 
 // What was never certified is an application withdrawn; a certified product keeps its certificate and its

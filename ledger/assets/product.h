@@ -20,9 +20,10 @@ namespace circula::ledger {
 
 extern const Family kProductFamily;
 
-inline constexpr int kProductInputsMax = 16;              // a person can read them
-inline constexpr std::uint32_t kProductDepthMax = 8;      // as deep as royalties run
-inline constexpr std::size_t kProductAncestorsMax = 256;  // about 4.6 of the 16 KiB of a version
+inline constexpr int kProductInputsMax = 16;                 // a person can read them
+inline constexpr std::uint32_t kProductDepthMax = 8;         // as deep as royalties run
+inline constexpr std::size_t kProductAncestorsMax = 256;     // about 4.6 of the 16 KiB of a version
+inline constexpr std::uint32_t kProductVersionsMax = 1'024;  // from rules 3, a transfer reads them all
 
 // Live listings of the product; `by` is added.
 void adjust_product_listings(Execution& execution, const ShortId& product, int by);

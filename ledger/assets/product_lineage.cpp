@@ -31,9 +31,10 @@ Result<void> check_own(Execution& execution, const Registered& input, const std:
     return error(Code::E_INPUT_BASIS, fmt::format("the input is not a product made by {}", maker),
                  field + ".basis");
   if (!may_stand(input.status()))
-    return error(Code::E_INPUT_BASIS,
-                 fmt::format("the registration of {} was refused or has ended", input.key()),
-                 field + ".subject");
+    return error(
+        Code::E_INPUT_BASIS,
+        fmt::format("the registration of {} was refused or has ended", title_in_error(execution, input)),
+        field + ".subject");
   if (input.status() != proto::ASSET_STATUS_CERTIFIED) return {};
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
@@ -44,7 +45,8 @@ Result<void> check_own(Execution& execution, const Registered& input, const std:
 Result<void> check_right(Execution& execution, const Registered& input, const std::string& maker,
                          const std::string& field) {
   if (!input.is_in_force(execution.time_s()))
-    return error(Code::E_INPUT_BASIS, fmt::format("{} has no certificate in force", input.key()),
+    return error(Code::E_INPUT_BASIS,
+                 fmt::format("{} has no certificate in force", title_in_error(execution, input)),
                  field + ".subject");
   const proto::RightState use = right_table(execution, input.id(), proto::RIGHT_KIND_USE);
   if (held_ppm(use, maker) > 0) return {};
@@ -70,7 +72,8 @@ Result<void> check_licence(Execution& execution, const Registered& input, std::u
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,
                          const std::string& maker, const std::string& field, Lineage& lineage) {
   if (input.product() != nullptr && input.product()->retired())
-    return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", input.key()), field + ".subject");
+    return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", title_in_error(execution, input)),
+                 field + ".subject");
   switch (named.basis()) {
     case proto::INPUT_BASIS_OWN:
       // What it owes for its data it owes for what it makes of them next.
@@ -91,7 +94,8 @@ Result<void> add_product(Execution& execution, const Registered& input, std::uin
                          const std::string& field, Lineage& lineage) {
   const auto state = execution.read<proto::ProductVersionState>(product_key(input.id(), version));
   if (!state)
-    return error(Code::E_NOT_FOUND, fmt::format("{} has no version {}", input.key(), version),
+    return error(Code::E_NOT_FOUND,
+                 fmt::format("{} has no version {}", title_in_error(execution, input), version),
                  field + ".version");
   lineage.grade = std::max(lineage.grade, state->description().grade());
   lineage.depth = std::max(lineage.depth, state->depth() + 1);
@@ -117,25 +121,39 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
   return check_basis(execution, *input, named, maker, field, lineage);
 }
 
+Result<void> check_unrevoked(Execution& execution, const ShortId& title, const std::set<std::string>& below,
+                             const std::string& field) {
+  for (const std::string& ancestor : below) {
+    const auto found = read_registered(execution, short_id(ancestor));
+    if (!found) continue;
+    if (found->status() == proto::ASSET_STATUS_REVOKED)
+      return error(Code::E_NOT_CERTIFIED,
+                   fmt::format("the certificate of input {} was revoked", title_in_error(execution, *found)),
+                   field);
+    if (auto good = check_licences_stand(execution, *found, below, field); !good) return good;
+  }
+  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
+  const auto itself = read_registered(execution, title);
+  return itself ? check_licences_stand(execution, *itself, below, field) : Result<void>();
+}
+
 }  // namespace
+
+Result<void> check_clean_lineage(Execution& execution, const Target& target, const std::string& field) {
+  if (!execution.rules().has(Feature::kFullLineage)) return {};
+  std::set<std::string> below;
+  for (const ShortId& id : upstream_titles(execution, target)) below.emplace(id.text());
+  return check_unrevoked(execution, target.id, below, field);
+}
 
 Result<void> check_ancestors(Execution& execution, Action action, const ShortId& product,
                              std::uint32_t version, const std::string& field) {
   const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
   if (!made) return error(Code::E_NOT_FOUND, "the product has no such version", field);
   CIRCULA_TRY(execution.permit(action, Target::at_version(product, version), field));
-  const std::set<std::string> below(made->ancestors().begin(), made->ancestors().end());
-  for (const std::string& ancestor : below) {
-    const auto found = read_registered(execution, short_id(ancestor));
-    if (!found) continue;
-    if (found->status() == proto::ASSET_STATUS_REVOKED)
-      return error(Code::E_NOT_CERTIFIED,
-                   fmt::format("the certificate of input {} was revoked", found->key()), field);
-    if (auto good = check_licences_stand(execution, *found, below, field); !good) return good;
-  }
-  if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
-  const auto itself = read_registered(execution, product);
-  return itself ? check_licences_stand(execution, *itself, below, field) : Result<void>();
+  if (execution.rules().has(Feature::kFullLineage))
+    return check_clean_lineage(execution, Target::at_version(product, version), field);
+  return check_unrevoked(execution, product, {made->ancestors().begin(), made->ancestors().end()}, field);
 }
 
 Result<void> check_inputs(const proto::ProductDescription& description, const std::string& field) {

@@ -28,6 +28,10 @@ struct Lineage {
                                             const proto::ProductDescription& description,
                                             const std::string& field);
 
+// Checks the upstream titles of a title or version for a revoked certificate or licence. Does nothing before rules 3.
+[[nodiscard]] Result<void> check_clean_lineage(Execution& execution, const Target& target,
+                                               const std::string& field);
+
 // Runs the action's guards on a product version, then checks its lineage for a revoked certificate
 // (E_NOT_CERTIFIED) or licence (E_LICENCE_INACTIVE).
 [[nodiscard]] Result<void> check_ancestors(Execution& execution, Action action, const ShortId& product,

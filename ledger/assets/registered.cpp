@@ -16,6 +16,10 @@ std::uint32_t grade_of(const proto::ProductState& state) { return state.grade();
 
 SubjectKey Registered::key() const { return product() != nullptr ? product_key(id_) : asset_key(id_); }
 
+std::string Registered::text() const {
+  return object_text(product() != nullptr ? ObjectKind::kProduct : ObjectKind::kAsset, id_);
+}
+
 const std::string& Registered::applicant() const {
   return std::visit([](const auto& state) -> const std::string& { return applicant_of(state); }, state_);
 }
@@ -48,6 +52,10 @@ void Registered::write(Execution& execution, std::uint16_t effect_type,
   std::visit([&](const auto& state) { execution.change(key(), effect_type, effect, state); }, state_);
 }
 
+std::string title_in_error(const Execution& execution, const Registered& title) {
+  return execution.rules().has(Feature::kFullLineage) ? title.text() : title.key();
+}
+
 std::optional<Registered> read_registered(Execution& execution, const ShortId& id) {
   if (auto asset = execution.read<proto::AssetState>(asset_key(id))) return Registered(id, *std::move(asset));
   if (auto product = execution.read<proto::ProductState>(product_key(id)))
@@ -71,7 +79,7 @@ Result<Registered> find_certified(Execution& execution, const std::string& id, c
   return error(not_in_force,
                registered->status() == proto::ASSET_STATUS_CERTIFIED
                    ? fmt::format("certificate {} has expired", registered->certificate())
-                   : fmt::format("{} is not certified", registered->key()),
+                   : fmt::format("{} is not certified", title_in_error(execution, *registered)),
                field);
 }
 

@@ -23,6 +23,7 @@ class Registered {
 
   [[nodiscard]] const ShortId& id() const { return id_; }
   [[nodiscard]] SubjectKey key() const;
+  [[nodiscard]] std::string text() const;  // "as-…" or "pd-…"
   // Null when it is the other.
   [[nodiscard]] const proto::AssetState* asset() const { return std::get_if<proto::AssetState>(&state_); }
   [[nodiscard]] const proto::ProductState* product() const {
@@ -52,6 +53,9 @@ class Registered {
   ShortId id_;
   State state_;
 };
+
+// The title's id in an error that earlier rules also return. Their texts contain the subject key, and cannot change.
+[[nodiscard]] std::string title_in_error(const Execution& execution, const Registered& title);
 
 [[nodiscard]] std::optional<Registered> read_registered(Execution& execution, const ShortId& id);
 // What a body names by its 16 bytes: E_FORMAT, E_NOT_FOUND.

@@ -91,6 +91,7 @@ Result<void> record_royalties(Execution& execution, const ShortId& product,
   if (std::ssize(rates) > kLicensedMax)
     return error(Code::E_LIMIT, "a product can have at most 64 licensed inputs", field);
   *state.mutable_royalties() = stored_rates(rates);
+  state.set_raised_at_s(execution.time_s());
   execution.change(royalties_key(product), kEffectRoyalties, state, state);
   return {};
 }

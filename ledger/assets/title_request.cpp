@@ -8,6 +8,7 @@
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_records.h"
@@ -25,6 +26,7 @@ namespace {
 constexpr int kMovesOfOneMax = 4;
 constexpr int kRequestsMax = 128;  // keep the title's row within its 16 KiB
 constexpr std::size_t kRequestReasonMax = 200;
+constexpr std::int64_t kPledgedRenewalDaysMin = 365;
 
 // Whoever gives; empty, if nothing moves.
 std::string giver_of(const proto::TitleRequestState& asked) {
@@ -125,11 +127,20 @@ Result<void> check_renewal(Execution& execution, const proto::TitleState& title,
 Result<void> ask_renewal(Execution& execution, const proto::TitleRenewal& body) {
   const auto subject = find_certified(execution, body.subject(), "renew.subject");
   if (!subject) return subject.error();
-  if (auto signed_by = require_title_holders(execution, *subject, Speaks::kMajority, "renew.subject");
-      !signed_by)
-    return signed_by;
-  if (auto good = check_renewal(execution, title_of(execution, *subject), body.to_s(), "renew.to_s"); !good)
-    return good;
+  const proto::PledgedState pledged = open_pledges(execution, subject->id());
+  const bool by_lender =
+      std::ranges::count(pledged.pledges(), execution.author_oid(), &proto::PledgedShare::lender) > 0;
+  CIRCULA_TRY(by_lender ? execution.require(execution.author_oid(), kExecutive, "author")
+                        : require_title_holders(execution, *subject, Speaks::kMajority, "renew.subject"));
+  const proto::TitleState title = title_of(execution, *subject);
+  CIRCULA_TRY(check_renewal(execution, title, body.to_s(), "renew.to_s"));
+  // Only one renewal can be pending, so a token extension would let either side make the title lapse.
+  const std::int64_t least_s = std::min(title.ends_s() + kPledgedRenewalDaysMin * kSecondsPerDay,
+                                        last_title_end(execution, title.ends_s()));
+  if (!pledged.pledges().empty() && body.to_s() < least_s)
+    return error(Code::E_TIME,
+                 fmt::format("a pledged title must be renewed until {} or later", format_time(least_s)),
+                 "renew.to_s");
   proto::TitleRequestState asked;
   *asked.mutable_renew() = body;
   return ask_registrar(execution, *subject, std::move(asked));
@@ -211,6 +222,17 @@ Result<void> check_requesters(Execution& execution, const Registered& subject,
                                field);
 }
 
+// Holders and lenders rely on each other's pending renewal, even if the lender has since released its pledge.
+Result<void> require_renewal_beneficiaries(Execution& execution, const Registered& subject,
+                                           const std::string& field) {
+  if (!execution.rules().has(Feature::kPledges) || !execution.exists(pledged_key(subject.id()))) return {};
+  const proto::PledgedState pledged = open_pledges(execution, subject.id());
+  for (const proto::PledgedShare& share : pledged.pledges()) {
+    CIRCULA_TRY(execution.require(share.lender(), kExecutive, field, Code::E_ENCUMBERED));
+  }
+  return require_title_holders(execution, subject, Speaks::kMajority, field);
+}
+
 Result<void> withdraw(Execution& execution, const proto::TitleRequestWithdrawal& body) {
   auto waiting = find_waiting(execution, body.title_request(), "withdraw.title_request");
   if (!waiting) return waiting.error();
@@ -218,6 +240,9 @@ Result<void> withdraw(Execution& execution, const proto::TitleRequestWithdrawal&
       execution.require(withdrawer_of(execution, waiting->state), kExecutive, "withdraw.title_request"));
   const auto subject = find_registered(execution, waiting->state.subject(), "withdraw.title_request");
   if (!subject) return subject.error();
+  if (waiting->state.has_renew()) {
+    CIRCULA_TRY(require_renewal_beneficiaries(execution, *subject, "withdraw.title_request"));
+  }
   proto::TitleState title = title_of(execution, *subject);
   drop(title, body.title_request());
   write_title(execution, subject->id(), kEffectTitleAnswered, title);
@@ -377,6 +402,24 @@ std::uint64_t reserved_ppm(Execution& execution, const Registered& subject, prot
       reserved += promised(asked->transfer()) + promised(asked->surrender());
   }
   return reserved;
+}
+
+Result<void> require_signers_transferees(Execution& execution, const Registered& subject,
+                                         std::string_view field) {
+  if (!execution.rules().has(Feature::kStrictRequests)) return {};
+  const proto::TitleState title = title_of(execution, subject);
+  for (const std::string& id : title.title_requests()) {
+    const auto asked = execution.read<proto::TitleRequestState>(title_request_key(short_id(id)));
+    if (!asked || !execution.has_signed(asked->transfer().from(), kExecutive)) continue;
+    for (const proto::Holder& recipient : asked->transfer().to()) {
+      // Unlike require(), this does not name the recipient of a private request in a dry run.
+      if (!execution.has_signed(recipient.oid(), kExecutive))
+        return error(Code::E_COSIGN, "a transfer is pending; add its recipients as signers, or withdraw it",
+                     std::string(field));
+      execution.note_signed(recipient.oid(), kExecutive);
+    }
+  }
+  return {};
 }
 
 bool end_holder_requests(Execution& execution, proto::TitleState& title) {

@@ -25,6 +25,9 @@ namespace circula::ledger {
 // The shares of a right that a holder has promised in pending transfers and surrenders.
 [[nodiscard]] std::uint64_t reserved_ppm(Execution& execution, const Registered& subject,
                                          proto::RightKind right, const std::string& holder);
+// Requires the recipients of the pending transfers of each holder that has signed. Does nothing before rules 3.
+[[nodiscard]] Result<void> require_signers_transferees(Execution& execution, const Registered& subject,
+                                                       std::string_view field);
 // Ends pending changes and deregistrations when shares move, because the new holders have not signed them. Returns
 // whether `title` has changed; the caller writes it.
 bool end_holder_requests(Execution& execution, proto::TitleState& title);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ledger/agreements/agreement_v2.pb.h"
+#include "ledger/assets/pledged_shares.pb.h"
 #include "ledger/assets/reg_order.pb.h"
 #include "ledger/audit/guarantee_facts.h"
 #include "ledger/pledges/pledge.pb.h"

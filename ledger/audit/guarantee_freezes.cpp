@@ -86,17 +86,22 @@ void FreezesCheck::check_titles(const CheckedEntry& entry, const GuaranteeFacts&
     if (const SubjectKey order = order_on(version, facts); !order.empty())
       sink.add(cause, fmt::format("{} changed while frozen by {}", key, order), inherited);
   };
+  const auto moved = [&](const SubjectKey& key, const std::string& id) {
+    GuaranteeFacts::Version version = newest(id);
+    while (version.second > 1 && order_on(version, facts).empty()) --version.second;
+    changed("title_moved", key, version);
+  };
   for (const SubjectKey& key :
        entry.subjects({kEffectRightTransferred, kEffectRightSurrendered, kEffectRightEnforced}))
-    changed("title_moved", key, newest(id_in_key(key)));
+    moved(key, id_in_key(key));
   entry.each<proto::GrantState>(effect_number::kGrant, [&](const auto&, const auto& grant) {
     const std::string id = id_in_field(grant.subject());
-    if (grant.ended_at_s() == 0) changed("title_moved", facts.title(id).key, newest(id));
+    if (grant.ended_at_s() == 0) moved(facts.title(id).key, id);
   });
   entry.each<proto::CertificateIssued>(effect_number::kCertificateIssued,
                                        [&](const auto&, const auto& issued) {
                                          const std::string id = id_in_field(issued.asset());
-                                         changed("title_moved", facts.title(id).key, newest(id));
+                                         moved(facts.title(id).key, id);
                                          check_twins(id, facts, sink);
                                        });
   for (const SubjectKey& key :

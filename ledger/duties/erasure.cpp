@@ -133,9 +133,8 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
 // The orders that can require an erasure, with their regulators.
 std::map<ShortId, std::string> orders_on_data(Execution& execution, const ReceivedData& data) {
   std::map<ShortId, std::string> orders;
-  for (const Target& target : data.targets()) {
-    for (const StandingOrder& order : standing_orders(execution, target)) orders[order.id] = order.regulator;
-  }
+  for (const StandingOrder& order : standing_orders(execution, data.target()))
+    orders[order.id] = order.regulator;
   return orders;
 }
 

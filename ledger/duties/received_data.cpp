@@ -57,7 +57,6 @@ std::optional<ReceivedData> received_by_grant(Execution& execution, const ShortI
                       .provider = grant->licensor(),
                       .recipient = grant->licensee(),
                       .title = short_id(grant->subject()),
-                      .granted_version = custody.product_version(),
                       .received_s = std::max(custody.received_at_s(), terms.from_s()),
                       .ends_s = ends_s,
                       .retention_days = terms.retention_days()};
@@ -65,10 +64,9 @@ std::optional<ReceivedData> received_by_grant(Execution& execution, const ShortI
 
 }  // namespace
 
-std::vector<Target> ReceivedData::targets() const {
-  if (version != 0) return {Target::at_version(title, version)};
-  if (granted_version == 0) return {Target::newest(title)};
-  return {Target::newest(title), Target::at_version(title, granted_version)};
+Target ReceivedData::target() const {
+  if (version != 0) return Target::at_version(title, version);
+  return kind_of(subject) == SubjectKind::kGrant ? Target::title(title) : Target::newest(title);
 }
 
 std::optional<ReceivedData> received_under(Execution& execution, const SubjectKey& key) {
@@ -87,10 +85,7 @@ std::optional<ReceivedData> received_under(Execution& execution, const SubjectKe
 }
 
 bool includes_title(Execution& execution, const ReceivedData& data, const ShortId& title) {
-  const auto derives = [&](const Target& target) {
-    return std::ranges::count(upstream_titles(execution, target), title) != 0;
-  };
-  return data.title == title || std::ranges::any_of(data.targets(), derives) ||
+  return data.title == title || std::ranges::count(upstream_titles(execution, data.target()), title) != 0 ||
          std::ranges::count(protection_of(execution, data.title, data.version).assets(), title.text()) != 0;
 }
 

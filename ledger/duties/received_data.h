@@ -13,13 +13,12 @@ struct ReceivedData {
   ShortId title{};
   // The product version. 0 for an asset, and if the licence is not limited to one version.
   std::uint32_t version = 0;
-  std::uint32_t granted_version = 0;  // of a standalone licence: the newest at the time
   Seconds received_s = 0;
   Seconds ends_s = 0;  // 0: the licence has no known end
   std::uint32_t retention_days = 0;
 
   // The versions whose lineage the recipient has.
-  [[nodiscard]] std::vector<Target> targets() const;
+  [[nodiscard]] Target target() const;
 };
 
 // Empty if the subject is missing or of another kind, or if no data has been provided under it.

@@ -6,15 +6,19 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/royalties.h"
 #include "ledger/assets/title.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/account.h"
+#include "ledger/money/frozen.h"
 #include "ledger/state/task.h"
+#include "ledger/trade/lending.pb.h"
 
 namespace circula::ledger {
 namespace {
@@ -106,6 +110,26 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
   return execution.permit(Action::kDispose, Target::shares(title.id(), right, holder, committed), "open.ppm");
 }
 
+// Otherwise the holder could collect the signatures, burden the title, and only then submit the pledge.
+Result<void> check_unburdened_since_draft(Execution& execution, const Registered& title) {
+  Seconds burdened_s = execution.read<proto::RoyaltiesState>(royalties_key(title.id()))
+                           .value_or(proto::RoyaltiesState())
+                           .raised_at_s();
+  const proto::TitleState state = title_of(execution, title);
+  for (const proto::LentRight& lent : state.lent()) {
+    const ShortId id = short_id(lent.grant());
+    if (lent.below().empty() &&
+        execution.read<proto::GrantState>(grant_key(id))->terms().exclusivity() != proto::EXCLUSIVITY_NONE)
+      burdened_s = std::max(burdened_s, custody_of(execution, id, lent.licensee()).received_at_s());
+  }
+  if (ledger_ms(burdened_s) <= execution.created_at_ms()) return {};
+  return error(Code::E_CONFLICT,
+               fmt::format("{} has gained an exclusive licence or a royalty since this pledge was drafted; "
+                           "review it and draft the pledge again",
+                           title.text()),
+               "open.subject");
+}
+
 Result<proto::PledgeValuation> valuation_for(Execution& execution, const Registered& title,
                                              const std::string& lender) {
   CIRCULA_TRY(const auto attested,
@@ -117,6 +141,12 @@ Result<proto::PledgeValuation> valuation_for(Execution& execution, const Registe
         Code::E_RELATED,
         fmt::format("the valuation's assessor is not independent of {}; engage another assessor", lender),
         "open.lender");
+  const auto credential = execution.read<proto::AttestationState>(attested_key(
+      proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(attested.issuer(), proto::ACTIVITY_VALUATION)));
+  if (credential && credential->revoked_at_s() != 0)
+    return error(Code::E_CRED,
+                 "the credential of the valuation's assessor was revoked; engage another assessor",
+                 "open.subject");
   proto::PledgeValuation copy;
   copy.set_issuer(attested.issuer());
   copy.set_value_minor(attested.valuation().value_minor());
@@ -151,6 +181,7 @@ Result<void> open_pledge(Execution& execution, const proto::PledgeOpen& body) {
   CIRCULA_TRY(const auto title, find_certified(execution, body.subject(), "open.subject"));
   CIRCULA_TRY(require_pledge_parties(execution, title, body.lender()));
   CIRCULA_TRY(check_pledgeable(execution, title, body));
+  CIRCULA_TRY(check_unburdened_since_draft(execution, title));
   CIRCULA_TRY(auto valuation, valuation_for(execution, title, body.lender()));
   const SubjectKey key = pledge_key(execution.new_id());
   if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));
@@ -200,14 +231,30 @@ std::map<std::string, int> end_pledge(Execution& execution, const std::string& i
   return {{pledge.holder(), -1}, {pledge.lender(), -1}};
 }
 
+// A pledge is the lender's property, but belongs to no exchange, so only a freeze on all its money applies.
+Result<void> check_lender_unfrozen(Execution& execution, const proto::PledgeState& pledge,
+                                   const std::string& field) {
+  const auto frozen = frozen_by(execution, pledge.lender(), {});
+  if (!frozen) return {};
+  return error(
+      Code::E_FROZEN,
+      fmt::format(
+          "the lender's money is frozen by regulatory order {}; ending the pledge requires a regulator",
+          object_text(ObjectKind::kRegOrder, short_id(frozen->reg_order()))),
+      field);
+}
+
 Result<void> require_pledge_releaser(Execution& execution, const proto::PledgeState& pledge,
                                      bool has_document) {
   CIRCULA_TRY(const auto title, find_registered(execution, pledge.subject(), "release.pledge"));
   const std::string& author = execution.author_oid();
   if (author == pledge.holder() && has_collateral_ended(execution, title))
     return execution.require(author, kExecutive, "author");
-  if (author == pledge.holder() || author == pledge.lender() || !is_regulator(execution, author))
-    return execution.require(pledge.lender(), kExecutive, "release.pledge");
+  if (author == pledge.holder() || author == pledge.lender() || !is_regulator(execution, author)) {
+    CIRCULA_TRY(execution.require(pledge.lender(), kExecutive, "release.pledge"));
+    if (has_collateral_ended(execution, title)) return {};
+    return check_lender_unfrozen(execution, pledge, "release.pledge");
+  }
   // Affiliation is not checked: a holder could protect a sham pledge by naming the regulator as its parent.
   CIRCULA_TRY(require_pledge_regulator(execution, author, title, "author"));
   CIRCULA_TRY(check_orders_liftable(execution, title.id()));
@@ -235,6 +282,7 @@ Result<void> require_enforcers(Execution& execution, const proto::PledgeEnforce&
   CIRCULA_TRY(check_unrelated(execution, registrar_in_charge(execution, title), body.to(), "enforce.to"));
   if (body.regulator().empty()) {
     CIRCULA_TRY(require_for_grade(execution, pledge.holder(), title.grade(), "enforce.pledge"));
+    CIRCULA_TRY(check_lender_unfrozen(execution, pledge, "enforce.regulator"));
     return require_grade_approval(execution, title);
   }
   CIRCULA_TRY(require_pledge_regulator(execution, body.regulator(), title, "enforce.regulator"));

@@ -7,6 +7,7 @@
 //  3. a pledge blocks only actions that its holder could block.
 #pragma once
 
+#include "ledger/assets/pledged_shares.h"
 #include "ledger/pledges/pledge.pb.h"
 #include "ledger/state/registry.h"
 #include "ledger/values/calendar.h"
@@ -23,14 +24,5 @@ inline constexpr std::uint16_t kEffectPledgesListed = 1302;
 [[nodiscard]] inline Seconds enforceable_from(Seconds maturity_s) {
   return start_of_day(day_of(maturity_s) + 1);
 }
-
-// Reads nothing before rules 3.
-[[nodiscard]] proto::PledgedState open_pledges(Execution& execution, const ShortId& title);
-[[nodiscard]] std::uint32_t pledged_ppm(Execution& execution, const ShortId& title, proto::RightKind right,
-                                        const std::string& holder);
-
-// For an action that all holders of the right must sign: so must the lenders of their pledges on the title.
-[[nodiscard]] Result<void> require_pledge_lenders(Execution& execution, const ShortId& title,
-                                                  proto::RightKind right, std::string_view field);
 
 }  // namespace circula::ledger

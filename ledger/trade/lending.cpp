@@ -9,11 +9,12 @@
 #include "ledger/assets/custody.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/lent_rights.h"
+#include "ledger/assets/pledged_shares.h"
+#include "ledger/assets/product_lineage.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/identity.h"
-#include "ledger/pledges/pledge.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
 #include "ledger/values/apportion.h"
@@ -182,6 +183,7 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   if (!lending) return lending.error();
   if (auto signed_by = check_signers(execution, body, *lending); !signed_by) return signed_by;
   CIRCULA_TRY(execution.permit(Action::kLicense, Target::title(lending->subject.id()), "grant.subject"));
+  CIRCULA_TRY(check_clean_lineage(execution, Target::title(lending->subject.id()), "grant.subject"));
   if (!lending->subject.is_in_force(body.terms().to_s() - 1))
     return error(Code::E_TERMS, "the licence must not end after the title expires", "grant.terms.to_s");
   proto::TitleState title = title_of(execution, lending->subject);
@@ -213,8 +215,7 @@ Result<void> grant(Execution& execution, const proto::LicenceGrant& body) {
   if (auto added = lend(execution, title, lent, "grant.subject"); !added) return added;
   execution.change(key, kEffectGrant, state, state);
   write_title(execution, lending->subject.id(), kEffectTitleLent, title);
-  const proto::ProductState* product = lending->subject.product();
-  begin_custody(execution, execution.new_id(), body.licensee(), product != nullptr ? product->versions() : 0);
+  begin_custody(execution, execution.new_id(), body.licensee());
   return {};
 }
 
@@ -226,14 +227,20 @@ Result<void> grant_directly(Execution& execution, const proto::LicenceGrant& bod
 
 // --- Ending
 
-Result<void> require_side(Execution& execution, const proto::GrantState& state, const Registered& subject) {
+Result<void> require_side(Execution& execution, const std::string& id, const proto::GrantState& state,
+                          const Registered& subject) {
   const std::string field = "revoke.grant";
-  if (execution.has_signed(state.licensee(), kExecutive) || !state.grant().empty()) {
-    const bool gives_up = execution.has_signed(state.licensee(), kExecutive);
-    return execution.require(gives_up ? state.licensee() : state.licensor(), kExecutive, field);
-  }
-  return require_holders(execution, subject.id(), proto::RIGHT_KIND_OPERATION, subject.grade(), kExecutive,
-                         field, kHolderQuorumPpm);
+  const bool gives_up = execution.has_signed(state.licensee(), kExecutive);
+  // Revoking a used licence bars products that the licensee may have sold or pledged.
+  if (gives_up && !(execution.rules().has(Feature::kLastingBars) && is_licence_used(execution, subject, id)))
+    return execution.require(state.licensee(), kExecutive, field);
+  auto licensor = state.grant().empty()
+                      ? require_holders(execution, subject.id(), proto::RIGHT_KIND_OPERATION, subject.grade(),
+                                        kExecutive, field, kHolderQuorumPpm)
+                      : execution.require(state.licensor(), kExecutive, field);
+  if (licensor || !gives_up) return licensor;
+  return error(licensor.error().code,
+               "products depend on this licence, so revoking it requires the licensor's signature", field);
 }
 
 Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
@@ -243,7 +250,7 @@ Result<void> revoke(Execution& execution, const proto::LicenceRevoke& body) {
   if (!state) return state.error();
   const auto subject = find_registered(execution, state->subject(), "revoke.grant");
   if (!subject) return subject.error();
-  if (auto signed_by = require_side(execution, *state, *subject); !signed_by) return signed_by;
+  if (auto signed_by = require_side(execution, body.grant(), *state, *subject); !signed_by) return signed_by;
   if (!is_grant_running(execution, body.grant()))
     return error(Code::E_STATE, "the licence has ended", "revoke.grant");
   revoke_standalone_licence(execution, *subject, body.grant(), body.reason());

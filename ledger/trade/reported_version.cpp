@@ -26,7 +26,7 @@ Result<void> pin_reported_version(Execution& execution, const proto::ContractRep
       Action::kProvide,
       Target::at_version(id, product ? product->versions() : 0).provided(report.seller(), report.buyer()),
       "report.product"));
-  if (!product) return {};
+  if (!product) return check_clean_lineage(execution, Target::title(id), "report.product");
   CIRCULA_TRY(check_operated_report(execution, report));
   CIRCULA_TRY(check_ancestors(execution, Action::kSell, id, product->versions(), "report.product"));
   CIRCULA_TRY(

@@ -118,7 +118,12 @@ CIRCULA_FEATURE(kSecuredRoyalties, 3, "[Required royalties](rights.md#required-r
 CIRCULA_FEATURE(kCheckedReports, 3, "[Reported deals](trade.md#contract-report)",
                 "Lineage and royalties are not checked", "Both are checked, and the product version is pinned")
 CIRCULA_FEATURE(kLastingBars, 3, "[Bar after a revoked licence](rights.md#expiry-and-revocation)",
-                "Lifted by any licence or sublicence", "Lifted only by the holders")
+                "Caused by either side; lifted by any licence or sublicence",
+                "Caused only by the licensor; lifted only when a licence from the holders starts")
+CIRCULA_FEATURE(kFullLineage, 3, "A revoked certificate or licence in a [lineage](rights.md#clean-lineage)",
+                "Blocks the sale of derived products", "Also blocks standalone licences, and reaches derived assets")
+CIRCULA_FEATURE(kReservedLicences, 3, "[Sublicences](rights.md#licence-grant)",
+                "Can exhaust a title's licence limit", "Leave 8 licences for the holders")
 CIRCULA_FEATURE(kStrictExclusivity, 3, "[Exclusive licences](rights.md#exclusivity)",
                 "Exclude new licences", "Also restrict derivation, reported deals and transfers of right U")
 CIRCULA_FEATURE(kPurchasedLicences, 3, "[Purchased licences](rights.md#purchased-licences)",

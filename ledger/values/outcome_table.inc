@@ -242,7 +242,8 @@ CIRCULA_CODE(1203, E_NO_SUBLICENCE, kExecution, 422, false, 4,
              "Sublicensing not allowed", "不得再许可")
 CIRCULA_CODE(1204, E_LICENCE_INACTIVE, kExecution, 409, false, 4,
              "The licence has not started, has expired or was terminated.",
-             "Check its dates with `circula show ID`. If it has ended, obtain a new licence.",
+             "Check its dates with `circula show ID`. If it has ended, obtain a new licence. "
+             "For a product's input, its maker or holders need one.",
              "Licence not in force", "许可未生效或已终止")
 CIRCULA_CODE(1401, E_INPUT_BASIS, kExecution, 422, false, 4,
              "The maker is not entitled to use one of the product's inputs.",

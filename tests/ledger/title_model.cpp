@@ -257,6 +257,7 @@ std::string TitleModel::apply_for(const TitleStep& step) {
   title.rights = step.rights;
   title.grade = step.grade;
   title.data = step.data;
+  title.source = step.source;
   title.accept_by_s = working_days_from(time_s, kAcceptDays);
   title.examine_by_s = working_days_from(title.accept_by_s - 1, kExamineDays);
   return "E_OK";
@@ -759,6 +760,13 @@ bool TitleModel::is_excluded(const std::string& maker, int title) const {
                               [&](const auto& chain) { return std::ranges::includes(chain, exclusive); });
 }
 
+bool TitleModel::has_revoked_source(const Title& title) const {
+  for (int source = title.source; source != 0; source = titles.at(source).source) {
+    if (titles.at(source).status == Status::kRevoked) return true;
+  }
+  return false;
+}
+
 std::string TitleModel::lend(const TitleStep& step) {
   if (step.seconds <= step.later_s) return "E_TERMS";
   const bool passes_on = step.kind == Kind::kPassOn;
@@ -792,6 +800,7 @@ std::string TitleModel::lend(const TitleStep& step) {
   }
   if (!signs_for_title(step, step.licensee, title.grade)) return "E_POLICY";
   if (Outcome held_up = check_held_up(on); held_up != "E_OK") return held_up;
+  if (rules >= 3 && has_revoked_source(title)) return "E_NOT_CERTIFIED";
   if (named_end(step) > title.ends_s) return "E_TERMS";
   if (passes_on) {
     if (Outcome good = check_above(step, above); good != "E_OK") return good;

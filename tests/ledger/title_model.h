@@ -103,6 +103,7 @@ class TitleModel {
     bool lapsed = false;
     bool has_moved = false;  // any of its shares
     std::map<char, TitleShares> tables;
+    int source = 0;
     int voucher = 0;
     int text = 0;
     std::set<std::pair<std::string, int>> heard;  // objector and ground
@@ -200,6 +201,7 @@ class TitleModel {
   [[nodiscard]] bool exceeds_unreserved(const TitleStep& move, const Title& title) const;
   void carry(const TitleStep& move, Title& title);
   [[nodiscard]] Outcome move(const TitleStep& step);
+  [[nodiscard]] bool has_revoked_source(const Title& title) const;
   [[nodiscard]] static bool speaks_for(const TitleStep& step, const Title& title);
   [[nodiscard]] Outcome update(const TitleStep& step);
   void ask(const TitleStep& step);

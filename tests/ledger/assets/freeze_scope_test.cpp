@@ -52,6 +52,37 @@ class TitleEscapes : public TitleSafeguards {
 INSTANTIATE_TEST_SUITE_P(Safeguards, TitleEscapes, ::testing::ValuesIn(kSafeguardChains),
                          [](const auto& test) { return test.param; });
 
+TEST_P(TitleEscapes, an_earlier_decoy_version_does_not_hide_a_frozen_source) {
+  chain.must(version_from_other_data(sale.product));
+  upgrade();
+  const ShortId order = freeze(asset, true);
+  RecordSpec move = transfer(sale.product, 1);
+  move.signers.emplace_back("registrar");
+  EXPECT_EQ(submit(licence(sale.product)), if_guarded("E_FROZEN"));
+  EXPECT_EQ(submit(move), if_guarded("E_FROZEN"));
+  lift(order);
+  EXPECT_EQ(submit(licence(sale.product)), "E_OK");
+  EXPECT_EQ(submit(move), "E_OK");
+}
+
+TEST_P(TitleEscapes, a_derived_asset_does_not_hide_a_revoked_source) {
+  const ShortId derived = derived_asset(derived_asset(asset, "lanes"), "kerbs");
+  OnSale offer{chain.made_by(chain.product_spec("provider", derived, "index")), {}};
+  chain.certify(offer.product, "provider");
+  offer.agreement = chain.agree("provider", offer.product, all_to(chain.oid("provider")));
+  offer.listing = chain.made_by(chain.listing_spec("provider", offer, 1'000));
+  const ShortId agreement = chain.agree("provider", derived, all_to(chain.oid("provider")));
+  chain.must(version_from_other_data(sale.product));
+  upgrade();
+  const RecordSpec records[] = {
+      purchase(offer), licence(derived), licence(offer.product), licence(sale.product),
+      spec("provider", kContract, chain.contract_body("provider", "buyer", derived, agreement, {1'000}),
+           {"buyer"})};
+  EXPECT_EQ(submit(purchase(offer)), "E_OK");
+  chain.must(revocation(asset));
+  for (const RecordSpec& record : records) EXPECT_EQ(submit(record), if_guarded("E_NOT_CERTIFIED"));
+}
+
 TEST_P(TitleEscapes, a_new_version_does_not_replace_a_frozen_source) {
   const RecordSpec version = version_from_other_data(sale.product);
   const ShortId order = freeze(asset, true);

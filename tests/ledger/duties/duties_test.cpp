@@ -64,7 +64,7 @@ TEST_F(Duties, recall_reaches_every_kind_of_recipient_until_it_is_lifted) {
   proto::Licence onward = licence_body(chain, {}, "broker");
   onward.mutable_grant()->set_grant(id_text(parent));
   onward.mutable_grant()->mutable_terms()->set_to_s(chain.now_s() + kDay);
-  const std::map<std::string, SubjectKey> licences{
+  std::map<std::string, SubjectKey> licences{
       {"buyer", licence_key(started_delivery(chain, sale, "buyer"))},
       {"merchant", contract_key(chain.contract("provider", "merchant", sale.product, sale.agreement, {5}))},
       {"vendor-b", grant_key(parent)},
@@ -77,6 +77,9 @@ TEST_F(Duties, recall_reaches_every_kind_of_recipient_until_it_is_lifted) {
   version.mutable_version()->mutable_description()->set_kind(
       chain.read<proto::ProductState>(product_key(sale.product))->kind());
   chain.must(spec("provider.cdo", kProduct, version));
+  // A later standalone licence covers the old version too.
+  licences["bank"] = grant_key(
+      chain.made_by(spec("provider", kLicence, licence_body(chain, sale.product, "bank"), {"bank"})));
   go_to("2026-06-01");
   const SubjectKey narrow = reg_order_key(chain.made_by(recall_spec(asset, false)));
   const SubjectKey frozen = reg_order_key(chain.made_by(plain_freeze_spec(id_text(sale.product))));

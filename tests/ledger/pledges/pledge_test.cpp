@@ -332,6 +332,86 @@ TEST_F(Pledges, do_not_escape_a_freeze_or_seizure) {
   EXPECT_EQ(submit(seize), "E_OK");
 }
 
+TEST_F(Pledges, are_not_burdened_by_a_version_without_the_lender) {
+  title =
+      chain.made_by(spec("provider.cdo", kProduct, product_body(description("index", {of_asset(title)}))));
+  chain.certify(title, "provider");
+  const ShortId sham = certified(chain, "merchant", asset_body("sham"));
+  proto::Licence costly = licence_body(chain, sham, "provider");
+  costly.mutable_grant()->set_royalty_ppm(1'000'000);
+  chain.must(spec("merchant", kLicence, costly, {"provider"}));
+  chain.must(transfer(1));
+  value("vendor-b");
+  chain.must(open(1, "buyer", "vendor-b"));  // this lender has no veto
+  value();
+  chain.must(open());
+  RecordSpec signed_earlier = open(1);
+  signed_earlier.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  wait_until(now_s() + 60);
+
+  const auto next = description("index", {of_product(sham, 0, proto::INPUT_BASIS_LICENCE)});
+  const RecordSpec version = spec("provider.cdo", kProduct, version_body(title, 2, next), {"bank"});
+  EXPECT_EQ(submit(without(version, "bank")), "E_ENCUMBERED");
+  EXPECT_EQ(submit(version), "E_OK");
+  EXPECT_EQ(submit(signed_earlier), "E_CONFLICT");
+}
+
+TEST_F(Pledges, are_not_overtaken_by_an_exclusive_licence) {
+  RecordSpec signed_earlier = open();
+  signed_earlier.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  wait_until(now_s() + 60);
+  chain.must(licence(proto::EXCLUSIVITY_NONE));
+  chain.must(release(chain.made_by(signed_earlier)));
+  chain.must(licence(proto::EXCLUSIVITY_EXCLUSIVE));
+  EXPECT_EQ(submit(signed_earlier), "E_CONFLICT");
+  EXPECT_EQ(submit(open()), "E_OK");
+}
+
+TEST_F(Pledges, reject_an_assessor_whose_credential_was_revoked) {
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
+                                     credential_scope(chain.oid("broker"), proto::ACTIVITY_VALUATION))));
+  EXPECT_EQ(submit(open()), "E_CRED");
+  accredit(chain, "broker");
+  EXPECT_EQ(submit(open()), "E_OK");
+}
+
+TEST_F(Pledges, of_a_frozen_lender_end_only_with_a_regulator) {
+  const ShortId id = chain.made_by(open()), other = chain.made_by(open(1));
+  mature(id);
+  chain.must(plain_freeze_spec(chain.oid("bank")));
+  EXPECT_EQ(submit(release(id)), "E_FROZEN");
+  EXPECT_EQ(submit(enforce(id)), "E_FROZEN");
+  EXPECT_EQ(submit(enforce(id, "buyer", "regulator")), "E_OK");
+  EXPECT_EQ(submit(release(other, "regulator", true)), "E_OK");
+}
+
+TEST_F(Pledges, let_the_lender_keep_the_title_in_force) {
+  const ShortId id = chain.made_by(open());
+  const Seconds end_s = title_end();
+  const auto renewal = [&](const std::string& by, Seconds days) {
+    proto::TitleUpdate body;
+    body.mutable_renew()->set_subject(id_text(title));
+    body.mutable_renew()->set_to_s(end_s + days * kSecondsPerDay);
+    return spec(by, 7, body);
+  };
+  const auto withdrawal = [](const std::string& by, const ShortId& request,
+                             std::vector<std::string> signers = {}) {
+    proto::TitleUpdate body;
+    body.mutable_withdraw()->set_title_request(id_text(request));
+    return spec(by, 7, body, std::move(signers));
+  };
+  wait_until(end_s - 60 * kSecondsPerDay);
+  EXPECT_EQ(submit(renewal("buyer", 365)), "E_NO_RIGHT");
+  EXPECT_EQ(submit(renewal("provider", 364)), "E_TIME");
+  const ShortId request = chain.made_by(renewal("provider", 365));
+  EXPECT_EQ(submit(withdrawal("provider", request)), "E_ENCUMBERED");
+  EXPECT_EQ(submit(withdrawal("provider", request, {"bank"})), "E_OK");
+  EXPECT_EQ(submit(withdrawal("bank", chain.made_by(renewal("bank", 365)))), "E_NO_RIGHT");
+  wait_until(end_s);
+  EXPECT_EQ(submit(enforce(id, "buyer", "regulator")), "E_OK");
+}
+
 TEST_F(Pledges, do_not_prevent_revocation) {
   const ShortId id = chain.made_by(open());
   chain.must(spec("registrar", kCertify, revoke_body(title)));

@@ -112,6 +112,9 @@ function Actions({ pledge: { id, fields }, isInForce, stage, who }: Props) {
       {(isLender || (who.oid === fields.holder ? !isInForce : isRegulator(who))) && (
         <Button href={to("new", "pledge release", { "release.pledge": id })}>{say.release}</Button>
       )}
+      {isLender && isInForce && (
+        <Button href={to("new", "title renew", { "renew.subject": fields.subject })}>{say.renew}</Button>
+      )}
       {isLender && isInForce && stage === "overdue" && (
         <Button kind="primary" href={to("new", "pledge enforce", { "enforce.pledge": id })}>
           {say.enforce}
