@@ -59,6 +59,20 @@ Result<void> check_issuer_role(Execution& execution, const AttestationRule& rule
   return check_issuer_independent(execution, state);
 }
 
+// Sales depend on a title's assessments. A quality report excludes other assessors, and a replacement can be revoked,
+// so a holder of only H or U could use either against the holders of O.
+Result<std::set<std::string>> clients_for_issue(Execution& execution, const AttestationRule& rule,
+                                                const proto::AttestationScope& scope) {
+  const bool assesses_title =
+      rule.issuer == Issuer::kAssessor && !scope.subject().empty() && scope.client().empty();
+  if (assesses_title &&
+      (rule.kind == proto::ATTESTATION_KIND_QUALITY || attestation_in_force(execution, rule.kind, scope))) {
+    if (auto holders = operating_majority(execution, short_id(scope.subject())); !holders.empty())
+      return holders;
+  }
+  return find_clients(execution, scope);
+}
+
 // Sets the clients, and checks the issuer and the signatures.
 Result<void> authorise_issue(Execution& execution, const AttestationRule& rule,
                              proto::AttestationState& state) {
@@ -66,7 +80,7 @@ Result<void> authorise_issue(Execution& execution, const AttestationRule& rule,
     state.add_clients(state.issuer());
     return {};
   }
-  CIRCULA_TRY(const auto clients, find_clients(execution, state.scope()));
+  CIRCULA_TRY(const auto clients, clients_for_issue(execution, rule, state.scope()));
   state.mutable_clients()->Assign(clients.begin(), clients.end());
   CIRCULA_TRY(check_issuer_role(execution, rule, state));
   if (rule.issuer != Issuer::kRegulator)
@@ -172,6 +186,12 @@ Result<bool> authorise_revocation(Execution& execution, const AttestationRule& r
     CIRCULA_TRY(require_each(execution, clients, kExecutive, "signers", Code::E_POLICY));
   } else if (author != state.issuer()) {
     return not_revocable();
+  } else if (std::ranges::count(state.clients(), author) == 0) {
+    const auto credential = execution.read<proto::AttestationState>(
+        attested_key(proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(author, rule.credential)));
+    if (credential && credential->revoked_at_s() != 0)
+      return error(Code::E_CRED,
+                   "your credential has been revoked; ask a regulator to revoke this attestation", "author");
   }
   return false;
 }

@@ -98,6 +98,10 @@ Result<std::set<std::string>> find_clients(Execution& execution, const proto::At
   return best.holders.empty() ? title_owners(execution, title.id()) : best.holders;
 }
 
+std::set<std::string> operating_majority(Execution& execution, const ShortId& title) {
+  return complete_majority(execution, right_table(execution, title, proto::RIGHT_KIND_OPERATION)).holders;
+}
+
 bool are_affiliated(Execution& execution, const std::string& one, const std::string& other) {
   const std::string parent = party_state(execution, one).profile().parent();
   const std::string other_parent = party_state(execution, other).profile().parent();

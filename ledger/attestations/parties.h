@@ -18,6 +18,8 @@ namespace circula::ledger {
 // holders of a majority of one right. If the signers have no majority, the largest holders complete one.
 [[nodiscard]] Result<std::set<std::string>> find_clients(Execution& execution,
                                                          const proto::AttestationScope& scope);
+// The same for right O alone. Empty if the title lacks that right.
+[[nodiscard]] std::set<std::string> operating_majority(Execution& execution, const ShortId& title);
 
 // True for the same organisation, a parent and its subsidiary, and two subsidiaries of one parent.
 [[nodiscard]] bool are_affiliated(Execution& execution, const std::string& one, const std::string& other);

@@ -9,6 +9,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/metering/usage.h"
 #include "ledger/money/payout_accounts.h"
+#include "ledger/pledges/pledge.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
 
@@ -47,6 +48,15 @@ bool reaches_thresholds(const Stake& stake, const proto::PolicyRule& rule, const
   return stake.grade >= rule.min_grade() && (is_foreign || stake.amount_minor >= rule.min_amount_minor());
 }
 
+// Any member can name itself as a pledge's purchaser in a dry run, and could find the debt by varying its threshold.
+proto::PolicyTerms terms_for(const proto::Record& record, const std::string& oid, proto::PolicyTerms terms) {
+  proto::Pledge body;
+  if (record.type() == kRecordPledge && body.ParseFromString(record.body()) && body.enforce().to() == oid) {
+    for (proto::PolicyRule& rule : *terms.mutable_approval_rules()) rule.clear_min_amount_minor();
+  }
+  return terms;
+}
+
 }  // namespace
 
 Error policy_refusal(const Requirement& unmet) {
@@ -69,7 +79,7 @@ PolicyCheck::PolicyCheck(Execution& execution, BlockState& state, const proto::R
   signers_ = execution.signers();
   if (!agent.empty()) signers_.front().oid = agent;
   stake_ = stake_of(execution, state);
-  for (const auto& [oid, policy] : policies_) add_requirements(oid, policy.current());
+  for (const auto& [oid, policy] : policies_) add_requirements(oid, terms_for(record, oid, policy.current()));
 }
 
 void PolicyCheck::load(BlockState& state, std::string_view oid) {

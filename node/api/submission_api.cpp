@@ -106,6 +106,14 @@ json::object requirement_view(const ledger::Requirement& one) {
   return {{"oid", one.oid}, {"usages", usages_view(one.usages)}, {"met", one.met}, {"count", one.count}};
 }
 
+// A buyer can rehearse a dispute's refund at any time. Its own postings would then show each payee's balance and share.
+bool probes_other_accounts(const Caller& caller, const ledger::DryRun& run) {
+  return std::ranges::count(run.of_parties, ledger::SubjectKind::kDispute, ledger::kind_of) != 0 &&
+         std::ranges::any_of(run.of_parties, [&](const ledger::SubjectKey& key) {
+           return ledger::kind_of(key) == ledger::SubjectKind::kAccount && !caller.may_read_subject(key);
+         });
+}
+
 json::object dry_run_view(const Backend& backend, const Caller& caller, const ledger::DryRun& run) {
   json::object record;
   const auto policies = disclosed_policies(caller, run);
@@ -122,7 +130,11 @@ json::object dry_run_view(const Backend& backend, const Caller& caller, const le
   for (const ledger::Requirement& one : policies)
     requirements.emplace_back(requirement_view(one)).as_object()["policy"] = true;
   for (const ledger::Requirement& one : run.requirements) requirements.push_back(requirement_view(one));
+  const bool omits_money = probes_other_accounts(caller, run);
   for (const ledger::AppliedEffect& effect : run.effects) {
+    const ledger::SubjectKind kind = ledger::kind_of(effect.subject);
+    if (omits_money && (kind == ledger::SubjectKind::kAccount || kind == ledger::SubjectKind::kOpenItems))
+      continue;
     // Their number alone would tell whose balance is how large.
     json::object view = effect_view(backend, caller, effect.subject, effect.bytes);
     if (!view.contains("withheld")) effects.push_back(std::move(view));

@@ -119,6 +119,22 @@ TEST(AttestationUpgrade, titles_of_rules_1_can_be_assessed_from_rules_3) {
   EXPECT_EQ(outcome(chain, record), "E_OK");
 }
 
+TEST_F(Attestations, a_holder_without_right_o_cannot_displace_its_assessments) {
+  give("vendor-b", 1'000'000);
+  EXPECT_EQ(assess(quality), "E_POLICY");
+  const proto::Attest compliance = attest_body(kCompliance, title_scope(asset));
+  EXPECT_EQ(assess(compliance), "E_OK");
+  EXPECT_EQ(attest("merchant", compliance, {"vendor-b"}), "E_OK");
+  EXPECT_EQ(assess(compliance), "E_POLICY");
+}
+
+TEST_F(Attestations, an_assessor_cannot_retaliate_for_losing_its_credential) {
+  ASSERT_EQ(assess(quality), "E_OK");
+  ASSERT_EQ(revoke_credential("regulator", "broker"), "E_OK");
+  EXPECT_EQ(revoke("broker", quality), "E_CRED");
+  EXPECT_EQ(revoke("regulator", quality), "E_OK");
+}
+
 TEST_F(Attestations, keys_contain_the_scope) {
   proto::AttestationScope scope = title_scope(product, 2);
   scope.set_standard("GB/T 36344-2018");

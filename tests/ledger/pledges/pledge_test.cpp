@@ -123,6 +123,14 @@ TEST_F(Pledges, meet_an_approval_policy_by_their_secured_amount) {
   EXPECT_EQ(submit(open()), "E_OK");
 }
 
+TEST_F(Pledges, do_not_reveal_their_amount_through_the_purchasers_policy) {
+  const ShortId id = chain.made_by(open());
+  mature(id);
+  chain.must(policy_spec("buyer", {"record_type: 13 min_amount_minor: 100000001 finance_keys: 1"}));
+  EXPECT_EQ(submit(enforce(id)), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(enforce(id), {"buyer.finance"})), "E_OK");
+}
+
 TEST_F(Pledges, lock_only_the_pledged_shares_until_release) {
   const ShortId id = chain.made_by(open());
   EXPECT_EQ(state(id).valuation().value_minor(), 300'000'000);

@@ -3,6 +3,7 @@
 #include "crypto/encoding.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
+#include "tests/ledger/dispute_records.h"
 #include "tests/node/api_server.h"
 
 namespace circula::node {
@@ -43,6 +44,21 @@ TEST_F(DryRuns, of_a_contract_are_for_its_sides) {
   EXPECT_EQ(refused.status, 403);
   const Reply nothing = dry_run({chain.hold_spec("buyer", sale_.listing, 1, 1'000)}, "merchant");
   EXPECT_EQ(nothing.json().at("detail"), refused.json().at("detail")) << "the same when it is not there";
+}
+
+TEST_F(DryRuns, of_a_dispute_reveal_no_payees_balance_to_the_buyer) {
+  chain.upgrade_to(3);
+  (void)chain.settle_whole("provider", "buyer", contract_, 1, 1'000);
+  chain.pay_out("provider", 600);
+  const RecordSpec refund =
+      ledger::testing::spec("buyer", ledger::kRecordDispute,
+                            ledger::testing::dispute_agree_body(contract_, 1, 0), {"provider", "exchange"});
+  const auto shows_postings = [&](const std::string& as) {
+    return boost::json::serialize(dry_run({refund}, as).json()).find("account/") != std::string::npos;
+  };
+  EXPECT_EQ(code({refund}, "buyer"), "E_OK");
+  EXPECT_FALSE(shows_postings("buyer"));
+  EXPECT_TRUE(shows_postings("regulator"));
 }
 
 TEST_F(DryRuns, do_not_tell_a_balance) {
