@@ -9,6 +9,7 @@
 #include "ledger/agreements/asked_royalties.h"
 #include "ledger/agreements/guarantors.h"
 #include "ledger/agreements/income.h"
+#include "ledger/agreements/later_holders.h"
 #include "ledger/agreements/pins.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/joint_signatures.h"
@@ -34,6 +35,8 @@ constexpr std::uint16_t kDueVersionOver = 2601;
 // Four times the nodes of a cascade, for products that only other cascades reach.
 constexpr std::size_t kProductsBelowMax = 256;
 constexpr std::int64_t kAnnouncedDaysMax = 400;
+constexpr int kImposedVersionsMax =
+    16;  // beyond kAgreementVersionsMax, which a former holder may have used up
 
 // What a registration is about, once its references are found.
 struct Candidate {
@@ -143,13 +146,14 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
     return in_body(good.error(), body.terms());
   if (auto good = check_size(next); !good) return in_body(good.error(), body.terms());
   if (auto good = check_terms(next); !good) return in_body(good.error(), body.terms());
-  if (candidate.state.versions_size() >= kAgreementVersionsMax)
+  const bool is_imposed = is_imposed_by_regulator(execution, short_id(body.product()));
+  if (candidate.state.versions_size() >= kAgreementVersionsMax + (is_imposed ? kImposedVersionsMax : 0))
     return error(Code::E_LIMIT, "the agreement has reached the limit of 256 versions", "register.version");
   if (auto good = check_currency_of(execution.codes(), candidate, body.currency()); !good)
     return good.error();
 
   candidate.signers = parties_of(next);
-  if (previous == nullptr) return candidate;
+  if (previous == nullptr || is_imposed) return candidate;
   add_creditors(execution, *previous, candidate);
   return candidate;
 }
@@ -415,6 +419,7 @@ Result<void> register_version(Execution& execution, const proto::AgreementRegist
     return good;
   if (auto held = require_operators(execution, body.product(), grade, kCdo, "register.product"); !held)
     return held;
+  CIRCULA_TRY(require_later_holders(execution, *product, "register.product"));
   if (auto good =
           check_asked_royalties(execution, short_id(body.product()), candidate->terms, "register.terms");
       !good)
@@ -534,12 +539,14 @@ constexpr SubjectFields kAgreementV2Subjects[] = {
     subject_fields<proto::AgreementVersionState>(SubjectKind::kTerms, "terms/", 2),
     subject_fields<proto::GuaranteePeriodState>(SubjectKind::kTerms, "terms/", 3),
 };
+constexpr Action kDraftedDisposals[] = {Action::kDispose};
+constexpr Guard kAgreementV2Guards[] = {{kDraftedDisposals, newer_agreement_guard}};
 
 }  // namespace
 
 const Family kAgreementFamily = {"agreement", kAgreementRecords, kAgreementEffects, kAgreementSubjects,
                                  kAgreementDueRules};
 const Family kAgreementV2Family = {
-    "agreement v2", kAgreementV2Records, kAgreementV2Effects, kAgreementV2Subjects, {}};
+    "agreement v2", kAgreementV2Records, kAgreementV2Effects, kAgreementV2Subjects, {}, kAgreementV2Guards};
 
 }  // namespace circula::ledger

@@ -179,3 +179,5 @@ CIRCULA_FEATURE(kClearing, 3, "Buying and selling at another exchange",
                 "Not possible", "Possible between exchanges that have joined [clearing](clearing.md)")
 CIRCULA_FEATURE(kIdempotentRegistration, 3, "Registering the same asset or product twice",
                 "Not detected", "Rejected if both records have an [idempotency key](assets.md#idempotency-keys)")
+CIRCULA_FEATURE(kProtectedHolders, 3, "[Changing the agreement](agreements.md#protection-of-later-holders) of a title that is frozen or changing hands",
+                "Unrestricted", "Requires the regulator, lender or recipient")

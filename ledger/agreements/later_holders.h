@@ -1,0 +1,20 @@
+// A revenue agreement outlasts the holders that signed it, and its claims cannot be dropped. These checks keep a holder
+// from burdening a title that it is about to lose (docs/reference/records/agreements.md, "Protection of later holders").
+#pragma once
+
+#include "ledger/assets/registered.h"
+#include "ledger/state/guard.h"
+
+namespace circula::ledger {
+
+// Whether the title is frozen, and a regulator that can lift every freeze has signed with an officer and a CDO key.
+[[nodiscard]] bool is_imposed_by_regulator(Execution& execution, const ShortId& title);
+
+// Requires the signatures of regulators, lenders and recipients for a new version.
+[[nodiscard]] Result<void> require_later_holders(Execution& execution, const Registered& title,
+                                                 const std::string& field);
+
+// For Action::kDispose: refuses a record that is older than the newest version's start.
+[[nodiscard]] std::optional<Veto> newer_agreement_guard(Execution& execution, const Target& target);
+
+}  // namespace circula::ledger
