@@ -14,6 +14,7 @@ Result<std::uint64_t> amount_of_deal(Names& names, const std::string& deal, cons
   const auto fields = names.fields(*kind + "/" + deal);
   if (!fields) return fields.error();
   const std::string currency = text_at(*fields, "currency");
+  if (allows_zero && text == "0") return std::uint64_t{0};
   if (text.find_first_of(". ") == std::string::npos) {
     return error(
         Code::E_USAGE,

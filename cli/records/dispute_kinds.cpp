@@ -15,8 +15,9 @@ constexpr Field kDisputedPrice =
 constexpr Field kDisputeEvidence = {
     "--evidence", "FILE",      "Evidence; only its digest is recorded, so send the file to the forum",
     "evidence",   Form::kFile, kNeeded};
-constexpr Field kDisputeEndsLicence = {"--end-licence", "", "Also end the buyer's licence", "end_licence",
-                                       Form::kFlag};
+constexpr Field kDisputeEndsLicence = {
+    "--end-licence", "", "End the buyer's licence; at a price of 0, also bar its derived products",
+    "end_licence", Form::kFlag};
 
 constexpr Field kDisputeOpenFields[] = {
     kDisputedContract,
@@ -57,7 +58,7 @@ constexpr RecordKind kDisputeKinds[] = {
      kDisputeOpenFields, "ct-4h8d2x --ground quality --price 6000.00 --evidence tests.pdf"},
     {"dispute reply", "Submit evidence in a dispute (buyer or seller)", 25, "reply", kOfficerFirst,
      kDisputeReplyFields, "dp-6r1w9k --evidence logs.zip"},
-    {"dispute withdraw", "Withdraw your dispute (after a reply, with the other side)", 25, "withdraw",
+    {"dispute withdraw", "Withdraw your dispute (the other side may have to sign)", 25, "withdraw",
      kOfficerFirst, kDisputeWithdrawFields, "dp-6r1w9k"},
     {"dispute agree", "Agree on a milestone's price (both sides and the exchange)", 25, "agree",
      kOfficerFirst, kDisputeAgreeFields, "ct-4h8d2x --price 8000.00"},

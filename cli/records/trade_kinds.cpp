@@ -5,6 +5,7 @@
 #include "cli/records/deal_amount.h"
 #include "cli/records/metering_options.h"
 #include "cli/records/record_kind.h"
+#include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -21,11 +22,16 @@ Error no_milestone(const std::string& text) {
 }
 
 // A whole number counts minor units; a point or a currency makes it an amount as people write it.
-Result<std::uint64_t> milestone_amount(Names& names, const std::string& deal, const std::string& text) {
+Result<std::uint64_t> milestone_amount(Making& making, const std::string& deal, const std::string& text) {
   const std::string typed = text.substr(0, text.find('@'));
-  if (typed.find_first_of(". ") != std::string::npos) return amount_of_deal(names, deal, typed);
+  if (typed.find_first_of(". ") != std::string::npos) return amount_of_deal(making.names, deal, typed, true);
   const auto minor = crypto::u64_from_decimal(typed);
   if (!minor) return no_milestone(text);
+  if (*minor != 0)
+    making.shell.terminal().complain(
+        tr("{} --milestone {} is in minor units, such as fen. For major units, add the decimal places or the "
+           "currency.\n",
+           making.shell.terminal().attention(), text));
   return *minor;
 }
 
@@ -41,7 +47,7 @@ Result<void> put_schedule(Making& making, const std::string& deal) {
     const auto at = text.find('@');
     const std::string due = at == std::string::npos ? std::string{} : text.substr(at + 1);
     if (!ledger::parse_time(due)) return no_milestone(text);
-    CIRCULA_TRY(const auto amount, milestone_amount(making.names, deal, text));
+    CIRCULA_TRY(const auto amount, milestone_amount(making, deal, text));
     if (__builtin_add_overflow(total, amount, &total)) return no_milestone(text);
     milestones.push_back(boost::json::object{
         {"n", milestones.size() + 1}, {"amount_minor", amount}, {"trigger", "delivery"}, {"due", due}});

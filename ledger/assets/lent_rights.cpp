@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <optional>
 
+#include "crypto/hash.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/members/chain_family.h"
 
 namespace circula::ledger {
 namespace {
@@ -78,6 +80,11 @@ bool operators_can_derive(Execution& execution, const ShortId& product, const pr
       ppm += holder.ppm();
   }
   return ppm >= kHolderQuorumPpm;
+}
+
+// The buyer's products already publish this fact, so the key reveals no purchase.
+SubjectKey purchase_use_mark(const ShortId& input, const std::string& buyer) {
+  return unique_key("derived", crypto::sha256(std::string(input.text()) + buyer));
 }
 
 }  // namespace
@@ -159,6 +166,32 @@ Result<proto::LicensedInput> licensed_input(Execution& execution, const Register
   licensed.set_input(std::string(input.id().text()));
   licensed.set_royalty_ppm(*royalty_ppm);
   return licensed;
+}
+
+Result<proto::LicensedInput> use_purchased_input(Execution& execution, const Registered& input,
+                                                 const std::string& maker, const std::string& field) {
+  proto::TitleState title = title_of(execution, input);
+  advance_licences(execution, title);
+  if (is_barred(title, maker))
+    return error(
+        Code::E_LICENCE_INACTIVE,
+        fmt::format("a licence of {} was revoked, so only the title's holders can license it to derive again",
+                    maker),
+        field);
+  const SubjectKey mark = purchase_use_mark(input.id(), maker);
+  if (!execution.exists(mark)) take_unique(execution, mark, input.key());
+  proto::LicensedInput licensed;
+  licensed.set_input(std::string(input.id().text()));
+  return licensed;
+}
+
+void bar_buyer(Execution& execution, const ShortId& product, const std::string& buyer) {
+  if (!execution.exists(purchase_use_mark(product, buyer))) return;
+  proto::TitleState title = title_of(execution, *read_registered(execution, product));
+  advance_licences(execution, title);
+  if (is_barred(title, buyer) || title.lent_size() + title.barred_size() >= kBarredMax) return;
+  if (!pass_on_use(execution, title, buyer, {}, /*can_start_later=*/false)) set_barred(title, buyer, true);
+  write_title(execution, product, kEffectTitleLent, title);
 }
 
 void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inputs,

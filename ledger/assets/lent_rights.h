@@ -28,6 +28,12 @@ inline constexpr int kLicensedMax = 64;  // licensed inputs of a product, over a
 // By which the maker may use an input, the cheapest first: E_INPUT_BASIS.
 [[nodiscard]] Result<proto::LicensedInput> licensed_input(Execution& execution, const Registered& input,
                                                           const std::string& maker, const std::string& field);
+// Records that the maker derives from the input under a purchased licence: E_LICENCE_INACTIVE if it is barred.
+[[nodiscard]] Result<proto::LicensedInput> use_purchased_input(Execution& execution, const Registered& input,
+                                                               const std::string& maker,
+                                                               const std::string& field);
+// Bars a buyer that has done so, like a licensee after a revocation. Other buyers stay private.
+void bar_buyer(Execution& execution, const ShortId& product, const std::string& buyer);
 // Notes with the titles of the inputs that the maker has made something by its licences.
 void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inputs,
               const std::string& maker);

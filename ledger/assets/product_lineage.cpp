@@ -65,8 +65,11 @@ Result<void> check_licence(Execution& execution, const Registered& input, std::u
   }
   const bool can_be_purchased = input.product() != nullptr && input.is_in_force(execution.time_s());
   if (!can_be_purchased || !execution.rules().has(Feature::kPurchasedLicences)) return licensed.error();
-  return execution.permit(Action::kUsePurchase, Target::at_version(input.id(), version).by(maker),
-                          field + ".basis");
+  CIRCULA_TRY(execution.permit(Action::kUsePurchase, Target::at_version(input.id(), version).by(maker),
+                               field + ".basis"));
+  CIRCULA_TRY(auto purchased, use_purchased_input(execution, input, maker, field + ".basis"));
+  lineage.licensed.push_back(std::move(purchased));
+  return {};
 }
 
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,

@@ -52,9 +52,10 @@ class BillAudit final : public AuditRule {
  private:
   struct Billing {
     std::optional<std::uint64_t> seller_units, buyer_units;  // final counts
+    std::optional<std::uint64_t> running_units;              // the seller's
     std::optional<std::int64_t> billed_minor;
 
-    void remember(AuditMemory& memory) { memory(seller_units, buyer_units, billed_minor); }
+    void remember(AuditMemory& memory) { memory(seller_units, buyer_units, running_units, billed_minor); }
   };
 
   static std::string milestone_in(const SubjectKey& key) { return key.substr(key.find('/') + 1); }
@@ -85,13 +86,16 @@ class BillAudit final : public AuditRule {
     const proto::Record& record = entry.record->fields;
     if (record.type() != kRecordUsage || !body.ParseFromString(record.body())) return false;
     const proto::UsageCount& count = body.count();
-    if (!count.final()) return !bill;
-
     const std::string id = id_in_field(count.contract());
     const auto contract = stored<proto::ContractState>(entry, contract_key(id));
     const std::string side = record.on_behalf().empty()
                                  ? stored<proto::KeyState>(entry, key_key(id_in_field(record.author()))).oid()
                                  : record.on_behalf();
+    if (!count.final()) {
+      if (side == contract.seller()) billing.running_units = count.units();
+      return !bill;
+    }
+    if (side == contract.buyer() && !billing.seller_units) billing.seller_units = billing.running_units;
     auto& own = side == contract.seller() ? billing.seller_units : billing.buyer_units;
     if (own || (side != contract.seller() && (side != contract.buyer() || !billing.seller_units)))
       return false;

@@ -14,6 +14,7 @@
 #include "ledger/members/terms.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/hold.h"
+#include "ledger/trade/licence.h"
 
 namespace circula::ledger {
 namespace {
@@ -69,12 +70,28 @@ Result<DisputeWindow> window_after_withdrawal(Execution& execution, const proto:
                "open.asset");
 }
 
+// A first instalment activates the whole licence. Either side can cause a later one to stay unpaid, so the forum decides
+// whether the licence ends.
+bool can_contest_unpaid_licence(Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  const auto is_unpaid = [&](const proto::MilestoneState& one) {
+    return one.status() == proto::CONTRACT_STATUS_TERMINATED ||
+           (is_untouched(one) && execution.time_s() >= one.due_s());
+  };
+  return contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_SETTLED &&
+         std::ranges::any_of(contract.state.milestones(), is_unpaid) &&
+         check_not_over(execution, contract.id, {}) &&
+         !is_exhausted(execution, contract.id, n, proto::DISPUTE_ENTITLEMENT_UNPAID);
+}
+
 Result<DisputeWindow> dispute_window(Execution& execution, const LiveContract& contract,
                                      const proto::DisputeOpen& body) {
   const bool by_buyer = execution.author_oid() == contract.state.buyer();
-  if (body.reg_order().empty() && body.asset().empty())
+  if (body.reg_order().empty() && body.asset().empty()) {
+    if (!by_buyer && can_contest_unpaid_licence(execution, contract, body.milestone()))
+      return DisputeWindow{proto::DISPUTE_ENTITLEMENT_UNPAID};
     return DisputeWindow{by_buyer ? proto::DISPUTE_ENTITLEMENT_BUYER : proto::DISPUTE_ENTITLEMENT_SELLER,
                          contract.state.milestones(static_cast<int>(body.milestone()) - 1).accepted_at_s()};
+  }
   if (!by_buyer)
     return error(Code::E_ROLE, "only the buyer can cite a recall or a withdrawal of consent", "author");
   if (!body.reg_order().empty() && !body.asset().empty())
@@ -114,7 +131,7 @@ void file_dispute(Execution& execution, const LiveContract& contract, const prot
   proto::DisputeState& state = dispute.state;
   state.set_status(proto::DISPUTE_STATUS_OPEN);
   state.set_forum(contract.state.forum());
-  state.set_claimant(entitlement == proto::DISPUTE_ENTITLEMENT_SELLER ? state.seller() : state.buyer());
+  state.set_claimant(execution.author_oid());
   state.set_ground(body.ground());
   state.set_claimed_price_minor(body.price_minor());
   state.set_reg_order(body.reg_order());
@@ -167,6 +184,15 @@ Result<void> reply_in_dispute(Execution& execution, const proto::DisputeReply& b
   return {};
 }
 
+// An open dispute prevents the respondent's own. Its claimant must not wait until it is too late for that, and withdraw.
+bool protects_respondent(Execution& execution, const proto::DisputeState& dispute) {
+  LiveContract contract = live_contract(execution, dispute.contract(), {}).value();
+  const auto milestone = find_milestone(contract, dispute.milestone(), {});
+  if (!milestone) return false;
+  return dispute.claimant() == dispute.buyer() ? (*milestone)->status() == proto::CONTRACT_STATUS_DELIVERING
+                                               : (*milestone)->accepted_at_s() != 0;
+}
+
 Result<void> withdraw_dispute(Execution& execution, const proto::DisputeWithdraw& body) {
   const std::string field = "withdraw.dispute";
   CIRCULA_TRY(auto dispute, find_dispute(execution, body.dispute(), field));
@@ -174,7 +200,7 @@ Result<void> withdraw_dispute(Execution& execution, const proto::DisputeWithdraw
     return error(Code::E_ROLE, "only the side that opened the dispute can withdraw it", "author");
   CIRCULA_TRY(execution.require(dispute.state.claimant(), kExecutive, field));
   CIRCULA_TRY(check_dispute_open(dispute.state, field));
-  if (dispute.replied_at_s() != 0) {
+  if (dispute.replied_at_s() != 0 || protects_respondent(execution, dispute.state)) {
     CIRCULA_TRY(execution.require(dispute.respondent(), kExecutive, field));
   }
   end_dispute(execution, dispute, proto::DISPUTE_STATUS_WITHDRAWN);
@@ -232,7 +258,8 @@ bool is_open_dispute(const proto::DisputeState& state) {
 
 void add_regulator_ruling(Execution& execution, const proto::DisputeState& state, TaskList& list) {
   if (!has_forum_failed(execution, state)) return;
-  Task task{.action = "rule_instead", .role = "regulator", .optional = true};
+  Task task{
+      .action = "rule_instead", .role = "regulator", .optional = execution.time_s() < state.stay_until_s()};
   if (!list.candidate.empty() && is_dispute_regulator(execution, list.candidate, state))
     task.actors = {list.candidate};
   list.add(std::move(task));
@@ -285,7 +312,9 @@ constexpr SubjectFields kDisputeSubjects[] = {
     subject_fields<proto::WaiverState>(SubjectKind::kWaiver, "waiver/"),
 };
 constexpr Action kStayedActions[] = {Action::kPayOrRepay};
-constexpr Guard kDisputeGuards[] = {{kStayedActions, dispute_stay_guard}};
+constexpr Action kContestableActions[] = {Action::kReclaimHold};
+constexpr Guard kDisputeGuards[] = {{kStayedActions, dispute_stay_guard},
+                                    {kContestableActions, contestable_hold_guard}};
 
 }  // namespace
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/title.h"
+#include "ledger/members/terms.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -88,11 +90,11 @@ void write_dispute(Execution& execution, const DisputeCase& dispute,
   execution.change(disputed_key(contract), kEffectDisputesListed, docket, docket);
 }
 
-void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status) {
+void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status, bool is_final) {
   dispute.state.set_status(status);
   dispute.state.set_ended_at_s(execution.time_s());
   dispute.state.set_ended_by(execution.author_oid());
-  if (status != proto::DISPUTE_STATUS_RULED) return write_dispute(execution, dispute);
+  if (!is_final) return write_dispute(execution, dispute);
   // Otherwise the losing side could stay the ruling with a dispute of its own.
   write_dispute(execution, dispute, {proto::DISPUTE_ENTITLEMENT_BUYER, proto::DISPUTE_ENTITLEMENT_SELLER});
 }
@@ -105,6 +107,27 @@ std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& targe
       fmt::format("dispute {} stays milestone {} through {}, unless {} rules or the parties agree on a price",
                   object_text(ObjectKind::kDispute, dispute->id), target.milestone,
                   day_key(dispute->state.stay_until_s() - 1), dispute->state.forum()))};
+}
+
+std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target) {
+  if (const auto dispute = pending_dispute(execution, *target.contract, target.milestone))
+    return Veto{
+        error(Code::E_DISPUTED, fmt::format("delivery has started, so the hold remains until dispute {} "
+                                            "ends; ask the forum or a regulator of the exchange to rule",
+                                            object_text(ObjectKind::kDispute, dispute->id)))};
+  const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
+  const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(target.milestone) - 1);
+  if (!milestone.rejected()) return std::nullopt;
+  // The time of a rejection is not stored, so the period starts at the latest possible one.
+  const Seconds until_s =
+      working_days_later(execution, milestone.delivered_at_s() + contract->acceptance_days() * kSecondsPerDay,
+                         chain_terms(execution).dispute_reply_working_days());
+  if (execution.time_s() >= until_s) return std::nullopt;
+  return Veto{error(
+      Code::E_TOO_SOON,
+      fmt::format(
+          "the seller can still dispute the rejection; terminate from {}, or with the seller's signature",
+          day_key(until_s)))};
 }
 
 }  // namespace circula::ledger

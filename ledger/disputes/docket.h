@@ -35,8 +35,13 @@ struct DisputeCase {
 // Writes the case, and its row in disputed/<contract> if that changes.
 void write_dispute(Execution& execution, const DisputeCase& dispute,
                    std::initializer_list<proto::DisputeEntitlement> exhausts = {});
-void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status);
+// A final end exhausts the ordinary entitlements of both sides.
+void end_dispute(Execution& execution, DisputeCase& dispute, proto::DisputeStatus status,
+                 bool is_final = false);
 
 [[nodiscard]] std::optional<Veto> dispute_stay_guard(Execution& execution, const Target& target);
+
+// A ruling cannot award money that has returned to the buyer, so the hold waits for the seller's dispute and its outcome.
+[[nodiscard]] std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& target);
 
 }  // namespace circula::ledger

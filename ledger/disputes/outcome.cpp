@@ -4,6 +4,7 @@
 
 #include "crypto/try.h"
 #include "ledger/agreements/event_refund.h"
+#include "ledger/assets/lent_rights.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -11,6 +12,7 @@
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/purchased_licence.h"
+#include "ledger/trade/side_checks.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
 
@@ -48,22 +50,41 @@ Result<void> refund_outcome(Execution& execution, const LiveContract& contract,
   return execute_refund(execution, body, {Postings::Fund::kKeeps, is_ruling ? kRulingClaimsMax : kClaimsMax});
 }
 
+Result<void> check_held_price(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                              std::int64_t price_minor, bool is_ruling, const std::string& field) {
+  const proto::MilestoneState& milestone = contract.state.milestones(static_cast<int>(n) - 1);
+  // Only a delivery runs the gates and activates the licence.
+  if (price_minor > 0 && milestone.status() == proto::CONTRACT_STATUS_FUNDED)
+    return error(Code::E_NOT_DELIVERED, "the price must be 0 until the seller starts the delivery", field);
+  if (is_ruling || milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};
+  const auto bill = bill_of(execution, contract.id, n);
+  if (price_minor >= (bill ? bill->amount_minor() : milestone.amount_minor())) return {};
+  return require_consent_to_reduce(execution, contract, field);
+}
+
 // `body` is a DisputeAgree or a DisputeRule.
 Result<void> execute_outcome(Execution& execution, LiveContract& contract, DisputeCase& dispute,
                              const auto& body, proto::DisputeStatus status) {
   proto::DisputeState& state = dispute.state;
   const bool is_ruling = status == proto::DISPUTE_STATUS_RULED;
   const std::int64_t most_minor = disputable_minor(execution, contract, state.milestone());
-  CIRCULA_TRY(check_disputed_price(body.price_minor(), most_minor, state.currency(),
-                                   is_ruling ? "rule.price_minor" : "agree.price_minor"));
+  const std::string field = is_ruling ? "rule.price_minor" : "agree.price_minor";
+  CIRCULA_TRY(check_disputed_price(body.price_minor(), most_minor, state.currency(), field));
   const auto hold = live_hold(execution, contract.id, state.milestone());
+  if (hold) {
+    CIRCULA_TRY(
+        check_held_price(execution, contract, state.milestone(), body.price_minor(), is_ruling, field));
+  }
   state.set_price_minor(body.price_minor());
   state.set_refunded_minor(hold ? 0 : most_minor - body.price_minor());
   state.set_licence_ended(body.end_licence() && check_not_over(execution, contract.id, {}));
   if (body.has_document()) *state.mutable_document() = body.document();
-  end_dispute(execution, dispute, status);
+  // A released milestone can be funded and delivered after the ruling.
+  end_dispute(execution, dispute, status, is_ruling && most_minor > 0);
 
   if (state.licence_ended()) end_purchased_licence(execution, contract.id);
+  if (body.end_licence() && body.price_minor() == 0)
+    bar_buyer(execution, short_id(state.product()), state.buyer());
   if (hold) return bill_outcome(execution, contract, dispute);
   return state.refunded_minor() == 0 ? Result<void>() : refund_outcome(execution, contract, state, is_ruling);
 }

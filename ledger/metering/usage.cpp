@@ -13,10 +13,12 @@
 #include "ledger/members/identity.h"
 #include "ledger/trade/acceptance.h"
 #include "ledger/trade/bill.h"
+#include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/delivery.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/side_checks.h"
 
 namespace circula::ledger {
 namespace {
@@ -103,7 +105,7 @@ Result<void> bill_reading(Execution& execution, MeteredMonth& month, const proto
   proto::BilledUsage& metered = *bill.mutable_metered();
   metered.set_month(month.counts.month());
   metered.set_units(reading.units());
-  *metered.mutable_log() = reading.log();
+  if (reading.has_log()) *metered.mutable_log() = reading.log();
   metered.set_listing(month.counts.listing());
   metered.set_price_version(month.counts.price_version());
   return write_bill(execution, month.contract, month.n, std::move(bill), month.open_items);
@@ -121,6 +123,7 @@ Result<void> start_month(Execution& execution, MeteredMonth& month) {
         Code::E_NOT_FUNDED,
         fmt::format("the month {} has no hold; the buyer must place one first", month.counts.month()),
         "count.milestone");
+  CIRCULA_TRY(check_buyer_can_receive(execution, month.contract, "count.contract"));
   if (!hold->pinned()) pin_hold(execution, month.contract.id, month.n, *hold);
   activate_licence(execution, month.contract.id);
   month.milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
@@ -175,8 +178,13 @@ Result<void> count_as_buyer(Execution& execution, MeteredMonth& month, const pro
   *month.counts.mutable_buyer_count() = reading;
   if (!reading.final()) return {};
   const proto::MeterReading& sellers = month.counts.seller_count();
-  if (!sellers.final())
-    return error(Code::E_NOT_DELIVERED, "the seller must submit its final count first", "count.final");
+  if (!sellers.final()) {
+    if (!is_final_count_overdue(execution, month.milestone, month.contract))
+      return error(Code::E_NOT_DELIVERED, "the seller must submit its final count first", "count.final");
+    month.milestone.set_delivered_at_s(execution.time_s());
+    month.milestone.set_cure_until_s(0);
+    month.counts.set_remaining_units(0);
+  }
 
   accept_milestone(month.contract, month.milestone, execution.time_s(), false);
   const Wide shortfall = static_cast<Wide>(sellers.units()) - reading.units();
@@ -184,8 +192,12 @@ Result<void> count_as_buyer(Execution& execution, MeteredMonth& month, const pro
       shortfall * kWholePpm <= static_cast<Wide>(sellers.units()) * month.tariff.tolerance_ppm();
   if (shortfall > 0 && is_tolerated) {
     CIRCULA_TRY(bill_reading(execution, month, reading, proto::BILL_BASIS_BUYER_COUNT));
-  } else if (reading.cost_minor() < sellers.cost_minor()) {
-    open_count_dispute(execution, month.contract, month.n, reading.cost_minor(), reading.log());
+  } else {
+    if (!sellers.final()) {
+      CIRCULA_TRY(bill_reading(execution, month, sellers, proto::BILL_BASIS_SELLER_COUNT));
+    }
+    if (reading.cost_minor() < sellers.cost_minor())
+      open_count_dispute(execution, month.contract, month.n, reading.cost_minor(), reading.log());
   }
   proto::MilestoneAccepted effect;
   effect.set_n(month.n);
@@ -217,6 +229,17 @@ Result<void> apply_usage(Execution& execution, const proto::Usage& record) {
 // Silence accepts the seller's count, so a suspended buyer can count. The rule refuses a suspended seller.
 bool may_count_while_suspended(const proto::Usage& body) { return body.has_count(); }
 
+std::optional<Veto> counted_calls_guard(Execution& execution, const Target& target) {
+  const auto counts = execution.read<proto::UsageState>(usage_key(*target.contract, target.milestone));
+  if (!counts || counts->seller_count().cost_minor() == 0) return std::nullopt;
+  return Veto{
+      error(Code::E_DELIVERED,
+            fmt::format("the seller has counted calls in {}; submit your final count to close the month",
+                        counts->month()))};
+}
+
+constexpr Action kCountedActions[] = {Action::kReclaimHold};
+constexpr Guard kUsageGuards[] = {{kCountedActions, counted_calls_guard}};
 constexpr RecordType kUsageRecords[] = {
     record_type<proto::Usage, apply_usage, may_count_while_suspended>(kRecordUsage, 1, "USAGE")};
 constexpr EffectType kUsageEffects[] = {
@@ -227,6 +250,6 @@ constexpr SubjectFields kUsageSubjects[] = {subject_fields<proto::UsageState>(Su
 
 }  // namespace
 
-const Family kUsageFamily = {"usage", kUsageRecords, kUsageEffects, kUsageSubjects, {}};
+const Family kUsageFamily = {"usage", kUsageRecords, kUsageEffects, kUsageSubjects, {}, kUsageGuards};
 
 }  // namespace circula::ledger

@@ -36,6 +36,7 @@ enum class Action : std::uint8_t {
   kSettle,       // settle a milestone
   kSpendHold,    // pay an account's hold to others
   kPayOrRepay,   // end a milestone's hold in any way, or refund its settlement
+  kReclaimHold,  // terminate a started, paid milestone without its seller
   kAcquireUse,   // become a holder of right U
   kUsePurchase,  // use as a product's input under a purchased licence
   kProvide,      // give a recipient the data: by a sale, a standalone licence or a share of a right

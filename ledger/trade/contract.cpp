@@ -15,6 +15,7 @@
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/reported_version.h"
+#include "ledger/trade/side_checks.h"
 #include "ledger/values/currency.h"
 
 namespace circula::ledger {
@@ -110,6 +111,43 @@ Result<void> report(Execution& execution, const proto::ContractReport& body) {
   return pin_reported_version(execution, body);
 }
 
+void close_reported_deal(Execution& execution, proto::ContractState& state) {
+  const bool has_income = std::ranges::count(state.milestones(), proto::CONTRACT_STATUS_SETTLED,
+                                             &proto::MilestoneState::status) != 0;
+  state.set_status(has_income ? proto::CONTRACT_STATUS_SETTLED : proto::CONTRACT_STATUS_TERMINATED);
+  for (const std::string& agreement : state.agreements())
+    adjust_open_contracts(execution, short_id(agreement), -1);
+  adjust_open_items(execution, {{state.seller(), -1}, {state.buyer(), -1}});
+}
+
+Result<void> terminate_reported_deal(Execution& execution, const ShortId& id, proto::ContractState state) {
+  const std::string field = "terminate.contract";
+  if (is_by_sellers_regulator(execution, state)) {
+    CIRCULA_TRY(execution.require(execution.author_oid(), kExecutive, field));
+  } else {
+    CIRCULA_TRY(execution.require(state.seller(), kExecutive, field));
+    CIRCULA_TRY(execution.require(state.buyer(), kExecutive, field));
+  }
+  CIRCULA_TRY(execution.permit(Action::kTerminate, reported_target(execution, id, state), field));
+  proto::ContractTerminated effect;
+  for (int item = 0; item < state.milestones_size(); ++item) {
+    if (has_ended(state.milestones(item))) continue;
+    state.mutable_milestones(item)->set_status(proto::CONTRACT_STATUS_TERMINATED);
+    effect.add_milestones(static_cast<std::uint32_t>(item + 1));
+  }
+  if (effect.milestones().empty()) return error(Code::E_STATE, "the contract has ended", field);
+  close_reported_deal(execution, state);
+  execution.change(contract_key(id), kEffectContractTerminated, effect, state);
+  return {};
+}
+
+Result<void> terminate_any_deal(Execution& execution, const proto::ContractTerminate& body) {
+  CIRCULA_TRY(auto state, execution.find_object<proto::ContractState>(body.contract(), "terminate.contract"));
+  if (!state.exchange().empty() || !execution.rules().has(Feature::kAbandonedDeals))
+    return terminate_contract(execution, body);
+  return terminate_reported_deal(execution, short_id(body.contract()), std::move(state));
+}
+
 Result<void> apply_contract(Execution& execution, const proto::Contract& body) {
   switch (body.op_case()) {
     case proto::Contract::kSign:
@@ -117,7 +155,7 @@ Result<void> apply_contract(Execution& execution, const proto::Contract& body) {
     case proto::Contract::kAmend:
       return amend_contract(execution, body.amend());
     case proto::Contract::kTerminate:
-      return terminate_contract(execution, body.terminate());
+      return terminate_any_deal(execution, body.terminate());
     case proto::Contract::kReport:
       return report(execution, body.report());
     case proto::Contract::OP_NOT_SET:
@@ -152,15 +190,7 @@ void settle_milestone(Execution& execution, const ShortId& contract, proto::Cont
   milestone.set_settled_minor(settled.settled_minor());
   milestone.set_accepted_at_s(settled.accepted_at_s());
   milestone.set_event(settled.event());
-  const bool all = std::ranges::all_of(state.milestones(), [](const proto::MilestoneState& each) {
-    return each.status() == proto::CONTRACT_STATUS_SETTLED;
-  });
-  if (all) {
-    state.set_status(proto::CONTRACT_STATUS_SETTLED);
-    for (const std::string& agreement : state.agreements())
-      adjust_open_contracts(execution, short_id(agreement), -1);
-    adjust_open_items(execution, {{state.seller(), -1}, {state.buyer(), -1}});
-  }
+  if (std::ranges::all_of(state.milestones(), has_ended)) close_reported_deal(execution, state);
   execution.change(contract_key(contract), kEffectMilestoneSettled, settled, state);
 }
 

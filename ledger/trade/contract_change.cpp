@@ -17,6 +17,7 @@
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/side_checks.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -112,16 +113,9 @@ std::vector<StandingOrder> recalls_of(Execution& execution, const LiveContract& 
 
 // A recall blocks settlement. Its regulator can therefore end an accepted milestone together with one side.
 bool recalling_regulator_signed(Execution& execution, const LiveContract& contract) {
-  for (const StandingOrder& recall : recalls_of(execution, contract)) {
-    for (const Signer& signer : execution.signers()) {
-      if (signer.oid == contract.state.buyer() || !execution.has_signed(signer.oid, kExecutive) ||
-          !can_lift_freeze(execution, signer.oid, recall.regulator))
-        continue;
-      execution.note_signed(signer.oid, kExecutive);
-      return true;
-    }
-  }
-  return false;
+  return std::ranges::any_of(recalls_of(execution, contract), [&](const StandingOrder& recall) {
+    return freeze_authority_signed(execution, contract, recall.regulator);
+  });
 }
 
 Result<void> check_termination(Execution& execution, const LiveContract& contract) {
@@ -134,6 +128,10 @@ Result<void> check_termination(Execution& execution, const LiveContract& contrac
     return {};
   }
   const std::string& author = execution.author_oid();
+  if (is_by_sellers_regulator(execution, state)) {
+    CIRCULA_TRY(execution.require(author, kExecutive, "terminate.contract"));
+    return execution.require(exchange_of(execution, state), kExecutive, "terminate.contract");
+  }
   if (author != state.seller() && author != state.buyer())
     return error(Code::E_ROLE, "only the buyer or the seller can terminate the contract",
                  "terminate.contract");
@@ -161,8 +159,15 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone, const
   if (milestone.status() == proto::CONTRACT_STATUS_ACCEPTED)
     return all_three_signed(execution, contract.state) || recalling_regulator_signed(execution, contract);
   if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING) return false;
-  return both_signed(execution, contract.state) ||
+  return both_signed(execution, contract.state) || is_by_sellers_regulator(execution, contract.state) ||
          was_failed(execution, milestone, contract, execution.author_oid(), execution.time_s());
+}
+
+Result<void> permit_ending(Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  CIRCULA_TRY(
+      execution.permit(Action::kPayOrRepay, Target::of_milestone(contract.id, n), "terminate.contract"));
+  if (execution.author_oid() != contract.state.buyer() || both_signed(execution, contract.state)) return {};
+  return permit_reclaim(execution, contract, n, "terminate.contract");
 }
 
 bool is_overdue_for(const proto::MilestoneState& milestone, const proto::ContractState& contract,
@@ -194,6 +199,26 @@ bool was_failed(Execution& execution, const proto::MilestoneState& milestone, co
     return true;
   // Recalled data cannot be delivered, so neither side has to wait for the due date.
   return milestone.status() < proto::CONTRACT_STATUS_DELIVERED && !recalls_of(execution, contract).empty();
+}
+
+Result<void> permit_reclaim(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                            const std::string& field) {
+  const bool is_started =
+      contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_DELIVERING;
+  if (!is_started || contract.is_free() || !recalls_of(execution, contract).empty()) return {};
+  if (execution.rules().has(Feature::kDisputes) &&
+      execution.read<proto::OrgState>(org_key(contract.state.seller()))->suspended_by() ==
+          contract.state.buyer())
+    return error(Code::E_ORG_SUSPENDED,
+                 "the buyer has suspended the seller, so it cannot terminate alone; open a dispute instead",
+                 field);
+  return execution.permit(Action::kReclaimHold, Target::of_milestone(contract.id, n), field);
+}
+
+bool is_final_count_overdue(Execution& execution, const proto::MilestoneState& milestone,
+                            const LiveContract& contract) {
+  return is_metered(milestone) && milestone.status() == proto::CONTRACT_STATUS_DELIVERING &&
+         execution.time_s() >= std::max(milestone.cure_until_s(), freeze_cure_end(execution, contract));
 }
 
 Result<void> amend_contract(Execution& execution, const proto::ContractAmend& body) {
@@ -246,16 +271,16 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
   Postings postings(execution, contract->venue(), proto::MONEY_CAUSE_HOLD_VOIDED, contract->id);
   proto::ContractTerminated effect;
   Result<void> restricted;
+  bool ends_accepted = false;
   for (int item = 0; item < contract->state.milestones_size(); ++item) {
     proto::MilestoneState& milestone = *contract->state.mutable_milestones(item);
     if (!can_end(execution, milestone, *contract)) continue;
     const auto n = static_cast<std::uint32_t>(item + 1);
-    if (auto permitted = execution.permit(Action::kPayOrRepay, Target::of_milestone(contract->id, n),
-                                          "terminate.contract");
-        !permitted) {
+    if (auto permitted = permit_ending(execution, *contract, n); !permitted) {
       restricted = std::move(permitted);
       continue;
     }
+    ends_accepted = ends_accepted || milestone.status() == proto::CONTRACT_STATUS_ACCEPTED;
     const auto hold = execution.read<proto::HoldState>(hold_key(contract->id, n));
     if (hold && hold->status() == proto::HOLD_STATUS_LIVE)
       end_hold(execution, contract->id, n, *hold, proto::HOLD_STATUS_VOIDED, 0, postings);
@@ -267,6 +292,9 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
     if (both_signed(execution, contract->state) && any_accepted(contract->state))
       return execution.require(exchange_of(execution, contract->state), kExecutive, "terminate.contract");
     return error(Code::E_STATE, "no milestone remains that can be terminated", "terminate.contract");
+  }
+  if (ends_accepted) {
+    CIRCULA_TRY(require_consent_to_reduce(execution, *contract, "terminate.contract"));
   }
   OpenItems open_items;
   write_contract(execution, *contract, kEffectContractTerminated, effect, open_items);

@@ -29,4 +29,11 @@ inline constexpr std::uint16_t kEffectContractTerminated = 1705;
 [[nodiscard]] bool was_failed(Execution& execution, const proto::MilestoneState& milestone,
                               const LiveContract& contract, const std::string& oid, std::int64_t time_s);
 
+// Whether the buyer, given such a default, can recover the hold although the seller may have earned it.
+[[nodiscard]] Result<void> permit_reclaim(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                                          const std::string& field);
+// Whether the seller has missed the deadline for the final count of a started month.
+[[nodiscard]] bool is_final_count_overdue(Execution& execution, const proto::MilestoneState& milestone,
+                                          const LiveContract& contract);
+
 }  // namespace circula::ledger

@@ -8,6 +8,7 @@
 #include "ledger/trade/monthly.h"
 #include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement_exchange.h"
+#include "ledger/trade/side_checks.h"
 
 namespace circula::ledger {
 namespace {
@@ -30,7 +31,7 @@ void add_counting_task(const Execution& execution, const proto::MilestoneState& 
   list.add(std::move(task));
 }
 
-void add_performance_tasks(Execution& execution, const LiveContract& contract,
+void add_performance_tasks(Execution& execution, const LiveContract& contract, std::uint32_t n,
                            const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
   const std::int64_t due_s =
@@ -45,18 +46,24 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract,
                                                                                      : "buyer_may_terminate",
       .permitted =
           permit_under_licence(execution, needs_hold ? Action::kPlaceHold : Action::kDeliver, contract.id)};
-  if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING)
+  if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING) {
     task.action = milestone.rejected() ? "deliver_again" : "finish";
+  } else if (!needs_hold && task.permitted) {
+    task.permitted = check_buyer_can_receive(execution, contract, {});
+  }
   if (milestone.suspended()) task.action = "resume";
   if (is_metered(milestone) && !needs_hold) {
     add_counting_task(execution, milestone, std::move(task), list);
   } else if (!milestone.rejected() || execution.time_s() < due_s) {
     list.add(std::move(task));
   }
+  if (is_final_count_overdue(execution, milestone, contract))
+    list.add({.action = "confirm_count", .actors = {state.buyer()}, .optional = true});
 
   std::vector<std::string> sides{state.seller(), state.buyer()};
   std::erase_if(sides, [&](const auto& side) {
-    return !was_failed(execution, milestone, contract, side, execution.time_s());
+    return !was_failed(execution, milestone, contract, side, execution.time_s()) ||
+           (side == state.buyer() && !permit_reclaim(execution, contract, n, {}));
   });
   if (sides.empty()) return;
   list.add({.action = "end",
@@ -65,7 +72,7 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract,
             .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {})});
 }
 
-void add_milestone_tasks(Execution& execution, const LiveContract& contract,
+void add_milestone_tasks(Execution& execution, const LiveContract& contract, std::uint32_t n,
                          const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
   if (state.exchange().empty()) {
@@ -95,7 +102,7 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract,
       list.add(
           {.action = "settle_instead", .actors = {state.seller()}, .optional = true, .permitted = permitted});
   } else {
-    add_performance_tasks(execution, contract, milestone, list);
+    add_performance_tasks(execution, contract, n, milestone, list);
   }
 }
 
@@ -114,7 +121,7 @@ void add_contract_tasks(Execution& execution, const proto::ContractState& state,
   for (const proto::MilestoneState& milestone : contract.state.milestones()) {
     ++number;
     const std::size_t first = list.tasks.size();
-    if (!has_ended(milestone)) add_milestone_tasks(execution, contract, milestone, list);
+    if (!has_ended(milestone)) add_milestone_tasks(execution, contract, number, milestone, list);
     for (Task& task : std::span(list.tasks).subspan(first)) {
       task.milestone = number;
       if (task.permitted && ends_milestone_hold(task))

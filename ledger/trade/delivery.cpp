@@ -12,6 +12,7 @@
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
+#include "ledger/trade/side_checks.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -71,6 +72,9 @@ Result<void> start(Execution& execution, DeliveryOf& about, const proto::Deliver
     return wrong_state("the milestone has already been delivered or has ended");
   if (!funded) return error(Code::E_NOT_FUNDED, "the hold has expired", "milestone");
   if (auto good = check_delivery(execution, about.contract.id, body.mode(), "start.mode"); !good) return good;
+  if (!again) {
+    CIRCULA_TRY(check_buyer_can_receive(execution, about.contract, "contract"));
+  }
 
   if (hold && !hold->pinned()) pin_hold(execution, about.contract.id, about.n, *hold);
   activate_licence(execution, about.contract.id);

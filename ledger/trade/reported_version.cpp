@@ -37,18 +37,21 @@ Result<void> pin_reported_version(Execution& execution, const proto::ContractRep
   return {};
 }
 
-Result<void> permit_reported_settlement(Execution& execution, const ShortId& id,
-                                        const proto::ContractState& contract, std::int64_t accepted_at_s,
-                                        const std::string& field) {
+Target reported_target(Execution& execution, const ShortId& id, const proto::ContractState& contract) {
   const ShortId product = short_id(contract.product());
   const auto pinned = execution.rules().has(Feature::kCheckedReports)
                           ? execution.read<proto::ReportedVersionState>(reported_version_key(id))
                           : std::nullopt;
-  if (!pinned) return execution.permit(Action::kSettle, Target::newest(product), field);
-  CIRCULA_TRY(
-      execution.permit(Action::kSettle, Target::at_version(product, pinned->product_version()), field));
-  if (!contract.follows_versions()) return {};
-  return check_royalties_at(execution, product, pinned->product_version(), accepted_at_s, field);
+  return pinned ? Target::at_version(product, pinned->product_version()) : Target::newest(product);
+}
+
+Result<void> permit_reported_settlement(Execution& execution, const ShortId& id,
+                                        const proto::ContractState& contract, std::int64_t accepted_at_s,
+                                        const std::string& field) {
+  const Target sold = reported_target(execution, id, contract);
+  CIRCULA_TRY(execution.permit(Action::kSettle, sold, field));
+  if (sold.kind != Target::Kind::kVersion || !contract.follows_versions()) return {};
+  return check_royalties_at(execution, sold.id, sold.version, accepted_at_s, field);
 }
 
 }  // namespace circula::ledger

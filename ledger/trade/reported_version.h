@@ -22,4 +22,8 @@ inline constexpr std::uint16_t kEffectVersionReported = 1710;
                                                       const proto::ContractState& contract,
                                                       std::int64_t accepted_at_s, const std::string& field);
 
+// The deal's pinned version, or else the newest.
+[[nodiscard]] Target reported_target(Execution& execution, const ShortId& id,
+                                     const proto::ContractState& contract);
+
 }  // namespace circula::ledger

@@ -110,6 +110,8 @@ Result<void> settle(Execution& execution, const proto::Settle& body) {
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(body.milestone()) - 1);
   if (milestone.status() == proto::CONTRACT_STATUS_SETTLED)
     return error(Code::E_SETTLED, "the milestone is already settled", "milestone");
+  if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED)
+    return error(Code::E_STATE, "the milestone has ended", "milestone");
   if (auto good = check_reported(body, milestone, contract->currency()); !good) return good;
   if (auto good = check_acceptance(execution, body, *contract); !good) return good;
   const auto reported = [](const Distribution&) -> Result<MoneyByPayee> { return MoneyByPayee(); };

@@ -10,6 +10,7 @@
 #include "ledger/trade/bill.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
+#include "ledger/trade/side_checks.h"
 #include "ledger/values/amount_text.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/certificate_number.h"
@@ -67,7 +68,8 @@ Result<void> check_state(Execution& execution, const proto::Settle& body,
   // Its income belongs to more than the seller, who may not give it away alone when the exchange is late.
   const std::string exchange = exchange_of(execution, contract);
   if (auto signed_by = execution.require(exchange, kFinance, "amount_minor"); !signed_by) return signed_by;
-  return execution.require(contract.seller(), kBusiness, "amount_minor");
+  CIRCULA_TRY(execution.require(contract.seller(), kBusiness, "amount_minor"));
+  return require_consent_to_reduce(execution, {short_id(body.contract()), contract}, "amount_minor");
 }
 
 MoneyByPayee credit_payees(Postings& postings, const std::map<std::string, std::int64_t>& sums,

@@ -167,6 +167,12 @@ CIRCULA_FEATURE(kTerms, 3, "[Assessment and security parameters](common.md#asses
                 "None", "Switches, periods and thresholds, changed by resolution")
 CIRCULA_FEATURE(kDisputes, 3, "[Disputes](disputes.md)",
                 "None", "A contract's forum can set the price of a milestone; creditors can waive claims")
+CIRCULA_FEATURE(kCheckedBuyers, 3, "[Starting a delivery](trade.md#delivery-start)",
+                "The buyer is not checked", "The buyer must be active, and neither frozen nor in debt")
+CIRCULA_FEATURE(kFrozenIncome, 3, "Reducing an accepted milestone of a [frozen seller](trade.md#frozen-sellers)",
+                "Allowed", "Requires a ruling or the regulator's signature")
+CIRCULA_FEATURE(kAbandonedDeals, 3, "[Abandoned deals](trade.md#abandoned-deals)",
+                "Stay open until a side acts; reported deals cannot be terminated", "A regulator can terminate them")
 CIRCULA_FEATURE(kSharing, 3, "[Catalogue entries and government sharing](sharing.md)",
                 "None", "Members catalogue their data, and departments request it from each other")
 CIRCULA_FEATURE(kOperations, 3, "[Public data](operations.md)",

@@ -305,11 +305,11 @@ CIRCULA_CODE(1902, E_HOLD_EXISTS, kExecution, 409, false, 4,
              "Hold already exists", "已有预留款项")
 CIRCULA_CODE(1903, E_DELIVERED, kExecution, 409, false, 4,
              "A hold cannot be released once delivery has started.",
-             "Accept or reject the delivery, or ask the seller to terminate it.",
+             "Accept or reject the delivery, submit a final count, or ask the seller to terminate.",
              "Delivery has started", "交付已开始")
 CIRCULA_CODE(2001, E_NOT_FUNDED, kExecution, 409, false, 4,
              "The milestone has no hold, or its hold has expired.",
-             "Ask the buyer to place a hold first.",
+             "Unless the milestone has ended, ask the buyer to place a hold.",
              "Milestone not funded", "尚未预留资金")
 CIRCULA_CODE(2002, E_DIGEST, kExecution, 422, false, 4,
              "The delivery has both a content digest and an endpoint digest, or neither.",
@@ -427,7 +427,7 @@ CIRCULA_CODE(2802, E_CLOSED, kExecution, 409, false, 4,
              "Period already closed", "期间已结账")
 CIRCULA_CODE(2901, E_CLAWBACK, kExecution, 409, false, 4,
              "The organisation owes money at this exchange because of a refund or guarantee.",
-             "Deposit the amount owed, or wait until future income repays it.",
+             "The debtor must deposit the amount owed, or wait until future income repays it.",
              "Outstanding debt", "存在未清偿欠款")
 CIRCULA_CODE(3101, E_NOT_SHARED, kExecution, 409, false, 4,
              "The catalogue entry is unpublished or retired, or its provider does not share the data.",

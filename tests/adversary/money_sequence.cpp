@@ -333,7 +333,9 @@ void MoneySequence::advance_deal() {
     books_[0].available[deal.buyer] -= kMonthBudget;
     books_[0].held += kMonthBudget;
   } else if (deal.stage == Stage::kFunded) {
-    if (attempt("running total", !is_product_frozen(), count_spec("provider", deal.id, 1, 7)))
+    if (attempt("running total",
+                !is_product_frozen() && !now_.frozen.contains(deal.buyer) && books_[0].owed(deal.buyer) == 0,
+                count_spec("provider", deal.id, 1, 7)))
       deal.stage = Stage::kCounting;
   } else if (deal.stage == Stage::kCounting) {
     deal.calls = draw_.one_in(8) ? draw_.between(99, 102) : draw_.below(2'300);
@@ -445,18 +447,21 @@ void MoneySequence::end_dispute() {
   }
   const Minor most = disputable(deal), price = draw_.one_in(6) ? 0 : around(most);
   const std::string when = deal.is_held() ? " before settlement" : " after settlement";
+  const bool is_allowed = price <= (deal.stage == Stage::kFunded ? 0 : most);
   if (draw_.one_in(5)) {
-    const bool is_valid = price <= most && (is_open || most > 0) && is_member(deal.buyer) &&
+    const bool evades_freeze =
+        deal.stage == Stage::kAccepted && price < deal.bill && now_.frozen.contains("provider");
+    const bool is_valid = is_allowed && !evades_freeze && (is_open || most > 0) && is_member(deal.buyer) &&
                           !(deal.is_held() && is_product_frozen());
     if (!attempt("agreement" + when, is_valid,
                  spec("provider", kRecordDispute, dispute_agree_body(deal.id, 1, price),
                       {deal.buyer, "exchange"})))
       return;
   } else {
-    if (!attempt("ruling" + when, price <= most && is_open,
+    if (!attempt("ruling" + when, is_allowed && is_open,
                  spec("arbitrator", kRecordDispute, dispute_rule_body(deal.dispute, price))))
       return;
-    deal.have_disputed = {"provider", deal.buyer};
+    if (most > 0) deal.have_disputed = {"provider", deal.buyer};
   }
   deal.claimant.clear();
   if (!deal.is_held()) return reverse(deal, most - price, false);

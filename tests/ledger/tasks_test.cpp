@@ -145,7 +145,9 @@ TEST_F(TradeTasks, late_redelivery_leaves_only_termination) {
   hold();
   chain.deliver("provider", id, 1);
   chain.must(chain.reject_spec("buyer", id, 1));
-  EXPECT_EQ(after_deadline(terminate("provider")), "end(buyer provider)");
+  after_deadline(terminate("provider"));
+  chain.advance_ms(22 * kDay_s * 1'000);  // the seller's time to dispute
+  EXPECT_EQ(pending(), "end(buyer provider)");
   EXPECT_EQ(chain.submit_name(chain.complete_spec("provider", id, 1)), "E_LATE");
   EXPECT_EQ(after(terminate("provider")), "");
 }

@@ -28,6 +28,8 @@ class TradeDeals : public ::testing::Test {
   }
   std::string submit(const RecordSpec& record) { return chain_.submit_name(record); }
   void days(std::uint64_t n) { chain_.advance_ms(n * 1'000 * static_cast<std::uint64_t>(kDay_s)); }
+  // From rules 3, the seller has time to dispute a rejection.
+  void await_sellers_dispute() { days(TestChain::usual_rules() >= 3 ? 22 : 0); }
   // Executes a block without records, so that due work is done.
   void tick() { (void)chain_.execute({}); }
   proto::ContractStatus status(const ShortId& id, std::uint32_t n = 1) {

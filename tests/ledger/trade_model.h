@@ -23,7 +23,7 @@ class TradeModel {
     std::int64_t amount = 0, due = 0;
     Stage stage = Stage::kSigned;
     bool held = false, pinned = false, suspended = false, deemed = false, delivered = false, rejected = false;
-    std::int64_t expires = 0, accept_until = 0, cure_until = 0, accepted_at = 0;
+    std::int64_t expires = 0, accept_until = 0, cure_until = 0, accepted_at = 0, dispute_until = 0;
     std::vector<std::pair<std::string, std::int64_t>> left;  // of its lines, after refunds
   };
   struct Contract {
@@ -50,6 +50,7 @@ class TradeModel {
   std::vector<Contract> contracts;
   std::vector<Payout> payouts;
   bool allows_late_returns = TestChain::usual_rules() >= 3;
+  bool protects_sellers = TestChain::usual_rules() >= 3;
   std::map<std::string, bool> references;
 
   // The end of the n-th Monday to Friday after the day, at UTC+8.
@@ -174,6 +175,7 @@ class TradeModel {
     if (m.stage == Stage::kSigned && !is(6)) return "E_NOT_FUNDED";
     if (!again && m.stage != Stage::kFunded && m.stage != Stage::kSigned) return "E_STATE";
     if (now >= c.licence_to) return "E_LICENCE_INACTIVE";
+    if (!again && protects_sellers && owed(c.buyer) > 0) return "E_CLAWBACK";
     if (!again && m.due < now + 10 * kDay) m.cure_until = now + 10 * kDay;
     m.pinned = !is(7);
     m.suspended = false;
@@ -198,6 +200,7 @@ class TradeModel {
     if (now >= c.licence_to && !is(9)) return "E_LICENCE_INACTIVE";
     m.stage = Stage::kDelivered;
     m.delivered = true;
+    m.dispute_until = working_days_after(now + 7 * kDay, 10);
     m.accept_until = now + (is(10) ? 8 : 7) * kDay;
     if (!m.rejected) m.cure_until = 0;
     return "E_OK";
@@ -289,16 +292,21 @@ class TradeModel {
     if (!both && by != kSeller && by != c.buyer) return "E_ROLE";
     if (!both && std::ranges::none_of(c.milestones, [&](const Milestone& m) { return failed(c, m, by); }))
       return "E_POLICY";
-    bool any = false;
+    bool any = false, waits = false;
     for (Milestone& m : c.milestones) {
       if (m.stage == Stage::kDelivered || m.stage == Stage::kSettled || m.stage == Stage::kTerminated)
         continue;
       if (m.stage == Stage::kAccepted && (!both || (!with_exchange && !is(22)))) continue;
       if (m.stage == Stage::kDelivering && !both && !failed(c, m, by)) continue;
+      if (protects_sellers && !both && by == c.buyer && m.rejected && now < m.dispute_until) {
+        waits = true;
+        continue;
+      }
       if (m.held) free(c, m);
       m.stage = Stage::kTerminated;
       any = true;
     }
+    if (!any && waits) return "E_TOO_SOON";
     if (!any && both && !with_exchange &&
         std::ranges::any_of(c.milestones, [](const Milestone& m) { return m.stage == Stage::kAccepted; }))
       return "E_POLICY";

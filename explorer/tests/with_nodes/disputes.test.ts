@@ -47,6 +47,12 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
   }
 
   // Milestone 1 is settled and paid out, and milestone 2 is held.
+  const startDelivery = (n: number) =>
+    run(
+      "provider",
+      `submit delivery start ${contract} --milestone ${n} --provider-process a --consumer-process b`,
+    );
+
   beforeAll(async () => {
     market = rehearse("--clock", "scripted", "--time", "2026-06-01T09:00:00+08:00");
     browser = await startBrowser();
@@ -76,6 +82,7 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
     );
     for (const n of [1, 2])
       run("buyer", `submit hold place ${contract} --milestone ${n} --expires 2026-12-01`);
+    startDelivery(1);
     propose(`dispute agree ${contract} --price 60.00`, "buyer", "exchange-a");
     run("exchange-a", `submit settle ${contract} --invoice policy.txt`);
     run("provider", "submit payout order --exchange @exchange-a --amount 60.00 --account 4711");
@@ -141,6 +148,7 @@ describe.skipIf(!program || !chromiumPath)("disputes (needs CIRCULA_BIN)", { tim
     const withdrawn = open("buyer");
     await tasks("arbitrator").toContain(withdrawn);
     await signForm(page, `#/deal/${withdrawn}`, "Withdraw");
+    startDelivery(2);
     const agreed = open("provider");
     await tasks("arbitrator").toContain(agreed);
     await signForm(page, `#/deal/${agreed}`, "Agree on a price", () => page.getByLabel(/^Price/).fill("30"));

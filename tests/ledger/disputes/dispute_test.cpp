@@ -144,7 +144,7 @@ TEST_F(Disputes, open_until_the_30th_day_after_acceptance) {
   EXPECT_EQ(submit(open("provider")), "E_LATE");
 }
 
-TEST_F(Disputes, each_side_opens_one_and_withdraws_it_alone_until_the_reply) {
+TEST_F(Disputes, each_side_opens_one_and_can_withdraw_it) {
   accept();
   id = chain.made_by(open());
   EXPECT_EQ(submit(open("provider")), "E_DUPLICATE");
@@ -155,8 +155,7 @@ TEST_F(Disputes, each_side_opens_one_and_withdraws_it_alone_until_the_reply) {
   EXPECT_EQ(submit(withdraw()), "E_STATE");
   EXPECT_EQ(submit(open()), "E_DUPLICATE");
   id = chain.made_by(open("provider"));
-  chain.must(reply("buyer"));
-  EXPECT_EQ(submit(withdraw("provider")), "E_POLICY");
+  EXPECT_EQ(submit(withdraw("provider")), "E_POLICY") << "the buyer's window is running";
   chain.must(also_signed_by(withdraw("provider"), {"buyer"}));
   EXPECT_EQ(submit(settle(600)), "E_OK");
 }
@@ -284,6 +283,8 @@ TEST_F(Disputes, three_parties_agree_on_a_price_without_one) {
   hold();
   EXPECT_EQ(submit(agree(500, {"provider"})), "E_POLICY");
   EXPECT_EQ(submit(agree(500, {"exchange"})), "E_POLICY");
+  EXPECT_EQ(submit(agree(500)), "E_NOT_DELIVERED");
+  chain.must(chain.start_spec("provider", contract, 1));
   id = chain.made_by(agree(500));
   EXPECT_EQ(duties(dispute_key(id)), "");
   go_to("2026-09-01");  // after the hold would have expired
@@ -377,6 +378,80 @@ TEST_F(Disputes, only_an_unfrozen_creditor_waives_its_claims) {
   chain.must(waive(500));
   EXPECT_EQ(owed("provider"), 0);
   EXPECT_EQ(chain.open_items("buyer"), items - 1);
+}
+
+TEST_F(Disputes, a_reply_prevents_a_unilateral_withdrawal) {
+  accept();
+  id = chain.made_by(open());
+  chain.must(reply());
+  EXPECT_EQ(submit(withdraw()), "E_POLICY");
+}
+
+TEST_F(Disputes, a_ruling_on_a_released_hold_exhausts_nothing) {
+  hold();
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(rule(600)), "E_NOT_DELIVERED");
+  go_to("2026-08-01");
+  chain.must(chain.release_spec("buyer", contract, 1));
+  chain.must(rule(0));
+  hold();
+  EXPECT_EQ(submit(open("provider", 600)), "E_OK");
+}
+
+TEST_F(Disputes, an_unpaid_instalment_lets_the_seller_contest_the_licence_once) {
+  settled();
+  id = chain.made_by(open());
+  chain.must(rule(600));
+  EXPECT_EQ(submit(open("provider", 600)), "E_DUPLICATE");
+  go_to("2026-08-01");
+  chain.must(chain.terminate_spec({"buyer"}, contract));
+  id = chain.made_by(open("provider", 600));
+  EXPECT_EQ(state().claimant(), chain.oid("provider"));
+  chain.must(rule(600));
+  EXPECT_EQ(submit(open("provider", 600)), "E_DUPLICATE");
+}
+
+// The only milestone was delivered and rejected on 1 April.
+class RejectedDelivery : public Disputes {
+ protected:
+  RejectedDelivery() {
+    contract = chain.signed_contract(sale, "provider", "buyer", {1'000});
+    chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
+    chain.deliver("provider", contract, 1);
+    chain.must(chain.reject_spec("buyer", contract, 1));
+  }
+  std::string reclaim() { return submit(chain.terminate_spec({"buyer"}, contract)); }
+};
+
+TEST_F(RejectedDelivery, leaves_the_seller_time_to_dispute_each_rejection) {
+  go_to("2026-04-08T10:00:00+08:00");
+  chain.must(chain.complete_spec("provider", contract, 1));
+  go_to("2026-04-14");
+  chain.must(chain.reject_spec("buyer", contract, 1));
+  go_to("2026-04-29T23:59:59+08:00");
+  EXPECT_EQ(reclaim(), "E_TOO_SOON");
+  EXPECT_EQ(tasks_of(contract_key(contract)).tasks.at(0).actors, std::vector{chain.oid("provider")});
+  go_to("2026-04-30");
+  EXPECT_EQ(reclaim(), "E_OK");
+}
+
+TEST_F(RejectedDelivery, ends_at_once_by_consent) {
+  EXPECT_EQ(submit(chain.terminate_spec({"buyer", "provider"}, contract)), "E_OK");
+}
+
+TEST_F(RejectedDelivery, ends_at_once_after_a_recall) {
+  chain.must(recall_spec(sale.product));
+  EXPECT_EQ(reclaim(), "E_OK");
+}
+
+TEST_F(RejectedDelivery, keeps_its_hold_until_the_ruling) {
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(withdraw()), "E_POLICY");
+  go_to("2026-08-01");
+  EXPECT_EQ(reclaim(), "E_DISPUTED");
+  EXPECT_FALSE(tasks_of(dispute_key(id)).tasks.at(0).optional);
+  chain.must(rule(1'000, "regulator"));
+  EXPECT_EQ(submit(settle(1'000)), "E_OK");
 }
 
 class DisputesOfOldSales : public Disputes, public ::testing::WithParamInterface<std::uint32_t> {

@@ -212,13 +212,36 @@ TEST_F(Metering, a_month_cannot_be_billed_without_having_started) {
   EXPECT_EQ(final_count("provider", 60'000), "E_STATE");
 }
 
-TEST_F(Metering, the_buyer_can_end_a_started_month_only_after_the_cure_period) {
-  EXPECT_EQ(count("provider", 2'000'000), "E_OK");
+TEST_F(Metering, the_buyer_can_end_a_month_without_cost_only_after_the_cure_period) {
+  EXPECT_EQ(count("provider", 50'000), "E_OK");
   after_month(10 * kDay - 1);
   EXPECT_EQ(submit(chain.terminate_spec({"buyer"}, id)), "E_POLICY");
   after_month(10 * kDay);
   EXPECT_EQ(submit(chain.terminate_spec({"buyer"}, id)), "E_OK");
   EXPECT_EQ(final_count("provider", 2'000'000), "E_STATE");
+}
+
+TEST_F(Metering, the_buyer_closes_an_overdue_month_at_the_running_count) {
+  const std::pair<std::uint64_t, std::int64_t> cases[] = {
+      {2'100'000, 116'500}, {1'985'000, 115'750}, {0, 116'500}};
+  for (const auto& [units, billed_minor] : cases) {
+    open_contract({kBudget});
+    EXPECT_EQ(count("provider", 2'000'000), "E_OK");
+    after_month(10 * kDay - 1);
+    EXPECT_EQ(final_count("buyer", units), "E_NOT_DELIVERED");
+    after_month(10 * kDay);
+    EXPECT_EQ(submit(chain.terminate_spec({"buyer"}, id)), "E_DELIVERED");
+    EXPECT_EQ(final_count("buyer", units), "E_OK");
+    EXPECT_EQ(final_count("provider", 3'000'000), "E_STATE");
+    EXPECT_EQ(bill().amount_minor(), billed_minor);
+    EXPECT_EQ(settle(billed_minor), units == 0 ? "E_DISPUTED" : "E_OK");
+  }
+}
+
+TEST_F(Metering, does_not_start_for_a_frozen_buyer) {
+  chain.must(plain_freeze_spec(chain.oid("buyer")));
+  EXPECT_EQ(first_task(), "start_metering provider blocked");
+  EXPECT_EQ(count("provider", 0), "E_FROZEN");
 }
 
 TEST_F(Metering, a_freeze_or_an_expired_licence_stops_the_service_but_not_the_bill) {

@@ -125,6 +125,36 @@ TEST_P(PurchasedLicences, end_by_agreement_once_the_contract_has_ended) {
       << "the public title must not reveal the buyer";
 }
 
+TEST_P(PurchasedLicences, that_are_rescinded_bar_the_buyers_products) {
+  upgrade();
+  const auto end_at = [&](const ShortId& contract, std::int64_t price_minor) {
+    proto::Dispute body = dispute_rule_body(
+        chain.made_by(spec("buyer", kRecordDispute, dispute_open_body(contract, 1, 0))), price_minor);
+    body.mutable_rule()->set_end_licence(true);
+    const ShortId order = freeze(sale.product);
+    chain.must(spec("arbitrator", kRecordDispute, body));
+    lift(order);
+    return chain.read<proto::TitleState>(title_key(sale.product))->barred_size();
+  };
+  EXPECT_EQ(end_at(bought(), 0), 0) << "a buyer without products stays private";
+  const ShortId contract = bought();
+  const OnSale derived =
+      list("buyer", derive("buyer", licensed(sale.product, 1)), all_to(chain.oid("buyer")));
+  const auto order = [&] {
+    return submit(chain.order_spec("merchant", derived.listing, 1'000, 1, 1, kDay_s));
+  };
+  EXPECT_EQ(end_at(bought(), 1), 0);
+  EXPECT_EQ(order(), "E_OK");
+
+  EXPECT_EQ(end(contract), "E_OK") << "an earlier end is no escape";
+  EXPECT_EQ(end_at(contract, 0), 1);
+  EXPECT_EQ(order(), "E_LICENCE_INACTIVE");
+  bought();
+  EXPECT_EQ(use(), "E_LICENCE_INACTIVE");
+  chain.must(licence("provider", "buyer", sale.product, {}));
+  EXPECT_EQ(order(), "E_OK");
+}
+
 TEST_P(PurchasedLicences, avoid_no_royalty) {
   upgrade();
   bought();

@@ -129,6 +129,7 @@ TEST_F(TradePathSteps, a_rejected_delivery_is_cured_or_ends_the_contract) {
   chain_.must(chain_.complete_spec("provider", id, 1));
   chain_.must(chain_.reject_spec("buyer", id, 1));
   days(10);
+  await_sellers_dispute();
   EXPECT_EQ(submit(chain_.terminate_spec({"buyer"}, id)), "E_OK");
   EXPECT_EQ(status(id), proto::CONTRACT_STATUS_TERMINATED);
   EXPECT_EQ(chain_.available("buyer"), 10'000);
@@ -201,6 +202,7 @@ TEST_F(TradePathSteps, a_second_rejection_gives_no_more_days_to_cure) {
   EXPECT_EQ(submit(chain_.terminate_spec({"buyer.cdo"}, id)), "E_POLICY");
   days(5);
   EXPECT_EQ(submit(chain_.complete_spec("provider", id, 1)), "E_LATE");
+  await_sellers_dispute();
   EXPECT_EQ(submit(chain_.terminate_spec({"buyer.cdo"}, id)), "E_OK");
 }
 
@@ -210,6 +212,7 @@ TEST_F(TradePathSteps, the_licence_ends_with_a_contract_under_which_nothing_was_
   chain_.deliver("provider", id, 1);
   chain_.must(chain_.reject_spec("buyer", id, 1));
   days(10);
+  await_sellers_dispute();
   chain_.must(chain_.terminate_spec({"buyer"}, id));
   EXPECT_EQ(chain_.read<proto::LicenceState>(licence_key(id))->status(), proto::LICENCE_STATUS_TERMINATED);
 }
