@@ -14,6 +14,7 @@
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/values/calendar.h"
+#include "ledger/values/feature.h"
 #include "node/runtime/clock.h"
 
 namespace circula::cli {
