@@ -7,7 +7,7 @@
 #include "ledger/assets/title.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/attestations/renewal.h"
-#include "ledger/members/quorum.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/terms.h"
 #include "ledger/values/apportion.h"
 
@@ -72,8 +72,7 @@ Result<void> check_accreditable(Execution& execution, const proto::AttestationSt
                                 proto::AttestationState& state) {
   const std::string& oid = state.scope().organisation();
   if (state.scope().activity() != proto::ACTIVITY_DEPARTMENT || is_government_body(execution, oid)) return {};
-  const auto issuer = *execution.read<proto::OrgState>(org_key(state.issuer()));
-  if (may_veto(issuer.kinds(), issuer.profile().region(), issuer.profile().industry())) return {};
+  if (is_national_regulator(execution, state.issuer())) return {};
   return error(Code::E_SCOPE,
                fmt::format("{} is not registered as a government body; only a national regulator can "
                            "accredit it as a department",
