@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Upgrades released chains to this binary and its rules, following docs/operations/upgrades.md.
 
-It covers five voters under load and faults, then each release's sample market under load. The test is skipped unless
+It covers five voters, then each release's sample market, all under load and faults. The test is skipped unless
 the releases are beside the source directory. It stops only the processes that it started.
 """
 import contextlib
@@ -119,8 +119,18 @@ class Cluster:
         assert (result["status"], result["in_force"]) == ("complete", 3), result
         self.wait_for_rules(3, self.ports)
 
+    def expect_rules_of_blocks(self, versions):
+        found, first = set(), 0
+        while first is not None:
+            page = self.ask(1, f"/v1/entries?first={first}&limit=1000")
+            found |= {entry["rules"] for entry in page["entries"] if entry["kind"] == "block"}
+            first = page["next"]
+        assert sorted(found) == versions, found
+        print(f"ok    blocks have only rules {versions}", flush=True)
+
     def audit(self, *nodes):
-        """Executes everything again from genesis; the nodes must have come to one state."""
+        """Executes everything again from genesis; the nodes must have come to one state, and accused nobody."""
+        assert not list(self.directory.glob("*/evidence/*"))
         audits = [answer("audit", "--dir", self.directory / str(node)) for node in nodes]
         assert all(audit["findings"] == 0 for audit in audits), audits
         assert len({(audit["log_root"], audit["state_root"]) for audit in audits}) == 1, audits
@@ -292,47 +302,64 @@ def trade(cluster, scratch):
     print("ok    a trade under rules 3, from the order to a proven account", flush=True)
 
 
+def refuse_early_plan(cluster):
+    early = subprocess.run([circula, "rules", "plan", "3", "--from", "2023-08-01", "--home", cluster.home("regulator")],
+                           capture_output=True, text=True, cwd=cluster.directory, timeout=PATIENCE)
+    assert early.returncode != 0 and "or later, to give the members time" in early.stderr, early
+
+
+def unpack(release, scratch):
+    binary = scratch / f"circula-{release.name}"
+    if not binary.exists():
+        binary.write_bytes(lzma.decompress((release / "circula.xz").read_bytes()))
+        binary.chmod(0o755)
+    return str(binary)
+
+
 def upgrade_market(release, rules, scratch):
     directory = scratch / release.name
     with tarfile.open(release / "cluster.tar.xz") as archive:
         archive.extractall(directory)
-    with running(directory) as cluster:
-        cluster.wait_for_rules(rules, cluster.ports)
-        if rules == 1:
-            early = subprocess.run([circula, "rules", "plan", "2", "--from", "2023-08-01", "-o", scratch / "early.json",
-                                    "--home", cluster.home("regulator")], capture_output=True, text=True, timeout=PATIENCE)
-            assert early.returncode != 0 and "or later, to give the members time" in early.stderr, early
-        writers = [Writer(cluster, member, circula) for member in ("provider", "buyer", "merchant")]
+    released = unpack(release, scratch)
+    with running(directory, program=released) as cluster:
+        writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
         with writing(writers):
             records_go_on(writers)
+            upgrade_one_by_one(cluster, writers)
+            if rules == 1:
+                refuse_early_plan(cluster)
             cluster.upgrade_to_rules_3()
             records_go_on(writers)
         check_acknowledged(cluster, writers)
+        cluster.expect_rules_of_blocks([rules, 3])
         if rules == 1:
             trade(cluster, scratch)
     cluster.audit(1, 5)
+    refuse_old_program(cluster, released)
 
 
-def main():
+@contextlib.contextmanager
+def scratch_directory():
     if not RELEASED.exists():
         print(f"SKIPPED: what the released program left is not in {RELEASED}")
-        return 77
+        sys.exit(77)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that what was started ends, too
     place = Path(circula).parent.parent / "scratch"
     place.mkdir(exist_ok=True)
     scratch = Path(tempfile.mkdtemp(prefix="upgrade-", dir=place))
     os.environ.update(CIRCULA_HOME=str(scratch / "home"), LC_ALL="C.UTF-8")
     try:
-        released = scratch / "circula-released"
-        released.write_bytes(lzma.decompress((RULES_1_RELEASE / "circula.xz").read_bytes()))
-        released.chmod(0o755)
-        upgrade_under_load(scratch / "voters", str(released))
-        upgrade_market(RULES_1_RELEASE, 1, scratch)
-        upgrade_market(RULES_2_RELEASE, 2, scratch)
+        yield scratch
     finally:
         shutil.rmtree(scratch)
-    return 0
+
+
+def main():
+    with scratch_directory() as scratch:
+        upgrade_under_load(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
+        upgrade_market(RULES_1_RELEASE, 1, scratch)
+        upgrade_market(RULES_2_RELEASE, 2, scratch)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -1,0 +1,198 @@
+#!/usr/bin/env python3
+"""Founds a production chain with 0.1.0 and takes it to rules 3 under load, as docs/operations/upgrades.md describes.
+
+Two voters and a learner miss the upgrade with released binaries. The argument is the shifted_clock library, which
+bridges the activation lead.
+"""
+import contextlib
+import os
+import signal
+import socket
+import subprocess
+import sys
+import time
+from pathlib import Path
+from typing import Any
+
+import upgrade
+from upgrade import PATIENCE, Writer, answer, circula, eventually, records_go_on, run
+
+PUNCTUAL, CONNECTED, ABSENT, LEARNER = (1, 2, 3, 4, 5), 6, 7, 8
+OWNERS = {node: f"exchange-{node}" for node in (*PUNCTUAL, CONNECTED, ABSENT)} | {LEARNER: "regulator"}
+WRITERS = "provider", "buyer", "merchant"
+WEEK = 7 * 86400
+
+
+def lei(number: int) -> str:
+    digits = f"9999{number:014}"
+    return f"lei:{digits}{98 - int(digits) * 100 % 97:02}"
+
+
+def free_ports(count: int) -> list[int]:
+    """Below the ephemeral range, so that no client takes the port of a stopped node."""
+    ports: list[int] = []
+    port = 12000 + os.getpid() % 4000
+    while len(ports) < count:
+        port += 1
+        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            ports.append(port)
+    return ports
+
+
+class ProductionChain(upgrade.Cluster):
+    """Has no cluster.json, so each command signs only with its own home's keys."""
+
+    def __init__(self, directory: Path, founder: str) -> None:
+        ports = iter(free_ports(2 * len(OWNERS)))
+        self.directory = directory
+        self.ports = {node: next(ports) for node in OWNERS}
+        self.nodes: dict[int, subprocess.Popen[bytes]] = {}
+        addresses = {owner: f"127.0.0.1:{next(ports)}" for owner in OWNERS.values()}
+        self.found(founder, addresses)
+        for node, owner in OWNERS.items():
+            self.config(node).parent.mkdir()
+            self.config(node).write_text(
+                f'node_id = {node}\ngenesis = "../genesis.json"\nkeys_dir = "../homes/{owner}/keys"\n'
+                f'[listen]\npeers = "{addresses[owner]}"\nhttp = "127.0.0.1:{self.ports[node]}"\n'
+            )
+
+    def found(self, program: str, addresses: dict[str, str]) -> None:
+        members, draft = [*addresses, *WRITERS], self.directory / "draft.json"
+        for number, member in enumerate(members):
+            options = ["--name", member, "--oid", lei(number), "--kind", member.split("-")[0]]
+            options += ["--address", addresses[member]] if member in addresses else []
+            run("org", "init", *options, "--home", self.home(member), program=program)
+        voters = [owner for node, owner in OWNERS.items() if node != LEARNER]
+        options = ["--voters", ",".join(voters), "--learners", OWNERS[LEARNER], "--origin", "ledger.example.org/main"]
+        files = [self.home(member) / "member.json" for member in members]
+        run("genesis", "assemble", *files, *options, "-o", draft, program=program)
+        for voter in voters:
+            run("sign", draft, "--yes", "--home", self.home(voter), program=program)
+        genesis = answer("genesis", "finish", draft, "-o", self.directory / "genesis.json", program=program)
+        options = ["--node", self.urls()[0], "--chain", genesis["chain_id"], "--trust", genesis["policy"]]
+        for member in members:
+            run("context", "set", *options, "--home", self.home(member), program=program)
+
+    def urls(self) -> list[str]:
+        return [f"http://127.0.0.1:{self.ports[node]}" for node in PUNCTUAL]
+
+    def config(self, node: int) -> Path:
+        return self.directory / str(node) / "node.toml"
+
+    def log(self, node: int) -> Path:
+        return self.directory / f"{node}.log"
+
+    def start(self, node: int, program: str) -> None:
+        with self.log(node).open("w") as log:
+            command = [program, "node", "run", "--config", str(self.config(node))]
+            self.nodes[node] = subprocess.Popen(command, stdout=log, stderr=log)
+
+    def stop(self, node: int, how: signal.Signals = signal.SIGKILL) -> None:
+        self.nodes[node].send_signal(how)
+        self.nodes[node].wait(PATIENCE)
+
+    def install(self, node: int, program: str, how: signal.Signals = signal.SIGKILL) -> None:
+        self.stop(node, how)
+        self.start(node, program)
+        eventually(f"node {node} has caught up with {Path(program).name}", lambda: self.is_whole(node))
+
+    def upgrade_rules(self) -> Any:
+        return answer("rules", "upgrade", "--yes", "--drafts", self.directory, "--home", self.home("regulator"))
+
+    def expect_wait(self, reason: str) -> None:
+        eventually(f"it waits for {reason}", lambda: reason in self.ask(1, "/v1/rules")["agreed"]["waits_for"])
+
+    def expect_outdated(self, node: int) -> None:
+        assert self.nodes[node].wait(PATIENCE) == 9 and "install circula 0.3.0" in self.log(node).read_text()
+        print(f"ok    node {node} exits and names the release to install", flush=True)
+
+
+def schedule(chain: ProductionChain) -> None:
+    for command in ("plan", "upgrade"):
+        words = [circula, "rules", command, "2", "--home", chain.home("regulator")]
+        refused = subprocess.run(words, capture_output=True, text=True, cwd=chain.directory, timeout=PATIENCE)
+        assert "rules 2 are not approved for production" in refused.stderr, refused
+    result = chain.upgrade_rules()
+    assert result["status"] == "signatures_required", result
+    for node in PUNCTUAL:
+        run("sign", result["draft"], "--yes", "--home", chain.home(OWNERS[node]))
+    assert chain.upgrade_rules()["status"] == "scheduled"
+
+
+def activate(chain: ProductionChain, writers: list[Writer], first: str, second: str) -> None:
+    """A connected 0.1.0 node delays the upgrade. A 0.2.0 node does so only while it leads."""
+    os.truncate(os.environ["SHIFTED_CLOCK_FILE"], WEEK)
+    records_go_on(writers)
+    chain.expect_wait(f"node {ABSENT}, whose version is older than 0.2")
+    while chain.leader() not in PUNCTUAL:
+        if (leader := chain.leader()) in chain.nodes:
+            chain.install(leader, {ABSENT: first, CONNECTED: second}.get(leader, circula), signal.SIGTERM)
+    leader = chain.leader()
+    for node in (LEARNER, ABSENT):
+        chain.stop(node)
+    eventually("the leader activates the rules", lambda: chain.ask(leader, "/v1/rules")["in_force"] == 3)
+    chain.install(leader, circula)
+    assert chain.upgrade_rules()["status"] == "complete"
+    chain.expect_outdated(CONNECTED)
+
+
+def return_late(chain: ProductionChain, writers: list[Writer], node: int, first: str, second: str) -> None:
+    chain.start(node, first)
+    eventually(
+        f"node {node} connects with 0.1.0", lambda: (chain.ask(node, "/v1/status") or {}).get("voters_up", 0) >= 5
+    )
+    time.sleep(5)  # an opportunity to receive the upgrade block
+    records_go_on(writers)
+    assert chain.nodes[node].poll() is None
+    chain.stop(node)
+    chain.start(node, second)
+    chain.expect_outdated(node)
+
+
+def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
+    for node in OWNERS:
+        chain.start(node, first)
+    eventually("the chain runs on 0.1.0", lambda: all(map(chain.is_whole, OWNERS)))
+    assert not chain.ask(1, "/v1/status")["rehearsal"]
+    writers = [Writer(chain, member, program) for member, program in zip(WRITERS, (first, second, circula))]
+    with upgrade.writing(writers):
+        chain.install(CONNECTED, second)
+        for node in PUNCTUAL:
+            records_go_on(writers)
+            chain.install(node, circula, signal.SIGKILL if node % 2 else signal.SIGTERM)
+        schedule(chain)
+        for program in (second, first, circula):  # rollback is possible while the plan is pending
+            chain.install(1, program)
+        activate(chain, writers, first, second)
+        with chain.config(LEARNER).open("a") as config:
+            config.write("[storage]\nsnapshot_blocks = 1\n")
+        for node in (ABSENT, LEARNER):
+            return_late(chain, writers, node, first, second)
+        for node in (CONNECTED, ABSENT, LEARNER):
+            chain.install(node, circula)
+        eventually("the learner backfills its snapshot", lambda: "history_complete" in chain.log(LEARNER).read_text())
+        records_go_on(writers)
+    upgrade.check_acknowledged(chain, writers)
+
+
+def main() -> None:
+    with upgrade.scratch_directory() as scratch:
+        first, second = (upgrade.unpack(each, scratch) for each in (upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE))
+        (scratch / "clock").touch()
+        os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK_FILE=str(scratch / "clock"))
+        chain = ProductionChain(scratch, first)
+        try:
+            upgrade_under_load(chain, first, second)
+            chain.expect_rules_of_blocks([1, 3])
+        except Exception:
+            for node in chain.nodes:
+                print(f"node {node}:", *chain.log(node).read_text().splitlines()[-6:], sep="\n")
+            raise
+        finally:
+            for node in chain.nodes:
+                chain.stop(node)
+        chain.audit(1, CONNECTED, ABSENT, LEARNER)
+
+
+if __name__ == "__main__":
+    main()
