@@ -16,7 +16,7 @@ set(CIRCULA_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them: add
 
 add_custom_target(circula_generated)  # what scripts/lint reads beside the sources
 include(Toolchain)     # compiler cache, linker, warnings, hardening, sanitizers
-include(Dependencies)  # Debian 12 packages, each as an imported target
+include(Dependencies)  # Debian packages, each as an imported target
 include(Precompiled)   # circula_precompile()
 include(Layer)         # circula_layer(), circula_test()
 include(Web)           # circula_web: the pages, as a part of the program

@@ -19,7 +19,7 @@ target_compile_definitions(circula_cli PRIVATE CIRCULA_VERSION="${PROJECT_VERSIO
 
 add_executable(circula main.cpp)
 target_link_libraries(circula PRIVATE circula_cli)
-if(NOT CIRCULA_SANITIZE)
+if(TARGET PkgConfig::jemalloc)
   target_sources(circula PRIVATE allocator.cpp)
   target_link_libraries(circula PRIVATE PkgConfig::jemalloc)
 endif()

@@ -1,4 +1,4 @@
-# Every dependency is a Debian 12 package; scripts/setup installs them.
+# Every dependency is a Debian package; scripts/setup installs them.
 find_package(Threads REQUIRED)
 find_package(Boost 1.81 REQUIRED COMPONENTS json url)
 find_package(OpenSSL 3.0 REQUIRED)
@@ -11,7 +11,8 @@ pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(tomlplusplus REQUIRED IMPORTED_TARGET tomlplusplus)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
-if(NOT CIRCULA_SANITIZE)  # sanitizers bring their own allocator
+option(CIRCULA_JEMALLOC "Use jemalloc instead of the C library's allocator" ON)
+if(CIRCULA_JEMALLOC AND NOT CIRCULA_SANITIZE)  # sanitizers bring their own allocator
   pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
 endif()
 

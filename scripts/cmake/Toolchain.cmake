@@ -14,11 +14,18 @@ if(CIRCULA_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+# Each compiler release adds warnings, which must not stop a user's build. These two are the compilers of CI.
+set(circula_reference_compiler OFF)
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 16)\\.")
+  set(circula_reference_compiler ON)
+endif()
+option(CIRCULA_WERROR "Treat compiler warnings as errors" ${circula_reference_compiler})
+
 # Without -Wnull-dereference: GCC 12 reports it inside Boost.System's result and variant, where no path has it.
 add_library(circula_flags INTERFACE)
 target_compile_options(circula_flags INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
-  -Wimplicit-fallthrough -Wunused-result -Werror)
+  -Wimplicit-fallthrough -Wunused-result $<$<BOOL:${CIRCULA_WERROR}>:-Werror>)
 target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})
 
 # A compiler that collects its garbage later: a tenth faster, with 600 MiB instead of 500 for the largest file.

@@ -3,7 +3,7 @@ target_link_libraries(circula_bench_chain PUBLIC circula_flags circula_cli)
 
 add_executable(circula-grow circula_grow.cpp)
 target_link_libraries(circula-grow PRIVATE circula_bench_chain)
-if(NOT CIRCULA_SANITIZE)  # as the program, or it would measure another allocator
+if(TARGET PkgConfig::jemalloc)  # as the program, or it would measure another allocator
   target_sources(circula-grow PRIVATE ${CMAKE_SOURCE_DIR}/cli/allocator.cpp)
   target_link_libraries(circula-grow PRIVATE PkgConfig::jemalloc)
 endif()

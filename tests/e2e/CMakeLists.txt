@@ -43,6 +43,7 @@ circula_story(imports python3 imports.py 600)
 circula_story(backup python3 backup.py 600)
 circula_story(reload python3 reload.py 300)
 circula_story(node_resources python3 node_resources.py 300)
+set_property(TEST e2e.node_resources APPEND PROPERTY ENVIRONMENT CIRCULA_JEMALLOC=$<BOOL:${CIRCULA_JEMALLOC}>)
 circula_story(storage_damage python3 storage_damage.py 300)
 circula_story(api_answers /usr/bin/python3 api_answers.py 300)  # Debian's own has Debian's packages
 circula_story(dcat /usr/bin/python3 dcat.py 300)

@@ -15,10 +15,11 @@ with one_node() as node:
     with node.running():
         eventually("the node is ready", lambda: is_ready(node.port))
         threads = Path(f"/proc/{node.process.pid}/task")
-        eventually(
-            "jemalloc's background thread runs",
-            lambda: any(name.read_text().startswith("jemalloc") for name in threads.glob("*/comm")),
-        )
+        if os.environ.get("CIRCULA_JEMALLOC") != "0":
+            eventually(
+                "jemalloc's background thread runs",
+                lambda: any(name.read_text().startswith("jemalloc") for name in threads.glob("*/comm")),
+            )
 
     os.truncate(node.config, (64 << 20) + 1)
     assert "larger than 64 MiB" in run("node", "run", "--config", node.config, expected=9)
