@@ -94,7 +94,7 @@ INSTANTIATE_TEST_SUITE_P(CertifiedUnderRules, OperationsOfAnyTitle, ::testing::V
 TEST_F(Operations, reserve_other_resources_only_if_required) {
   EXPECT_THAT(direct_uses(resource("Permits")), ::testing::Each("E_OK"));
   const ShortId asset = resource("Fines");
-  RecordSpec request = transfer(asset);
+  RecordSpec request = transfer(resource("Tolls"));
   request.signers.pop_back();
   const ShortId pending = chain.made_by(request);
   turn_on(chain, "operation_required");
