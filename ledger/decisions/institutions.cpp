@@ -98,7 +98,7 @@ Result<void> check_successor(Execution& execution, const std::string& oid, const
   if (duty == proto::ORG_KIND_REGISTRAR && organisation->registrar_code().empty())
     return error(Code::E_REF,
                  fmt::format("{} has no registrar code, so it cannot issue certificates", successor), field);
-  if (duty == proto::ORG_KIND_EXCHANGE) {
+  if (duty == proto::ORG_KIND_EXCHANGE && execution.rules().has(Feature::kSuspensionRemedies)) {
     CIRCULA_TRY(check_not_replaced(execution, successor, field));
   }
   const auto known = execution.read<proto::Successors>(config_key("successors"));

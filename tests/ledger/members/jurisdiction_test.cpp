@@ -127,7 +127,9 @@ TEST_F(Jurisdiction, a_frozen_application_binds_only_its_applicants_and_its_regu
 
 TEST_F(Jurisdiction, over_seizures_and_credentials_follows_the_owner) {
   chain.fund("provider", 1);
-  const proto::Attest credential = credential_body(chain.oid("provider"));
+  proto::Attest credential = credential_body(chain.oid("provider"));
+  credential.mutable_credential()->clear_activities();
+  credential.mutable_credential()->add_activities(proto::ACTIVITY_QUALITY);
   chain.must(spec("fujian", kRecordAttest, credential));
   const auto shares = seizure_body(chain, chain.made_by(plain_freeze_spec(id_text(asset), "fujian")));
   const auto money =
@@ -160,7 +162,7 @@ TEST_F(Jurisdiction, local_freezes_leave_space_for_superiors) {
 TEST_F(Jurisdiction, a_province_cannot_release_a_pledge_during_a_national_freeze) {
   const ShortId pledge = chain.made_by(spec("provider", kRecordPledge,
                                             pledge_open_body(asset, 1'000, chain.oid("bank"), now_s() + kDay),
-                                            {"bank", "registrar"}));
+                                            {"provider.cdo", "bank", "registrar"}));
   const ShortId order = chain.made_by(plain_freeze_spec(id_text(asset)));
   const RecordSpec release = spec("fujian", kRecordPledge, pledge_release_body(pledge, true));
   EXPECT_EQ(submit(release), "E_SCOPE");
