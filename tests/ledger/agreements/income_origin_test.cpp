@@ -109,7 +109,7 @@ TEST_F(IncomeOrigins, a_guarantee_at_an_exchange_is_measured_by_what_was_posted)
 TEST_F(IncomeOrigins, a_guarantee_ends_with_its_agreement) {
   RevenueAgreement terms = guaranteed(chain_.oid("exchange"));
   const ShortId product = chain_.product("provider", "maps");
-  const ShortId agreement = chain_.agree("provider", product, terms);
+  const ShortId agreement = chain_.made_by(chain_.agreement_spec("provider", product, terms));
   chain_.advance_ms(1'000);
   proto::Agreement end;
   end.mutable_end()->set_agreement(std::string(agreement.text()));
