@@ -137,6 +137,7 @@ TEST_F(Disputes, require_a_side_money_and_evidence) {
 
 TEST_F(Disputes, open_until_the_30th_day_after_acceptance) {
   settled();
+  (void)chain.settle_whole("provider", "buyer", contract, 2, 400);
   go_to("2026-05-01T23:59:59+08:00");
   id = chain.made_by(open());
   chain.must(withdraw());

@@ -37,8 +37,8 @@ INSTANTIATE_TEST_SUITE_P(Safeguards, FrozenDeals, ::testing::ValuesIn(kSafeguard
                          [](const auto& test) { return test.param; });
 
 TEST_P(FrozenDeals, a_frozen_buyers_hold_is_not_settled) {
-  const ShortId order = freeze_account("buyer");
   deliver_and_accept();
+  const ShortId order = freeze_account("buyer");
   upgrade();
   EXPECT_EQ(task_code(contract_key(contract)), if_guarded("E_FROZEN"));
   EXPECT_EQ(submit(settlement()), if_guarded("E_FROZEN"));

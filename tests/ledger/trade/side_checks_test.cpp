@@ -92,8 +92,10 @@ TEST_P(SideChecks, a_regulator_and_the_exchange_end_an_abandoned_contract) {
   EXPECT_EQ(start(), "E_OK");
   const RecordSpec record = chain.terminate_spec({"regulator", "exchange"}, contract);
   upgrade_after_refusal(record, "E_ROLE");
-  admit_regional_regulator();
-  EXPECT_EQ(submit(chain.terminate_spec({"fujian", "exchange"}, contract)), "E_ROLE");
+  proto::Proposal distant = chain.admission("xinjiang", {proto::ORG_KIND_REGULATOR});
+  distant.mutable_admit()->mutable_profile()->set_region("65");
+  require_ok(chain.decide(distant));
+  EXPECT_EQ(submit(chain.terminate_spec({"xinjiang", "exchange"}, contract)), "E_ROLE");
   EXPECT_EQ(submit(chain.terminate_spec({"regulator"}, contract)), "E_POLICY");
   chain.must(record);
   EXPECT_EQ(chain.available("buyer"), 1'000);
