@@ -156,6 +156,8 @@ class Screen {
     for (const ChainParameter& parameter : chain_parameters()) {
       if (is_of_titles(parameter) && !has_feature(message_.rules(), ledger::Feature::kTitles)) continue;
       if (is_in_terms(parameter) && !has_feature(message_.rules(), ledger::Feature::kTerms)) continue;
+      // Founders choose only the switches; the other terms start the same on every chain.
+      if (is_in_terms(parameter) && parameter.unit != ChainParameter::Unit::kSwitch) continue;
       const auto& values = is_of_titles(parameter) ? titles : is_in_terms(parameter) ? terms : agreed;
       boost::json::object limit{{"parameter", parameter.field}};
       if (const std::uint64_t value = number_at(values, parameter.field); value != 0) limit["after"] = value;

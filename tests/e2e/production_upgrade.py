@@ -52,7 +52,7 @@ class ProductionChain(upgrade.Cluster):
         for node, owner in OWNERS.items():
             self.config(node).parent.mkdir()
             self.config(node).write_text(
-                f'node_id = {node}\ngenesis = "../genesis.json"\nkeys_dir = "../homes/{owner}/keys"\n'
+                f'node_id = {node}\ndata_dir = "."\ngenesis = "../genesis.json"\nkeys_dir = "../homes/{owner}/keys"\n'
                 f'[listen]\npeers = "{addresses[owner]}"\nhttp = "127.0.0.1:{self.ports[node]}"\n'
             )
 
@@ -164,10 +164,12 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
         for program in (second, first, circula):  # rollback is possible while the plan is pending
             chain.install(1, program)
         activate(chain, writers, first, second)
-        with chain.config(LEARNER).open("a") as config:
-            config.write("[storage]\nsnapshot_blocks = 1\n")
         for node in (ABSENT, LEARNER):
             return_late(chain, writers, node, first, second)
+        missed = len(writers[0].acknowledged) + 50  # a snapshot requires a lag of 100 entries
+        eventually("the learner is far behind", lambda: len(writers[0].acknowledged) > missed)
+        with chain.config(LEARNER).open("a") as config:
+            config.write("[storage]\nsnapshot_blocks = 1\n")
         for node in (CONNECTED, ABSENT, LEARNER):
             chain.install(node, circula)
         eventually("the learner backfills its snapshot", lambda: "history_complete" in chain.log(LEARNER).read_text())

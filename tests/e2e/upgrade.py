@@ -120,11 +120,11 @@ class Cluster:
         self.wait_for_rules(3, self.ports)
 
     def expect_rules_of_blocks(self, versions):
-        found, first = set(), 0
-        while first is not None:
-            page = self.ask(1, f"/v1/entries?first={first}&limit=1000")
+        found, path = set(), "/v1/entries?first=0&limit=1000"
+        while path:
+            page = self.ask(1, path)
             found |= {entry["rules"] for entry in page["entries"] if entry["kind"] == "block"}
-            first = page["next"]
+            path = page.get("next")
         assert sorted(found) == versions, found
         print(f"ok    blocks have only rules {versions}", flush=True)
 

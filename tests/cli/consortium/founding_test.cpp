@@ -353,7 +353,7 @@ TEST_F(Founding, is_one_screen_of_sentences) {
 TEST_F(Founding, shows_title_terms_only_under_rules_that_have_them) {
   init_members();
   const auto shown = [&] { return run({"sign", draft(), "--home", at("a")}).err; };
-  assemble();
+  assemble({"--rules", "1"});
   EXPECT_EQ(shown().find("a title"), std::string::npos) << shown();
   assemble({"--profile", "rehearsal", "--rules", "2"});
   EXPECT_NE(shown().find("Maximum term of a title: 1827 days"), std::string::npos) << shown();
