@@ -35,8 +35,8 @@ constexpr std::uint16_t kDueVersionOver = 2601;
 // Four times the nodes of a cascade, for products that only other cascades reach.
 constexpr std::size_t kProductsBelowMax = 256;
 constexpr std::int64_t kAnnouncedDaysMax = 400;
-constexpr int kImposedVersionsMax =
-    16;  // beyond kAgreementVersionsMax, which a former holder may have used up
+// Beyond kAgreementVersionsMax, which a former holder may have used up.
+constexpr int kImposedVersionsMax = 16;
 
 // What a registration is about, once its references are found.
 struct Candidate {

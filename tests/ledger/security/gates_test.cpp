@@ -406,13 +406,16 @@ TEST_F(Gates, the_largest_personal_lineage_can_be_sold) {
   (void)chain.settle_whole("provider", "buyer", chain.signed_contract(sale, "provider", "buyer", {1'000}), 1,
                            1'000);
 
-  const auto lowered = [&](std::uint32_t version) {
+  const auto lowered = [&](std::uint32_t version, const ShortId& input) {
     return spec("provider.cdo", kProduct,
-                version_body(sale.product, version, classified({of_asset(asset)}, kAnonymised)));
+                version_body(sale.product, version, classified({of_asset(input)}, kAnonymised)));
   };
-  for (std::uint32_t version = 2; version <= 113; ++version) chain.must(lowered(version));
+  EXPECT_EQ(submit(lowered(2, asset)), "E_LIMIT") << "the 257th upstream title";
+  const ShortId part = short_id(
+      chain.read<proto::ProductVersionState>(product_key(short_id(groups[0].subject()), 1))->ancestors(0));
+  for (std::uint32_t version = 2; version <= 113; ++version) chain.must(lowered(version, part));
   EXPECT_EQ(chain.read<proto::ProtectionState>(protection_key(sale.product))->lowered_versions_size(), 128);
-  EXPECT_EQ(submit(lowered(114)), "E_LIMIT");
+  EXPECT_EQ(submit(lowered(114, part)), "E_LIMIT");
 }
 
 TEST(GatesAfterUpgrade, earlier_rules_leave_no_data_that_needs_an_attestation) {
