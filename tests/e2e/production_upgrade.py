@@ -20,7 +20,7 @@ from upgrade import PATIENCE, Writer, answer, circula, eventually, records_go_on
 PUNCTUAL, CONNECTED, ABSENT, LEARNER = (1, 2, 3, 4, 5), 6, 7, 8
 OWNERS = {node: f"exchange-{node}" for node in (*PUNCTUAL, CONNECTED, ABSENT)} | {LEARNER: "regulator"}
 WRITERS = "provider", "buyer", "merchant"
-WEEK = 7 * 86400
+WEEK_NS = 7 * 86400 * 10**9
 
 
 def lei(number: int) -> str:
@@ -121,7 +121,8 @@ def schedule(chain: ProductionChain) -> None:
 
 def activate(chain: ProductionChain, writers: list[Writer], first: str, second: str) -> None:
     """A connected 0.1.0 node delays the upgrade. A 0.2.0 node does so only while it leads."""
-    os.truncate(os.environ["SHIFTED_CLOCK_FILE"], WEEK)
+    with open(os.environ["SHIFTED_CLOCK"], "r+b") as clock:
+        clock.write(WEEK_NS.to_bytes(8, sys.byteorder))
     records_go_on(writers)
     chain.expect_wait(f"node {ABSENT}, whose version is older than 0.2")
     while chain.leader() not in PUNCTUAL:
@@ -180,8 +181,8 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
 def main() -> None:
     with upgrade.scratch_directory() as scratch:
         first, second = (upgrade.unpack(each, scratch) for each in (upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE))
-        (scratch / "clock").touch()
-        os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK_FILE=str(scratch / "clock"))
+        (scratch / "clock").write_bytes(bytes(8))
+        os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK=str(scratch / "clock"))
         chain = ProductionChain(scratch, first)
         try:
             upgrade_under_load(chain, first, second)
