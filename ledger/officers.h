@@ -1,4 +1,4 @@
-// Who has signed what no record could decide: a recovery (recovery.h), and the step from rules 1 to 2
+// Who has signed what no record could decide: a recovery (recovery.h), and the upgrade from rules 1
 // (membership.h). Judged by the keys and organisations that the executed ledger has.
 // Threads: rules_officers() and check_agreed_rules() may be called from any. While a block executes they may see
 // some of what it changes; so a node judges the step itself when everything before it is executed.
@@ -6,7 +6,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "ledger/ledger.h"
@@ -33,9 +32,6 @@ struct RulesOfficers {
 };
 // Keys that are no valid officer's count for nothing. E_SIG.
 [[nodiscard]] Result<RulesOfficers> rules_officers(const Ledger& ledger, const proto::RulesInForce& rules);
-
-// The first version of the program with rules 2, the only ones that officers agree on.
-inline constexpr std::string_view kAgreedRulesProgram = "0.2.0";
 
 // Whether the chain may go over to these rules in a block of this time, as officers have agreed: what
 // rules_officers() finds; E_STATE, E_FORMAT, E_TOO_SOON, E_EXPIRED.

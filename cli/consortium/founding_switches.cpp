@@ -54,15 +54,16 @@ Result<boost::json::object> choose_switches(Shell& shell, const Arguments& argum
                  fmt::format("rules {} have no switches; omit --rules or --switches", genesis.rules()));
   }
   Terminal& terminal = shell.terminal();
-  const bool asks = names.empty() && terminal.has_person() && !terminal.style().yes &&
-                    !terminal.style().quiet && !shell.json();
+  const bool asks = names.empty() && terminal.is_interactive() && !shell.json();
   if (asks)
     terminal.complain(tr("Compliance switches. Changing one later requires a vote of the members.\n"));
   if (names.empty() && !asks)
     terminal.note(tr("The compliance switches are off. Recommended for production: --switches all"));
   for (const auto& [name, effect] : founding_switches()) {
     bool is_on = is_given("all") || is_given(name);
-    if (asks) is_on = terminal.ask_person("\n" + effect, tr("Turn on {} (recommended)?", name));
+    if (asks) {
+      CIRCULA_TRY(is_on, terminal.recommend("\n" + effect, tr("Turn on {} (recommended)?", name)));
+    }
     const std::string field(std::ranges::find(chain_parameters(), name, &ChainParameter::name)->field);
     if (is_on) ledger::add_genesis_switch(genesis, field);
     chosen[field] = is_on;

@@ -119,17 +119,33 @@ ledger::Result<bool> Terminal::confirm(std::string_view shown, std::string_view 
                fmt::format("cannot ask \"{}\" without a terminal; use --yes to confirm", question));
 }
 
-bool Terminal::ask_person(std::string_view shown, std::string_view question) {
+std::optional<bool> Terminal::ask(std::string_view shown, std::string_view question, bool by_default) {
   complain(std::string(shown) + "\n");
   constexpr int kTries = 3;  // what was pasted behind the command is no answer
-  streams_.err << question << " [y/N] " << std::flush;
+  const std::string prompt = std::string(question) + (by_default ? " [Y/n] " : " [y/N] ");
+  streams_.err << prompt << std::flush;
   std::string answer;
   for (int tries = 0; tries < kTries && std::getline(streams_.in, answer); ++tries) {
+    if (answer.empty()) return by_default;
     if (answer == "y" || answer == "Y" || answer == "yes") return true;
-    if (answer.empty() || answer == "n" || answer == "N" || answer == "no") return false;
-    streams_.err << tr("Answer y or n, not {}. ", quoted_text(answer)) << question << " [y/N] " << std::flush;
+    if (answer == "n" || answer == "N" || answer == "no") return false;
+    streams_.err << tr("Answer y or n, not {}. ", quoted_text(answer)) << prompt << std::flush;
   }
-  return false;
+  return std::nullopt;
+}
+
+bool Terminal::ask_person(std::string_view shown, std::string_view question) {
+  return ask(shown, question, false).value_or(false);
+}
+
+bool Terminal::is_interactive() const {
+  return has_person() && streams_.out_is_terminal && streams_.err_is_terminal && !style_.yes && !style_.quiet;
+}
+
+ledger::Result<bool> Terminal::recommend(std::string_view shown, std::string_view question) {
+  if (const auto answer = ask(shown, question, true)) return *answer;
+  complain("\n");
+  return error(Code::E_USAGE, "the question was not answered; run the command again and answer y or n");
 }
 
 ledger::Result<bool> Terminal::confirm_typed(std::string_view shown, std::string_view question) {

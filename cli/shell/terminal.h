@@ -85,12 +85,17 @@ class Terminal {
   [[nodiscard]] bool has_person() const { return streams_.in_is_terminal; }
   // The same about what nobody can have agreed to beforehand, whatever --yes says. REQUIRES a person.
   [[nodiscard]] bool ask_person(std::string_view shown, std::string_view question);
+  // Whether to ask optional questions: a person sees them, and has given neither --yes nor --quiet.
+  [[nodiscard]] bool is_interactive() const;
+  // A question whose default is yes. E_USAGE if it is not answered. REQUIRES a person.
+  [[nodiscard]] ledger::Result<bool> recommend(std::string_view shown, std::string_view question);
   // Reads a line without echo. E_USAGE without a terminal.
   [[nodiscard]] ledger::Result<std::string> ask_secret(std::string_view question);
   // All of stdin, at most `bytes_max`.
   [[nodiscard]] ledger::Result<std::string> read_stdin(std::size_t bytes_max);
 
  private:
+  [[nodiscard]] std::optional<bool> ask(std::string_view shown, std::string_view question, bool by_default);
   [[nodiscard]] std::string mark(std::string_view sign, std::string_view word, Colour colour) const;
 
   Streams streams_;

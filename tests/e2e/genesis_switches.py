@@ -42,9 +42,13 @@ class Switches(unittest.TestCase):
         return re.findall(r"\b(on|off)$", run("draft", "show", self.draft, "--home", self.draft.parent), re.MULTILINE)
 
     def test_asks_about_each_switch(self) -> None:
-        shown = self.on_terminal("y\nperhaps\nn\ny\n")
+        shown = self.on_terminal("\nperhaps\nn\ny\n")
         self.assertEqual(shown.count(QUESTION), 4)
         self.assertEqual(self.shown_to_signers(), ["on", "off", "on"])
+
+    def test_writes_nothing_without_answers(self) -> None:
+        self.assertIn("not answered", self.on_terminal("y\n", expected=2))
+        self.assertFalse(self.draft.exists())
 
     def test_asks_scripts_nothing(self) -> None:
         self.assertIn("switches are off", run(*self.words))
