@@ -19,7 +19,7 @@ export async function run(cwd: string, command: string, ...args: string[]): Prom
 }
 
 export async function packTarball(folder: string): Promise<string> {
-  const output = await run(root, "npm", "pack", "--pack-destination", folder);
+  const output = await run(root, "npm", "pack", "--workspace", "circula", "--pack-destination", folder);
   return join(folder, output.slice(output.lastIndexOf("\n") + 1));
 }
 
