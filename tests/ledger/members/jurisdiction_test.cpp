@@ -160,6 +160,8 @@ TEST_F(Jurisdiction, local_freezes_leave_space_for_superiors) {
 }
 
 TEST_F(Jurisdiction, a_province_cannot_release_a_pledge_during_a_national_freeze) {
+  accredit(chain, "broker");
+  chain.must(spec("broker", kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}));
   const ShortId pledge = chain.made_by(spec("provider", kRecordPledge,
                                             pledge_open_body(asset, 1'000, chain.oid("bank"), now_s() + kDay),
                                             {"provider.cdo", "bank", "registrar"}));
