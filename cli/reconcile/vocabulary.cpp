@@ -96,14 +96,15 @@ bool denotes_currency(std::string_view text, const std::string& currency) {
 }
 
 bool matches(std::string_view pattern, std::string_view text) {
-  return RE2::PartialMatch(text, compiled(pattern));
+  return RE2::PartialMatch({text.data(), text.size()}, compiled(pattern));
 }
 
 std::vector<std::string> captures(std::string_view pattern, std::string_view text) {
   const RE2& expression = compiled(pattern);
   const int count = expression.NumberOfCapturingGroups() + 1;
   std::vector<re2::StringPiece> groups(static_cast<std::size_t>(count));
-  if (!expression.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), count)) return {};
+  if (!expression.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, groups.data(), count))
+    return {};
   std::vector<std::string> texts;
   for (std::size_t at = 1; at < groups.size(); ++at) texts.emplace_back(groups[at].begin(), groups[at].end());
   return texts;
@@ -111,7 +112,7 @@ std::vector<std::string> captures(std::string_view pattern, std::string_view tex
 
 std::vector<std::string> all_matches(std::string_view pattern, std::string_view text) {
   std::vector<std::string> found;
-  re2::StringPiece rest(text);
+  re2::StringPiece rest(text.data(), text.size());
   for (std::string group; RE2::FindAndConsume(&rest, compiled(pattern), &group);) found.push_back(group);
   return found;
 }

@@ -41,9 +41,10 @@ ledger::Result<Bytes> message_of_json(const Backend& backend, const Request& req
     return error(Code::E_REQUEST, fmt::format("the request body must be {}", form_of(name)), name);
   for (const auto& member : *object) {
     if (member.key() != name && member.key() != "chain") {
-      return error(Code::E_REQUEST,
-                   fmt::format("unknown member \"{}\"; expected {}", member.key(), form_of(name)),
-                   std::string(member.key()));
+      return error(
+          Code::E_REQUEST,
+          fmt::format("unknown member \"{}\"; expected {}", std::string_view(member.key()), form_of(name)),
+          std::string(member.key()));
     }
   }
   if (object->contains("chain")) {
