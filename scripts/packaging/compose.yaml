@@ -1,4 +1,4 @@
-# A test consortium of four voters; see share/doc/circula/docs/operations/packages.md.
+# A test consortium of four voters; see docs/operations/packages.md.
 x-common: &common
   image: localhost/circula
   init: true
