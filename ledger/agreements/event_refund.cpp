@@ -5,6 +5,7 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/income.h"
+#include "ledger/agreements/interested_exchange.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
 #include "ledger/members/identity.h"
@@ -74,6 +75,8 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
   if (posts) {
     CIRCULA_TRY(execution.permit(
         Action::kPayOrRepay, Target::of_milestone(short_id(state->contract()), state->milestone()), "event"));
+    CIRCULA_TRY(require_neutral_approval(
+        execution, {state->exchange(), state->seller(), state->buyer(), state->product()}, "event"));
   }
   CIRCULA_TRY(const auto fund, approved_use_of_fund(execution, *state));
   return execute_refund(execution, body, {.fund = fund});

@@ -95,7 +95,8 @@ class BillAudit final : public AuditRule {
       if (side == contract.seller()) billing.running_units = count.units();
       return !bill;
     }
-    if (side == contract.buyer() && !billing.seller_units) billing.seller_units = billing.running_units;
+    if (side == contract.buyer() && !billing.seller_units && billing.running_units)
+      billing.seller_units = std::max(*billing.running_units, count.units());
     auto& own = side == contract.seller() ? billing.seller_units : billing.buyer_units;
     if (own || (side != contract.seller() && (side != contract.buyer() || !billing.seller_units)))
       return false;

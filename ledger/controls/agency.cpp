@@ -65,6 +65,10 @@ Result<void> check_no_conflict(Execution& execution, const MandatedDeal& deal,
     if (oid != terms.principal() && are_affiliated(execution, terms.agent(), oid))
       return beyond_mandate(terms, "the agent is not independent of the other side");
   }
+  // A purchase order has no forum yet, so any arbitrator could later rule on it.
+  if (has_kind(*execution.read<proto::OrgState>(org_key(terms.agent())), proto::ORG_KIND_ARBITRATOR) ||
+      (!deal.forum.empty() && are_affiliated(execution, terms.agent(), deal.forum)))
+    return beyond_mandate(terms, "the agent is an arbitrator, or is related to the contract's forum");
   proto::AgentState earlier = agents_of_deal(execution, deal.id);
   if (!deal.order.empty()) earlier.MergeFrom(agents_of_deal(execution, short_id(deal.order)));
   for (const proto::DealAgent& other : earlier.agents()) {

@@ -37,6 +37,7 @@ std::optional<MandatedDeal> stored_contract_deal(Execution& execution, const std
   if (!contract) return {};
   MandatedDeal deal = deal_from(short_id(id), *contract);
   deal.order = contract->order();
+  deal.forum = contract->forum();
   return deal;
 }
 
@@ -71,6 +72,7 @@ std::optional<MandatedDeal> deal_in_contract(Execution& execution, const proto::
     if (!deal) return {};
     deal->id = execution.new_id();
     deal->order = body.sign().order();
+    deal->forum = body.sign().forum();
     return deal;
   }
   auto deal = stored_contract_deal(execution, body.amend().contract());

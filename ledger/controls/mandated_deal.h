@@ -15,6 +15,7 @@ struct MandatedDeal {
   std::string currency = {};
   std::int64_t total_minor = 0;   // for an amendment, the larger of both totals
   std::int64_t charge_minor = 0;  // the new commitment, which counts towards the total limit
+  std::string forum = {};         // of a contract at an exchange
 };
 
 // Empty if the record identifies no deal. Amounts come from the body, which the record's own rule validates later.

@@ -79,7 +79,8 @@ bool can_contest_unpaid_licence(Execution& execution, const LiveContract& contra
   };
   return contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_SETTLED &&
          std::ranges::any_of(contract.state.milestones(), is_unpaid) &&
-         check_not_over(execution, contract.id, {}) &&
+         execution.read<proto::LicenceState>(licence_key(contract.id))->status() !=
+             proto::LICENCE_STATUS_TERMINATED &&
          !is_exhausted(execution, contract.id, n, proto::DISPUTE_ENTITLEMENT_UNPAID);
 }
 
@@ -87,10 +88,14 @@ Result<DisputeWindow> dispute_window(Execution& execution, const LiveContract& c
                                      const proto::DisputeOpen& body) {
   const bool by_buyer = execution.author_oid() == contract.state.buyer();
   if (body.reg_order().empty() && body.asset().empty()) {
-    if (!by_buyer && can_contest_unpaid_licence(execution, contract, body.milestone()))
-      return DisputeWindow{proto::DISPUTE_ENTITLEMENT_UNPAID};
+    const Seconds accepted_s =
+        contract.state.milestones(static_cast<int>(body.milestone()) - 1).accepted_at_s();
+    if (!by_buyer && can_contest_unpaid_licence(execution, contract, body.milestone())) {
+      const Seconds expiry_s = execution.read<proto::LicenceState>(licence_key(contract.id))->terms().to_s();
+      return DisputeWindow{proto::DISPUTE_ENTITLEMENT_UNPAID, std::max(accepted_s, expiry_s)};
+    }
     return DisputeWindow{by_buyer ? proto::DISPUTE_ENTITLEMENT_BUYER : proto::DISPUTE_ENTITLEMENT_SELLER,
-                         contract.state.milestones(static_cast<int>(body.milestone()) - 1).accepted_at_s()};
+                         accepted_s};
   }
   if (!by_buyer)
     return error(Code::E_ROLE, "only the buyer can cite a recall or a withdrawal of consent", "author");
@@ -102,15 +107,18 @@ Result<DisputeWindow> dispute_window(Execution& execution, const LiveContract& c
                               : window_after_withdrawal(execution, *licence, body.asset());
 }
 
-Result<void> check_admissible(Execution& execution, const ShortId& contract, std::uint32_t n,
+Result<void> check_admissible(Execution& execution, const LiveContract& contract, std::uint32_t n,
                               const DisputeWindow& window) {
   const std::string field = "open.milestone";
-  if (const auto pending = pending_dispute(execution, contract, n))
+  if (const auto pending = pending_dispute(execution, contract.id, n))
     return error(Code::E_DUPLICATE,
                  fmt::format("dispute {} about this milestone is still open; reply in it instead",
                              object_text(ObjectKind::kDispute, pending->id)),
                  field);
-  if (is_exhausted(execution, contract, n, window.entitlement))
+  // During a delivery, a ruling can be a side's only way to obtain the hold.
+  const bool is_delivering =
+      contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_DELIVERING;
+  if (!is_delivering && is_exhausted(execution, contract.id, n, window.entitlement))
     return error(Code::E_DUPLICATE,
                  "you have already disputed this milestone, or it has a ruling; the parties can still agree "
                  "on a price",
@@ -156,7 +164,7 @@ Result<void> open_dispute(Execution& execution, const proto::DisputeOpen& body) 
   CIRCULA_TRY(const auto most_minor,
               require_disputable(execution, contract, body.milestone(), "open.milestone"));
   CIRCULA_TRY(const auto window, dispute_window(execution, contract, body));
-  CIRCULA_TRY(check_admissible(execution, contract.id, body.milestone(), window));
+  CIRCULA_TRY(check_admissible(execution, contract, body.milestone(), window));
   CIRCULA_TRY(
       check_disputed_price(body.price_minor(), most_minor, contract.state.currency(), "open.price_minor"));
   CIRCULA_TRY(check_unused_key(execution, dispute_key(execution.new_id())));
@@ -185,12 +193,13 @@ Result<void> reply_in_dispute(Execution& execution, const proto::DisputeReply& b
 }
 
 // An open dispute prevents the respondent's own. Its claimant must not wait until it is too late for that, and withdraw.
+// During a delivery, it could also evade a ruling by withdrawing and reopening.
 bool protects_respondent(Execution& execution, const proto::DisputeState& dispute) {
   LiveContract contract = live_contract(execution, dispute.contract(), {}).value();
   const auto milestone = find_milestone(contract, dispute.milestone(), {});
   if (!milestone) return false;
-  return dispute.claimant() == dispute.buyer() ? (*milestone)->status() == proto::CONTRACT_STATUS_DELIVERING
-                                               : (*milestone)->accepted_at_s() != 0;
+  return (*milestone)->status() == proto::CONTRACT_STATUS_DELIVERING ||
+         (dispute.claimant() == dispute.seller() && (*milestone)->accepted_at_s() != 0);
 }
 
 Result<void> withdraw_dispute(Execution& execution, const proto::DisputeWithdraw& body) {

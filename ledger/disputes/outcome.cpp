@@ -56,9 +56,11 @@ Result<void> check_held_price(Execution& execution, const LiveContract& contract
   // Only a delivery runs the gates and activates the licence.
   if (price_minor > 0 && milestone.status() == proto::CONTRACT_STATUS_FUNDED)
     return error(Code::E_NOT_DELIVERED, "the price must be 0 until the seller starts the delivery", field);
-  if (is_ruling || milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};
+  if (is_ruling || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return {};
   const auto bill = bill_of(execution, contract.id, n);
   if (price_minor >= (bill ? bill->amount_minor() : milestone.amount_minor())) return {};
+  CIRCULA_TRY(require_neutral_reduction(execution, contract, field));
+  if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};
   return require_consent_to_reduce(execution, contract, field);
 }
 
@@ -74,6 +76,8 @@ Result<void> execute_outcome(Execution& execution, LiveContract& contract, Dispu
   if (hold) {
     CIRCULA_TRY(
         check_held_price(execution, contract, state.milestone(), body.price_minor(), is_ruling, field));
+  } else if (!is_ruling && body.price_minor() < most_minor) {
+    CIRCULA_TRY(require_neutral_reduction(execution, contract, field));
   }
   state.set_price_minor(body.price_minor());
   state.set_refunded_minor(hold ? 0 : most_minor - body.price_minor());

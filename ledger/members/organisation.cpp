@@ -8,6 +8,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/reinstatement.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
@@ -148,6 +149,7 @@ Result<void> set_status(Execution& execution, const std::string& oid, proto::Org
   if (organisation->status() != from)
     return error(Code::E_STATE, fmt::format("the current status of {} does not allow this change", oid),
                  field);
+  if (to == proto::ORG_STATUS_ACTIVE) record_reinstatement(execution, oid);
   organisation->set_status(to);
   organisation->set_suspended_by(to == proto::ORG_STATUS_SUSPENDED ? execution.author_oid() : "");
   proto::OrgStatusChanged effect;

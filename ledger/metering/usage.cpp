@@ -6,7 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/registered.h"
-#include "ledger/disputes/dispute.h"
+#include "ledger/disputes/docket.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/market/tariff.h"
@@ -181,6 +181,7 @@ Result<void> count_as_buyer(Execution& execution, MeteredMonth& month, const pro
   if (!sellers.final()) {
     if (!is_final_count_overdue(execution, month.milestone, month.contract))
       return error(Code::E_NOT_DELIVERED, "the seller must submit its final count first", "count.final");
+    CIRCULA_TRY(permit_closing_month(execution, month.contract, month.n, "count.final"));
     month.milestone.set_delivered_at_s(execution.time_s());
     month.milestone.set_cure_until_s(0);
     month.counts.set_remaining_units(0);
@@ -190,7 +191,7 @@ Result<void> count_as_buyer(Execution& execution, MeteredMonth& month, const pro
   const Wide shortfall = static_cast<Wide>(sellers.units()) - reading.units();
   const bool is_tolerated =
       shortfall * kWholePpm <= static_cast<Wide>(sellers.units()) * month.tariff.tolerance_ppm();
-  if (shortfall > 0 && is_tolerated) {
+  if ((shortfall > 0 && is_tolerated) || (shortfall < 0 && !sellers.final())) {
     CIRCULA_TRY(bill_reading(execution, month, reading, proto::BILL_BASIS_BUYER_COUNT));
   } else {
     if (!sellers.final()) {
@@ -232,6 +233,8 @@ bool may_count_while_suspended(const proto::Usage& body) { return body.has_count
 std::optional<Veto> counted_calls_guard(Execution& execution, const Target& target) {
   const auto counts = execution.read<proto::UsageState>(usage_key(*target.contract, target.milestone));
   if (!counts || counts->seller_count().cost_minor() == 0) return std::nullopt;
+  // The dispute's own veto takes precedence, because it also prevents closing the month.
+  if (pending_dispute(execution, *target.contract, target.milestone)) return std::nullopt;
   return Veto{
       error(Code::E_DELIVERED,
             fmt::format("the seller has counted calls in {}; submit your final count to close the month",

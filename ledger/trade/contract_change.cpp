@@ -206,12 +206,7 @@ Result<void> permit_reclaim(Execution& execution, const LiveContract& contract, 
   const bool is_started =
       contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_DELIVERING;
   if (!is_started || contract.is_free() || !recalls_of(execution, contract).empty()) return {};
-  if (execution.rules().has(Feature::kDisputes) &&
-      execution.read<proto::OrgState>(org_key(contract.state.seller()))->suspended_by() ==
-          contract.state.buyer())
-    return error(Code::E_ORG_SUSPENDED,
-                 "the buyer has suspended the seller, so it cannot terminate alone; open a dispute instead",
-                 field);
+  CIRCULA_TRY(check_seller_could_perform(execution, contract, field));
   return execution.permit(Action::kReclaimHold, Target::of_milestone(contract.id, n), field);
 }
 
@@ -241,6 +236,8 @@ Result<void> amend_contract(Execution& execution, const proto::ContractAmend& bo
   if (auto good = check_amendment(execution, body, *contract); !good) return good;
   if (body.total_minor() > state.total_minor()) {
     if (auto good = check_more(execution, *contract); !good) return good;
+  } else if (body.total_minor() < state.total_minor()) {
+    CIRCULA_TRY(require_neutral_reduction(execution, *contract, "amend.total_minor"));
   }
 
   const int before = state.milestones_size();
@@ -294,6 +291,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
     return error(Code::E_STATE, "no milestone remains that can be terminated", "terminate.contract");
   }
   if (ends_accepted) {
+    CIRCULA_TRY(require_neutral_reduction(execution, *contract, "terminate.contract"));
     CIRCULA_TRY(require_consent_to_reduce(execution, *contract, "terminate.contract"));
   }
   OpenItems open_items;

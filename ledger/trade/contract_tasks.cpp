@@ -57,7 +57,8 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
   } else if (!milestone.rejected() || execution.time_s() < due_s) {
     list.add(std::move(task));
   }
-  if (is_final_count_overdue(execution, milestone, contract))
+  if (is_final_count_overdue(execution, milestone, contract) &&
+      permit_closing_month(execution, contract, n, {}))
     list.add({.action = "confirm_count", .actors = {state.buyer()}, .optional = true});
 
   std::vector<std::string> sides{state.seller(), state.buyer()};

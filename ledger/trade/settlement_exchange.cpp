@@ -69,7 +69,9 @@ Result<void> check_state(Execution& execution, const proto::Settle& body,
   const std::string exchange = exchange_of(execution, contract);
   if (auto signed_by = execution.require(exchange, kFinance, "amount_minor"); !signed_by) return signed_by;
   CIRCULA_TRY(execution.require(contract.seller(), kBusiness, "amount_minor"));
-  return require_consent_to_reduce(execution, {short_id(body.contract()), contract}, "amount_minor");
+  const LiveContract live{short_id(body.contract()), contract};
+  CIRCULA_TRY(require_neutral_reduction(execution, live, "amount_minor"));
+  return require_consent_to_reduce(execution, live, "amount_minor");
 }
 
 MoneyByPayee credit_payees(Postings& postings, const std::map<std::string, std::int64_t>& sums,

@@ -1,9 +1,14 @@
 #include "ledger/trade/side_checks.h"
 
+#include <fmt/core.h>
+
 #include "crypto/try.h"
+#include "ledger/agreements/interested_exchange.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/reinstatement.h"
 #include "ledger/money/frozen.h"
+#include "ledger/trade/contract_exchange.h"
 
 namespace circula::ledger {
 
@@ -21,6 +26,40 @@ Result<void> check_buyer_can_receive(Execution& execution, const LiveContract& c
   // The amount is private.
   return error(Code::E_CLAWBACK, "the buyer must repay its debts at this exchange before delivery can start",
                field);
+}
+
+Result<void> check_seller_could_perform(Execution& execution, const LiveContract& contract,
+                                        const std::string& field) {
+  if (!execution.rules().has(Feature::kDisputes)) return {};
+  const std::string& seller = contract.state.seller();
+  if (execution.read<proto::OrgState>(org_key(seller))->status() == proto::ORG_STATUS_SUSPENDED)
+    return error(
+        Code::E_ORG_SUSPENDED,
+        "the seller is suspended, so the buyer cannot end a started milestone alone; open a dispute instead",
+        field);
+  const Seconds until_s = reinstatement_grace_end(execution, seller);
+  if (until_s == 0) return {};
+  return error(
+      Code::E_TOO_SOON,
+      fmt::format(
+          "the seller was recently reinstated and can still finish; try again from {}, or open a dispute",
+          day_key(until_s)),
+      field);
+}
+
+Result<void> permit_closing_month(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                                  const std::string& field) {
+  auto permitted = permit_reclaim(execution, contract, n, field);
+  // Counted calls are no obstacle, because closing the month bills them.
+  if (!permitted && permitted.error().code == Code::E_DELIVERED) return {};
+  return permitted;
+}
+
+Result<void> require_neutral_reduction(Execution& execution, const LiveContract& contract,
+                                       const std::string& field) {
+  const proto::ContractState& state = contract.state;
+  return require_neutral_approval(execution,
+                                  {state.exchange(), state.seller(), state.buyer(), state.product()}, field);
 }
 
 Result<void> require_consent_to_reduce(Execution& execution, const LiveContract& contract,

@@ -430,7 +430,7 @@ void MoneySequence::open_dispute() {
   const std::string side = draw_.one_in(4) ? "provider" : deal.buyer;
   const bool is_late = deal.stage >= Stage::kAccepted && chain_.now_s() > deal.accepted_s + 30 * kDay;
   const bool is_valid = is_member(side) && disputable(deal) > 0 && deal.claimant.empty() &&
-                        !deal.have_disputed.contains(side) && !is_late;
+                        (deal.stage == Stage::kCounting || !deal.have_disputed.contains(side)) && !is_late;
   if (attempt("dispute", is_valid, spec(side, kRecordDispute, dispute_open_body(deal.id, 1, 0))))
     start_dispute(deal, side);
 }

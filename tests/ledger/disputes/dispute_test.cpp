@@ -53,6 +53,14 @@ class Disputes : public DutyMarket {
   RecordSpec waive(std::int64_t minor, const std::string& by = "buyer") {
     return spec(by, kRecordDispute, dispute_waive_body(chain.oid("provider"), chain.oid("exchange"), minor));
   }
+  void set_parent(const std::string& child, const std::string& parent) {
+    proto::Org body;
+    body.mutable_update()->set_oid(chain.oid(child));
+    proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
+    profile = chain.read<proto::OrgState>(org_key(chain.oid(child)))->profile();
+    profile.set_parent(chain.oid(parent));
+    chain.must(spec(child, kOrg, body, {parent}));
+  }
   void suspend(const std::string& name) { chain.must(spec("regulator", kOrg, suspension(chain.oid(name)))); }
 
   proto::DisputeState state() { return chain.read<proto::DisputeState>(dispute_key(id)).value(); }
@@ -234,12 +242,7 @@ TEST_F(Disputes, a_regulator_of_the_exchange_replaces_a_late_forum) {
 
 TEST_F(Disputes, a_regulator_replaces_a_related_forum_at_once) {
   hold();
-  proto::Org body;
-  body.mutable_update()->set_oid(chain.oid("arbitrator"));
-  proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
-  profile = chain.read<proto::OrgState>(org_key(chain.oid("arbitrator")))->profile();
-  profile.set_parent(chain.oid("provider"));
-  chain.must(spec("arbitrator", kOrg, body, {"provider"}));
+  set_parent("arbitrator", "provider");
   id = chain.made_by(open());
   EXPECT_EQ(duties(dispute_key(id)), "provider reply_dispute 2026-04-15 open");
   EXPECT_EQ(submit(rule(600)), "E_RELATED");
@@ -412,6 +415,45 @@ TEST_F(Disputes, an_unpaid_instalment_lets_the_seller_contest_the_licence_once) 
   EXPECT_EQ(submit(open("provider", 600)), "E_DUPLICATE");
 }
 
+TEST_F(Disputes, an_unpaid_licence_can_be_contested_for_30_days_after_it_expires) {
+  settled();
+  const Seconds expiry_s = chain.read<proto::LicenceState>(licence_key(contract))->terms().to_s();
+  chain.set_time_ms(ledger_ms(expiry_s + 30 * kDay));
+  EXPECT_EQ(submit(open("provider")), "E_OK");
+}
+
+TEST_F(Disputes, neither_the_forum_nor_its_subsidiary_acts_as_an_agent) {
+  hold();
+  chain.deliver("provider", contract, 1);
+  set_parent("broker", "arbitrator");
+  const auto reject_by = [&](const std::string& agent) {
+    proto::MandateTerms terms = mandate_terms(chain, "buyer");
+    terms.set_agent(chain.oid(agent));
+    return submit(
+        as_agent(chain, chain.made_by(mandate_spec(chain, terms)), chain.reject_spec("buyer", contract, 1)));
+  };
+  EXPECT_EQ(reject_by("arbitrator"), "E_DELEGATION");
+  EXPECT_EQ(reject_by("broker"), "E_DELEGATION");
+  EXPECT_EQ(reject_by("merchant"), "E_OK");
+}
+
+TEST_F(Disputes, an_interested_exchange_needs_a_regulator_or_a_ruling_to_reduce_a_price) {
+  set_parent("provider", "exchange");
+  hold();
+  chain.deliver("provider", contract, 1);
+  EXPECT_EQ(submit(agree(1)), "E_POLICY");
+  chain.must(chain.accept_spec("buyer", contract, 1));
+  EXPECT_EQ(submit(also_signed_by(settle(1), {"provider"})), "E_POLICY");
+  EXPECT_EQ(submit(chain.terminate_spec({"buyer", "provider", "exchange"}, contract)), "E_POLICY");
+  const RecordSpec refund = chain.exchange_refund_spec("provider", chain.made_by(settle(600)), 100);
+  for (const RecordSpec& record : {refund, agree(400)}) {
+    EXPECT_EQ(submit(record), "E_POLICY");
+    EXPECT_EQ(submit(also_signed_by(record, {"regulator"})), "E_OK");
+  }
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(rule(1)), "E_OK");
+}
+
 // The only milestone was delivered and rejected on 1 April.
 class RejectedDelivery : public Disputes {
  protected:
@@ -433,6 +475,28 @@ TEST_F(RejectedDelivery, leaves_the_seller_time_to_dispute_each_rejection) {
   EXPECT_EQ(reclaim(), "E_TOO_SOON");
   EXPECT_EQ(tasks_of(contract_key(contract)).tasks.at(0).actors, std::vector{chain.oid("provider")});
   go_to("2026-04-30");
+  EXPECT_EQ(reclaim(), "E_OK");
+}
+
+TEST_F(RejectedDelivery, can_be_disputed_again_after_a_withdrawal) {
+  id = chain.made_by(open("provider", 1'000));
+  EXPECT_EQ(submit(withdraw("provider")), "E_POLICY");
+  chain.must(chain.complete_spec("provider", contract, 1));
+  chain.must(withdraw("provider"));
+  chain.must(chain.reject_spec("buyer", contract, 1));
+  id = chain.made_by(open("provider", 1'000));
+  chain.must(rule(900));
+  EXPECT_EQ(submit(open("provider", 1'000)), "E_DUPLICATE");
+}
+
+TEST_F(RejectedDelivery, keeps_its_hold_until_10_days_after_the_sellers_suspension) {
+  suspend("provider");
+  go_to("2026-06-01T10:00:00+08:00");
+  EXPECT_EQ(reclaim(), "E_ORG_SUSPENDED");
+  chain.must(spec("regulator", kOrg, reinstatement(chain.oid("provider"))));
+  go_to("2026-06-11T23:59:59+08:00");
+  EXPECT_EQ(reclaim(), "E_TOO_SOON");
+  go_to("2026-06-12");
   EXPECT_EQ(reclaim(), "E_OK");
 }
 

@@ -10,6 +10,7 @@
 #include "tests/ledger/audit/planted_chain.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/control_records.h"
+#include "tests/ledger/dispute_records.h"
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/usage_records.h"
@@ -221,9 +222,9 @@ TEST_F(Metering, the_buyer_can_end_a_month_without_cost_only_after_the_cure_peri
   EXPECT_EQ(final_count("provider", 2'000'000), "E_STATE");
 }
 
-TEST_F(Metering, the_buyer_closes_an_overdue_month_at_the_running_count) {
+TEST_F(Metering, the_buyer_closes_an_overdue_month_with_its_final_count) {
   const std::pair<std::uint64_t, std::int64_t> cases[] = {
-      {2'100'000, 116'500}, {1'985'000, 115'750}, {0, 116'500}};
+      {2'100'000, 121'500}, {1'985'000, 115'750}, {0, 116'500}};
   for (const auto& [units, billed_minor] : cases) {
     open_contract({kBudget});
     EXPECT_EQ(count("provider", 2'000'000), "E_OK");
@@ -236,6 +237,28 @@ TEST_F(Metering, the_buyer_closes_an_overdue_month_at_the_running_count) {
     EXPECT_EQ(bill().amount_minor(), billed_minor);
     EXPECT_EQ(settle(billed_minor), units == 0 ? "E_DISPUTED" : "E_OK");
   }
+}
+
+TEST_F(Metering, the_buyer_cannot_close_a_disputed_month_after_the_stay) {
+  for (const std::uint64_t units : {0U, 60'000U}) {
+    open_contract({kBudget});
+    EXPECT_EQ(count("provider", units), "E_OK");
+    const ShortId dispute = chain.made_by(spec("provider", kRecordDispute, dispute_open_body(id, 1, 9'000)));
+    after_month(120 * kDay);
+    EXPECT_EQ(final_count("buyer", units), "E_DISPUTED");
+    chain.must(spec("arbitrator", kRecordDispute, dispute_rule_body(dispute, 9'000)));
+    EXPECT_EQ(settle(9'000), "E_OK");
+  }
+}
+
+TEST_F(Metering, the_buyer_cannot_close_the_month_of_a_suspended_seller) {
+  EXPECT_EQ(count("provider", 0), "E_OK");
+  chain.must(spec("regulator", kOrg, suspension(chain.oid("provider"))));
+  after_month(10 * kDay);
+  EXPECT_EQ(final_count("buyer", 0), "E_ORG_SUSPENDED");
+  chain.must(spec("regulator", kOrg, reinstatement(chain.oid("provider"))));
+  EXPECT_EQ(final_count("buyer", 0), "E_TOO_SOON");
+  EXPECT_EQ(final_count("provider", 2'000'000), "E_OK");
 }
 
 TEST_F(Metering, does_not_start_for_a_frozen_buyer) {

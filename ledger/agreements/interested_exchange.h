@@ -1,0 +1,17 @@
+// The exchange approves a price reduction on behalf of the sale's other payees. Since rules 3, that is not enough if it
+// has an interest in the sale.
+#pragma once
+
+#include "ledger/state/execution.h"
+
+namespace circula::ledger {
+
+struct ExchangeSale {
+  std::string exchange, seller, buyer, product;
+};
+
+// Requires a regulator (E_POLICY) if the exchange, or an affiliate, is a side or holds right O.
+[[nodiscard]] Result<void> require_neutral_approval(Execution& execution, const ExchangeSale& sale,
+                                                    const std::string& field);
+
+}  // namespace circula::ledger
