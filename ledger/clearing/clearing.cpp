@@ -5,7 +5,9 @@
 
 #include "crypto/try.h"
 #include "ledger/clearing/cycle.h"
+#include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/money/liquidity.h"
 #include "ledger/money/position.h"
 #include "ledger/values/apportion.h"
 
@@ -40,6 +42,10 @@ Result<void> join_clearing(Execution& execution, const proto::ClearingJoin& body
   CIRCULA_TRY(execution.require(venue.exchange, kExecutive, "author"));
   CIRCULA_TRY(execution.require(bank.bank(), kExecutive, "signers"));
   CIRCULA_TRY(check_still_in_charge(execution, venue.exchange, "author"));
+  if (participant_status(clearing_of(execution, venue.currency), venue.exchange) !=
+      proto::PARTICIPANT_STATUS_ACTIVE) {
+    CIRCULA_TRY(check_not_late(execution, venue, "author"));
+  }
   CIRCULA_TRY(set_participant_status(execution, venue, proto::PARTICIPANT_STATUS_ACTIVE));
   proto::PositionState position = position_of(execution, venue);
   if (position.joined_at_s() == 0) position.set_joined_at_s(execution.time_s());
@@ -81,6 +87,9 @@ Result<void> move_money(Execution& execution, const proto::ClearingMove& body) {
   credit.credit(owner, body.amount_minor(), position_key(from));
   shift_position(execution, from, -body.amount_minor());
   shift_position(execution, to, body.amount_minor());
+  CIRCULA_TRY(const std::string home, home_of_guest(execution, owner, to.exchange, "author"));
+  if (const SubjectKey mark = moved_in_key(execution, owner, to); !home.empty() && !execution.exists(mark))
+    take_unique(execution, mark, position_key(to));
   std::map<std::string, int> open_items;
   CIRCULA_TRY(debit.write(open_items));
   return credit.commit(std::move(open_items));

@@ -12,6 +12,7 @@
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/account.h"
 #include "ledger/money/position.h"
@@ -76,12 +77,6 @@ std::vector<proto::OrgKind> duties_of(const proto::OrgState& organisation) {
     if (has_kind(organisation, duty)) duties.push_back(duty);
   }
   return duties;
-}
-
-Result<void> check_not_replaced(Execution& execution, const std::string& exchange, const std::string& field) {
-  const std::string successor = exchange_in_charge(execution, exchange);
-  if (successor == exchange) return {};
-  return error(Code::E_STATE, fmt::format("{} has already been replaced by {}", exchange, successor), field);
 }
 
 // An active one that does the same.

@@ -22,6 +22,7 @@
 #include "ledger/market/tariff.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/successors.h"
 #include "ledger/money/account.h"
 #include "ledger/state/task.h"
 #include "ledger/values/apportion.h"
@@ -116,8 +117,10 @@ Result<void> require_both(Execution& execution, const std::string& product, cons
 // The exchange when it is the author, else the seller's side.
 Result<void> require_either(Execution& execution, const proto::ListingState& listing,
                             const std::string& field) {
-  if (execution.author_oid() == listing.exchange())
-    return execution.require(listing.exchange(), kExecutive, field);
+  if (execution.author_oid() == listing.exchange() ||
+      (execution.rules().has(Feature::kSuspensionRemedies) &&
+       execution.author_oid() == exchange_in_charge(execution, listing.exchange())))
+    return execution.require(execution.author_oid(), kExecutive, field);
   const auto product = execution.find_object<proto::ProductState>(listing.product(), field);
   if (!product) return product.error();
   return require_operators(execution, listing.product(), product->grade(), kExecutive, field);

@@ -4,15 +4,9 @@
 
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/overruling.h"
 
 namespace circula::ledger {
-namespace {
-
-SubjectKey overruled_key(const std::string& authority, const std::string& oid) {
-  return unique_key("overruled", crypto::sha256(authority + "/" + oid));
-}
-
-}  // namespace
 
 bool has_jurisdiction_in(Execution& execution, const std::string& regulator, const RegionAndIndustry& place) {
   if (regulator.empty()) return false;
@@ -73,12 +67,11 @@ Result<void> check_may_sanction(Execution& execution, const std::string& oid) {
     return error(Code::E_SCOPE,
                  fmt::format("only a superior regulator can suspend {} or revoke its keys", oid), "author");
   if (!execution.exists(overruled_key(author, oid))) return {};
-  return error(
-      Code::E_SCOPE,
-      fmt::format(
-          "a regulator lifted your suspension of {}; ask that regulator to suspend it or revoke its keys",
-          oid),
-      "author");
+  return error(Code::E_SCOPE,
+               fmt::format("a regulator overruled your sanctions against {}; ask that regulator to suspend "
+                           "it or revoke its keys",
+                           oid),
+               "author");
 }
 
 }  // namespace circula::ledger

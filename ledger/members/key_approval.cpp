@@ -9,6 +9,7 @@
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/replaced_exchange.h"
 
 namespace circula::ledger {
 namespace {
@@ -44,7 +45,8 @@ Result<void> require_second_institution(Execution& execution, const std::string&
     if (oid == target_oid || oid == execution.author_oid()) return false;
     const auto approver = active_organisation(execution, oid, "");
     return approver &&
-           (has_kind(*approver, proto::ORG_KIND_EXCHANGE) || has_kind(*approver, proto::ORG_KIND_BANK) ||
+           ((has_kind(*approver, proto::ORG_KIND_EXCHANGE) && check_not_replaced(execution, oid, {})) ||
+            has_kind(*approver, proto::ORG_KIND_BANK) ||
             supervises(execution.codes(), *approver, target.profile().region(), target.profile().industry()));
   };
   for (const Signer& signer : execution.signers()) {

@@ -7,8 +7,10 @@
 #include "ledger/format/organisation_profile.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
+#include "ledger/members/overruling.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/reinstatement.h"
+#include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/feature.h"
 #include "ledger/values/organisation_code.h"
@@ -61,6 +63,7 @@ Result<void> check_exchange(Execution& execution) {
   if (!exchange) return exchange.error();
   if (!has_kind(*exchange, proto::ORG_KIND_EXCHANGE))
     return error(Code::E_ROLE, "only an exchange can admit organisations", "author");
+  CIRCULA_TRY(check_not_replaced(execution, execution.author_oid(), "author"));
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 
@@ -206,6 +209,14 @@ Result<void> change_standing(Execution& execution, const std::string& oid, bool 
     return error(Code::E_ROLE,
                  fmt::format("a regulator suspended {}, so only a regulator can reinstate it", oid),
                  "author");
+  if (regulates && target->status() == proto::ORG_STATUS_ACTIVE &&
+      execution.rules().has(Feature::kRegulatorRanks)) {
+    // An exchange that only revokes keys, or lifts its own suspensions, leaves no suspension to overrule.
+    const std::string exchange = exchange_in_charge(execution, target->admitted_by());
+    if (!exchange.empty() && exchange != execution.author_oid() &&
+        !execution.exists(overruled_key(exchange, oid)))
+      return overrule_suspension(execution, oid, exchange);
+  }
   if (regulates) {
     CIRCULA_TRY(overrule_suspension(execution, oid, target->suspended_by()));
   }
@@ -242,9 +253,13 @@ Result<void> exit_org(Execution& execution, const proto::OrgExit& body) {
   if (!exchange) return exchange.error();
   if (auto signed_by = execution.require(body.oid(), kOfficer, "exit.oid"); !signed_by) return signed_by;
   if (auto signed_by = execution.require(*exchange, kExecutive, "exit.oid"); !signed_by) return signed_by;
-  if (const std::uint64_t open = open_items_of(execution, body.oid()); open != 0)
+  if (const std::uint64_t open = open_items_of(execution, body.oid()); open != 0) {
+    // The number is private, and any exchange can dry-run the exit of a member from genesis.
+    if (execution.rules().has(Feature::kConfidentialTerms))
+      return error(Code::E_OPEN_ITEMS, "the organisation still has open rights or deals", "exit.oid");
     return error(Code::E_OPEN_ITEMS,
                  fmt::format("the organisation still has open rights or deals ({})", open), "exit.oid");
+  }
   return set_status(execution, body.oid(), proto::ORG_STATUS_ACTIVE, proto::ORG_STATUS_EXITED, "",
                     "exit.oid");
 }

@@ -8,6 +8,7 @@
 #include "ledger/members/jurisdiction.h"
 #include "ledger/members/key_approval.h"
 #include "ledger/members/quorum.h"
+#include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
 #include "ledger/values/text.h"
 
@@ -215,6 +216,10 @@ Result<proto::OrgState> check_recovery(Execution& execution, const proto::KeyRec
     return error(Code::E_SCOPE, "the organisation is not a member of this exchange", "recover.oid");
   if (organisation->status() == proto::ORG_STATUS_EXITED)
     return error(Code::E_STATE, fmt::format("{} is no longer a member", body.oid()), "recover.oid");
+  // The voters approve an institution's recovery, and the successor may have no other exchange to ask.
+  if (std::ranges::none_of(organisation->kinds(), is_institution)) {
+    CIRCULA_TRY(check_not_replaced(execution, author, "author"));
+  }
   return *organisation;
 }
 

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/money/liquidity.h"
 #include "ledger/money/position.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
@@ -60,10 +61,13 @@ Result<void> correct(Execution& execution, const proto::DepositCorrection& body)
         !taken)
       return taken;
   }
+  const bool was_banks = deposit->oid() == execution.author_oid();
   deposit->set_oid(body.oid());
   deposit->set_guarantee_fund(body.guarantee_fund());
   deposit->set_amount_minor(after_minor - kept_minor);
   if (after_minor > kept_minor) pay_in(postings, *deposit, key, key);
+  // An advance would only undo the correction of the bank's own deposit.
+  if (!was_banks) advance_missing_cash(execution, postings, execution.author_oid(), key);
   CIRCULA_TRY(check_cash_covers(execution, postings, "correct.amount_minor"));
   deposit->set_amount_minor(after_minor);
   execution.change(key, kEffectDepositCorrected, body, *deposit);

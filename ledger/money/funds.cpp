@@ -7,6 +7,7 @@
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/money/deposit.h"
+#include "ledger/money/fund_payout.h"
 #include "ledger/money/payout_accounts.h"
 #include "ledger/money/payout_bank.h"
 #include "ledger/money/payout_limit.h"
@@ -101,6 +102,9 @@ Result<void> end(Execution& execution, const std::string& payout, const proto::D
                     paid ? proto::MONEY_CAUSE_PAYOUT_PAID : proto::MONEY_CAUSE_PAYOUT_RETURNED, id);
   if (paid) {
     postings.bank_pays(state->amount_minor(), key);
+  } else if (execution.rules().has(Feature::kResidualPayouts) && state->payee() == venue.exchange &&
+             execution.exists(fund_payout_key(id))) {
+    postings.fund_receives(state->amount_minor(), key);
   } else {
     postings.credit(state->payee(), state->amount_minor(), key);
   }

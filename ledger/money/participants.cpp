@@ -4,18 +4,16 @@
 #include <algorithm>
 
 #include "ledger/members/identity.h"
+#include "ledger/members/replaced_exchange.h"
 #include "ledger/members/successors.h"
 
 namespace circula::ledger {
 
 Result<void> check_still_in_charge(Execution& execution, const std::string& exchange,
                                    std::string_view field) {
-  if (!execution.rules().has(Feature::kClearing)) return {};
-  const std::string successor = exchange_in_charge(execution, exchange);
-  if (successor == exchange || is_former_member(execution, exchange)) return {};
-  return error(Code::E_STATE,
-               fmt::format("exchange {} has been replaced; use its successor, {}", exchange, successor),
-               std::string(field));
+  auto in_charge = check_not_replaced(execution, exchange, field);
+  if (!in_charge && is_former_member(execution, exchange)) return {};
+  return in_charge;
 }
 
 proto::ClearingState clearing_of(Execution& execution, const std::string& currency) {

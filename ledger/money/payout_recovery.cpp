@@ -4,8 +4,10 @@
 
 #include "crypto/try.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
+#include "ledger/money/fund_payout.h"
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_accounts.h"
 #include "ledger/money/payout_bank.h"
@@ -82,7 +84,10 @@ Result<void> order_residual_payout(Execution& execution, const proto::ResidualPa
                             "residual.amount_minor",
                             body.guarantee_fund() ? AccountKind::kFund : AccountKind::kSuspense));
   CIRCULA_TRY(reserve_cash(execution, order, "residual.amount_minor"));
-  return postings.commit(open_payout(execution, order, bank.bank()));
+  auto open_items = open_payout(execution, order, bank.bank());
+  if (body.guarantee_fund())
+    take_unique(execution, fund_payout_key(execution.new_id()), payout_key(execution.new_id()));
+  return postings.commit(std::move(open_items));
 }
 
 Result<void> repay_debts(Execution& execution, const proto::DebtRepayment& body) {

@@ -5,40 +5,20 @@
 
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
+#include "ledger/money/liquidity.h"
 #include "ledger/values/amount_text.h"
 
 namespace circula::ledger {
 namespace {
 
-bool has_position(Execution& execution, const Venue& venue) {
-  return participant_status(clearing_of(execution, venue.currency), venue.exchange) !=
-         proto::PARTICIPANT_STATUS_UNSPECIFIED;
-}
-
-std::int64_t stored_balance(Execution& execution, AccountKind kind, const std::string& oid,
-                            const Venue& venue) {
-  const auto account = execution.read<proto::AccountState>(account_key(kind, oid, venue));
-  return account ? account->balance_minor() : 0;
-}
-
 Result<void> check_cash(Execution& execution, const Venue& venue, std::int64_t outflow_minor,
                         const std::string& field) {
-  const proto::PositionState position = position_of(execution, venue);
-  const std::int64_t cash = stored_balance(execution, AccountKind::kBank, venue.exchange, venue) -
-                            position.pending_payouts_minor() - payable_minor(position) +
-                            std::min<std::int64_t>(position.position_minor(), 0);
-  if (outflow_minor <= 0 || outflow_minor <= cash) return {};
+  if (outflow_minor <= 0 || outflow_minor <= exchange_cash(execution, venue)) return {};
   return error(Code::E_FUNDS,
                fmt::format("{} has too little cash until other exchanges pay it; retry after its settlement "
                            "bank has recorded `clearing received`",
                            venue.exchange),
                field);
-}
-
-bool has_overdue_payable(const Execution& execution, const proto::PositionState& position) {
-  return std::ranges::any_of(position.payables(), [&](const proto::ClearingDebt& debt) {
-    return debt.pay_by_s() <= execution.time_s();
-  });
 }
 
 bool can_move(Execution& execution, const Venue& from, const Venue& to, std::int64_t amount_minor) {
@@ -82,14 +62,12 @@ Result<void> check_move_route(Execution& execution, const Venue& from, const Ven
 Result<void> check_move_capacity(Execution& execution, const Venue& from, const Venue& to,
                                  std::int64_t amount_minor) {
   const proto::PositionState source = position_of(execution, from), target = position_of(execution, to);
-  if (has_overdue_payable(execution, source))
-    return error(
-        Code::E_LIMIT,
-        fmt::format(
-            "{} is late with a clearing payment; its settlement bank must first record `clearing paid`",
-            from.exchange),
-        "move.from");
+  CIRCULA_TRY(check_not_late(execution, from, "move.from"));
   const std::int64_t raised = target.position_minor() + amount_minor;
+  // Cycles are not set off against each other, so a late exchange must not become a creditor.
+  if (raised > 0) {
+    CIRCULA_TRY(check_not_late(execution, to, "move.to"));
+  }
   if (raised > 0 && raised + target.receivable_minor() > target.limit_minor())
     return error(Code::E_LIMIT,
                  fmt::format("the move exceeds the clearing limit of {}; move less, wait until the next "
@@ -136,9 +114,13 @@ Result<void> check_guest_payout(Execution& execution, const proto::PayoutOrder& 
       stored_balance(execution, AccountKind::kAvailable, order.payee(), host) - order.amount_minor();
   if (position_of(execution, host).position_minor() <= left_minor) return {};
   CIRCULA_TRY(const std::string home, home_of_guest(execution, order.payee(), host.exchange, "order.payee"));
-  if (home.empty() || has_overdue_payable(execution, position_of(execution, {home, host.currency})) ||
-      !can_move(execution, host, {home, host.currency}, order.amount_minor()))
-    return {};
+  if (home.empty() || !execution.exists(moved_in_key(execution, order.payee(), host))) return {};
+  const Venue at_home{home, host.currency};
+  if (!check_not_late(execution, at_home, {}) || !can_move(execution, host, at_home, order.amount_minor()))
+    return error(
+        Code::E_CROSS_EXCHANGE,
+        "the payee has moved money to this exchange since the last cut; retry after the next `clearing cut`",
+        "order.exchange");
   return error(Code::E_CROSS_EXCHANGE,
                fmt::format("this exchange keeps its cash for its own members until the next cut; move {} "
                            "with `clearing move --from {} --to {}`, and order the payout there",

@@ -165,15 +165,12 @@ void MoneySequence::order_payout() {
 }
 
 void MoneySequence::pay_out(const std::string& name, std::size_t at, Minor amount) {
-  const bool is_home_late = std::ranges::any_of(cycles_, [&](const Cycle& cycle) {
-    return cycle.debtor == 1 && !cycle.is_paid && cycle.due_s <= chain_.now_s();
-  });
-  const bool is_sent_home = name == "guest" && at == 0 && !is_home_late &&
-                            books_[0].position > books_[0].available[name] - amount && can_move(0, amount);
+  const bool awaits_cut = name == "guest" && at == 0 && has_guest_moved_in_ &&
+                          books_[0].position > books_[0].available[name] - amount;
   const RecordSpec record = with_body<proto::Payout>(chain_.payout_spec(name, amount), [&](auto& body) {
     body.mutable_order()->set_exchange(oid(kModelExchanges[at]));
   });
-  if (!attempt("payout", can_spend(name, at, amount) && amount <= books_[at].cash() && !is_sent_home, record))
+  if (!attempt("payout", can_spend(name, at, amount) && amount <= books_[at].cash() && !awaits_cut, record))
     return;
   books_[at].available[name] -= amount;
   books_[at].in_transit += amount;
@@ -251,7 +248,7 @@ bool MoneySequence::can_move(std::size_t from, Minor amount) const {
   source.position -= amount;
   const Minor raised = books_[1 - from].position + amount;
   const auto is_late = [&](const Cycle& cycle) {
-    return cycle.debtor == from && !cycle.is_paid && cycle.due_s <= chain_.now_s();
+    return (cycle.debtor == from || raised > 0) && !cycle.is_paid && cycle.due_s <= chain_.now_s();
   };
   return source.cash() >= 0 && std::ranges::none_of(cycles_, is_late) &&
          (raised <= 0 || raised + books_[1 - from].receivable <= kClearingLimit);
@@ -269,6 +266,7 @@ void MoneySequence::move(const std::string& name, std::size_t from, Minor amount
                spec(name + ".finance", kRecordClearing, body)))
     return;
   books_[from].available[name] -= amount;
+  if (name == "guest" && from == 1) has_guest_moved_in_ = true;
   books_[from].position -= amount;
   books_[1 - from].position += amount;
   books_[1 - from].credit(name, amount, now_);
@@ -283,6 +281,7 @@ void MoneySequence::cut() {
   next_cut_s_ = TradeModel::working_days_after(chain_.now_s(), 1) - kDay;
   cycles_.push_back({created_, debtor, amount, TradeModel::working_days_after(chain_.now_s(), 2)});
   books_[0].position = books_[1].position = 0;
+  has_guest_moved_in_ = false;
   books_[debtor].payable += amount;
   books_[1 - debtor].receivable += amount;
 }

@@ -104,6 +104,7 @@ class MoneySequence {
   std::vector<Deal> deals_;
   std::vector<Payout> payouts_;
   std::vector<Cycle> cycles_;
+  bool has_guest_moved_in_ = false;  // since the latest cut
 };
 
 }  // namespace circula::ledger::testing

@@ -314,7 +314,6 @@ TEST_F(Clearing, keeps_cash_for_pending_payouts_and_debts) {
   must(chain_.returned_spec(payout, "returned"));
   chain_.pay_out("guest", 350);
 
-  EXPECT_EQ(submit(correction(paid_in, "buyer", 949)), "E_FUNDS");
   // The reversal exceeds the bank account, but the credit to the correct owner makes up for it.
   EXPECT_EQ(submit(correction(paid_in, "provider", 950)), "E_OK");
   EXPECT_EQ(submit(chain_.payout_spec("provider", 1)), "E_FUNDS");
@@ -322,7 +321,7 @@ TEST_F(Clearing, keeps_cash_for_pending_payouts_and_debts) {
   EXPECT_EQ(submit(chain_.payout_spec("provider", 950)), "E_OK");
 }
 
-TEST_F(Clearing, sends_a_guests_payout_home_unless_that_would_strand_it) {
+TEST_F(Clearing, withholds_a_guests_moved_money_until_the_cut_even_if_its_home_leaves) {
   deposit("buyer", kHost, 1'000);
   must(move(kHome, kHost, 1'000));
   const Error refused = chain_.submit(chain_.payout_spec("guest", 500));
@@ -330,6 +329,8 @@ TEST_F(Clearing, sends_a_guests_payout_home_unless_that_would_strand_it) {
   EXPECT_THAT(refused.detail, HasSubstr("--from " + oid(kHost) + " --to " + oid(kHome)));
   EXPECT_EQ(submit(chain_.payout_spec("buyer", 500)), "E_OK");
   must(leave(kHome));
+  EXPECT_THAT(chain_.submit(chain_.payout_spec("guest", 500)).detail, HasSubstr("clearing cut"));
+  must(cut());
   EXPECT_EQ(submit(chain_.payout_spec("guest", 500)), "E_OK");
 }
 
@@ -433,6 +434,9 @@ TEST_F(Clearing, excludes_a_replaced_exchange_even_after_its_reinstatement) {
   const OnSale sale = on_sale();
   must(move(kHome, kHost, 100));
   must(spec("regulator", kOrg, suspension(oid(kHost))));
+  proto::Listing delist;
+  delist.mutable_delist()->set_listing(id_text(sale.listing));
+  EXPECT_EQ(submit(spec(kHome, kListing, delist)), "E_NO_RIGHT");
   proto::Proposal handover = standing(kHost, {}, "", kHome);
   *handover.mutable_standing()->mutable_after() = handover.standing().before();
   decided(handover);
@@ -440,20 +444,54 @@ TEST_F(Clearing, excludes_a_replaced_exchange_even_after_its_reinstatement) {
   EXPECT_EQ(submit(move(kHome, kHost, 1)), "E_CROSS_EXCHANGE");
   EXPECT_EQ(submit(join(kHost)), "E_STATE");
   EXPECT_EQ(submit(order(sale)), "E_STATE");
+  const proto::Org newcomer = registration(chain_, "newcomer", test_oid(777));
+  EXPECT_EQ(submit(spec(kHost, kOrg, newcomer)), "E_STATE");
+  EXPECT_EQ(submit(spec(kHome, kOrg, newcomer)), "E_OK");
+  EXPECT_EQ(submit(spec(kHome, kListing, delist)), "E_OK");
   must(received(chain_.made_by(cut(kHome))));
   chain_.pay_out("guest", 100);
 }
 
-TEST_F(Clearing, sends_home_no_more_than_the_position_and_nothing_to_a_late_exchange) {
+TEST_F(Clearing, withholds_no_more_than_the_position_and_only_after_the_guests_own_move) {
   deposit("guest", kHost, 5'000);
-  deposit("buyer", kHome, 101);
+  deposit("buyer", kHome, 100);
   must(move(kHome, kHost, 100, "buyer"));
-  must(cut());
-  must(move(kHome, kHost, 1, "buyer"));
-  EXPECT_EQ(submit(chain_.payout_spec("guest", 4'999)), "E_OK");
+  chain_.pay_out("guest", 5'000);
+  deposit("guest", kHost, 5'000);
+  must(move(kHome, kHost, 1));
+  EXPECT_EQ(submit(chain_.payout_spec("guest", 4'900)), "E_OK");
   EXPECT_EQ(submit(chain_.payout_spec("guest", 1)), "E_CROSS_EXCHANGE");
+}
+
+TEST_F(Clearing, lets_a_late_exchange_neither_become_a_creditor_nor_rejoin) {
+  deposit("buyer", kHost, 800);
+  must(move(kHome, kHost, 2'100));
+  const ShortId id = chain_.made_by(cut());
   move_clock(10 * kDayMs);
-  EXPECT_EQ(submit(chain_.payout_spec("guest", 1)), "E_OK");
+  EXPECT_EQ(submit(move(kHost, kHome, 800, "buyer")), "E_LIMIT");
+  must(leave(kHome));
+  EXPECT_EQ(submit(join(kHome)), "E_LIMIT");
+  must(paid(id));
+  must(join(kHome));
+  EXPECT_EQ(submit(move(kHost, kHome, 800, "buyer")), "E_OK");
+}
+
+TEST_F(Clearing, lets_the_bank_advance_the_cash_that_a_correction_lacks) {
+  const ShortId mistaken = deposit("provider", kHost, 9'000);
+  deposit("buyer", kHome, 100);
+  must(move(kHome, kHost, 100, "buyer"));
+  chain_.pay_out("buyer", 100);
+  must(correction(mistaken, "provider", 9));
+  EXPECT_EQ(chain_.available("provider"), 9);
+  EXPECT_EQ(chain_.available("bank"), 91);
+  EXPECT_EQ(at_bank(kHost), 0);
+  must(received(chain_.made_by(cut())));
+  chain_.pay_out("bank", 91);
+}
+
+TEST_F(Clearing, does_not_disclose_the_number_of_open_items_in_a_refused_exit) {
+  EXPECT_EQ(chain_.submit(spec("guest", kOrg, exit_of(oid("guest")), {kHome})).detail,
+            "the organisation still has open rights or deals");
 }
 
 // exchange owes exchange-2 100.

@@ -205,7 +205,7 @@ TEST_F(Leaving, is_not_needed_to_replace_a_suspended_exchange) {
   EXPECT_SAYS(refusal(handover), "E_STATE: only a suspended exchange");
   must(spec("regulator", kOrg, testing::suspension(oid("exchange"))));
   decided(handover);
-  EXPECT_SAYS(refusal(handover), "already been replaced");
+  EXPECT_SAYS(refusal(handover), "has been replaced");
   pay_out("seller");
   must(spec("regulator", kOrg, testing::reinstatement(oid("exchange"))));
   EXPECT_EQ(submit(spec("exchange", kOrg, testing::suspension(oid("seller")))), "E_SCOPE");

@@ -97,6 +97,19 @@ TEST_F(Jurisdiction, an_overruled_exchange_cannot_repeat_its_sanction) {
   EXPECT_EQ(submit(spec("regulator", kOrg, suspension(member))), "E_OK");
 }
 
+TEST_F(Jurisdiction, a_regulator_overrules_an_exchange_that_only_revokes_keys) {
+  const std::string member = test_oid(500);
+  admit(chain, "member", member);
+  for (const char* key : {"member.first", "member.second"})
+    chain.must(spec("member", kKey, addition(chain, key, member, proto::KEY_USAGE_FINANCE)));
+  chain.must(spec("exchange", kKey, revocation(chain, "member.first")));
+  EXPECT_EQ(submit(spec("beijing", kOrg, reinstatement(member))), "E_SCOPE");
+  EXPECT_EQ(submit(spec("regulator", kOrg, reinstatement(member))), "E_OK");
+  EXPECT_EQ(submit(spec("regulator", kOrg, reinstatement(member))), "E_STATE");
+  EXPECT_EQ(submit(spec("exchange", kKey, revocation(chain, "member.second"))), "E_SCOPE");
+  EXPECT_EQ(submit(spec("member", kKey, revocation(chain, "member.second"))), "E_OK");
+}
+
 TEST_F(Jurisdiction, a_province_and_an_exchange_cannot_revoke_the_last_key) {
   relocate(chain, "buyer", "35");
   for (const auto& [name, approvers] :

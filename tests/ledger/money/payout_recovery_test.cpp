@@ -244,6 +244,19 @@ TEST_F(StrandedMoney, a_guarantee_fund_is_paid_only_to_its_exchange_and_not_whil
   EXPECT_EQ(submit(residual("exchange", 1, true)), "E_FROZEN");
 }
 
+TEST_F(StrandedMoney, a_returned_payout_goes_back_to_the_account_that_it_came_from) {
+  chain_.feed_guarantee_fund(500);
+  chain_.fund("exchange", 70);
+  chain_.upgrade_to(3);
+  const ShortId late = chain_.made_by(residual("exchange", 200, true));
+  EXPECT_EQ(paid("bank", late), "E_OK");
+  chain_.must(chain_.returned_spec(late, "late"));
+  chain_.must(chain_.returned_spec(chain_.made_by(residual("exchange", 300, true)), "closed"));
+  chain_.must(chain_.returned_spec(chain_.order_payout("exchange", 70), "own"));
+  EXPECT_EQ(chain_.balance(AccountKind::kFund, "exchange"), 500);
+  EXPECT_EQ(chain_.available("exchange"), 70);
+}
+
 TEST_F(StrandedMoney, a_regulator_approves_only_within_its_region) {
   proto::Proposal proposal;
   *proposal.mutable_admit() =
