@@ -135,6 +135,8 @@ Result<node::HttpReply> NodeClient::ask_once(std::string_view method, const std:
     current_ = (current_ + 1) % urls_.size();
   }
   if (last || last.error().code != Code::E_CONNECT) return last;
+  if (last.error().detail.find("certificate verify failed") != std::string::npos)
+    return error(Code::E_CONNECT, last.error().detail, "certificate");
   return error(Code::E_CONNECT, last.error().detail + own_node_hint(*shell_, home_, urls_.front()));
 }
 

@@ -1,6 +1,8 @@
 // node init|invite|join: how a node that is not in genesis comes to follow the chain. What it may do there is
 // for the members to decide (voter_commands.cpp).
 #include <fmt/core.h>
+#include <sys/stat.h>
+#include <unistd.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
@@ -18,6 +20,7 @@
 #include "cli/shell/web_files.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "node/chain/config.h"
 #include "node/chain/invite.h"
 #include "node/daemon.h"
@@ -141,6 +144,24 @@ void add_neighbours(const ledger::proto::Configuration& members, const node::Nod
   }
 }
 
+// A service cannot read root's files, so root writes as the owner of the data directory. A later chown would follow
+// links that the service controls.
+Result<void> hand_to_node(Shell& shell, const node::NodeConfig& config, const std::string& path,
+                          const std::string& text) {
+  struct stat data = {};
+  if (::stat(config.data_dir.c_str(), &data) != 0)
+    shell.terminal().complain(
+        tr("{} No node has run in {}. If your node is a service, repeat with --config and its node.toml\n",
+           shell.terminal().attention(), config.data_dir.string()));
+  if (::geteuid() != 0 || data.st_uid == 0) return write_text(path, text);
+  const Error refused = error(
+      Code::E_FILE,
+      fmt::format("cannot write as the owner of {}; run the command as that user", config.data_dir.string()));
+  if (::seteuid(data.st_uid) != 0) return refused;
+  const Result<void> written = write_text(path, text);
+  return ::seteuid(0) == 0 ? written : Result<void>(refused);
+}
+
 Result<int> invite(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
@@ -193,7 +214,7 @@ Result<int> invite(Shell& shell, const Arguments& arguments) {
   const std::string number = std::to_string(*id);
   const std::string path = arguments.text("output", "node-" + number + ".invite.json");
   const std::string text = node::write_invite(file);
-  if (auto written = write_text(invites + "/" + number + ".json", text); !written) return written.error();
+  CIRCULA_TRY(hand_to_node(shell, *config, invites + "/" + number + ".json", text));
   if (auto written = write_text(path, text); !written) return written.error();
   shell.answer(
       "invite", {{"invite", path}, {"node_id", *id}, {"expires_at_ms", file.invite.expires_at_ms()}},

@@ -96,6 +96,11 @@ Result<int> set(Shell& shell, const Arguments& arguments) {
   }
   if (auto written = write_settings(home->directory, settings); !written) return written.error();
   home->settings = settings;
+  if (const std::string policy = home->resolve(settings.policy);
+      !arguments.text("trust").empty() && !exists(policy))
+    shell.terminal().complain(
+        tr("{} {} does not exist. Copy the trust policy there, or give --trust an absolute path\n",
+           shell.terminal().attention(), policy));
   shell.answer("context", settings_json(*home), tr("Saved {}\n", home->path("settings.json")));
   return 0;
 }

@@ -21,6 +21,8 @@ std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
   if (is_declined(error)) return "Run the command again to confirm.";
   if (row.code == ledger::Code::E_NOT_FOUND && error.field == kContext)
     return "List the contexts with `circula context list`.";
+  if (row.code == ledger::Code::E_CONNECT && error.field == "certificate")
+    return "Check the host name, or set SSL_CERT_FILE to your certificate authority's certificate.";
   // Before the founding no chain can be meant.
   if (row.code == ledger::Code::E_NOT_FOUND && command.starts_with("genesis")) return "Check the spelling.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")

@@ -84,6 +84,20 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
   return found.key;
 }
 
+// A new member registers its keys one by one. Returns the home's next suitable key, if the author is not registered.
+std::optional<PublicKey> replace_unregistered(Shell& shell, const Home& home, const RecordInput& input,
+                                              const PublicKey& author, const boost::json::object& outcome) {
+  if (text_at(outcome, "code") != "E_KEY_UNKNOWN" || text_at(outcome, "field") != "author")
+    return std::nullopt;
+  const auto keys = keys_for(home, input.author_usages);
+  if (!keys) return std::nullopt;
+  auto tried = std::ranges::find(*keys, author, &StoredKey::key);
+  if (tried == keys->end()) return std::nullopt;
+  shell.terminal().note(tr("The key {} is not registered. A member can add it with: {}", tried->name,
+                           shell.next_command({"submit", "key", "add", tried->name})));
+  return ++tried == keys->end() ? std::nullopt : std::optional(tried->key);
+}
+
 Result<PublicKey> signer_key(Names& names, KeyDirectory& directory, const std::string& text,
                              std::vector<std::string> usages) {
   if (auto key = crypto::fixed_from_hex<PublicKey>(text, "key"); key) return *key;
@@ -326,6 +340,12 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
     drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
+    if (const auto other = replace_unregistered(shell, home, input, author, drafted.dry_run);
+        other && options.author_key.empty()) {
+      author = *other;
+      record.set_author(bytes_text(author));
+      continue;
+    }
     const bool dropped = drop_early_signers(drafted.dry_run, directory, named, known_policies, signers);
     CIRCULA_TRY(auto added, add_missing_signers(drafted.dry_run, home, directory, author, signers, shell));
     if (!added && !dropped) break;

@@ -1,0 +1,53 @@
+#!/usr/bin/env python3
+"""Situations that a production member meets, but a cluster from `circula up` normally hides."""
+import os
+import socket
+import ssl
+import subprocess
+import unittest
+
+from import_chain import ImportChain
+
+SERVICE_USER = 65534
+
+
+class FirstSteps(ImportChain):
+    def test_missing_trust_policy_is_reported_at_once(self):
+        def set_trust(path):
+            return self.command("broker", "context", "set", "--trust", path, as_json=False)
+
+        self.assertIn("absent.txt does not exist", set_trust("absent.txt"))
+        self.assertNotIn("does not exist", set_trust(self.directory / "net/policy.txt"))
+
+    def test_unregistered_key_is_skipped(self):
+        self.command("provider", "key", "new", "cdo-2", "--usage", "cdo")
+        shown = self.command("provider", "submit", "asset", "--title", "Roads", "--content", __file__, as_json=False)
+        self.assertIn("submit key add cdo-2", shown)
+        self.assertEqual(self.asset_titles("provider"), ["Roads"])
+
+    def test_untrusted_certificate_is_not_taken_for_a_stopped_node(self):
+        request = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=node -keyout tls.key -out tls.pem"
+        subprocess.run(request.split(), cwd=self.directory, check=True, capture_output=True)
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(self.directory / "tls.pem", self.directory / "tls.key")
+        with tls.wrap_socket(socket.create_server(("127.0.0.1", 0)), server_side=True) as server:
+            process = self.start("buyer", "status", "--url", f"https://127.0.0.1:{server.getsockname()[1]}")
+            self.assertRaises(OSError, server.accept)
+            shown = process.communicate()[1]
+        self.assertIn("SSL_CERT_FILE", shown)
+        self.assertNotIn("node run", shown)
+
+    @unittest.skipUnless(os.geteuid() == 0, "requires root")
+    def test_invite_by_root_belongs_to_the_service(self):
+        node = self.directory / "net/1"
+        for directory in self.directory, node.parent, node:
+            os.chown(directory, SERVICE_USER, -1)
+        self.command("exchange-a", "node", "init", "--dir", "second", "--address", "127.0.0.1:7999")
+        self.command("exchange-a", "node", "invite", "second/member.json", "--config", node / "node.toml")
+        (invite,) = (node / "invites").iterdir()
+        self.assertEqual([invite.stat().st_uid, invite.parent.stat().st_uid], [SERVICE_USER] * 2)
+        self.assertEqual(next(self.directory.glob("*.invite.json")).stat().st_uid, 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
