@@ -3,11 +3,14 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/precedence.h"
 #include "ledger/state/task.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
@@ -168,6 +171,21 @@ Result<void> check_impartial(Execution& execution, const std::string& judge,
   return check_unrelated(execution, judge, objection.objector(), "author");
 }
 
+// A regulator can make an objection overdue by suspending the registrar, so upholding has the limits of a seizure.
+Result<void> check_regulator_may_uphold(Execution& execution, const Open& open) {
+  CIRCULA_TRY(check_orders_liftable(execution, open.subject.id()));
+  std::set<std::string> owners;
+  for (const proto::RightKind right : kRightKinds) {
+    const proto::RightState table = right_table(execution, open.subject.id(), right);
+    for (const proto::Holder& holder : table.holders()) owners.insert(holder.oid());
+  }
+  if (owners.empty()) owners.insert(open.title.applicants().begin(), open.title.applicants().end());
+  for (const std::string& owner : owners) {
+    CIRCULA_TRY(check_may_dispossess(execution, owner, "author"));
+  }
+  return check_not_reversed(execution, title_key(open.subject.id()));
+}
+
 Result<void> require_judge(Execution& execution, const Open& open, bool upholds) {
   if (auto good = check_impartial(execution, execution.author_oid(), open.state, upholds); !good) return good;
   if (execution.time_s() < open.state.decide_by_s()) {
@@ -182,6 +200,9 @@ Result<void> require_judge(Execution& execution, const Open& open, bool upholds)
                  fmt::format("the registrar's deadline passed at {}; a responsible regulator must now decide",
                              format_time(open.state.decide_by_s())),
                  "author");
+  if (upholds && execution.rules().has(Feature::kRegulatorRanks)) {
+    CIRCULA_TRY(check_regulator_may_uphold(execution, open));
+  }
   return execution.require(execution.author_oid(), kExecutive, "author");
 }
 

@@ -9,6 +9,7 @@
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
+#include "ledger/members/precedence.h"
 #include "ledger/money/frozen.h"
 #include "ledger/state/task.h"
 #include "ledger/values/text.h"
@@ -160,6 +161,16 @@ Result<void> require_lifter(Execution& execution, const proto::RegOrderState& or
   return require_regulator_of(execution, {author->profile().region(), author->profile().industry()});
 }
 
+void mark_reversed_freeze(Execution& execution, const proto::RegOrderState& order) {
+  const proto::RegFreeze& freeze = order.freeze();
+  if (freeze.has_subject()) {
+    mark_reversal(execution, order.regulator(), title_key(short_id(freeze.subject())));
+  } else if (!freeze.has_data()) {
+    mark_reversal(execution, order.regulator(),
+                  frozen_key(freeze.has_account() ? freeze.account().oid() : freeze.organisation()));
+  }
+}
+
 Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "unfreeze.reason");
   if (auto good = check_text(body.reason(), kOrderReasonMax, "unfreeze.reason"); !good) return good;
@@ -174,6 +185,7 @@ Result<void> unfreeze(Execution& execution, const proto::RegUnfreeze& body) {
   state->set_lifted_because(body.reason());
   execution.change(reg_order_key(id), kEffectRegOrder, *state, *state);
   record_lifting(execution, state->freeze());
+  mark_reversed_freeze(execution, *state);
   return mark(execution, state->freeze(), id, true);
 }
 

@@ -8,7 +8,10 @@
 #include "ledger/attestations/parties.h"
 #include "ledger/attestations/scope.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
+#include "ledger/members/precedence.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -122,6 +125,24 @@ Result<void> check_replaceable(Execution& execution, const AttestationRule& rule
   return {};
 }
 
+// The same for all spellings of a standard's code that differ only in spaces and punctuation.
+SubjectKey revoked_standard_key(const proto::AttestationState& state) {
+  proto::AttestationScope scope = state.scope();
+  std::erase_if(*scope.mutable_standard(),
+                [](char c) { return c == ' ' || c == '/' || c == '-' || c == '.'; });
+  return unique_key("revoked-standard", crypto::sha256(attested_key(state.kind(), scope)));
+}
+
+std::optional<proto::AttestationState> revoked_spelling(Execution& execution,
+                                                        const proto::AttestationState& state) {
+  if (state.scope().standard().empty()) return std::nullopt;
+  const auto mark = execution.read<proto::UniqueState>(revoked_standard_key(state));
+  if (!mark) return std::nullopt;
+  auto marked = execution.read<proto::AttestationState>(mark->subject());
+  if (!marked->revoked_by_regulator()) marked.reset();
+  return marked;
+}
+
 Result<void> store_attestation(Execution& execution, const AttestationRule& rule,
                                proto::AttestationState state) {
   CIRCULA_TRY(check_attestation_scope(execution, rule, state.scope()));
@@ -135,6 +156,10 @@ Result<void> store_attestation(Execution& execution, const AttestationRule& rule
   }
   if (previous) {
     CIRCULA_TRY(check_replaceable(execution, rule, *previous));
+    if (previous->revoked_by_regulator()) mark_reversal(execution, previous->revoked_by(), key);
+  }
+  if (const auto revoked = revoked_spelling(execution, state)) {
+    CIRCULA_TRY(require_reinstatement(execution, *revoked));
   }
   execution.change(key, kEffectAttested, state, state);
   return {};
@@ -175,7 +200,9 @@ Result<bool> authorise_revocation(Execution& execution, const AttestationRule& r
   const std::string& author = execution.author_oid();
   if (rule.issuer == Issuer::kRegulator) {
     if (can_overrule(execution, author, state.issuer(), state)) return true;
-    return is_regulator(execution, author) ? issued_by_another_regulator(state) : not_revocable();
+    if (!is_regulator(execution, author)) return not_revocable();
+    if (regulates(execution, author, state)) return issued_by_another_regulator(state);
+    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", "author");
   }
   if (regulates(execution, author, state)) return true;
   const proto::AttestationScope& scope = state.scope();
@@ -196,6 +223,14 @@ Result<bool> authorise_revocation(Execution& execution, const AttestationRule& r
   return false;
 }
 
+Result<void> check_no_superior_approval(Execution& execution, const proto::AttestationState& state) {
+  if (state.export_().route() == proto::EXPORT_ROUTE_ASSESSMENT &&
+      !is_national_regulator(execution, execution.author_oid()))
+    return error(Code::E_SCOPE, "a national regulator approved this export; ask it to revoke the filing",
+                 "author");
+  return check_not_reversed(execution, attested_key(state.kind(), state.scope()));
+}
+
 Result<void> revoke_attestation(Execution& execution, const AttestationRule& rule,
                                 const proto::Attest& body) {
   if (body.from_s() != 0 || body.to_s() != 0 || body.has_document() || !body.note().empty())
@@ -209,6 +244,9 @@ Result<void> revoke_attestation(Execution& execution, const AttestationRule& rul
   auto state = execution.read<proto::AttestationState>(key);
   if (!state) return not_revocable();
   CIRCULA_TRY(const bool as_regulator, authorise_revocation(execution, rule, *state));
+  if (as_regulator && execution.author_oid() != state->issuer()) {
+    CIRCULA_TRY(check_no_superior_approval(execution, *state));
+  }
   // A regulator can take over a revocation; otherwise, revoking first would keep the right to reissue.
   const bool is_first = state->revoked_at_s() == 0;
   const bool takes_over = as_regulator && state->revoked_by() != execution.author_oid() &&
@@ -222,6 +260,11 @@ Result<void> revoke_attestation(Execution& execution, const AttestationRule& rul
   state->set_revoked_by_regulator(as_regulator);
   if (is_first && rule.on_revoke != nullptr) {
     CIRCULA_TRY(rule.on_revoke(execution, *state));
+  }
+  if (as_regulator && !state->scope().standard().empty()) {
+    const auto earlier = revoked_spelling(execution, *state);
+    if (!earlier || outranks(execution, execution.author_oid(), earlier->revoked_by()))
+      take_unique(execution, revoked_standard_key(*state), key);
   }
   execution.change(key, kEffectAttestationRevoked, *state, *state);
   return {};

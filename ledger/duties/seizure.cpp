@@ -12,6 +12,7 @@
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
+#include "ledger/members/precedence.h"
 #include "ledger/money/frozen.h"
 #include "ledger/money/posting.h"
 #include "ledger/pledges/pledge.h"
@@ -128,9 +129,10 @@ Result<void> apply_seizure(Execution& execution, const proto::RegSeize& body) {
                  kSeizedOrderField);
   if (!execution.exists(org_key(body.from())))
     return error(Code::E_NOT_FOUND, fmt::format("unknown organisation {}", body.from()), "seize.from");
-  if (!has_jurisdiction_over(execution, author, body.from()))
-    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry",
-                 "seize.from");
+  CIRCULA_TRY(check_may_dispossess(execution, body.from(), "seize.from"));
+  CIRCULA_TRY(check_not_reversed(execution, order.freeze().has_subject()
+                                                ? title_key(short_id(order.freeze().subject()))
+                                                : frozen_key(body.from())));
   CIRCULA_TRY(require_custodian(execution, body));
   const SubjectKey key = seizure_key(execution.new_id());
   if (execution.exists(key)) return error(Code::E_DUPLICATE, fmt::format("{} already exists", key));

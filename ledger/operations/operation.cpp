@@ -5,9 +5,12 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/title.h"
 #include "ledger/attestations/attestation.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
+#include "ledger/members/precedence.h"
 #include "ledger/members/terms.h"
 #include "ledger/operations/operation_year.h"
 #include "ledger/operations/public_data.h"
@@ -110,6 +113,23 @@ Result<void> check_addable_resource(Execution& execution, const Registered& titl
                "add.asset");
 }
 
+// Right O is not enough, because a custodian or a disqualified department can hold it.
+Result<void> require_applicant_department(Execution& execution, const Registered& asset) {
+  const proto::TitleState title = title_of(execution, asset);
+  std::string department;
+  for (const std::string& oid : title.applicants()) {
+    if (active_organisation(execution, oid, {}) &&
+        check_operation_credential(execution, oid, proto::ACTIVITY_DEPARTMENT, {}) &&
+        (department.empty() || execution.has_signed(oid, kExecutive)))
+      department = oid;
+  }
+  if (!department.empty()) return execution.require(department, kExecutive, "signers");
+  if (has_regulator_approval(execution, {}, {})) return {};
+  return error(Code::E_CRED,
+               "no applicant of the asset is an active department; a national regulator must also sign",
+               "add.asset");
+}
+
 // The title's limit on running licences also bounds this list.
 Result<void> list_resource_operator(Execution& execution, const proto::OperationAdd& body,
                                     const std::string& oid) {
@@ -139,7 +159,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
   CIRCULA_TRY(const auto title, find_certified(execution, body.asset(), "add.asset"));
   CIRCULA_TRY(check_addable_resource(execution, title));
   CIRCULA_TRY(list_resource_operator(execution, body, operation.operator_()));
-  CIRCULA_TRY(reserve_data(execution, title, operation));
+  CIRCULA_TRY(reserve_data(execution, title, body.operation_id()));
 
   proto::LicenceGrant grant;
   grant.set_subject(body.asset());
@@ -150,6 +170,7 @@ Result<void> add_public_resource(Execution& execution, const proto::OperationAdd
   if (const auto granted = grant_standalone_licence(execution, grant); !granted)
     return error(granted.error().code, granted.error().detail,
                  granted.error().code == Code::E_PPM ? "add.royalty_ppm" : "add.asset");
+  CIRCULA_TRY(require_applicant_department(execution, title));
 
   auto& resources = *operation.mutable_resources();
   const auto known = std::ranges::find(resources, body.asset(), &proto::OperationResource::asset);
@@ -183,17 +204,50 @@ Result<void> set_price_cap(Execution& execution, const proto::OperationPriceCap&
   return {};
 }
 
+// The regulators of a resource's applicants also qualify, because any department can operate the resource.
+Result<void> require_ending_regulator(Execution& execution, const proto::OperationState& operation) {
+  const std::string& author = execution.author_oid();
+  const auto is_supervised = [&](const std::string& oid) {
+    return has_jurisdiction_over(execution, author, oid);
+  };
+  for (const proto::OperationResource& resource : operation.resources()) {
+    const proto::TitleState title =
+        title_of(execution, *read_registered(execution, short_id(resource.asset())));
+    if (author != operation.operator_() && std::ranges::any_of(title.applicants(), is_supervised))
+      return execution.require(author, kExecutive, "author");
+  }
+  return require_operation_regulator(execution, operation);
+}
+
+// Returns whether a bar was added.
+Result<bool> bar_operated_data(Execution& execution, const std::string& id,
+                               const proto::OperationState& operation) {
+  CIRCULA_TRY(require_ending_regulator(execution, operation));
+  CIRCULA_TRY(check_not_reversed(execution, operation_key(short_id(id))));
+  bool is_added = false;
+  for (const proto::OperationResource& resource : operation.resources())
+    is_added |= bar_reserved_data(execution, *read_registered(execution, short_id(resource.asset())));
+  return is_added;
+}
+
 Result<void> end_operation(Execution& execution, const proto::OperationEnd& body) {
   if (body.reason().empty()) return error(Code::E_FORMAT, "a reason is required", "end.reason");
   CIRCULA_TRY(check_text(body.reason(), kOperationReasonBytesMax, "end.reason"));
-  CIRCULA_TRY(auto operation, find_running_operation(execution, body.operation_id(), "end.operation_id"));
+  CIRCULA_TRY(auto operation,
+              execution.find_object<proto::OperationState>(body.operation_id(), "end.operation_id"));
   const std::string& author = execution.author_oid();
   const bool as_regulator = author != operation.department() && is_regulator(execution, author);
-  CIRCULA_TRY(as_regulator ? require_operation_regulator(execution, operation)
-                           : execution.require(operation.department(), kExecutive, "end.operation_id"));
+  const bool is_running = is_operating(operation, execution.time_s());
+  if (as_regulator) {
+    // Ending the operation first must not prevent the bar.
+    CIRCULA_TRY(const bool is_barred, bar_operated_data(execution, body.operation_id(), operation));
+    if (is_barred && !is_running) return {};
+  } else {
+    CIRCULA_TRY(execution.require(operation.department(), kExecutive, "end.operation_id"));
+  }
+  if (!is_running) return error(Code::E_STATE, "the operation has ended", "end.operation_id");
   for (const proto::OperationResource& resource : operation.resources()) {
     const Registered asset = *read_registered(execution, short_id(resource.asset()));
-    if (as_regulator) bar_reserved_data(execution, asset);
     if (is_grant_running(execution, resource.grant()))
       revoke_standalone_licence(execution, asset, resource.grant(), body.reason());
   }

@@ -3,6 +3,8 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/freeze_scope.h"
+#include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/market/price_cap.h"
@@ -45,15 +47,41 @@ std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& 
 
 // A new title to reserved data must be a public resource, which makes it reserved too.
 std::optional<Veto> reserved_twin_guard(Execution& execution, const Target& target) {
-  if (target.kind == Target::Kind::kData) {
-    if (!is_reserved_data(execution, target.digest)) return std::nullopt;
-  } else if (const auto title = read_registered(execution, target.id);
-             !title || !has_reserved_data(execution, *title) || is_public_resource(execution, *title)) {
+  if (target.kind == Target::Kind::kData)
+    return public_data_veto(check_private_title(execution, target.digest, nullptr));
+  const auto title = read_registered(execution, target.id);
+  if (!title || title->asset() == nullptr || is_public_resource(execution, *title)) return std::nullopt;
+  const proto::TitleState state = title_of(execution, *title);
+  if (auto veto = public_data_veto(check_private_title(execution, state.data(), &*title))) return veto;
+  return public_data_veto(check_private_title(execution, state.grouped(), &*title));
+}
+
+std::optional<Veto> barred_resource_veto(Execution& execution, const ShortId& id) {
+  if (!operated_title(execution, id) || !has_barred_data(execution, *read_registered(execution, id)))
     return std::nullopt;
+  return Veto{
+      error(Code::E_LICENCE_INACTIVE, fmt::format("a regulator ended an operation of the data in {}; add the "
+                                                  "resource again with that regulator's signature",
+                                                  object_text(ObjectKind::kAsset, id)))};
+}
+
+// Existing listings continue, so that one operator's offence does not stop its competitors' sales.
+std::optional<Veto> barred_listing_guard(Execution& execution, const Target& target) {
+  if (!operated_product(execution, target.id)) return std::nullopt;
+  for (const ShortId& id : upstream_titles(execution, target)) {
+    if (auto veto = barred_resource_veto(execution, id)) return veto;
   }
+  return std::nullopt;
+}
+
+// A seized share of right U would otherwise replace a purchase, even after the operation.
+std::optional<Veto> custodian_derivation_guard(Execution& execution, const Target& target) {
+  if (!operated_product(execution, target.id) ||
+      held_ppm(right_table(execution, target.id, proto::RIGHT_KIND_USE), target.oid) == 0)
+    return std::nullopt;
   return Veto{error(Code::E_PUBLIC_ASSET,
-                    "the data is reserved for authorised operation; only a department can apply for a title "
-                    "to it, with the class public")};
+                    "a custodian of right U cannot derive from an operation's product; return the share and "
+                    "buy a licence")};
 }
 
 std::optional<Veto> operated_resource_guard(Execution& execution, const Target& target) {
@@ -118,6 +146,7 @@ std::optional<Veto> public_derivation_guard(Execution& execution, const Target& 
   const bool is_product_input = target.kind == Target::Kind::kVersion;  // rather than an asset's source
   if (!is_product_input || row == operated.operators().end() || !is_grant_running(execution, row->grant()))
     return reserved_resource_guard(execution, target);
+  if (auto veto = barred_resource_veto(execution, target.id)) return veto;
   return public_data_veto(check_operable(execution, operation_of(execution, row->operation_id()), {}));
 }
 
@@ -134,6 +163,7 @@ std::optional<Veto> treasury_account_guard(Execution& execution, const Target& t
 
 constexpr Action kPublicDisposals[] = {Action::kDispose, Action::kLendDirect, Action::kReclassify};
 constexpr Action kPublicSales[] = {Action::kList, Action::kSell};
+constexpr Action kPublicListings[] = {Action::kList};
 constexpr Action kPublicProvisions[] = {Action::kProvide};
 constexpr Action kPublicDerivations[] = {Action::kDerive};
 constexpr Action kPublicPayouts[] = {Action::kPayAnywhere};
@@ -145,7 +175,8 @@ constexpr Guard kPublicDataGuards[] = {
     {kPublicProvisions, public_provision_guard},       {kPublicDerivations, public_derivation_guard},
     {kPublicPayouts, treasury_account_guard},          {kPublicTwins, reserved_twin_guard},
     {kPublicDeregistrations, operated_resource_guard}, {kDownstreamUses, ended_operation_guard},
-    {kPublicDerivations, redevelopment_guard},         {kPublicProvisions, operator_stake_guard}};
+    {kPublicDerivations, redevelopment_guard},         {kPublicProvisions, operator_stake_guard},
+    {kPublicDerivations, custodian_derivation_guard},  {kPublicListings, barred_listing_guard}};
 
 }  // namespace
 

@@ -9,15 +9,19 @@ namespace circula::ledger {
 
 inline constexpr std::uint16_t kEffectReserved = 3206;
 
-// False once the added title has been revoked, so that a false claim does not block the data's real owner.
-[[nodiscard]] bool is_reserved_data(Execution& execution, const std::string& digest);
-// For the asset's own digest or that of its group.
+// For the asset's own digest or that of its group. Revoking the added titles releases unbarred data for other
+// applicants, so that a false claim does not block the data's real owner.
 [[nodiscard]] bool has_reserved_data(Execution& execution, const Registered& asset);
+[[nodiscard]] bool has_barred_data(Execution& execution, const Registered& asset);
+
+// E_PUBLIC_ASSET unless the data can get a title that is not a public resource. An adoption has no `application`.
+[[nodiscard]] Result<void> check_private_title(Execution& execution, const std::string& digest,
+                                               const Registered* application);
 
 // E_POLICY unless every regulator that has barred the data, or a superior one, has signed.
 [[nodiscard]] Result<void> reserve_data(Execution& execution, const Registered& asset,
-                                        const proto::OperationState& operation);
-// REQUIRES: the asset has been added to an operation, and the author is a regulator.
-void bar_reserved_data(Execution& execution, const Registered& asset);
+                                        const std::string& operation_id);
+// Returns whether a bar was added. REQUIRES: the asset has been added to an operation, and the author is a regulator.
+bool bar_reserved_data(Execution& execution, const Registered& asset);
 
 }  // namespace circula::ledger

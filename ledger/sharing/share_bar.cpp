@@ -2,6 +2,8 @@
 
 #include "crypto/try.h"
 #include "ledger/attestations/overruling.h"
+#include "ledger/members/jurisdiction.h"
+#include "ledger/members/precedence.h"
 #include "ledger/sharing/share.h"
 
 namespace circula::ledger {
@@ -31,11 +33,32 @@ bool is_share_barred(Execution& execution, const proto::ShareState& share) {
   return !barring_regulators(execution, share).empty();
 }
 
-void bar_share(Execution& execution, const proto::ShareState& share) {
+Result<bool> bar_share(Execution& execution, const proto::ShareState& share) {
   const std::string& author = execution.author_oid();
-  if (author == share.provider() || author == share.receiver()) return;
+  if (author == share.provider() || author == share.receiver()) return false;
+  CIRCULA_TRY(check_not_reversed(execution, bar_key_of(share)));
   auto regulators = barring_regulators(execution, share);
-  if (regulators.insert(author).second) write_share_bar(execution, share, regulators);
+  if (!regulators.insert(author).second) return false;
+  write_share_bar(execution, share, regulators);
+  return true;
+}
+
+std::set<std::string> bars_on_grant(Execution& execution, const proto::ShareState& share) {
+  auto regulators = barring_regulators(execution, share);
+  std::erase_if(regulators, [&](const std::string& oid) {
+    return oid != share.decided_by() &&
+           can_overrule_for(execution, share.decided_by(), oid, {share.provider(), share.receiver()});
+  });
+  return regulators;
+}
+
+Result<void> require_barring_regulators(Execution& execution, const proto::ShareState& share) {
+  const std::string& author = execution.author_oid();
+  for (const std::string& oid : bars_on_grant(execution, share)) {
+    if (author != share.provider() && !outranks(execution, oid, author)) continue;
+    CIRCULA_TRY(require_overruling(execution, oid, {share.provider(), share.receiver()}));
+  }
+  return {};
 }
 
 void lift_share_bars(Execution& execution, const proto::ShareState& share) {
@@ -50,6 +73,7 @@ Result<void> lift_all_share_bars(Execution& execution, const proto::ShareState& 
   const auto regulators = barring_regulators(execution, share);
   for (const std::string& oid : regulators) {
     CIRCULA_TRY(require_overruling(execution, oid, {share.provider(), share.receiver()}));
+    mark_reversal(execution, oid, bar_key_of(share));
   }
   if (!regulators.empty()) write_share_bar(execution, share, {});
   return {};

@@ -4,6 +4,7 @@
 
 #include "crypto/try.h"
 #include "ledger/sharing/catalogue_content.h"
+#include "ledger/sharing/share_bar.h"
 #include "ledger/sharing/share_terms.h"
 #include "ledger/sharing/sharing_checks.h"
 
@@ -124,13 +125,22 @@ void list_share_duty(const proto::ShareState& share, Duty duty, TaskList& list) 
   list.duties.push_back(std::move(duty));
 }
 
+Result<void> check_providable(Execution& execution, const proto::ShareState& share) {
+  if (share.status() == proto::SHARE_STATUS_SUSPENDED)
+    return error(Code::E_STATE, "the sharing is suspended");
+  if (const auto bars = bars_on_grant(execution, share); !bars.empty())
+    return error(
+        Code::E_POLICY,
+        fmt::format("{} stopped an earlier use of this data; that regulator or a superior one must also sign",
+                    *bars.begin()));
+  return check_share_departments(execution, share, {});
+}
+
 void add_provider_duties(Execution& execution, const proto::ShareState& share, TaskList& list) {
   for (Duty& duty : provider_duties(share, execution.time_s())) {
     duty.evidence = list.key;
     if (duty.action == "provide_share" && duty.done_s == 0)
-      duty.permitted = share.status() == proto::SHARE_STATUS_SUSPENDED
-                           ? error(Code::E_STATE, "the sharing is suspended")
-                           : check_share_departments(execution, share, {});
+      duty.permitted = check_providable(execution, share);
     list_share_duty(share, std::move(duty), list);
   }
 }

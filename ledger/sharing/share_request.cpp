@@ -186,7 +186,7 @@ Result<void> refuse_share(Execution& execution, const proto::ShareReason& body, 
   share.set_reason(body.reason());
   share.set_refused_at_s(execution.time_s());
   record_share_answer(execution, share, proto::SHARE_STATUS_REFUSED);
-  bar_share(execution, share);
+  CIRCULA_TRY(bar_share(execution, share));
   return {};
 }
 
@@ -197,6 +197,7 @@ Result<void> confirm_provision(Execution& execution, const proto::ShareEvidence&
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_GRANTED}));
   if (share.provided_at_s() != 0) return error(Code::E_STATE, "the data has already been provided");
   CIRCULA_TRY(check_share_departments(execution, share, "provided.share"));
+  CIRCULA_TRY(require_barring_regulators(execution, share));
   if (body.has_document()) {
     CIRCULA_TRY(check_data_digest(body.document(), "provided.document"));
     *share.mutable_document() = body.document();
@@ -267,7 +268,7 @@ Result<void> suspend_share(Execution& execution, const proto::ShareReason& body,
   share.set_status(proto::SHARE_STATUS_SUSPENDED);
   share.set_reason(body.reason());
   share.set_suspended_by(execution.author_oid());
-  bar_share(execution, share);
+  CIRCULA_TRY(bar_share(execution, share));
   return {};
 }
 
@@ -276,6 +277,7 @@ Result<void> resume_share(Execution& execution, const proto::ShareResume& /*body
   CIRCULA_TRY(check_share_status(execution, share, {proto::SHARE_STATUS_SUSPENDED}));
   CIRCULA_TRY(authorise_over_suspension(execution, share));
   CIRCULA_TRY(check_share_departments(execution, share, "resume.share"));
+  CIRCULA_TRY(require_barring_regulators(execution, share));
   const std::string& author = execution.author_oid();
   if (author != share.suspended_by() && oversees_share_provider(execution, author, share))
     share.set_resumed_by(author);
@@ -287,11 +289,13 @@ Result<void> resume_share(Execution& execution, const proto::ShareResume& /*body
   return {};
 }
 
+// A regulator's `end` of a closed request adds only the bar; otherwise, ending it first would prevent one.
 Result<void> end_share(Execution& execution, const proto::ShareReason& body, proto::ShareState& share) {
-  CIRCULA_TRY(check_share_status(execution, share,
-                                 {proto::SHARE_STATUS_REQUESTED, proto::SHARE_STATUS_INCOMPLETE,
-                                  proto::SHARE_STATUS_GRANTED, proto::SHARE_STATUS_SUSPENDED}));
+  auto is_open = check_share_status(execution, share,
+                                    {proto::SHARE_STATUS_REQUESTED, proto::SHARE_STATUS_INCOMPLETE,
+                                     proto::SHARE_STATUS_GRANTED, proto::SHARE_STATUS_SUSPENDED});
   const std::string& author = execution.author_oid();
+  if (!is_open && author == share.provider()) return is_open;
   if (author == share.provider()) {
     // Suspending and ending must not undo a regulator's grant or suspension.
     if (share.suspended_by() != author || share.decided_by() != author) {
@@ -302,7 +306,8 @@ Result<void> end_share(Execution& execution, const proto::ShareReason& body, pro
     CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
     CIRCULA_TRY(check_share_rank(execution, share, share.resumed_by()));
   }
-  bar_share(execution, share);
+  CIRCULA_TRY(const bool is_barred, bar_share(execution, share));
+  if (!is_open) return is_barred ? Result<void>() : is_open;
   share.set_status(proto::SHARE_STATUS_ENDED);
   share.set_reason(body.reason());
   share.set_ended_at_s(execution.time_s());

@@ -272,6 +272,7 @@ Oids parties_of_subject(const Backend& backend, const SubjectKey& key) {
   if (row.kind == SubjectKind::kOperationYear ||
       (row.kind == SubjectKind::kFiling && part(key, 2) == "year_report"))
     add_operation_parties(backend, key, found);
+  if (row.kind == SubjectKind::kOperationYear) return found;  // the cap's regulator is not a party
   switch (row.audience) {
     case Audience::kOwner:
       found.insert(part(key, 1 + row.forms.find('o')));

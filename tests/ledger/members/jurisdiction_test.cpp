@@ -185,6 +185,80 @@ TEST_F(Jurisdiction, a_province_cannot_release_a_pledge_during_a_national_freeze
   EXPECT_EQ(submit(release), "E_OK");
 }
 
+TEST_F(Jurisdiction, a_seizure_respects_a_superiors_suspension_and_reinstatement) {
+  chain.fund("provider", 5);
+  const auto body = seizure_body(chain, chain.made_by(plain_freeze_spec(chain.oid("provider"), "fujian")), 1);
+  for (const auto& [by, during, after] :
+       {std::tuple("regulator", "E_SCOPE", "E_OK"), {"fujian", "E_OK", "E_SCOPE"}}) {
+    ASSERT_EQ(suspend(by), "E_OK");
+    EXPECT_EQ(submit(seizure_spec(body, "fujian")), during);
+    ASSERT_EQ(reinstate("regulator"), "E_OK");
+    EXPECT_EQ(submit(seizure_spec(body, "fujian")), after);
+  }
+}
+
+TEST_F(Jurisdiction, a_province_cannot_seize_after_a_superior_lifted_its_freeze) {
+  chain.fund("provider", 1);
+  for (const auto& [target, amount] : {std::pair(id_text(asset), 0), {chain.oid("provider"), 1}}) {
+    chain.must(lifting_spec(chain.made_by(plain_freeze_spec(target, "fujian"))));
+    const auto body = seizure_body(chain, chain.made_by(plain_freeze_spec(target, "fujian")), amount);
+    EXPECT_EQ(submit(seizure_spec(body, "fujian")), "E_SCOPE");
+    EXPECT_EQ(submit(seizure_spec(body)), "E_OK");
+  }
+}
+
+TEST_F(Jurisdiction, upholding_an_overdue_objection_has_the_limits_of_a_seizure) {
+  proto::Objection body;
+  body.mutable_open()->set_subject(id_text(asset));
+  body.mutable_open()->set_ground(proto::ObjectionGround_MAX);
+  body.mutable_open()->set_note("ours");
+  const ShortId objection = chain.made_by(spec("buyer", kObject, body));
+  body.mutable_resolve()->set_objection(id_text(objection));
+  body.mutable_resolve()->set_reason("examined");
+  body.mutable_resolve()->set_upheld(true);
+  *body.mutable_resolve()->mutable_document() = data_digest("ruling");
+  go_to("2026-05-01");
+  const ShortId order = chain.made_by(plain_freeze_spec(id_text(asset)));
+  EXPECT_EQ(submit(spec("fujian", kObject, body)), "E_SCOPE");
+  chain.must(lifting_spec(order));
+  relocate(chain, "provider", "11");
+  EXPECT_EQ(submit(spec("fujian", kObject, body)), "E_SCOPE");
+  relocate(chain, "provider", "35");
+  EXPECT_EQ(submit(spec("fujian", kObject, body)), "E_OK");
+}
+
+TEST_F(Jurisdiction, a_revoked_assessment_is_neither_respelled_nor_revoked_against_a_superior) {
+  accredit(chain, "broker");
+  proto::AttestationScope scope = organisation_scope(chain.oid("provider"));
+  const auto assess = [&](const char* standard, const Signers& signers) {
+    scope.set_standard(standard);
+    return submit(
+        spec("broker", kRecordAttest, attest_body(proto::ATTESTATION_KIND_CONFORMITY, scope), signers));
+  };
+  ASSERT_EQ(assess("GB/T 36073-2018", {"provider"}), "E_OK");
+  const proto::Attest revoke = attest_revoke_body(proto::ATTESTATION_KIND_CONFORMITY, scope);
+  chain.must(spec("fujian", kRecordAttest, revoke));
+  EXPECT_EQ(assess("GB/T36073-2018", {"provider"}), "E_POLICY");
+  EXPECT_EQ(assess("GB/T 36073-2018", {"provider", "regulator"}), "E_OK");
+  EXPECT_EQ(submit(spec("fujian", kRecordAttest, revoke)), "E_SCOPE");
+  EXPECT_EQ(submit(spec("regulator", kRecordAttest, revoke)), "E_OK");
+}
+
+TEST_F(Jurisdiction, a_province_cannot_revoke_a_nationally_approved_export) {
+  relocate(chain, "buyer", "81");
+  const ShortId personal = registered(chain, "provider", personal_asset_body("passengers"));
+  chain.must(consent_spec(personal, 0));
+  certify(chain, personal, "provider");
+  const auto scope = client_scope(personal, chain.oid("provider"), chain.oid("buyer"));
+  chain.must(
+      spec("provider", kRecordAttest,
+           export_body(scope, proto::EXPORT_ROUTE_ASSESSMENT, lawful_basis_body(personal).basis().persons()),
+           {"regulator"}));
+  const proto::Attest revoke = attest_revoke_body(proto::ATTESTATION_KIND_EXPORT, scope);
+  EXPECT_EQ(submit(spec("fujian", kRecordAttest, revoke)), "E_SCOPE");
+  EXPECT_EQ(submit(spec("regulator", kRecordAttest, revoke)), "E_OK");
+}
+
 class JurisdictionUpgrade : public Jurisdiction {
  protected:
   JurisdictionUpgrade() : Jurisdiction(2) {}

@@ -35,12 +35,14 @@ class OperationEvasions : public RegionalOperations {
     body.mutable_deregister()->set_subject(id_text(op.asset));
     return spec("department", 7, body);
   }
-  std::string certify_twin(const std::string& applicant, const proto::AssetRegister& body) {
+  std::string certify_twin(const std::string& applicant, const proto::AssetRegister& body,
+                           const std::string& cosigner = "exchange") {
     const ShortId twin = registered(chain, applicant, body);
     chain.must(chain.notice_spec(twin));
     wait_until(chain.now_s() + 30 * kDay);
     const NamedShares all{{applicant, 1'000'000}};
-    return submit(spec("registrar.cdo", kCertify, issue_body(chain, twin, all, all, all), {"registrar"}));
+    return submit(
+        spec("registrar.cdo", kCertify, issue_body(chain, twin, all, all, all), {"registrar", cosigner}));
   }
 };
 
@@ -133,6 +135,79 @@ TEST_F(OperationEvasions, by_a_custodian_can_only_return_seized_shares) {
     back.signers.pop_back();
     EXPECT_EQ(submit(approval(chain.made_by(back))), "E_OK");
   }
+}
+
+TEST_F(OperationEvasions, by_revocation_release_neither_the_applicant_nor_barred_data) {
+  chain.must(by("regulator", operation_end_body(op.id)));
+  chain.must(spec("registrar.cdo", kCertify, revoke_body(op.asset), {"registrar"}));
+  EXPECT_EQ(certify_twin("department", asset_body("Company register"), "regulator"), "E_PUBLIC_ASSET");
+  EXPECT_EQ(certify_twin("merchant", asset_body("Company register"), "fujian"), "E_PUBLIC_ASSET");
+  EXPECT_EQ(certify_twin("provider", asset_body("Company register"), "regulator"), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_revoking_a_decoy_leave_the_departments_twin_reserved) {
+  chain.must(spec("registrar.cdo", kCertify, revoke_body(op.asset), {"registrar"}));
+  EXPECT_THAT(direct_uses(resource("Company register")), ::testing::Each("E_PUBLIC_ASSET"));
+}
+
+TEST_F(OperationEvasions, by_a_later_application_do_not_block_an_earlier_one) {
+  const ShortId earlier = registered(chain, "provider", asset_body("Roads"));
+  chain.must(chain.notice_spec(earlier));
+  wait_until(chain.now_s() + 30 * kDay);
+  op.asset = resource("Roads");
+  chain.must(jointly(operation_add_body(op.id, op.asset)));
+  chain.must(by("department", operation_end_body(op.id)));
+  chain.must(approval(chain.made_by(deregistration())));
+  EXPECT_EQ(certify_twin("buyer", asset_body("Roads")), "E_PUBLIC_ASSET");
+  const NamedShares all{{"provider", 1'000'000}};
+  EXPECT_EQ(submit(spec("registrar.cdo", kCertify, issue_body(chain, earlier, all, all, all), {"registrar"})),
+            "E_OK");
+}
+
+TEST_F(OperationEvasions, by_another_department_keep_the_applicants_regulator_and_credential) {
+  for (const char* name : {"tax", "provider"}) accredit(chain, name);
+  const ShortId id =
+      chain.made_by(spec("tax", kRecordOperation,
+                         operation_authorise_body(chain.oid("provider"), at("2025-01-01")), {"provider"}));
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
+                                     credential_scope(chain.oid("department"), proto::ACTIVITY_DEPARTMENT))));
+  RecordSpec record =
+      spec("tax", kRecordOperation, operation_add_body(id, op.asset), {"provider", "department"});
+  EXPECT_EQ(submit(record), "E_CRED");
+  record.signers.emplace_back("regulator");
+  EXPECT_EQ(submit(record), "E_OK");
+  EXPECT_EQ(submit(by("fujian", operation_end_body(id))), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_ending_first_or_a_standby_operation_are_barred_until_a_superior_signs) {
+  cap(50 * kMicrosPerMinor);
+  accredit(chain, "provider");
+  const ShortId ended = chain.made_by(authorise("provider"));
+  chain.must(jointly(operation_add_body(ended, op.asset), "provider"));
+  chain.must(by("department", operation_end_body(ended)));
+  EXPECT_EQ(submit(by("fujian", operation_end_body(ended))), "E_OK");
+  const auto uses = [&] {
+    return std::vector{submit(operated_product_spec(chain, "merchant", op.asset)),
+                       submit(chain.listing_spec("merchant", sale, 50))};
+  };
+  EXPECT_THAT(uses(), ::testing::Each("E_LICENCE_INACTIVE"));
+  const ShortId approved = chain.made_by(authorise("provider"));
+  chain.must(spec("department", kRecordOperation, operation_add_body(approved, op.asset),
+                  {"provider", "regulator"}));
+  EXPECT_EQ(submit(by("fujian", operation_end_body(approved))), "E_SCOPE");
+  EXPECT_EQ(submit(by("fujian", operation_end_body(ended))), "E_STATE");
+  EXPECT_THAT(uses(), ::testing::Each("E_OK"));
+}
+
+TEST_F(OperationEvasions, by_a_custodian_of_right_u_make_no_derivative) {
+  const ShortId freeze = chain.made_by(plain_freeze_spec(id_text(sale.product)));
+  proto::RegSeize body = seizure_body(chain, freeze);
+  body.set_from(chain.oid("merchant"));
+  body.set_right(proto::RIGHT_KIND_USE);
+  chain.must(seizure_spec(body));
+  chain.must(lifting_spec(freeze));
+  EXPECT_EQ(submit(derivation("broker", proto::INPUT_BASIS_RIGHT)), "E_PUBLIC_ASSET");
 }
 
 }  // namespace

@@ -263,6 +263,28 @@ TEST_F(SharingRequests, cannot_be_repeated_to_escape_a_regulator) {
   }
 }
 
+TEST_F(SharingRequests, cannot_escape_a_bar_by_ending_first_or_by_a_standby_grant) {
+  admit_local_regulators();
+  provide();
+  const ShortId suspended = id;
+  EXPECT_EQ(act("department", "suspend", id), "E_OK");
+  request(conditional);
+  const ShortId standby = id;
+  EXPECT_EQ(grant(""), "E_OK");
+  request(conditional);
+  EXPECT_EQ(act("tax", "end", id), "E_OK");
+  EXPECT_EQ(act("fujian", "end", id), "E_OK");
+  EXPECT_EQ(act("fujian", "end", id), "E_STATE");
+  EXPECT_EQ(act("department", "resume", suspended), "E_POLICY");
+  EXPECT_EQ(act("department", "provided", standby), "E_POLICY");
+  EXPECT_EQ(pending(share_key(standby)), "provide_share department 2026-03-13 blocked");
+  EXPECT_EQ(submit("department", share_body("provided", standby), {"fujian"}), "E_OK");
+  request(conditional);
+  EXPECT_EQ(submit("department", share_body("grant", id), {"regulator"}), "E_OK");
+  EXPECT_EQ(act("fujian", "end", id), "E_SCOPE");
+  EXPECT_EQ(act("department", "resume", suspended), "E_OK");
+}
+
 TEST_F(SharingRequests, are_barred_by_each_regulator_separately) {
   admit_local_regulators();
   const ShortId other_entry = id;
