@@ -134,7 +134,8 @@ Result<void> give_up_shares(Making& making) {
   return move_shares(making);
 }
 
-constexpr Field kAsset = {"ASSET", "", "Asset id (as-…)", "subject", Form::kAnyObject, kNeeded};
+constexpr Field kAsset = {"ASSET",          "",     "Asset or product id (as-… or pd-…)", "subject",
+                          Form::kAnyObject, kNeeded};
 constexpr Field kNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "note"};
 
 constexpr Field kAssetFields[] = {

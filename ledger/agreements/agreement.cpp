@@ -12,6 +12,7 @@
 #include "ledger/agreements/later_holders.h"
 #include "ledger/agreements/pins.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
@@ -43,7 +44,8 @@ struct Candidate {
   ShortId id{};
   proto::AgreementState state;  // before it
   RevenueAgreement terms;
-  std::set<std::string> signers;  // organisations whose signature it needs, beside the holders'
+  std::set<std::string> signers;    // organisations whose signature it needs, beside the holders'
+  std::set<std::string> creditors;  // signers with an unpaid claim or a running guarantee
 };
 
 // The additional fields of record version 2.
@@ -76,13 +78,14 @@ Error in_body(const Error& found, const proto::AgreementTerms& terms) {
   return error(found.code, found.detail, "register.terms." + record_path(terms, found.field));
 }
 
-// Exchanges sign for their fee, unless they have left: nobody could change the agreement then.
+// Exchanges sign for their fee, unless they have left or been replaced: nobody could change the agreement then.
 std::set<std::string> fee_exchanges(Execution& execution, const RevenueAgreement& terms) {
   std::set<std::string> exchanges;
   for (const std::string& oid : fee_payees_of(terms)) {
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
     if (organisation && has_kind(*organisation, proto::ORG_KIND_EXCHANGE) &&
-        organisation->status() != proto::ORG_STATUS_EXITED)
+        organisation->status() != proto::ORG_STATUS_EXITED &&
+        (!execution.rules().has(Feature::kSuspensionRemedies) || exchange_in_charge(execution, oid) == oid))
       exchanges.insert(oid);
   }
   return exchanges;
@@ -95,7 +98,7 @@ std::set<std::string> fee_exchanges(Execution& execution, const RevenueAgreement
 // a party of the next version anyway.
 void add_creditors(Execution& execution, const RevenueAgreement& previous, Candidate& candidate) {
   if (!previous.effective_to_s || *previous.effective_to_s > candidate.terms.effective_from_s) {
-    for (const Guarantee& guarantee : previous.guarantees) candidate.signers.insert(guarantee.party);
+    for (const Guarantee& guarantee : previous.guarantees) candidate.creditors.insert(guarantee.party);
     candidate.signers.merge(fee_exchanges(execution, previous));
   }
   const LedgerBook posted(execution, IncomeOrigin::kPosted);
@@ -103,8 +106,9 @@ void add_creditors(Execution& execution, const RevenueAgreement& previous, Candi
     const auto creditor = execution.read<proto::OrgState>(org_key(claim.creditor));
     if (creditor && creditor->status() == proto::ORG_STATUS_EXITED) continue;
     if (posted.counter({candidate.terms.id, claim.id, {}}) < claim.total_minor)
-      candidate.signers.insert(claim.creditor);
+      candidate.creditors.insert(claim.creditor);
   }
+  candidate.signers.insert(candidate.creditors.begin(), candidate.creditors.end());
 }
 
 // The candidate as the engine would see it, judged by itself and against the version before it.
@@ -397,6 +401,8 @@ Result<void> check_use(Execution& execution, const Candidate& candidate) {
            royalty_products_of(with_list(candidate.terms, royalty));
   };
   if (leads_as_before(false) && leads_as_before(true)) return {};
+  // The listing may belong to a stranger that pays a token royalty.
+  if (is_imposed_by_regulator(execution, short_id(candidate.state.product()))) return {};
   return error(Code::E_IN_USE,
                "the products that receive royalties cannot change while live listings use this agreement",
                "register.terms");
@@ -420,6 +426,9 @@ Result<void> register_version(Execution& execution, const proto::AgreementRegist
   if (auto held = require_operators(execution, body.product(), grade, kCdo, "register.product"); !held)
     return held;
   CIRCULA_TRY(require_later_holders(execution, *product, "register.product"));
+  for (const std::string& creditor : candidate->creditors) {
+    CIRCULA_TRY(require_creditors_regulators(execution, creditor, "register.terms"));
+  }
   if (auto good =
           check_asked_royalties(execution, short_id(body.product()), candidate->terms, "register.terms");
       !good)
@@ -459,6 +468,10 @@ Result<void> end(Execution& execution, const proto::AgreementEnd& body) {
   const auto product = find_registered(execution, state->product(), "end.agreement");
   if (!product) return product.error();
   if (auto good = require_officers(execution, signers, product->grade(), "end.agreement"); !good) return good;
+  CIRCULA_TRY(require_later_holders(execution, *product, "end.agreement"));
+  for (const Guarantee& guarantee : terms.guarantees) {
+    CIRCULA_TRY(require_creditors_regulators(execution, guarantee.party, "end.agreement"));
+  }
   proto::VersionPeriod& period = *state->mutable_versions(newest - 1);
   if (period.to_s() != 0 && period.to_s() <= execution.time_s())
     return error(Code::E_STATE, "the agreement has already ended", "end.agreement");
@@ -540,7 +553,7 @@ constexpr SubjectFields kAgreementV2Subjects[] = {
     subject_fields<proto::GuaranteePeriodState>(SubjectKind::kTerms, "terms/", 3),
 };
 constexpr Action kDraftedDisposals[] = {Action::kDispose};
-constexpr Guard kAgreementV2Guards[] = {{kDraftedDisposals, newer_agreement_guard}};
+constexpr Guard kAgreementV2Guards[] = {{kDraftedDisposals, outdated_draft_guard}};
 
 }  // namespace
 

@@ -6,26 +6,36 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/assets/freeze_scope.h"
+#include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
+#include "ledger/assets/royalties.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
 
-Result<void> require_freezing_regulators(Execution& execution, const ShortId& title,
-                                         const std::string& field) {
-  for (const StandingOrder& order : standing_orders(execution, Target::title(title))) {
-    const auto signer = std::ranges::find_if(execution.signers(), [&](const Signer& one) {
-      return can_lift_freeze(execution, one.oid, order.regulator);
-    });
-    const std::string& regulator = signer == execution.signers().end() ? order.regulator : signer->oid;
-    CIRCULA_TRY(execution.require(regulator, kExecutive, field, Code::E_FROZEN));
-  }
-  return {};
+std::optional<Veto> newer_product_veto(Execution& execution, const ShortId& title) {
+  const std::int64_t changed_s = last_product_change(execution, title);
+  if (ledger_ms(changed_s) <= execution.created_at_ms()) return std::nullopt;
+  return Veto{error(
+      Code::E_CONFLICT,
+      fmt::format("the product gained a version or was retired at {}; review it, and create a new draft",
+                  format_time(changed_s)))};
+}
+
+std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& title) {
+  const LedgerAgreements agreements(execution);
+  const auto id = agreements.governing(product_name(title));
+  if (!id) return std::nullopt;
+  const std::int64_t from_s = agreements.state(agreement_name(*id))->versions().rbegin()->from_s();
+  if (ledger_ms(from_s) <= execution.created_at_ms()) return std::nullopt;
+  return Veto{error(Code::E_CONFLICT, fmt::format("the revenue agreement has a version that starts at {}; "
+                                                  "review it, and create a new draft after that time",
+                                                  format_time(from_s)))};
 }
 
 }  // namespace
@@ -44,24 +54,23 @@ bool is_imposed_by_regulator(Execution& execution, const ShortId& title) {
 
 Result<void> require_later_holders(Execution& execution, const Registered& title, const std::string& field) {
   if (!execution.rules().has(Feature::kProtectedHolders)) return {};
-  CIRCULA_TRY(require_freezing_regulators(execution, title.id(), field));
+  for (const StandingOrder& order : standing_orders(execution, Target::title(title.id()))) {
+    CIRCULA_TRY(require_freeze_regulator(execution, order.regulator, field));
+  }
   CIRCULA_TRY(require_signers_lenders(execution, title.id(), field));
   return require_signers_transferees(execution, title, field);
 }
 
-std::optional<Veto> newer_agreement_guard(Execution& execution, const Target& target) {
-  if (target.right != 'O' || execution.created_at_ms() == 0) return std::nullopt;
-  // The other holders could schedule versions without a smaller holder, and thus lock its shares.
+std::optional<Veto> outdated_draft_guard(Execution& execution, const Target& target) {
+  if (target.ppm == 0 || execution.created_at_ms() == 0) return std::nullopt;
+  const auto product = execution.read<proto::ProductState>(product_key(target.id));
+  // The other holders could add versions without a smaller holder, and thus lock its shares. They can retire only once.
   const proto::RightState table = right_table(execution, target.id, proto::RIGHT_KIND_OPERATION);
-  if (held_ppm(table, target.oid) < kHolderQuorumPpm - 1) return std::nullopt;
-  const LedgerAgreements agreements(execution);
-  const auto id = agreements.governing(product_name(target.id));
-  if (!id) return std::nullopt;
-  const std::int64_t from_s = agreements.state(agreement_name(*id))->versions().rbegin()->from_s();
-  if (ledger_ms(from_s) <= execution.created_at_ms()) return std::nullopt;
-  return Veto{error(Code::E_EFFECTIVE, fmt::format("the revenue agreement has a version that starts at {}; "
-                                                   "review it, and create a new draft after that time",
-                                                   format_time(from_s)))};
+  const bool signs_versions = held_ppm(table, target.oid) >= kHolderQuorumPpm - 1;
+  if (product && (signs_versions || product->retired())) {
+    if (auto veto = newer_product_veto(execution, target.id)) return veto;
+  }
+  return signs_versions && target.right == 'O' ? newer_agreement_veto(execution, target.id) : std::nullopt;
 }
 
 }  // namespace circula::ledger

@@ -6,6 +6,7 @@
 
 #include "crypto/hash.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/chain_family.h"
@@ -17,6 +18,7 @@ namespace {
 constexpr int kLentMax = 48;
 constexpr int kBarredMax = 64;
 constexpr int kLentReserved = 8;  // of both limits, for licences from the holders
+constexpr std::size_t kTracedVersionsMax = 256;
 
 bool is_barred(const proto::TitleState& title, const std::string& licensee) {
   return std::ranges::find(title.barred(), licensee) != title.barred().end();
@@ -80,6 +82,32 @@ bool operators_can_derive(Execution& execution, const ShortId& product, const pr
       ppm += holder.ppm();
   }
   return ppm >= kHolderQuorumPpm;
+}
+
+// Whether the maker used the input under licence in a version that `sold` is or derives from. True if there are too many
+// versions to trace, so that a large lineage cannot hide a bar.
+bool depends_on_licence(Execution& execution, const Target& sold, const std::string& maker,
+                        const std::string& input) {
+  const auto head = execution.read<proto::ProductState>(product_key(sold.id));
+  if (!head || (sold.version == 0 && head->versions() > kTracedVersionsMax)) return true;
+  std::vector<std::pair<ShortId, std::uint32_t>> versions;
+  if (sold.version != 0) versions.emplace_back(sold.id, sold.version);
+  for (std::uint32_t version = 1; sold.version == 0 && version <= head->versions(); ++version)
+    versions.emplace_back(sold.id, version);
+  for (std::size_t at = 0; at < versions.size(); ++at) {
+    if (versions.size() > kTracedVersionsMax) return true;
+    const auto [id, version] = versions[at];
+    const auto made = execution.read<proto::ProductVersionState>(product_key(id, version));
+    assert(made && "versions refer only to existing inputs");
+    for (const proto::ProductInput& named : made->description().inputs()) {
+      if (named.subject() == input && named.basis() == proto::INPUT_BASIS_LICENCE &&
+          read_registered(execution, id)->applicant() == maker)
+        return true;
+      const std::pair next(short_id(named.subject()), named.version());
+      if (named.version() != 0 && std::ranges::count(versions, next) == 0) versions.push_back(next);
+    }
+  }
+  return false;
 }
 
 // The buyer's products already publish this fact, so the key reveals no purchase.
@@ -227,7 +255,7 @@ Result<void> note_licensed(proto::TitleState& title, const std::vector<proto::Li
   return {};
 }
 
-Result<void> check_licences_stand(Execution& execution, const Registered& product,
+Result<void> check_licences_stand(Execution& execution, const Registered& product, const Target& sold,
                                   const std::set<std::string>& below, const std::string& field) {
   if (!execution.rules().has(Feature::kStandaloneLicences) || product.product() == nullptr) return {};
   const proto::TitleState title = title_of(execution, product);
@@ -241,7 +269,8 @@ Result<void> check_licences_stand(Execution& execution, const Registered& produc
     const proto::RightState use = right_table(execution, input->id(), proto::RIGHT_KIND_USE);
     if (held_ppm(use, product.applicant()) > 0) continue;
     if (execution.rules().has(Feature::kLastingBars) &&
-        operators_can_derive(execution, product.id(), licensed, lender, use))
+        (operators_can_derive(execution, product.id(), licensed, lender, use) ||
+         !depends_on_licence(execution, sold, product.applicant(), licensed.input())))
       continue;
     return error(Code::E_LICENCE_INACTIVE,
                  fmt::format("the licence for {}, an input of {}, was revoked",

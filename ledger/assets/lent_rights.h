@@ -44,6 +44,7 @@ void note_use(Execution& execution, const std::vector<proto::LicensedInput>& inp
 // Of what is sold, `below` has all that it is made of (16 bytes each): no licence that the product was made by has been taken
 // back, unless its maker has some of right U or, from rules 3, its holders can derive from the input. E_LICENCE_INACTIVE.
 [[nodiscard]] Result<void> check_licences_stand(Execution& execution, const Registered& product,
-                                                const std::set<std::string>& below, const std::string& field);
+                                                const Target& sold, const std::set<std::string>& below,
+                                                const std::string& field);
 
 }  // namespace circula::ledger

@@ -1,6 +1,7 @@
 #include "ledger/assets/pledged_shares.h"
 
 #include "crypto/try.h"
+#include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/rights.h"
 
 namespace circula::ledger {
@@ -36,6 +37,7 @@ Result<void> require_pledge_lenders(Execution& execution, const ShortId& title, 
                                     std::string_view field) {
   for (const proto::PledgedShare& share : pledges_by_holders_of(execution, title, right)) {
     CIRCULA_TRY(execution.require(share.lender(), kExecutive, field, Code::E_ENCUMBERED));
+    CIRCULA_TRY(require_creditors_regulators(execution, share.lender(), field));
   }
   return {};
 }
@@ -45,6 +47,7 @@ Result<void> require_signers_lenders(Execution& execution, const ShortId& title,
   for (const proto::PledgedShare& share : listed.pledges()) {
     if (!execution.has_signed(share.holder(), kExecutive)) continue;
     CIRCULA_TRY(execution.require(share.lender(), kExecutive, field, Code::E_ENCUMBERED));
+    CIRCULA_TRY(require_creditors_regulators(execution, share.lender(), field));
   }
   return {};
 }

@@ -216,6 +216,8 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
     auto held =
         require_operators(execution, body.product(), state->grade(), kExecutive, "retire.product", kWholePpm);
     if (!held) return held;
+    CIRCULA_TRY(require_signers_transferees(execution, Registered(short_id(body.product()), *state),
+                                            "retire.product"));
   }
   CIRCULA_TRY(permit_product_change(execution, body.product(), "retire.product"));
   CIRCULA_TRY(execution.permit(Action::kRetire, Target::title(short_id(body.product())), "retire.product"));
@@ -226,6 +228,8 @@ Result<void> retire(Execution& execution, const proto::ProductRetire& body) {
         fmt::format("the product still has live listings ({}); delist it first", state->live_listings()),
         "retire.product");
   state->set_retired(true);
+  if (state->status() == proto::ASSET_STATUS_CERTIFIED)
+    record_retirement(execution, short_id(body.product()));
   const bool waits =
       state->status() == proto::ASSET_STATUS_APPLIED || state->status() == proto::ASSET_STATUS_NOTICE;
   if (waits) state->set_status(proto::ASSET_STATUS_CANCELLED);

@@ -74,7 +74,9 @@ Result<void> check_licence(Execution& execution, const Registered& input, std::u
 
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,
                          const std::string& maker, const std::string& field, Lineage& lineage) {
-  if (input.product() != nullptr && input.product()->retired())
+  const bool survives_retirement =
+      named.basis() == proto::INPUT_BASIS_LICENCE && execution.rules().has(Feature::kPurchasedLicences);
+  if (input.product() != nullptr && input.product()->retired() && !survives_retirement)
     return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", title_in_error(execution, input)),
                  field + ".subject");
   switch (named.basis()) {
@@ -124,7 +126,7 @@ Result<void> add_input(Execution& execution, const proto::ProductInput& named, c
   return check_basis(execution, *input, named, maker, field, lineage);
 }
 
-Result<void> check_unrevoked(Execution& execution, const ShortId& title, const std::set<std::string>& below,
+Result<void> check_unrevoked(Execution& execution, const Target& target, const std::set<std::string>& below,
                              const std::string& field) {
   for (const std::string& ancestor : below) {
     const auto found = read_registered(execution, short_id(ancestor));
@@ -133,11 +135,11 @@ Result<void> check_unrevoked(Execution& execution, const ShortId& title, const s
       return error(Code::E_NOT_CERTIFIED,
                    fmt::format("the certificate of input {} was revoked", title_in_error(execution, *found)),
                    field);
-    if (auto good = check_licences_stand(execution, *found, below, field); !good) return good;
+    if (auto good = check_licences_stand(execution, *found, target, below, field); !good) return good;
   }
   if (!execution.rules().has(Feature::kStandaloneLicences)) return {};
-  const auto itself = read_registered(execution, title);
-  return itself ? check_licences_stand(execution, *itself, below, field) : Result<void>();
+  const auto itself = read_registered(execution, target.id);
+  return itself ? check_licences_stand(execution, *itself, target, below, field) : Result<void>();
 }
 
 }  // namespace
@@ -146,7 +148,7 @@ Result<void> check_clean_lineage(Execution& execution, const Target& target, con
   if (!execution.rules().has(Feature::kFullLineage)) return {};
   std::set<std::string> below;
   for (const ShortId& id : upstream_titles(execution, target)) below.emplace(id.text());
-  return check_unrevoked(execution, target.id, below, field);
+  return check_unrevoked(execution, target, below, field);
 }
 
 Result<void> check_ancestors(Execution& execution, Action action, const ShortId& product,
@@ -156,7 +158,8 @@ Result<void> check_ancestors(Execution& execution, Action action, const ShortId&
   CIRCULA_TRY(execution.permit(action, Target::at_version(product, version), field));
   if (execution.rules().has(Feature::kFullLineage))
     return check_clean_lineage(execution, Target::at_version(product, version), field);
-  return check_unrevoked(execution, product, {made->ancestors().begin(), made->ancestors().end()}, field);
+  return check_unrevoked(execution, Target::at_version(product, version),
+                         {made->ancestors().begin(), made->ancestors().end()}, field);
 }
 
 Result<void> check_inputs(const proto::ProductDescription& description, const std::string& field) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crypto/hash.h"
 #include "ledger/assets/lent_rights.h"
 
 namespace circula::ledger {
@@ -41,11 +42,32 @@ proto::RoyaltiesState royalties_state(Execution& execution, const ShortId& produ
   return state;
 }
 
+// A copy of the product's subject from when the version was superseded. Absent if it had only the rates of rules 2.
+SubjectKey superseded_royalties_key(const ShortId& product, std::uint32_t version) {
+  const Digest digest = crypto::sha256(product_key(product, version));
+  return royalties_key(short_id(std::string(digest.text().substr(0, ShortId::kSize))));
+}
+
+// Ignores later versions, so that a seller cannot burden a version that it has sold.
+RoyaltyRates rates_up_to_version(Execution& execution, const ShortId& product, std::uint32_t version) {
+  const proto::RoyaltiesState state = royalties_state(execution, product);
+  if (state.royalties().empty() ||
+      version == execution.read<proto::ProductState>(product_key(product))->versions())
+    return rates_in(state.royalties());
+  const auto superseded = execution.read<proto::RoyaltiesState>(superseded_royalties_key(product, version));
+  return rates_in(superseded ? superseded->royalties() : state.earlier_royalties());
+}
+
+void write_product_change(Execution& execution, const ShortId& product, proto::RoyaltiesState state) {
+  state.set_raised_at_s(execution.time_s());
+  execution.change(royalties_key(product), kEffectRoyalties, state, state);
+}
+
 // Omits titles that are outside the version's lineage.
 RoyaltyRates rates_of_version(Execution& execution, const ShortId& product, std::uint32_t version) {
   const auto made = execution.read<proto::ProductVersionState>(product_key(product, version));
   assert(made && "the caller has checked the version");
-  RoyaltyRates rates = rates_in(royalties_state(execution, product).royalties());
+  RoyaltyRates rates = rates_up_to_version(execution, product, version);
   for (const std::string& ancestor : made->ancestors()) {
     const proto::RoyaltiesState state = royalties_state(execution, short_id(ancestor));
     for (const proto::LicensedInput& one : state.earlier_royalties())
@@ -69,8 +91,9 @@ RoyaltyRates required_royalties(Execution& execution, const ShortId& product, st
   const auto head = execution.read<proto::ProductState>(product_key(product));
   if (!head) return {};
   RoyaltyRates rates = rates_of_version(execution, product, version == 0 ? head->versions() : version);
-  // One agreement covers all versions, so it also pays for the titles that only other versions use.
-  rates.merge(rates_in(royalties_state(execution, product).royalties()));
+  // One agreement covers all versions, so it also pays the rates of the others.
+  for (const auto& [title, ppm] : rates_in(royalties_state(execution, product).royalties()))
+    raise_rate(rates, title, ppm);
   return rates;
 }
 
@@ -87,13 +110,26 @@ Result<void> record_royalties(Execution& execution, const ShortId& product,
     for (const auto& [title, ppm] : rates_of_version(execution, short_id(input.subject()), input.version()))
       raise_rate(rates, title, ppm);
   }
-  if (rates == before) return {};
+  const auto head = execution.read<proto::ProductState>(product_key(product));
+  if (head && before != rates_in(state.earlier_royalties()))
+    execution.change(superseded_royalties_key(product, head->versions()), kEffectRoyalties, state, state);
+  if (rates == before && (!head || head->status() != proto::ASSET_STATUS_CERTIFIED)) return {};
   if (std::ssize(rates) > kLicensedMax)
     return error(Code::E_LIMIT, "a product can have at most 64 licensed inputs", field);
   *state.mutable_royalties() = stored_rates(rates);
-  state.set_raised_at_s(execution.time_s());
-  execution.change(royalties_key(product), kEffectRoyalties, state, state);
+  write_product_change(execution, product, std::move(state));
   return {};
+}
+
+void record_retirement(Execution& execution, const ShortId& product) {
+  if (execution.rules().has(Feature::kSecuredRoyalties))
+    write_product_change(execution, product, royalties_state(execution, product));
+}
+
+std::int64_t last_product_change(Execution& execution, const ShortId& product) {
+  return execution.read<proto::RoyaltiesState>(royalties_key(product))
+      .value_or(proto::RoyaltiesState())
+      .raised_at_s();
 }
 
 }  // namespace circula::ledger

@@ -7,6 +7,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
+#include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/rights.h"
@@ -229,6 +230,7 @@ Result<void> require_renewal_beneficiaries(Execution& execution, const Registere
   const proto::PledgedState pledged = open_pledges(execution, subject.id());
   for (const proto::PledgedShare& share : pledged.pledges()) {
     CIRCULA_TRY(execution.require(share.lender(), kExecutive, field, Code::E_ENCUMBERED));
+    CIRCULA_TRY(require_creditors_regulators(execution, share.lender(), field));
   }
   return require_title_holders(execution, subject, Speaks::kMajority, field);
 }

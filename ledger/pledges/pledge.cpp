@@ -112,9 +112,7 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
 
 // Otherwise the holder could collect the signatures, burden the title, and only then submit the pledge.
 Result<void> check_unburdened_since_draft(Execution& execution, const Registered& title) {
-  Seconds burdened_s = execution.read<proto::RoyaltiesState>(royalties_key(title.id()))
-                           .value_or(proto::RoyaltiesState())
-                           .raised_at_s();
+  Seconds burdened_s = last_product_change(execution, title.id());
   const proto::TitleState state = title_of(execution, title);
   for (const proto::LentRight& lent : state.lent()) {
     const ShortId id = short_id(lent.grant());
@@ -124,7 +122,7 @@ Result<void> check_unburdened_since_draft(Execution& execution, const Registered
   }
   if (ledger_ms(burdened_s) <= execution.created_at_ms()) return {};
   return error(Code::E_CONFLICT,
-               fmt::format("{} has gained an exclusive licence or a royalty since this pledge was drafted; "
+               fmt::format("{} has gained an exclusive licence or a version since this pledge was drafted; "
                            "review it and draft the pledge again",
                            title.text()),
                "open.subject");

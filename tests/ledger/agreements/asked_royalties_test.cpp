@@ -1,5 +1,6 @@
 // Attempts to avoid a royalty of 20%, or the bar that follows a revocation.
 #include "ledger/assets/royalties.h"
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/licence_safeguards.h"
 
 namespace circula::ledger::testing {
@@ -102,6 +103,54 @@ TEST_P(RoyaltyEvasion, an_ancestor_cannot_raise_the_rate_afterwards) {
   chain.must(licence("provider", "provider", asset, {.royalty_ppm = 1'000'000}));
   add_version("provider", sale.product, licensed(asset));
   EXPECT_EQ(submit(purchase(offer)), "E_OK");
+}
+
+TEST_P(RoyaltyEvasion, a_later_version_neither_charges_nor_bars_derivatives_of_an_earlier_one) {
+  const ShortId source = derive("provider", of_asset(asset));
+  chain.must(licence("provider", "merchant", source, {}));
+  upgrade();
+  proto::Rights use = transfer_body(chain, asset, "provider", {{"broker", 1'000'000}}, 1'000'000);
+  use.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  chain.must(with_registrar(chain, chain.by_cdos(kRights, use, {"provider", "broker"})));
+  const ShortId own = chain.made_by(licence("provider", "provider", asset, {.royalty_ppm = 200'000}));
+  add_version("provider", source, licensed(asset));
+  const OnSale earlier = list("merchant", derive("merchant", licensed(source, 1)), keeping("merchant"));
+  const OnSale later = list("merchant", derive("merchant", licensed(source, 2)), paying("merchant"));
+  revoke("provider", own);
+  EXPECT_EQ(submit(purchase(earlier)), guarded() ? "E_OK" : "E_LICENCE_INACTIVE");
+  EXPECT_EQ(submit(purchase(later)), "E_LICENCE_INACTIVE");
+}
+
+TEST_P(RoyaltyEvasion, a_superseded_version_keeps_its_rate) {
+  upgrade();
+  revoke("provider", grant);
+  chain.must(licence("provider", "vendor-b", asset, {.royalty_ppm = 900'000}));
+  add_version("vendor-b", index, licensed(asset));
+  EXPECT_EQ(submit(chain.agreement_spec("vendor-b", wrap(index), keeping())), if_guarded("E_ROYALTY_BELOW"));
+  EXPECT_EQ(submit(chain.agreement_spec("vendor-b", wrap(index), paying())), "E_OK");
+}
+
+TEST_P(RoyaltyEvasion, a_licence_to_derive_survives_retirement) {
+  chain.must(licence("vendor-b", "merchant", index, {}));
+  chain.must(spec("vendor-b.cdo", kProduct, retire_body(index)));
+  upgrade();
+  const proto::Product derived = product_body(description("derived", {licensed(index, 1)}));
+  EXPECT_EQ(submit(spec("merchant.cdo", kProduct, derived)), guarded() ? "E_OK" : "E_INPUT_BASIS");
+  EXPECT_EQ(submit(spec("buyer.cdo", kProduct, derived)), "E_INPUT_BASIS");
+}
+
+TEST_P(RoyaltyEvasion, a_regulator_overrides_the_lock_of_a_strangers_listing) {
+  const ShortId victim = chain.product("merchant", "victim");
+  const ShortId agreement = chain.agree("merchant", victim, keeping("merchant"));
+  (void)list("vendor-b", index,
+             paying("vendor-b", {RoyaltyStep{ShareBase::kGross, {{product_name(victim), 1}}}}));
+  upgrade();
+  chain.advance_ms(5'000);
+  const RecordSpec next =
+      chain.by_cdos(kAgreement, chain.version_body(agreement, victim, 2, paying("merchant")), {"merchant"});
+  EXPECT_EQ(submit(next), "E_IN_USE");
+  freeze(victim, false);
+  EXPECT_EQ(submit(also_signed_by(next, {"regulator", "regulator.cdo"})), guarded() ? "E_OK" : "E_IN_USE");
 }
 
 TEST_P(RoyaltyEvasion, a_licensed_version_stops_deals_under_an_earlier_agreement) {

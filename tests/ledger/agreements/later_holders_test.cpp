@@ -6,6 +6,7 @@
 #include "tests/ledger/control_records.h"
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/pledge_records.h"
+#include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -29,6 +30,25 @@ class LaterHolders : public ::testing::Test {
   }
   RecordSpec transfer(const std::string& from, const std::string& to, std::uint32_t ppm) {
     return chain.by_cdos(kRights, transfer_body(chain, title, from, {{to, ppm}}, ppm), {from, to});
+  }
+  RecordSpec ending() {
+    chain.advance_ms(1000);
+    proto::Agreement body;
+    body.mutable_end()->set_agreement(id_text(agreement));
+    return chain.by_cdos(kAgreement, body, {"provider"});
+  }
+  ShortId index() {
+    const ShortId id =
+        chain.made_by(spec("provider.cdo", kProduct, product_body(description("index", {of_asset(title)}))));
+    chain.certify(id, "provider");
+    return id;
+  }
+  RecordSpec sale_of(const ShortId& product) {
+    RecordSpec draft =
+        chain.by_cdos(kRights, transfer_body(chain, product, "provider", {{"buyer", 1'000'000}}, 1'000'000),
+                      {"provider", "buyer"});
+    draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+    return draft;
   }
   RecordSpec pledge(const std::string& holder, std::uint32_t ppm) {
     accredit(chain, "merchant");
@@ -64,10 +84,53 @@ TEST_F(LaterHolders, version_cannot_overtake_a_signed_draft) {
   for (RecordSpec draft : {pledge("provider", 1), with_registrar(chain, transfer("provider", "buyer", 1))}) {
     draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
     ASSERT_EQ(submit(version("provider", true), {"bank"}), "E_OK");
-    EXPECT_EQ(submit(draft), "E_EFFECTIVE");
+    EXPECT_EQ(submit(draft), "E_CONFLICT");
     draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
     EXPECT_EQ(submit(draft), "E_OK");
   }
+}
+
+TEST_F(LaterHolders, product_change_cannot_overtake_a_signed_draft) {
+  for (const bool retires : {false, true}) {
+    const ShortId product = index();
+    const RecordSpec draft = with_registrar(chain, sale_of(product));
+    chain.advance_ms(2000);
+    chain.must(spec(
+        "provider.cdo", kProduct,
+        retires ? retire_body(product) : version_body(product, 2, description("next", {of_asset(title)}))));
+    EXPECT_EQ(submit(draft), "E_CONFLICT");
+    EXPECT_EQ(submit(with_registrar(chain, sale_of(product))), "E_OK");
+  }
+}
+
+TEST_F(LaterHolders, recipient_signs_a_retirement) {
+  const ShortId product = index();
+  chain.must(sale_of(product));
+  const RecordSpec retirement = spec("provider.cdo", kProduct, retire_body(product));
+  EXPECT_EQ(submit(retirement), "E_COSIGN");
+  EXPECT_EQ(submit(retirement, {"buyer.cdo"}), "E_OK");
+}
+
+TEST_F(LaterHolders, regulator_and_lender_sign_the_end) {
+  chain.must(pledge("provider", 1'000'000));
+  chain.must(plain_freeze_spec(id_text(title)));
+  EXPECT_EQ(submit(ending(), {"bank"}), "E_FROZEN");
+  EXPECT_EQ(submit(ending(), {"regulator"}), "E_ENCUMBERED");
+  EXPECT_EQ(submit(ending(), {"regulator", "bank"}), "E_OK");
+}
+
+TEST_F(LaterHolders, frozen_lender_consents_only_with_a_regulator) {
+  chain.must(pledge("provider", 1'000'000));
+  chain.must(plain_freeze_spec(chain.oid("bank")));
+  EXPECT_EQ(submit(version("provider", true), {"bank"}), "E_FROZEN");
+  EXPECT_EQ(submit(version("provider", true), {"bank", "regulator"}), "E_OK");
+}
+
+TEST_F(LaterHolders, frozen_creditor_drops_its_claim_only_with_a_regulator) {
+  chain.must(version("provider", true));
+  chain.must(plain_freeze_spec(chain.oid("provider")));
+  EXPECT_EQ(submit(version("provider", false)), "E_FROZEN");
+  EXPECT_EQ(submit(version("provider", false), {"regulator"}), "E_OK");
 }
 
 TEST_F(LaterHolders, majority_and_minority_cannot_block_each_other) {

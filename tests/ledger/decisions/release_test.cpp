@@ -230,6 +230,24 @@ TEST_F(Leaving, follows_one_successor_after_the_other) {
   EXPECT_SAYS(refusal(release("exchange-9", "exchange-8")), "E_STATE") << "who left takes nothing over";
 }
 
+TEST_F(Leaving, is_not_needed_to_drop_the_fee_of_a_replaced_exchange) {
+  if (chain_.ledger().rules().number() < 3) chain_.upgrade_to(3);
+  const ShortId title = chain_.product("provider", "Bus GPS");
+  RevenueAgreement terms = all_to(oid("provider"));
+  const ShortId agreement = chain_.agree("provider", title, terms);
+  const RecordSpec without_fee =
+      chain_.by_cdos(testing::kAgreement, chain_.version_body(agreement, title, 3, terms), {"provider"});
+  terms.steps.insert(terms.steps.begin(), FixedStep{oid("exchange"), 1});
+  chain_.advance_ms(2'000);
+  must(chain_.by_cdos(testing::kAgreement, chain_.version_body(agreement, title, 2, terms),
+                      {"provider", "exchange"}));
+  chain_.advance_ms(2'000);
+  must(spec("regulator", kOrg, testing::suspension(oid("exchange"))));
+  EXPECT_EQ(submit(without_fee), "E_ORG_SUSPENDED");
+  decided(standing("exchange", {proto::ORG_KIND_EXCHANGE}, org("exchange").registrar_code(), "exchange-2"));
+  EXPECT_EQ(submit(without_fee), "E_OK");
+}
+
 TEST_F(Leaving, leaves_what_members_owe_one_another_payable) {
   const OnSale sale = on_sale();
   chain_.fund("buyer", 1'000);
