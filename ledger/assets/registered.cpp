@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "ledger/members/identity.pb.h"
+#include "ledger/state/registry.h"
 
 namespace circula::ledger {
 namespace {
