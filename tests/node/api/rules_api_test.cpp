@@ -60,7 +60,7 @@ TEST_F(ApiRules, are_refused_with_the_reason) {
   const ledger::proto::RulesInForce plan = chain.signed_rules({"exchange", "regulator"});
   EXPECT_EQ(code(chain.signed_rules({"regulator"})), "E_QUORUM");
   EXPECT_EQ(code(chain.signed_rules({"exchange"})), "E_POLICY");
-  EXPECT_EQ(code(chain.signed_rules({"exchange", "regulator"}, 3)), "E_STATE");
+  EXPECT_EQ(code(chain.signed_rules({"exchange", "regulator"}, 1)), "E_STATE");
   ledger::proto::RulesInForce altered = plan;
   altered.set_from_ms(plan.from_ms() + 1);
   EXPECT_EQ(code(altered), "E_SIG");
