@@ -67,14 +67,13 @@ TEST_F(Consortium, a_record_is_final_proven_and_audited) {
 // The record has the whole profile: a new name took the region away.
 TEST_F(Consortium, an_organisation_changes_what_it_names_and_keeps_the_rest) {
   bring_up();
-  for (const std::vector<std::string>& change :
-       {std::vector<std::string>{"--region", "3101", "--industry", "I64"},
-        std::vector<std::string>{"--name", "Renamed"}}) {
-    std::vector<std::string> words{"submit", "org", "update"};
-    words.insert(words.end(), change.begin(), change.end());
-    const Ended changed = as("provider", words);
-    ASSERT_EQ(changed.exit, 0) << changed.err;
-  }
+  const std::string move = file("move.draft.json");
+  ASSERT_EQ(
+      as("provider", {"draft", "org", "update", "--region", "3101", "--industry", "I64", "-o", move}).exit,
+      0);
+  for (const char* signer : {"provider", "regulator"}) ASSERT_EQ(as(signer, {"sign", move, "--yes"}).exit, 0);
+  ASSERT_EQ(as("provider", {"submit", move}).exit, 0);
+  ASSERT_EQ(as("provider", {"submit", "org", "update", "--name", "Renamed"}).exit, 0);
   const Ended shown = as("provider", {"show", "@Renamed", "--json"});
   for (const auto& [field, value] :
        {std::pair("name", "Renamed"), std::pair("region", "3101"), std::pair("industry", "I64")})

@@ -44,8 +44,8 @@ TEST_F(Founding, by_hand_ends_with_a_record_that_is_final) {
     assemble.push_back(file(members[at] + ".member.json"));
   }
   const std::string draft = file("genesis.draft.json");
-  assemble.insert(assemble.end(),
-                  {"--voters", "a,b,c,d", "--origin", "ledger.example.org/main", "-o", draft});
+  assemble.insert(assemble.end(), {"--voters", "a,b,c,d", "--origin", "ledger.example.org/main", "--rules",
+                                   "1", "-o", draft});
   const Ended assembled = run(assemble, {});
   ASSERT_EQ(assembled.exit, 0) << assembled.err;
   for (const std::string& member : members) {
@@ -72,7 +72,7 @@ TEST_F(Founding, by_hand_ends_with_a_record_that_is_final) {
   const Ended submitted = at_home("a", {"submit", "org", "update", "--region", "3101", "--json"});
   EXPECT_EQ(submitted.exit, 0) << submitted.err;
   EXPECT_EQ(value_at(submitted.out, "/status"), "final") << submitted.out;
-  EXPECT_EQ(status(url, "/rules/in_force"), "3");
+  EXPECT_EQ(status(url, "/rules/in_force"), "1");
 }
 
 // The first block of commands below a heading of the manual, without comments.
@@ -141,8 +141,9 @@ class FoundingWalk : public Founding {
         return value_at(run({"status", "--home", home, "--json"}, {}).out, "/ready") == "true";
       };
       EXPECT_TRUE(eventually(is_ready)) << home;
+      EXPECT_EQ(value_at(run({"status", "--home", home, "--json"}, {}).out, "/rules/in_force"), "3");
       const Ended submitted =
-          run({"submit", "org", "update", "--region", "3101", "--home", home, "--json"}, {});
+          run({"submit", "org", "update", "--name", "Renamed", "--home", home, "--json"}, {});
       EXPECT_EQ(value_at(submitted.out, "/status"), "final") << home << submitted.out << submitted.err;
     }
   }
