@@ -150,6 +150,7 @@ class NeverTwice(ImportChain):
         self.certified_asset("Trams")
         shutil.copytree(self.home("provider"), self.home("colleague"))
         assets, products = ["Title", "SHA-256"], ["Title", "Description", "Source assets", "Price", "Exchange"]
+        provider = "org/" + self.settings("provider")["oid"]
         offer = "Trams", "free", "@exchange-a"
         for kind, head, first, second in (
             ("assets", assets, ["Ferries", digest("1")], ["Ferries", digest("2")]),
@@ -157,11 +158,12 @@ class NeverTwice(ImportChain):
             ("products", products, ["Delays", "Daily", *offer], ["Delays", "Hourly", *offer]),
         ):
             with self.subTest(first[0]):
+                before = len(self.related(provider, kind[:-1]))
                 process, _, answer = self.at_prompt("colleague", kind, self.table([head, second], "second"))
                 self.assertEqual(self.load("provider", kind, self.table([head, first], "first"))["sent"], 1)
                 answer("y")
-                self.assertIn("already registered as", process.communicate()[0])
-                self.assertEqual(process.returncode, REJECTED)
+                self.assertIn("Records sent: 0", process.communicate()[0])
+                self.assertEqual(len(self.related(provider, kind[:-1])), before + 1)
 
     def test_leading_zeros_lost_in_a_spreadsheet(self):
         deposit = *AT_EXCHANGE, "--set", "member=@buyer,amount=5,value_date=2026-05-29"
