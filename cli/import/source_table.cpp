@@ -82,7 +82,7 @@ SourceTable rows_below(const HeadingRow& heading) {
 
 Result<SourceTable> read_source(std::string_view bytes, const std::string& sheet, const HeadingScore& score) {
   if (!bank::is_workbook(bytes)) {
-    const std::string text = bank::decoded_text(bytes);
+    CIRCULA_TRY(const std::string text, bank::decoded_text(bytes));
     const std::size_t start = text.find_first_not_of(" \t\n");
     if (start == std::string::npos || text[start] == '<' || text.starts_with("%PDF") ||
         text.find('\0') != std::string::npos)

@@ -2,11 +2,13 @@
 
 #include <iconv.h>
 
+#include <fmt/core.h>
 #include <algorithm>
 
 #include "cli/reconcile/statement_iso20022.h"
 #include "cli/reconcile/statement_table.h"
 #include "cli/reconcile/vocabulary.h"
+#include "crypto/try.h"
 #include "crypto/utf8.h"
 
 namespace circula::cli::bank {
@@ -17,9 +19,14 @@ constexpr std::string_view kXlsxSignature = "PK\x03\x04";
 constexpr std::string_view kXlsSignature = "\xD0\xCF\x11\xE0";
 
 // Empty if the bytes are not valid in this encoding.
-std::string to_utf8(const char* encoding, std::string_view bytes) {
+Result<std::string> to_utf8(const char* encoding, std::string_view bytes) {
   const iconv_t converter = iconv_open("UTF-8", encoding);
-  if (converter == iconv_t(-1)) return {};
+  if (converter == iconv_t(-1))
+    return error(
+        Code::E_FORMAT,
+        fmt::format("the file is not UTF-8, and this system cannot convert {}; save the file as UTF-8, "
+                    "or install glibc's gconv modules",
+                    encoding));
   std::string text(bytes.size() * 3, '\0');
   char* from = const_cast<char*>(bytes.data());
   char* to = text.data();
@@ -30,12 +37,12 @@ std::string to_utf8(const char* encoding, std::string_view bytes) {
   return text;
 }
 
-std::string decode(std::string_view bytes) {
+Result<std::string> decode(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE") || bytes.find('\0') == 1) return to_utf8("UTF-16LE", bytes);
   if (bytes.starts_with("\xFE\xFF") || bytes.starts_with('\0')) return to_utf8("UTF-16BE", bytes);
   if (!crypto::first_invalid_utf8(bytes)) return std::string(bytes);
-  std::string text = to_utf8("GB18030", bytes);
-  return text.empty() ? to_utf8("WINDOWS-1252", bytes) : text;
+  auto text = to_utf8("GB18030", bytes);
+  return text && text->empty() ? to_utf8("WINDOWS-1252", bytes) : text;
 }
 
 // Without a byte-order mark, and with \n after every line.
@@ -85,12 +92,12 @@ Statement csv_statement(std::string_view text, const ReadOptions& options) {
   throw missing_headings(attempts);
 }
 
-Statement detect_and_read(std::string_view bytes, const ReadOptions& options) {
+Result<Statement> detect_and_read(std::string_view bytes, const ReadOptions& options) {
   check_limit("file_bytes", bytes.size());
   if (bytes.starts_with(kXlsxSignature)) return workbook_statement(read_xlsx(bytes), options);
   if (bytes.starts_with(kXlsSignature)) return workbook_statement(read_xls(bytes), options);
   if (bytes.starts_with("%PDF")) throw Refusal("format", {}, "PDF");
-  const std::string text = decoded_text(bytes);
+  CIRCULA_TRY(const std::string text, decoded_text(bytes));
   const std::size_t start = text.find_first_not_of(" \t\n");
   if (start == std::string::npos || text.find('\0') != std::string::npos) throw Refusal("empty");
   const std::string_view head = std::string_view(text).substr(start, 2048);
@@ -107,7 +114,10 @@ bool is_workbook(std::string_view bytes) {
   return bytes.starts_with(kXlsxSignature) || bytes.starts_with(kXlsSignature);
 }
 
-std::string decoded_text(std::string_view bytes) { return unix_text(decode(bytes)); }
+Result<std::string> decoded_text(std::string_view bytes) {
+  CIRCULA_TRY(const std::string text, decode(bytes));
+  return unix_text(text);
+}
 
 Result<Statement> read_statement(std::string_view bytes, const ReadOptions& options) {
   try {
@@ -121,7 +131,7 @@ Result<std::vector<Table>> read_tables(std::string_view bytes) {
   try {
     if (bytes.starts_with(kXlsxSignature)) return read_xlsx(bytes);
     if (bytes.starts_with(kXlsSignature)) return read_xls(bytes);
-    const std::string text = decoded_text(bytes);
+    CIRCULA_TRY(const std::string text, decoded_text(bytes));
     std::vector<Table> tables;
     for (const char separator : kCsvSeparators)
       tables.push_back(read_csv(text, separator, /*has_prose=*/true));

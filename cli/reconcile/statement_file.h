@@ -17,7 +17,7 @@ namespace circula::cli::bank {
 [[nodiscard]] bool is_workbook(std::string_view bytes);
 
 // Converts UTF-16, GB18030 or Windows-1252 to UTF-8, without a byte-order mark and with \n after every line.
-[[nodiscard]] std::string decoded_text(std::string_view bytes);
+[[nodiscard]] Result<std::string> decoded_text(std::string_view bytes);
 
 // For other tabular files: the sheets of a workbook, or a text file parsed once with each possible separator.
 [[nodiscard]] Result<std::vector<Table>> read_tables(std::string_view bytes);

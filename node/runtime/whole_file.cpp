@@ -2,7 +2,9 @@
 
 #include <fmt/core.h>
 
+#include <cerrno>
 #include <fstream>
+#include <system_error>
 
 namespace circula::node {
 
@@ -19,9 +21,9 @@ std::optional<std::string> read_whole(const std::filesystem::path& path) {
 }
 
 std::string unreadable_file(const std::filesystem::path& path) {
-  const bool opens = std::ifstream(path).is_open();
-  return opens ? fmt::format("cannot read {} (larger than {} MiB)", path.string(), kWholeFileBytesMax >> 20)
-               : fmt::format("cannot read {}", path.string());
+  if (!std::ifstream(path).is_open())
+    return fmt::format("cannot read {}: {}", path.string(), std::generic_category().message(errno));
+  return fmt::format("cannot read {} (larger than {} MiB)", path.string(), kWholeFileBytesMax >> 20);
 }
 
 }  // namespace circula::node

@@ -23,3 +23,5 @@ with one_node() as node:
 
     os.truncate(node.config, (64 << 20) + 1)
     assert "larger than 64 MiB" in run("node", "run", "--config", node.config, expected=9)
+    os.remove(node.config)
+    assert "No such file or directory" in run("node", "run", "--config", node.config, expected=9)
