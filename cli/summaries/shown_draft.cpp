@@ -15,6 +15,7 @@
 #include "crypto/try.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/organisation_code.h"
+#include "node/runtime/clock.h"
 
 namespace circula::cli {
 namespace {
@@ -27,6 +28,19 @@ std::string sent_before(Shell& shell, const std::vector<ledger::proto::Record>& 
     if (const auto sent = find_sent_today(*home, record))
       return tr("An identical record succeeded at {} (record {}…). This would be a second one.",
                 ledger::format_time_ms(sent->created_at_ms), sent->id.substr(0, 16));
+  }
+  return {};
+}
+
+// The ledger refuses a transfer or pledge if the title changed after its creation time, which the drafter chooses.
+std::string postdated_notice(const std::vector<ledger::proto::Record>& records, std::uint64_t now_ms) {
+  constexpr std::uint64_t kClockErrorMs = 10'000;
+  for (const ledger::proto::Record& record : records) {
+    if (record.created_at_ms() > now_ms + kClockErrorMs)
+      return tr(
+          "This draft is dated {}, which is in the future. Changes to the title or deal before that time "
+          "will not invalidate your signature. Ask for a new draft.",
+          ledger::format_time_ms(record.created_at_ms()));
   }
   return {};
 }
@@ -72,8 +86,10 @@ std::string Informant::rows_of(const std::vector<ledger::proto::Record>& records
   const std::size_t width = shell_.terminal().width();
   std::string rows = cli::rows_of(records, telling_, width) +
                      decided_rows(records, home_, client_ ? &*client_ : nullptr, width);
-  if (const std::string notice = telling_.proofs->notice(); !notice.empty())
-    rows += "  " + sentence_rows(notice, {2, 4, width}) + "\n";
+  const std::uint64_t now_ms = std::max(node::wall_ms(), names_ ? names_->time_ms() : 0);
+  for (const std::string& notice : {telling_.proofs->notice(), postdated_notice(records, now_ms)}) {
+    if (!notice.empty()) rows += "  " + sentence_rows(notice, {2, 4, width}) + "\n";
+  }
   return rows;
 }
 

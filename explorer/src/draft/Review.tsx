@@ -16,6 +16,7 @@ import { isAccepted, type Prepared } from "./prepare.ts";
 import type { ProvenNames } from "./prove_names.ts";
 import { ReferencedFiles } from "./ReferencedFiles.tsx";
 import { Refusal } from "./Refusal.tsx";
+import { Postdated } from "./review/Postdated.tsx";
 import { keyIn } from "./review/proven.ts";
 import { isReadable, Records } from "./review/Records.tsx";
 import { keyLabel, ownerOf, Signers } from "./review/Signers.tsx";
@@ -99,6 +100,7 @@ export function Review(props: Props) {
     >
       <Section title={reviewWords().review(records.length)}>
         {draft.edited.length > 0 && <Banner tone="warning">{reviewWords().edited}</Banner>}
+        {isReceived && <Postdated records={records} chainTimeMs={of.context.times.createdAtMs} />}
         <Records records={records} state={state} noteAt={noteAt} />
         {props.total && records.length > 1 && (
           <Facts rows={[[reviewWords().total, <strong>{say.asInSummary(props.total)}</strong>]]} />

@@ -19,6 +19,7 @@ import { Form } from "../components/Form.tsx";
 import { Columns, Section } from "../components/Layout.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { downloadText } from "../download.ts";
+import { Postdated } from "../draft/review/Postdated.tsx";
 import type { ProvenState } from "../draft/review/proven.ts";
 import { isReadable, Records } from "../draft/review/Records.tsx";
 import { Signers } from "../draft/review/Signers.tsx";
@@ -53,6 +54,7 @@ export function DraftContent({ draft: opened, given }: { draft: Draft; given: Gi
             <UserText text={draft.edited.slice(0, 5).join(", ")} />
           </Banner>
         )}
+        <Postdated records={draft.records} />
         <Records records={draft.records} state={state} />
         {proofs.notice && <p class="quiet">{policy ? proofs.notice : say.policyForNames}</p>}
         {isSigning && isReadable(draft.records) && <KeyForm draft={draft} onSigned={onSigned} />}

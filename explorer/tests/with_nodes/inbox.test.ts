@@ -334,6 +334,16 @@ describe.skipIf(!program || !chromiumPath)(
       await page.getByText("is a public key").waitFor();
       await signWith(`${name}.pem`);
       const signed = file("signed.draft.json", await download({ page }, "Download signed draft"));
+      const postdated = page.getByText("This draft is dated in the future");
+      await page.clock.setFixedTime(0);
+      await page.reload();
+      await page.setInputFiles("input[type=file]", signed);
+      await postdated.waitFor();
+      await page.clock.setFixedTime(new Date("2200-01-01"));
+      await page.reload();
+      await page.setInputFiles("input[type=file]", signed);
+      await page.locator(".record-summary").waitFor();
+      expect(await postdated.count()).toBe(0);
 
       await clerk.page.getByLabel("Add signed copies").setInputFiles(signed);
       await clerk.press("Submit");

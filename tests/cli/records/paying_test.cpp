@@ -6,10 +6,13 @@
 #include <filesystem>
 #include <sstream>
 
+#include "cli/drafts/draft_file.h"
 #include "cli/shell/program.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "ledger/assets/reg_order.pb.h"
+#include "ledger/format/canonical.h"
+#include "ledger/values/calendar.h"
 #include "ledger/values/object_id.h"
 #include "node/api/api.h"
 #include "node/http/http_server.h"
@@ -226,6 +229,21 @@ TEST_F(Paying, expects_what_people_name) {
     EXPECT_EQ(record.at("expects").at(0).at("subject").as_string(),
               "payout/" + crypto::to_hex(payout.view()));
   }
+}
+
+TEST_F(Paying, warns_of_a_postdated_draft) {
+  const std::string path = scratch_ / "p.json";
+  ASSERT_EQ(as("buyer", "draft" + order("--amount 1.00 -o " + path).substr(6)).exit, 0);
+  const auto warns = [&] {
+    return asked("buyer", "sign " + path, "n").err.find("in the future") != std::string::npos;
+  };
+  EXPECT_FALSE(warns());
+  DraftFile draft = read_draft(read_text(path)).value();
+  ledger::proto::Record record = draft.decode().value().front();
+  record.set_created_at_ms(ledger::ledger_ms(ledger::parse_time("2200-01-01").value()));
+  draft.records = {ledger::serialise_canonical(record)};
+  write_text(path, write_draft(draft));
+  EXPECT_TRUE(warns());
 }
 
 // Somebody read what the file says, and signed something else.

@@ -14,6 +14,8 @@ export const words = inBothLanguages(
     unprovenNames:
       "Some names have no valid proof, so their IDs appear instead. Check the IDs under Details.",
     edited: "The description in this file was edited and differs from its records. Rely only on this review.",
+    postdated:
+      "This draft is dated in the future. Changes to the title or deal before that date will not invalidate your signature. Ask for a new draft.",
     signers: "Signers",
     signed: "Signed",
     unsigned: "Not signed",
@@ -41,6 +43,8 @@ export const words = inBothLanguages(
     unreadable: "当前版本无法读取全部记录，不能签署。请使用新版 Circula。",
     unprovenNames: "部分名称缺少有效证明，已改为显示编号。请在“详情”中核对。",
     edited: "文件中的说明文字已被修改，与记录不符。请以本页内容为准。",
+    postdated:
+      "此草稿的日期晚于当前时间。在该日期之前，产权或交易即使发生变更，您的签名仍然有效。请要求对方重新起草。",
     signers: "签署方",
     signed: "已签署",
     unsigned: "未签署",
