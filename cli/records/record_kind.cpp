@@ -160,6 +160,8 @@ Result<RecordInput> make_record(Shell& shell, Names& names, const RecordKind& ki
   CIRCULA_TRY(const auto home, shell.home());
   const Arguments arguments = with_defaults(kind, given, home.settings.oid);
   CIRCULA_TRY(fill_body(kind, names, arguments, record.body));
+  // `making.body` points into this object, which must therefore not reallocate when the kind adds a field.
+  record.body.reserve(record.body.size() + kind.fields.size() + 2);
   Making making{shell, names, arguments, record, object_below(record.body, kind.operation), given};
   if (kind.complete == nullptr) return record;
   CIRCULA_TRY(kind.complete(making));

@@ -254,6 +254,7 @@ class Market:
         self.submit("provider", "attest", "basis", asset, "--ground", "consent", "--persons", 59_999, "--withdrawn", 1,
                     "--purposes", "credit", "--document", self.file("remaining consents"))
         self.submit("buyer", "attest", "erasure", contract, "--after", asset, *document)
+        self.run("regulator", "draft", "attest", "revoke", "erasure", contract, "--after", asset, "--reason", "partial")
         order = self.submit("regulator", "recall", asset, "--with-products", "--reason", "unlawful source", *document)
         duties = self.run("regulator", "overdue", asset)["duties"]
         assert [(duty["occasion"], duty["status"]) for duty in duties] == [(order, "open"), (asset, "done")], duties
