@@ -372,7 +372,9 @@ bool Caller::may_read(const Oids& parties) const {
     const auto is_now_the_callers = [this](const std::string& exchange) {
       return ledger::successor_of(successors_, exchange, ledger::proto::ORG_KIND_EXCHANGE) == oid_;
     };
-    return (is_exchange_ && (is_now_the_callers(organisation->admitted_by()) || is_now_the_callers(party))) ||
+    const bool collects_tax = serves_others && !ledger::has_kind(*organisation, ledger::proto::ORG_KIND_BANK);
+    const bool is_callers_member = !collects_tax && is_now_the_callers(organisation->admitted_by());
+    return (is_exchange_ && (is_callers_member || is_now_the_callers(party))) ||
            (is_regulator_ && !serves_others && supervises(profile.region(), profile.industry()));
   });
 }

@@ -325,6 +325,17 @@ TEST_F(ApiVisibility, effects_on_what_the_caller_may_not_read_are_withheld) {
   EXPECT_EQ(withheld, 1U) << "the spent id";
 }
 
+TEST_F(ApiVisibility, an_exchange_does_not_supervise_the_sales_that_pay_its_tax_authority) {
+  auto admission = registration("tax-office", 501, "exchange-2");
+  auto body = ledger::parse_canonical<ledger::proto::Org>(admission.body, ledger::Code::E_FORMAT).value();
+  body.mutable_register_()->set_kinds(0, ledger::proto::ORG_KIND_TAX_AUTHORITY);
+  admission.body = ledger::serialise_canonical(body);
+  (void)record(admission);
+  const auto caller = api::Caller::of(backend, chain.key("exchange-2").public_key());
+  EXPECT_TRUE(caller.may_read({body.register_().oid()}));
+  EXPECT_FALSE(caller.may_read({body.register_().oid(), chain.oid("buyer")}));
+}
+
 TEST_F(ApiVisibility, a_record_is_open_to_those_to_whom_it_gave_income) {
   ledger::proto::Record record;
   record.set_author(std::string(chain.key("buyer").public_key().text()));
