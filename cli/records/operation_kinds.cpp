@@ -83,9 +83,8 @@ constexpr RecordKind kOperationKinds[] = {
      "@merchant --to 2030-12-31 --purposes credit --document agreement.pdf"},
     {"operation add", "Add a public resource (department and operator)", 32, "add", kCdoFirst,
      kOperationAddFields, "op-4h8d2r as-7k2m4q", nullptr,
-     "From then on, the asset cannot be transferred, sold, pledged or licensed outside an operation. If "
-     "another "
-     "organisation holds its right O, add that holder with --signer."},
+     "From then on, no public title to the data can be transferred, sold, pledged or licensed outside an "
+     "operation. If another organisation holds right O of such a title, add it with --signer."},
     {"operation price-cap", "Set a product's price cap (department)", 32, "price_cap", kOfficerFirst,
      kPriceCapFields, "op-4h8d2r pd-3c9x2m --price 0.50", &complete_price_cap},
     {"operation revenue-cap", "Set a year's revenue cap (regulator)", 32, "revenue_cap", kOfficerFirst,

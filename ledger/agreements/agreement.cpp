@@ -85,7 +85,7 @@ std::set<std::string> fee_exchanges(Execution& execution, const RevenueAgreement
     const auto organisation = execution.read<proto::OrgState>(org_key(oid));
     if (organisation && has_kind(*organisation, proto::ORG_KIND_EXCHANGE) &&
         organisation->status() != proto::ORG_STATUS_EXITED &&
-        (!execution.rules().has(Feature::kSuspensionRemedies) || exchange_in_charge(execution, oid) == oid))
+        (!execution.rules().has(Feature::kReplacedExchanges) || exchange_in_charge(execution, oid) == oid))
       exchanges.insert(oid);
   }
   return exchanges;
@@ -157,8 +157,9 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
     return good.error();
 
   candidate.signers = parties_of(next);
-  if (previous == nullptr || is_imposed) return candidate;
+  if (previous == nullptr) return candidate;
   add_creditors(execution, *previous, candidate);
+  if (is_imposed) candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
   return candidate;
 }
 

@@ -78,6 +78,23 @@ bool is_period_closed(const proto::AgreementState& agreement, const Period& peri
   });
 }
 
+std::optional<MeasuredGuarantees> guarantees_of_day(const LedgerAgreements& agreements,
+                                                    const std::string& agreement, Seconds time) {
+  const proto::AgreementState& state = *agreements.state(agreement);
+  // A day's earnings count towards the first guarantee that has not ended before it.
+  for (int version = 1; version <= state.versions_size(); ++version) {
+    if (end_of_version_days(state, version) <= time ||
+        agreements.version(agreement, version)->guarantees.empty())
+      continue;
+    const GuaranteeSeries series = guarantee_series_of(agreements, agreement, version);
+    const Period calendar = calendar_period_at(time, series.months);
+    const Period days{std::max(calendar.from, series.earlier_end_s), std::min(calendar.to, series.days.to)};
+    if (days.to <= series.days.from) break;
+    return MeasuredGuarantees{agreements.version(agreement, last_version_before(state, days.to)), days};
+  }
+  return std::nullopt;
+}
+
 Error spans_ended_guarantee(Seconds end_s) {
   return error(Code::E_NO_AGREEMENT,
                fmt::format("a guarantee ended on {}; close the period up to that date separately",

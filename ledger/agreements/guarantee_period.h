@@ -23,6 +23,14 @@ namespace circula::ledger {
 // Whether every day of the period has been closed.
 [[nodiscard]] bool is_period_closed(const proto::AgreementState& agreement, const Period& period);
 
+struct MeasuredGuarantees {
+  const RevenueAgreement* terms;
+  Period days;
+};
+// The guarantees towards which earnings at this time count, if any.
+[[nodiscard]] std::optional<MeasuredGuarantees> guarantees_of_day(const LedgerAgreements& agreements,
+                                                                  const std::string& agreement, Seconds time);
+
 // E_NO_AGREEMENT for a close that would include days before `end_s`, at which a guarantee ended.
 [[nodiscard]] Error spans_ended_guarantee(Seconds end_s);
 

@@ -54,6 +54,8 @@ Result<void> write_earning(Execution& execution, const SubjectKey& key, std::int
   return {};
 }
 
+std::string settlement_delay_id(const ShortId& event) { return "@late-" + crypto::to_hex(event.view()); }
+
 // A sale that settles into a closed period would count towards no guarantee, so it counts when it is settled.
 // A counter stores the delay, so that its refunds reduce the same day.
 Seconds earning_time(Execution& execution, const ShortId& agreement, const IncomeSource& source) {
@@ -63,7 +65,7 @@ Seconds earning_time(Execution& execution, const ShortId& agreement, const Incom
   if (!is_period_closed(*execution.read<proto::AgreementState>(agreement_key(agreement)),
                         {source.time_s, source.time_s + 1}))
     return source.time_s;
-  const std::string delay = "@late-" + crypto::to_hex(source.event.view());
+  const std::string delay = settlement_delay_id(source.event);
   if (source.cause == proto::INCOME_CAUSE_SETTLE && internal_counter(execution, agreement, delay) == 0)
     adjust_internal_counter(execution, agreement, delay, execution.time_s() - source.time_s);
   return source.time_s + internal_counter(execution, agreement, delay);
@@ -248,6 +250,10 @@ Result<void> IncomeBooking::write(Execution& execution) const {
     execution.change(key, kEffectIncomeBooked, effect, state);
   }
   return {};
+}
+
+Seconds settlement_delay(Execution& execution, const ShortId& agreement, const ShortId& event) {
+  return internal_counter(execution, agreement, settlement_delay_id(event));
 }
 
 std::int64_t earned_between(Execution& execution, const ShortId& agreement, std::string_view oid,

@@ -116,6 +116,9 @@ class IncomeBooking {
   std::map<std::string, std::vector<proto::IncomeLine>> lines_;
 };
 
+// How long after the sale its earnings count: 0 unless it was settled into a closed period.
+[[nodiscard]] Seconds settlement_delay(Execution& execution, const ShortId& agreement, const ShortId& event);
+
 // Earned by events in [from, to), whole days at UTC+8. Above int64 it stops there, beyond every guarantee.
 [[nodiscard]] std::int64_t earned_between(Execution& execution, const ShortId& agreement,
                                           std::string_view oid, const Period& days, IncomeOrigin origin);

@@ -10,6 +10,10 @@ struct ExchangeSale {
   std::string exchange, seller, buyer, product;
 };
 
+// Returns `refusal` unless a regulator of the exchange, other than a side, has signed.
+[[nodiscard]] Result<void> require_exchange_regulator(Execution& execution, const ExchangeSale& sale,
+                                                      Error refusal);
+
 // Requires a regulator (E_POLICY) if the exchange, or an affiliate, is a side or holds right O.
 [[nodiscard]] Result<void> require_neutral_approval(Execution& execution, const ExchangeSale& sale,
                                                     const std::string& field);

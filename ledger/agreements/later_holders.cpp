@@ -13,6 +13,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
 #include "ledger/assets/title_request.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -43,12 +44,16 @@ std::optional<Veto> newer_agreement_veto(Execution& execution, const ShortId& ti
 bool is_imposed_by_regulator(Execution& execution, const ShortId& title) {
   if (!execution.rules().has(Feature::kProtectedHolders)) return false;
   const std::vector<StandingOrder> orders = standing_orders(execution, Target::title(title));
-  return !orders.empty() && std::ranges::any_of(execution.signers(), [&](const Signer& signer) {
+  if (orders.empty()) return false;
+  // A freeze can be inherited from an input in another region.
+  const SupervisedPlace place = supervised_place(execution, *read_registered(execution, title));
+  return std::ranges::any_of(execution.signers(), [&](const Signer& signer) {
     const auto can_lift = [&](const StandingOrder& order) {
       return can_lift_freeze(execution, signer.oid, order.regulator);
     };
     return usage(signer.usage) == kOfficer && execution.has_signed(signer.oid, kCdo) &&
-           std::ranges::all_of(orders, can_lift);
+           std::ranges::all_of(orders, can_lift) &&
+           has_jurisdiction_in(execution, signer.oid, {place.region, place.industry});
   });
 }
 

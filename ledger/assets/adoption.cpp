@@ -6,7 +6,9 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/members/replaced_exchange.h"
 
 namespace circula::ledger {
 namespace {
@@ -21,22 +23,33 @@ bool competes_with_adoption(Execution& execution, const Registered& other) {
          });
 }
 
+// An adopting exchange could otherwise refuse a renewal, and return the data to an owner that has sold or forfeited it.
+bool was_held_by_others(Execution& execution, const ShortId& title, const std::set<std::string>& parties) {
+  return std::ranges::any_of(kRightKinds, [&](proto::RightKind right) {
+    const proto::RightState table = right_table(execution, title, right);
+    return std::ranges::any_of(table.holders(),
+                               [&](const proto::Holder& holder) { return !parties.contains(holder.oid()); });
+  });
+}
+
 }  // namespace
 
 Result<void> check_adoption(Execution& execution, const proto::TitleAdoption& body) {
   if (!execution.rules().has(Feature::kStrictAdoption)) return {};
+  CIRCULA_TRY(check_not_replaced(execution, execution.author_oid(), "author"));
+  std::set<std::string> parties{body.applicant()};
+  for (const auto* table : {&body.holding(), &body.use(), &body.operation()}) {
+    for (const proto::Holder& holder : *table) parties.insert(holder.oid());
+  }
   for (const ShortId& id : listed_titles(execution, body.description().content().digest())) {
     const auto other = read_registered(execution, id);
-    if (!other || !competes_with_adoption(execution, *other)) continue;
+    if (!other || (!competes_with_adoption(execution, *other) && !was_held_by_others(execution, id, parties)))
+      continue;
     return error(
         Code::E_DUP_CONTENT,
         fmt::format("{} covers the same data; apply to a registrar with `circula submit title apply`",
                     shown_key(other->key())),
         "adopt.description.content");
-  }
-  std::set<std::string> parties{body.applicant()};
-  for (const auto* table : {&body.holding(), &body.use(), &body.operation()}) {
-    for (const proto::Holder& holder : *table) parties.insert(holder.oid());
   }
   for (const std::string& party : parties) {
     CIRCULA_TRY(require_for_grade(execution, party, body.description().grade(), "signers"));

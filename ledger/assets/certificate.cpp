@@ -7,6 +7,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/adoption.h"
 #include "ledger/assets/asset.h"
+#include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
@@ -261,6 +262,20 @@ Result<void> permit_first_holders(Execution& execution, const Registered& subjec
   return {};
 }
 
+// Any registrar can publish an application, and could otherwise give the title away.
+Result<void> require_displaced_applicants(Execution& execution, const Registered& subject,
+                                          const std::vector<Table>& tables) {
+  if (!execution.rules().has(Feature::kApplicantConsent)) return {};
+  const proto::TitleState title = title_of(execution, subject);
+  const std::set<std::string> applicants(title.applicants().begin(), title.applicants().end());
+  const auto has_applied = [&](const proto::Holder& holder) { return applicants.contains(holder.oid()); };
+  for (const Table& table : tables) {
+    if (!std::ranges::all_of(table.holders, has_applied))
+      return require_each(execution, applicants, kExecutive, table.field, Code::E_POLICY);
+  }
+  return {};
+}
+
 void write_issued_title(Execution& execution, const Registered& subject, const Issue& issue) {
   proto::TitleState title = title_of(execution, subject);
   title.set_ends_s(issue.valid_to_s);
@@ -315,6 +330,7 @@ Result<void> issue_certificate(Execution& execution, const Issue& issue) {
   for (const Table& table : tables) {
     if (auto good = check_whole(table); !good) return good;
   }
+  CIRCULA_TRY(require_displaced_applicants(execution, *subject, tables));
   const auto number = next_certificate_number(execution, registrar->registrar_code());
   if (!number) return number.error();
 

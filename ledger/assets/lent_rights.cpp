@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include "crypto/hash.h"
@@ -24,6 +25,10 @@ bool is_barred(const proto::TitleState& title, const std::string& licensee) {
   return std::ranges::find(title.barred(), licensee) != title.barred().end();
 }
 
+bool has_run_out(const Execution& execution, const proto::LentRight& lent) {
+  return lent.to_s() <= execution.time_s();
+}
+
 bool can_lift_bar(const Execution& execution, const proto::LentRight& lent) {
   return lent.derives() && lent.below().empty() && lent.from_s() <= execution.time_s();
 }
@@ -32,7 +37,7 @@ bool can_lift_bar(const Execution& execution, const proto::LentRight& lent) {
 bool pass_on_use(const Execution& execution, proto::TitleState& title, const std::string& licensee,
                  const std::string& parent, bool can_start_later = false) {
   for (proto::LentRight& lent : *title.mutable_lent()) {
-    if (!lent.derives() || lent.licensee() != licensee) continue;
+    if (!lent.derives() || lent.licensee() != licensee || has_run_out(execution, lent)) continue;
     const bool is_from_third_party = !lent.below().empty() && lent.below() != parent;
     const bool is_early = !can_start_later && execution.time_s() < lent.from_s();
     if ((is_from_third_party || is_early) && execution.rules().has(Feature::kLastingBars)) continue;
@@ -42,6 +47,18 @@ bool pass_on_use(const Execution& execution, proto::TitleState& title, const std
   return false;
 }
 
+// Whether the products of a revoked sublicence also rest on one of the `earlier` licences. Otherwise a maker could bar a
+// product that it has sold, by obtaining a further sublicence and having it revoked.
+bool has_earlier_basis(const Execution& execution,
+                       const google::protobuf::RepeatedPtrField<proto::LentRight>& earlier,
+                       const proto::LentRight& revoked) {
+  if (revoked.below().empty() || !execution.rules().has(Feature::kLastingBars)) return false;
+  return std::ranges::any_of(earlier, [&](const proto::LentRight& lent) {
+    return lent.used() && lent.licensee() == revoked.licensee() && lent.from_s() <= execution.time_s() &&
+           !has_run_out(execution, lent);
+  });
+}
+
 void set_barred(proto::TitleState& title, const std::string& licensee, bool barred) {
   auto& all = *title.mutable_barred();
   const auto found = std::ranges::find(all, licensee);
@@ -49,10 +66,34 @@ void set_barred(proto::TitleState& title, const std::string& licensee, bool barr
   if (!barred && found != all.end()) all.erase(found);
 }
 
+// The licence that takes over the used sublicences of an expired one.
+std::string renewal_or_parent(const Execution& execution, const proto::TitleState& title,
+                              const proto::LentRight& expired) {
+  const auto renewal = std::ranges::find_if(title.lent(), [&](const proto::LentRight& lent) {
+    return lent.derives() && lent.licensee() == expired.licensee() && lent.below() == expired.below() &&
+           !has_run_out(execution, lent);
+  });
+  return renewal == title.lent().end() ? expired.below() : renewal->grant();
+}
+
+// Keeps an expired sublicence on which products depend, below its nearest current ancestor, so that revoking the
+// ancestor still bars them.
+void retain_sublicence(const Execution& execution, proto::TitleState& title, proto::LentRight lent,
+                       const std::map<std::string, std::string>& parents_of_expired) {
+  while (parents_of_expired.contains(lent.below())) lent.set_below(parents_of_expired.at(lent.below()));
+  const auto is_duplicate = [&](const proto::LentRight& other) {
+    return has_run_out(execution, other) && other.licensee() == lent.licensee() &&
+           other.below() == lent.below();
+  };
+  if (!lent.below().empty() && std::ranges::none_of(title.lent(), is_duplicate))
+    *title.add_lent() = std::move(lent);
+}
+
 // Licences start and expire without an effect, so each reader of `used` and `barred` first applies the elapsed time.
 void advance_licences(const Execution& execution, proto::TitleState& title) {
   const bool lasting = execution.rules().has(Feature::kLastingBars);
   std::vector<proto::LentRight> expired;
+  std::map<std::string, std::string> parents_of_expired;
   auto& all = *title.mutable_lent();
   for (int at = all.size() - 1; at >= 0; --at) {
     proto::LentRight& lent = all[at];
@@ -60,12 +101,15 @@ void advance_licences(const Execution& execution, proto::TitleState& title) {
       set_barred(title, lent.licensee(), false);
       lent.set_used(true);
     }
-    if (execution.time_s() < lent.to_s()) continue;
-    if (lasting && lent.used()) expired.push_back(lent);
+    if (!has_run_out(execution, lent)) continue;
+    parents_of_expired[lent.grant()] = renewal_or_parent(execution, title, lent);
+    if (lasting && lent.used()) expired.insert(expired.begin(), lent);
     all.DeleteSubrange(at, 1);
   }
-  for (const proto::LentRight& lent : expired)
-    pass_on_use(execution, title, lent.licensee(), lent.below(), /*can_start_later=*/true);
+  for (const proto::LentRight& lent : expired) {
+    if (!pass_on_use(execution, title, lent.licensee(), lent.below(), /*can_start_later=*/true))
+      retain_sublicence(execution, title, lent, parents_of_expired);
+  }
 }
 
 // Whether a majority of the product's right O could make it again, at no higher royalty.
@@ -148,8 +192,9 @@ Result<void> lend(const Execution& execution, proto::TitleState& title, const pr
 bool is_licence_used(Execution& execution, const Registered& subject, const std::string& grant) {
   proto::TitleState title = title_of(execution, subject);
   advance_licences(execution, title);
-  const auto found = std::ranges::find(title.lent(), grant, &proto::LentRight::grant);
-  return found != title.lent().end() && found->used();
+  return std::ranges::any_of(title.lent(), [&](const proto::LentRight& lent) {
+    return lent.used() && (lent.grant() == grant || (lent.below() == grant && has_run_out(execution, lent)));
+  });
 }
 
 std::vector<std::string> take_back(const Execution& execution, proto::TitleState& title,
@@ -164,8 +209,8 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
       *kept.Add() = lent;
       continue;
     }
-    ended.insert(lent.grant());
-    if (lent.used()) used.emplace(lent.licensee(), lent.below());
+    if (!has_run_out(execution, lent)) ended.insert(lent.grant());
+    if (lent.used() && !has_earlier_basis(execution, kept, lent)) used.emplace(lent.licensee(), lent.below());
   }
   title.mutable_lent()->Swap(&kept);
   for (const auto& [licensee, parent] : used) {

@@ -19,7 +19,7 @@ inline constexpr int kLicensedMax = 64;  // licensed inputs of a product, over a
 // Adds a licence, and drops those that are over: E_LICENCE_INACTIVE, E_LIMIT.
 [[nodiscard]] Result<void> lend(const Execution& execution, proto::TitleState& title,
                                 const proto::LentRight& lent, const std::string& field);
-// Whether the licensee's products depend on this current licence.
+// Whether products depend on this current licence, or on one of its expired sublicences.
 [[nodiscard]] bool is_licence_used(Execution& execution, const Registered& subject, const std::string& grant);
 // Takes a licence back, and all that was passed on from it; their ids, ascending.
 [[nodiscard]] std::vector<std::string> take_back(const Execution& execution, proto::TitleState& title,

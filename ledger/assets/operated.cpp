@@ -13,6 +13,10 @@ namespace {
 
 constexpr int kOperationProductsMax = 256;
 
+std::uint32_t current_year(const Execution& execution) {
+  return static_cast<std::uint32_t>(civil_date(day_of(execution.time_s())).year);
+}
+
 // Returns the operation's id, or an empty string if no input is a resource of one.
 Result<std::string> operation_of_inputs(Execution& execution, const std::string& maker,
                                         const proto::ProductDescription& description,
@@ -104,10 +108,21 @@ Result<void> check_operation_currency(Execution& execution, const ShortId& produ
                fmt::format("the currency must be {}, as in the operation", operated->currency()), field);
 }
 
+Result<void> check_reported_income(Execution& execution, const ShortId& product, std::int64_t amount_minor,
+                                   const std::string& field) {
+  const auto operated = operated_product(execution, product);
+  if (!operated) return {};
+  const std::int64_t settled_minor =
+      operation_year_of(execution, operated->operation_id(), current_year(execution)).settled_minor();
+  if (settled_minor + amount_minor <= kAmountMax / 2) return {};
+  return error(Code::E_AMOUNT, "the operation's income for this year is too large for another reported deal",
+               field);
+}
+
 void count_operation_income(Execution& execution, const ShortId& product, std::int64_t amount_minor) {
   const auto operated = operated_product(execution, product);
   if (!operated) return;
-  const auto year = static_cast<std::uint32_t>(civil_date(day_of(execution.time_s())).year);
+  const std::uint32_t year = current_year(execution);
   proto::OperationYearState state = operation_year_of(execution, operated->operation_id(), year);
   // The totals saturate, because a refusal would strand the buyer's money.
   if (amount_minor > 0) {

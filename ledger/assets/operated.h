@@ -40,6 +40,11 @@ inline constexpr std::uint16_t kEffectOperationIncome = 3205;
 [[nodiscard]] Result<void> check_operation_currency(Execution& execution, const ShortId& product,
                                                     const std::string& currency, const std::string& field);
 
+// E_AMOUNT if a reported settlement would use more than half of the year's total. It moves no money, so it could otherwise
+// saturate the total and hide later income.
+[[nodiscard]] Result<void> check_reported_income(Execution& execution, const ShortId& product,
+                                                 std::int64_t amount_minor, const std::string& field);
+
 // Adds a settlement, or a refund if the amount is negative, to the current year. At most one call per record.
 void count_operation_income(Execution& execution, const ShortId& product, std::int64_t amount_minor);
 

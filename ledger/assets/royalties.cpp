@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "crypto/hash.h"
 #include "ledger/assets/lent_rights.h"
 
 namespace circula::ledger {
@@ -42,24 +41,19 @@ proto::RoyaltiesState royalties_state(Execution& execution, const ShortId& produ
   return state;
 }
 
-// A copy of the product's subject from when the version was superseded. Absent if it had only the rates of rules 2.
-SubjectKey superseded_royalties_key(const ShortId& product, std::uint32_t version) {
-  const Digest digest = crypto::sha256(product_key(product, version));
-  return royalties_key(short_id(std::string(digest.text().substr(0, ShortId::kSize))));
-}
-
-// Ignores later versions, so that a seller cannot burden a version that it has sold.
+// Ignores later versions, so that a seller cannot burden a version that it has sold. A superseded version
+// has no subject if it had only the rates of rules 2.
 RoyaltyRates rates_up_to_version(Execution& execution, const ShortId& product, std::uint32_t version) {
   const proto::RoyaltiesState state = royalties_state(execution, product);
   if (state.royalties().empty() ||
       version == execution.read<proto::ProductState>(product_key(product))->versions())
     return rates_in(state.royalties());
-  const auto superseded = execution.read<proto::RoyaltiesState>(superseded_royalties_key(product, version));
+  const auto superseded = execution.read<proto::RoyaltiesState>(royalties_key(product, version));
   return rates_in(superseded ? superseded->royalties() : state.earlier_royalties());
 }
 
 void write_product_change(Execution& execution, const ShortId& product, proto::RoyaltiesState state) {
-  state.set_raised_at_s(execution.time_s());
+  state.set_changed_at_s(execution.time_s());
   execution.change(royalties_key(product), kEffectRoyalties, state, state);
 }
 
@@ -112,7 +106,7 @@ Result<void> record_royalties(Execution& execution, const ShortId& product,
   }
   const auto head = execution.read<proto::ProductState>(product_key(product));
   if (head && before != rates_in(state.earlier_royalties()))
-    execution.change(superseded_royalties_key(product, head->versions()), kEffectRoyalties, state, state);
+    execution.change(royalties_key(product, head->versions()), kEffectRoyalties, state, state);
   if (rates == before && (!head || head->status() != proto::ASSET_STATUS_CERTIFIED)) return {};
   if (std::ssize(rates) > kLicensedMax)
     return error(Code::E_LIMIT, "a product can have at most 64 licensed inputs", field);
@@ -129,7 +123,7 @@ void record_retirement(Execution& execution, const ShortId& product) {
 std::int64_t last_product_change(Execution& execution, const ShortId& product) {
   return execution.read<proto::RoyaltiesState>(royalties_key(product))
       .value_or(proto::RoyaltiesState())
-      .raised_at_s();
+      .changed_at_s();
 }
 
 }  // namespace circula::ledger

@@ -108,7 +108,7 @@ Result<void> group(Execution& execution, const proto::TitleGrouping& body) {
     return error(Code::E_FORMAT, "the digest must be 32 bytes", "group.data");
   const auto subject = find_registered(execution, body.subject(), "group.subject");
   if (!subject) return subject.error();
-  if (auto registrar = require_registrar(execution, *subject); !registrar) return registrar.error();
+  CIRCULA_TRY(const auto registrar, require_registrar(execution, *subject));
   CIRCULA_TRY(execution.permit(Action::kGroup, Target::title(subject->id()), "group.subject"));
   proto::TitleState title = title_of(execution, *subject);
   if (title.data().empty())
@@ -119,6 +119,11 @@ Result<void> group(Execution& execution, const proto::TitleGrouping& body) {
   const std::string before = title.grouped();
   if (body.data() == (before.empty() ? title.data() : before))
     return error(Code::E_DUPLICATE, "the title is already in this group", "group.data");
+  // A group shares its freezes, so an exchange could otherwise direct one at any title.
+  if (execution.rules().has(Feature::kStrictAdoption) && !has_kind(registrar, proto::ORG_KIND_REGISTRAR) &&
+      body.data() != title.data())
+    return error(Code::E_ROLE, "only a registrar can group titles; ask the other title's registrar",
+                 "author");
   if (!before.empty()) take_from_data(execution, before, subject->id());
   // It stays with those of its own file, who have the first claim to be told.
   title.set_grouped(body.data() == title.data() ? std::string() : body.data());

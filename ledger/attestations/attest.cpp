@@ -5,6 +5,8 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/registered.h"
+#include "ledger/assets/title.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/attestations/scope.h"
 #include "ledger/format/data_digest.h"
@@ -63,17 +65,38 @@ Result<void> check_issuer_role(Execution& execution, const AttestationRule& rule
 }
 
 // Sales depend on a title's assessments. A quality report excludes other assessors, and a replacement can be revoked,
-// so a holder of only H or U could use either against the holders of O.
-Result<std::set<std::string>> clients_for_issue(Execution& execution, const AttestationRule& rule,
-                                                const proto::AttestationScope& scope) {
+// so a holder of only H or U could use either against the holders of O. The same applies to a lawful basis.
+Result<std::set<std::string>> current_clients(Execution& execution, const AttestationRule& rule,
+                                              const proto::AttestationScope& scope) {
   const bool assesses_title =
       rule.issuer == Issuer::kAssessor && !scope.subject().empty() && scope.client().empty();
-  if (assesses_title &&
-      (rule.kind == proto::ATTESTATION_KIND_QUALITY || attestation_in_force(execution, rule.kind, scope))) {
+  if (rule.kind == proto::ATTESTATION_KIND_BASIS ||
+      (assesses_title &&
+       (rule.kind == proto::ATTESTATION_KIND_QUALITY || attestation_in_force(execution, rule.kind, scope)))) {
     if (auto holders = operating_majority(execution, short_id(scope.subject())); !holders.empty())
       return holders;
   }
   return find_clients(execution, scope);
+}
+
+// Derived products still depend on a de-identification after the title has ended or its holders have exited. A regulator
+// of the title then signs in their place.
+Result<void> require_clients(Execution& execution, const proto::AttestationState& state,
+                             std::set<std::string> clients) {
+  if (state.kind() == proto::ATTESTATION_KIND_DEIDENTIFICATION) {
+    const Registered title = *read_registered(execution, short_id(state.scope().subject()));
+    const auto is_former = [&](const std::string& oid) {
+      return is_title_over(execution, title) ||
+             execution.read<proto::OrgState>(org_key(oid))->status() == proto::ORG_STATUS_EXITED;
+    };
+    const SupervisedPlace place = supervised_place(execution, title);
+    if (std::erase_if(clients, is_former) != 0 &&
+        !has_regulator_approval(execution, {place.region, place.industry}, {place.region, place.industry}))
+      return error(Code::E_POLICY,
+                   "the title has ended or its holder has exited, so a regulator of the title must sign",
+                   "signers");
+  }
+  return require_each(execution, clients, kExecutive, "signers", Code::E_POLICY);
 }
 
 // Sets the clients, and checks the issuer and the signatures.
@@ -83,11 +106,10 @@ Result<void> authorise_issue(Execution& execution, const AttestationRule& rule,
     state.add_clients(state.issuer());
     return {};
   }
-  CIRCULA_TRY(const auto clients, clients_for_issue(execution, rule, state.scope()));
+  CIRCULA_TRY(const auto clients, current_clients(execution, rule, state.scope()));
   state.mutable_clients()->Assign(clients.begin(), clients.end());
   CIRCULA_TRY(check_issuer_role(execution, rule, state));
-  if (rule.issuer != Issuer::kRegulator)
-    return require_each(execution, clients, kExecutive, "signers", Code::E_POLICY);
+  if (rule.issuer != Issuer::kRegulator) return require_clients(execution, state, clients);
   CIRCULA_TRY(active_organisation(execution, state.scope().organisation(), "scope.organisation"));
   return {};
 }
@@ -208,7 +230,7 @@ Result<bool> authorise_revocation(Execution& execution, const AttestationRule& r
   const proto::AttestationScope& scope = state.scope();
   if (rule.issuer == Issuer::kClient && !scope.subject().empty() && scope.client().empty()) {
     // The holders' joint statement passes with the title, so a former or minority holder cannot revoke it.
-    CIRCULA_TRY(const auto clients, find_clients(execution, scope));
+    CIRCULA_TRY(const auto clients, current_clients(execution, rule, scope));
     if (!clients.contains(author)) return not_revocable();
     CIRCULA_TRY(require_each(execution, clients, kExecutive, "signers", Code::E_POLICY));
   } else if (author != state.issuer()) {

@@ -55,6 +55,19 @@ HolderMajority complete_majority(const Execution& execution, const proto::RightS
   return majority;
 }
 
+// Whether the organisations hold a majority of right O or, if the title lacks it, of every right that has holders.
+bool still_control(Execution& execution, const ShortId& title, const std::set<std::string>& oids) {
+  const auto hold_majority = [&](proto::RightKind right) {
+    const proto::RightState table = right_table(execution, title, right);
+    std::uint64_t ppm = 0;
+    for (const std::string& oid : oids) ppm += held_ppm(table, oid);
+    return table.holders().empty() || ppm >= kHolderQuorumPpm;
+  };
+  const bool has_operators = !right_table(execution, title, proto::RIGHT_KIND_OPERATION).holders().empty();
+  return has_operators ? hold_majority(proto::RIGHT_KIND_OPERATION)
+                       : std::ranges::all_of(kRightKinds, hold_majority);
+}
+
 }  // namespace
 
 std::set<std::string> title_owners(Execution& execution, const ShortId& title) {
@@ -130,13 +143,18 @@ Result<void> check_issuer_independent(Execution& execution, const proto::Attesta
 bool regulates(Execution& execution, const std::string& oid, const proto::AttestationState& attestation) {
   const proto::OrgState regulator = party_state(execution, oid);
   if (!has_kind(regulator, proto::ORG_KIND_REGULATOR)) return false;
+  std::set<std::string> supervised;
+  for (const std::string& client : attestation.clients()) {
+    if (is_supervisor_of(execution, regulator, party_state(execution, client))) supervised.insert(client);
+  }
   if (const auto title = find_registered(execution, attestation.scope().subject(), {})) {
     const SupervisedPlace place = supervised_place(execution, *title);
     if (supervises(execution.codes(), regulator, place.region, place.industry)) return true;
+    // An attestation of the whole title passes with it, and sales depend on it.
+    if (attestation.scope().client().empty() && !still_control(execution, title->id(), supervised))
+      return false;
   }
-  return std::ranges::any_of(attestation.clients(), [&](const std::string& client) {
-    return is_supervisor_of(execution, regulator, party_state(execution, client));
-  });
+  return !supervised.empty();
 }
 
 bool can_overrule(Execution& execution, const std::string& oid, const std::string& regulator,

@@ -69,6 +69,8 @@ Result<void> check_no_conflict(Execution& execution, const MandatedDeal& deal,
   if (has_kind(*execution.read<proto::OrgState>(org_key(terms.agent())), proto::ORG_KIND_ARBITRATOR) ||
       (!deal.forum.empty() && are_affiliated(execution, terms.agent(), deal.forum)))
     return beyond_mandate(terms, "the agent is an arbitrator, or is related to the contract's forum");
+  if (!deal.approver.empty() && are_affiliated(execution, terms.agent(), deal.approver))
+    return beyond_mandate(terms, "the agent is related to the exchange, which represents the other payees");
   proto::AgentState earlier = agents_of_deal(execution, deal.id);
   if (!deal.order.empty()) earlier.MergeFrom(agents_of_deal(execution, short_id(deal.order)));
   for (const proto::DealAgent& other : earlier.agents()) {

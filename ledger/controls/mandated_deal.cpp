@@ -5,6 +5,7 @@
 #include "ledger/controls/mandate.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/members/successors.h"
 #include "ledger/metering/usage.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/delivery.pb.h"
@@ -41,6 +42,14 @@ std::optional<MandatedDeal> stored_contract_deal(Execution& execution, const std
   return deal;
 }
 
+std::optional<MandatedDeal> changed_contract_deal(Execution& execution, const std::string& id) {
+  auto deal = stored_contract_deal(execution, id);
+  if (deal)
+    deal->approver = exchange_in_charge(
+        execution, execution.read<proto::ContractState>(contract_key(deal->id))->exchange());
+  return deal;
+}
+
 std::optional<MandatedDeal> deal_in_order(Execution& execution, const proto::Order& body,
                                           const std::string& principal) {
   if (body.has_reject()) return stored_order_deal(execution, body.reject().order());
@@ -61,7 +70,7 @@ std::optional<MandatedDeal> deal_in_order(Execution& execution, const proto::Ord
 }
 
 std::optional<MandatedDeal> deal_in_contract(Execution& execution, const proto::Contract& body) {
-  if (body.has_terminate()) return stored_contract_deal(execution, body.terminate().contract());
+  if (body.has_terminate()) return changed_contract_deal(execution, body.terminate().contract());
   if (body.has_report()) {
     MandatedDeal deal = deal_from(execution.new_id(), body.report());
     deal.charge_minor = deal.total_minor;
@@ -75,7 +84,7 @@ std::optional<MandatedDeal> deal_in_contract(Execution& execution, const proto::
     deal->forum = body.sign().forum();
     return deal;
   }
-  auto deal = stored_contract_deal(execution, body.amend().contract());
+  auto deal = changed_contract_deal(execution, body.amend().contract());
   if (deal && body.amend().total_minor() > deal->total_minor) {
     deal->charge_minor = body.amend().total_minor() - deal->total_minor;
     deal->total_minor = body.amend().total_minor();

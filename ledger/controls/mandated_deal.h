@@ -16,6 +16,7 @@ struct MandatedDeal {
   std::int64_t total_minor = 0;   // for an amendment, the larger of both totals
   std::int64_t charge_minor = 0;  // the new commitment, which counts towards the total limit
   std::string forum = {};         // of a contract at an exchange
+  std::string approver = {};      // the exchange, if the record changes a contract on behalf of its payees
 };
 
 // Empty if the record identifies no deal. Amounts come from the body, which the record's own rule validates later.

@@ -74,7 +74,9 @@ Result<DisputeWindow> window_after_withdrawal(Execution& execution, const proto:
 // whether the licence ends.
 bool can_contest_unpaid_licence(Execution& execution, const LiveContract& contract, std::uint32_t n) {
   const auto is_unpaid = [&](const proto::MilestoneState& one) {
-    return one.status() == proto::CONTRACT_STATUS_TERMINATED ||
+    // A price of 0 closes a milestone that was never delivered.
+    const bool is_cancelled = one.status() == proto::CONTRACT_STATUS_CLOSED && one.delivered_at_s() == 0;
+    return one.status() == proto::CONTRACT_STATUS_TERMINATED || is_cancelled ||
            (is_untouched(one) && execution.time_s() >= one.due_s());
   };
   return contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_SETTLED &&
@@ -152,6 +154,11 @@ void file_dispute(Execution& execution, const LiveContract& contract, const prot
   state.set_reply_by_s(deadline(terms.dispute_reply_working_days()));
   state.set_rule_by_s(deadline(terms.dispute_ruling_working_days()));
   state.set_stay_until_s(deadline(2 * terms.dispute_ruling_working_days()));
+  // Otherwise both sides could keep the regulator from ruling, by withdrawing and reopening.
+  const proto::DisputeState earlier = last_ended_dispute(execution, contract.id, n);
+  if (earlier.status() == proto::DISPUTE_STATUS_WITHDRAWN && execution.time_s() < earlier.stay_until_s() &&
+      contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_DELIVERING)
+    state.set_rule_by_s(earlier.rule_by_s());
   write_dispute(execution, dispute, {entitlement});
 }
 

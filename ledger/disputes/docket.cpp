@@ -69,6 +69,12 @@ std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& 
   return DisputeCase{short_id(id), *execution.read<proto::DisputeState>(dispute_key(short_id(id)))};
 }
 
+proto::DisputeState last_ended_dispute(Execution& execution, const ShortId& contract, std::uint32_t n) {
+  proto::DisputedState docket = read_docket(execution, contract);
+  const std::string& id = docket_row(docket, n).ended();
+  return id.empty() ? proto::DisputeState() : *execution.read<proto::DisputeState>(dispute_key(short_id(id)));
+}
+
 bool is_exhausted(Execution& execution, const ShortId& contract, std::uint32_t n,
                   proto::DisputeEntitlement entitlement) {
   proto::DisputedState docket = read_docket(execution, contract);
@@ -83,6 +89,7 @@ void write_dispute(Execution& execution, const DisputeCase& dispute,
   proto::DisputedMilestone& row = docket_row(docket, dispute.state.milestone());
   const std::string open(dispute.state.status() == proto::DISPUTE_STATUS_OPEN ? dispute.id.text() : "");
   if (row.dispute() == open) return;  // a reply, or a price agreed without a dispute
+  if (open.empty()) row.set_ended(row.dispute());
   row.set_dispute(open);
   for (const proto::DisputeEntitlement one : exhausts) {
     if (std::ranges::count(row.exhausted(), int{one}) == 0) row.add_exhausted(one);
@@ -118,7 +125,7 @@ std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& t
   const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(target.milestone) - 1);
   if (!milestone.rejected()) return std::nullopt;
-  // The time of a rejection is not stored, so the period starts at the latest possible one.
+  // The period starts at the latest possible rejection, so an early one does not shorten it.
   const Seconds until_s =
       working_days_later(execution, milestone.delivered_at_s() + contract->acceptance_days() * kSecondsPerDay,
                          chain_terms(execution).dispute_reply_working_days());

@@ -29,6 +29,9 @@ struct DisputeCase {
 
 [[nodiscard]] std::optional<DisputeCase> pending_dispute(Execution& execution, const ShortId& contract,
                                                          std::uint32_t n);
+// An empty state if no dispute about the milestone has ended.
+[[nodiscard]] proto::DisputeState last_ended_dispute(Execution& execution, const ShortId& contract,
+                                                     std::uint32_t n);
 [[nodiscard]] bool is_exhausted(Execution& execution, const ShortId& contract, std::uint32_t n,
                                 proto::DisputeEntitlement entitlement);
 

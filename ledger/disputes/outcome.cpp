@@ -1,10 +1,16 @@
 #include "ledger/disputes/outcome.h"
 
 #include <fmt/core.h>
+#include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/agreements/agreement_lookup.h"
+#include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/event_refund.h"
+#include "ledger/agreements/late_refund.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/lent_rights.h"
+#include "ledger/assets/rights.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
@@ -47,6 +53,9 @@ Result<void> refund_outcome(Execution& execution, const LiveContract& contract,
   body.set_event(contract.state.milestones(static_cast<int>(dispute.milestone()) - 1).event());
   body.set_amount_minor(dispute.refunded_minor());
   body.set_reason(is_ruling ? proto::REFUND_REASON_RULING : proto::REFUND_REASON_AGREED);
+  if (!is_ruling) {
+    CIRCULA_TRY(require_late_refund_approval(execution, body, "agree.price_minor"));
+  }
   return execute_refund(execution, body, {Postings::Fund::kKeeps, is_ruling ? kRulingClaimsMax : kClaimsMax});
 }
 
@@ -56,10 +65,13 @@ Result<void> check_held_price(Execution& execution, const LiveContract& contract
   // Only a delivery runs the gates and activates the licence.
   if (price_minor > 0 && milestone.status() == proto::CONTRACT_STATUS_FUNDED)
     return error(Code::E_NOT_DELIVERED, "the price must be 0 until the seller starts the delivery", field);
-  if (is_ruling || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return {};
+  const bool is_by_forum = is_ruling && execution.author_oid() == contract.state.forum();
+  if (is_by_forum || milestone.status() == proto::CONTRACT_STATUS_FUNDED) return {};
   const auto bill = bill_of(execution, contract.id, n);
   if (price_minor >= (bill ? bill->amount_minor() : milestone.amount_minor())) return {};
-  CIRCULA_TRY(require_neutral_reduction(execution, contract, field));
+  if (!is_ruling) {
+    CIRCULA_TRY(require_neutral_reduction(execution, contract, field));
+  }
   if (milestone.status() != proto::CONTRACT_STATUS_ACCEPTED) return {};
   return require_consent_to_reduce(execution, contract, field);
 }
@@ -87,7 +99,11 @@ Result<void> execute_outcome(Execution& execution, LiveContract& contract, Dispu
   end_dispute(execution, dispute, status, is_ruling && most_minor > 0);
 
   if (state.licence_ended()) end_purchased_licence(execution, contract.id);
-  if (body.end_licence() && body.price_minor() == 0)
+  // Before a delivery starts, 0 is the only price, and does not rescind the other milestones.
+  const bool is_unstarted =
+      hold && contract.state.milestones(static_cast<int>(state.milestone()) - 1).status() ==
+                  proto::CONTRACT_STATUS_FUNDED;
+  if (body.end_licence() && body.price_minor() == 0 && !is_unstarted)
     bar_buyer(execution, short_id(state.product()), state.buyer());
   if (hold) return bill_outcome(execution, contract, dispute);
   return state.refunded_minor() == 0 ? Result<void>() : refund_outcome(execution, contract, state, is_ruling);
@@ -105,6 +121,35 @@ Result<void> require_adjudicator(Execution& execution, const proto::DisputeState
                fmt::format("only the forum {} can rule now; a regulator can rule from {}", dispute.forum(),
                            day_key(dispute.rule_by_s())),
                "author");
+}
+
+// Otherwise a side could keep a signed offer, and submit it if the delivery or the ruling is worse.
+Result<void> check_offer_current(Execution& execution, const LiveContract& contract, std::uint32_t n) {
+  const proto::DisputeState ended = last_ended_dispute(execution, contract.id, n);
+  Seconds changed_s = custody_of(execution, contract.id, contract.state.buyer()).received_at_s();
+  if (ended.status() != proto::DISPUTE_STATUS_WITHDRAWN) changed_s = std::max(changed_s, ended.ended_at_s());
+  if (n <= static_cast<std::uint32_t>(contract.state.milestones_size()))
+    changed_s = std::max(changed_s, contract.state.milestones(static_cast<int>(n) - 1).delivered_at_s());
+  if (execution.created_at_ms() == 0 || ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  return error(Code::E_CONFLICT,
+               fmt::format("milestone {} was delivered or decided at {}; review it, and create a new draft",
+                           n, format_time(changed_s)),
+               "agree.milestone");
+}
+
+// The holders of right O and the parties of the pinned agreements. Other payees do not sign, so a seller could
+// disqualify the forum by naming it.
+std::set<std::string> sale_beneficiaries(Execution& execution, const proto::DisputeState& dispute) {
+  std::set<std::string> beneficiaries;
+  const proto::RightState table =
+      right_table(execution, short_id(dispute.product()), proto::RIGHT_KIND_OPERATION);
+  for (const proto::Holder& holder : table.holders()) beneficiaries.insert(holder.oid());
+  const auto contract = execution.read<proto::ContractState>(contract_key(short_id(dispute.contract())));
+  const LedgerAgreements agreements(execution);
+  for (int at = 0; at < contract->versions_size(); ++at)
+    beneficiaries.merge(parties_of(*agreements.version(agreement_name(short_id(contract->agreements(at))),
+                                                       static_cast<int>(contract->versions(at)))));
+  return beneficiaries;
 }
 
 }  // namespace
@@ -147,7 +192,13 @@ Result<void> check_forum_can_rule(Execution& execution, const proto::DisputeStat
           fmt::format("the forum is not independent of {}; a regulator of the exchange can rule", side),
           "author");
   }
-  return {};
+  // The refusal names nobody, because the agreements can be confidential.
+  if (std::ranges::none_of(sale_beneficiaries(execution, dispute), [&](const std::string& oid) {
+        return are_affiliated(execution, dispute.forum(), oid);
+      }))
+    return {};
+  return error(Code::E_RELATED,
+               "the forum has an interest in this sale; a regulator of the exchange can rule", "author");
 }
 
 bool has_forum_failed(Execution& execution, const proto::DisputeState& dispute) {
@@ -181,6 +232,7 @@ Result<void> agree_on_price(Execution& execution, const proto::DisputeAgree& bod
     CIRCULA_TRY(check_unused_key(execution, dispute_key(execution.new_id())));
     dispute = new_dispute_case(execution, contract, body.milestone(), minor);
   }
+  CIRCULA_TRY(check_offer_current(execution, contract, body.milestone()));
   // The parties must not be able to unwind a frozen deal by agreement.
   if (body.end_licence() || live_hold(execution, contract.id, body.milestone())) {
     CIRCULA_TRY(permit_on_contract(execution, Action::kTerminate, contract.id, field));

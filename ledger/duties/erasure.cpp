@@ -3,9 +3,11 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "crypto/try.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/protection.h"
 #include "ledger/assets/withdrawal.h"
+#include "ledger/attestations/overruling.h"
 #include "ledger/duties/recall.h"
 #include "ledger/duties/received_data.h"
 #include "ledger/members/identity.h"
@@ -123,6 +125,14 @@ Result<void> file_erasure(Execution& execution, const proto::AttestationState* /
     return error(Code::E_DUPLICATE,
                  fmt::format("the erasure was already attested at {}", format_time(duties.back().done_s)),
                  "scope");
+  // The filing after the licence covered every cause, and so does its rejection.
+  proto::AttestationScope whole = state.scope();
+  whole.clear_reg_order();
+  whole.clear_asset();
+  const auto rejected = execution.read<proto::AttestationState>(erasure_key(whole));
+  if (rejected && rejected->revoked_by_regulator() && erasure_key(whole) != erasure_key(state.scope())) {
+    CIRCULA_TRY(require_overruling(execution, rejected->revoked_by(), {state.issuer()}));
+  }
   state.set_erase_by_s(duties.back().due_s);
   if (!state.scope().asset().empty())
     state.set_withdrawals(count_withdrawals(execution, short_id(state.scope().asset())));

@@ -65,6 +65,7 @@ BytesForm bytes_form(const FieldDescriptor& field, const JsonViewOptions& option
   std::string_view name = without_suffix(without_suffix(field.name(), "_ids"), "_id");
   if (field.is_repeated()) name = without_suffix(name, "s");
   if (name == "settle") name = "event";  // which it makes
+  if (field.full_name() == "circula.ledger.proto.DisputedMilestone.ended") name = "dispute";
   for (const ObjectKindRow& row : object_kinds()) {
     if (row.name == name) return {.object = row.kind, .either = row.kind == ObjectKind::kProduct};
   }

@@ -118,7 +118,7 @@ Result<void> require_both(Execution& execution, const std::string& product, cons
 Result<void> require_either(Execution& execution, const proto::ListingState& listing,
                             const std::string& field) {
   if (execution.author_oid() == listing.exchange() ||
-      (execution.rules().has(Feature::kSuspensionRemedies) &&
+      (execution.rules().has(Feature::kReplacedExchanges) &&
        execution.author_oid() == exchange_in_charge(execution, listing.exchange())))
     return execution.require(execution.author_oid(), kExecutive, field);
   const auto product = execution.find_object<proto::ProductState>(listing.product(), field);

@@ -255,7 +255,7 @@ Result<void> exit_org(Execution& execution, const proto::OrgExit& body) {
   if (auto signed_by = execution.require(*exchange, kExecutive, "exit.oid"); !signed_by) return signed_by;
   if (const std::uint64_t open = open_items_of(execution, body.oid()); open != 0) {
     // The number is private, and any exchange can dry-run the exit of a member from genesis.
-    if (execution.rules().has(Feature::kConfidentialTerms))
+    if (execution.rules().has(Feature::kPrivateOpenItems))
       return error(Code::E_OPEN_ITEMS, "the organisation still has open rights or deals", "exit.oid");
     return error(Code::E_OPEN_ITEMS,
                  fmt::format("the organisation still has open rights or deals ({})", open), "exit.oid");

@@ -15,7 +15,7 @@ SubjectKey reinstated_key(const std::string& oid, Seconds time) {
 }  // namespace
 
 void record_reinstatement(Execution& execution, const std::string& oid) {
-  if (!execution.rules().has(Feature::kDisputes)) return;
+  if (!execution.rules().has(Feature::kSuspendedSellers)) return;
   const SubjectKey key = reinstated_key(oid, execution.time_s());
   if (!execution.exists(key)) take_unique(execution, key, org_key(oid));
 }

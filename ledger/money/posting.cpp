@@ -254,8 +254,13 @@ Result<void> Postings::take_back(const std::string& oid, From from, std::int64_t
       from == From::kFund ? take_up_to(AccountKind::kFund, venue_.exchange, amount_minor, counter) : 0;
   taken += take_what_is_there(oid, amount_minor - taken, counter);
   bank_pays(taken, counter);
-  if (oid == bank) return {};  // owes itself nothing
-  return add_claim(oid, bank, reference_, amount_minor - taken);
+  if (oid != bank) return add_claim(oid, bank, reference_, amount_minor - taken);
+  // A shortfall would leave no claim, so the bank could keep money that is held or awaiting a payout.
+  if (taken == amount_minor || !execution_.rules().has(Feature::kFrozenCorrections)) return {};
+  return error(Code::E_FUNDS,
+               fmt::format("the bank lacks {} to correct its own deposit; record a deposit first",
+                           amount_text(amount_minor - taken, venue_.currency)),
+               "correct.deposit");
 }
 
 Result<std::map<std::string, std::int64_t>> Postings::give_back(

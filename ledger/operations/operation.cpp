@@ -15,7 +15,6 @@
 #include "ledger/operations/operation_year.h"
 #include "ledger/operations/public_data.h"
 #include "ledger/operations/reserved_data.h"
-#include "ledger/pledges/pledge.h"
 #include "ledger/state/task.h"
 #include "ledger/trade/lending.h"
 #include "ledger/trade/licence.h"
@@ -101,16 +100,26 @@ Result<void> authorise_operator(Execution& execution, const proto::OperationAuth
   return {};
 }
 
+// Adding a title also reserves the other public resources with its data, which may have been sold or seized.
+Result<void> require_twin_holders(Execution& execution, const Registered& title) {
+  for (const ShortId& id : listed_titles(execution, title_of(execution, title).data())) {
+    const Registered twin = *read_registered(execution, id);
+    if (id == title.id() || !twin.is_in_force(execution.time_s()) || !is_public_resource(execution, twin) ||
+        has_reserved_data(execution, twin))
+      continue;
+    CIRCULA_TRY(require_reservation_consent(execution, twin, "add.asset"));
+  }
+  return {};
+}
+
 Result<void> check_addable_resource(Execution& execution, const Registered& title) {
   if (!is_public_resource(execution, title))
     return error(
         Code::E_PUBLIC_ASSET,
         "only a public resource can be added: an asset of class public for which a department applied",
         "add.asset");
-  // The purchaser could not resell the shares, which would devalue the collateral.
-  if (open_pledges(execution, title.id()).pledges().empty()) return {};
-  return error(Code::E_ENCUMBERED, "the asset is pledged; its lenders must release their pledges first",
-               "add.asset");
+  CIRCULA_TRY(check_unpledged(execution, title, "add.asset"));
+  return require_twin_holders(execution, title);
 }
 
 // Right O is not enough, because a custodian or a disqualified department can hold it.
@@ -204,30 +213,49 @@ Result<void> set_price_cap(Execution& execution, const proto::OperationPriceCap&
   return {};
 }
 
-// The regulators of a resource's applicants also qualify, because any department can operate the resource.
-Result<void> require_ending_regulator(Execution& execution, const proto::OperationState& operation) {
+// Any department can operate a resource, so the regulators of its applicants can withdraw it from the operation.
+std::vector<proto::OperationResource> supervised_resources(Execution& execution,
+                                                           const proto::OperationState& operation) {
   const std::string& author = execution.author_oid();
   const auto is_supervised = [&](const std::string& oid) {
     return has_jurisdiction_over(execution, author, oid);
   };
+  std::vector<proto::OperationResource> supervised;
   for (const proto::OperationResource& resource : operation.resources()) {
     const proto::TitleState title =
         title_of(execution, *read_registered(execution, short_id(resource.asset())));
     if (author != operation.operator_() && std::ranges::any_of(title.applicants(), is_supervised))
-      return execution.require(author, kExecutive, "author");
+      supervised.push_back(resource);
   }
-  return require_operation_regulator(execution, operation);
+  return supervised;
 }
 
 // Returns whether a bar was added.
-Result<bool> bar_operated_data(Execution& execution, const std::string& id,
-                               const proto::OperationState& operation) {
-  CIRCULA_TRY(require_ending_regulator(execution, operation));
-  CIRCULA_TRY(check_not_reversed(execution, operation_key(short_id(id))));
+bool bar_resources(Execution& execution, const auto& resources) {
   bool is_added = false;
-  for (const proto::OperationResource& resource : operation.resources())
+  for (const proto::OperationResource& resource : resources)
     is_added |= bar_reserved_data(execution, *read_registered(execution, short_id(resource.asset())));
   return is_added;
+}
+
+// Returns whether a licence was running.
+bool revoke_resources(Execution& execution, const auto& resources, const std::string& reason) {
+  bool is_revoked = false;
+  for (const proto::OperationResource& resource : resources) {
+    if (!is_grant_running(execution, resource.grant())) continue;
+    revoke_standalone_licence(execution, *read_registered(execution, short_id(resource.asset())),
+                              resource.grant(), reason);
+    is_revoked = true;
+  }
+  return is_revoked;
+}
+
+Result<void> withdraw_resources(Execution& execution, const std::vector<proto::OperationResource>& resources,
+                                const std::string& reason) {
+  const bool is_barred = bar_resources(execution, resources);
+  if (revoke_resources(execution, resources, reason) || is_barred) return {};
+  return error(Code::E_STATE, "the resources within your jurisdiction have already been withdrawn",
+               "end.operation_id");
 }
 
 Result<void> end_operation(Execution& execution, const proto::OperationEnd& body) {
@@ -239,18 +267,20 @@ Result<void> end_operation(Execution& execution, const proto::OperationEnd& body
   const bool as_regulator = author != operation.department() && is_regulator(execution, author);
   const bool is_running = is_operating(operation, execution.time_s());
   if (as_regulator) {
+    const auto supervised = supervised_resources(execution, operation);
+    CIRCULA_TRY(supervised.empty() ? require_operation_regulator(execution, operation)
+                                   : execution.require(author, kExecutive, "author"));
+    CIRCULA_TRY(check_not_reversed(execution, operation_key(short_id(body.operation_id()))));
+    if (std::ssize(supervised) < operation.resources_size() &&
+        !has_jurisdiction_over(execution, author, operation.department()))
+      return withdraw_resources(execution, supervised, body.reason());
     // Ending the operation first must not prevent the bar.
-    CIRCULA_TRY(const bool is_barred, bar_operated_data(execution, body.operation_id(), operation));
-    if (is_barred && !is_running) return {};
+    if (bar_resources(execution, operation.resources()) && !is_running) return {};
   } else {
     CIRCULA_TRY(execution.require(operation.department(), kExecutive, "end.operation_id"));
   }
   if (!is_running) return error(Code::E_STATE, "the operation has ended", "end.operation_id");
-  for (const proto::OperationResource& resource : operation.resources()) {
-    const Registered asset = *read_registered(execution, short_id(resource.asset()));
-    if (is_grant_running(execution, resource.grant()))
-      revoke_standalone_licence(execution, asset, resource.grant(), body.reason());
-  }
+  revoke_resources(execution, operation.resources(), body.reason());
   operation.set_ended_at_s(execution.time_s());
   operation.set_ended_by(as_regulator ? author : operation.department());
   operation.set_reason(body.reason());

@@ -26,6 +26,21 @@ bool is_restricted_department(Execution& execution, const std::string& oid) {
   return credential && (credential->revoked_at_s() == 0 || is_government_body(execution, oid));
 }
 
+bool has_department_applicant(Execution& execution, const Registered& title) {
+  const proto::TitleState state = title_of(execution, title);
+  return std::ranges::any_of(
+      state.applicants(), [&](const std::string& oid) { return is_restricted_department(execution, oid); });
+}
+
+// Revoking the credential must not release a second title to reserved data.
+bool had_department_applicant(Execution& execution, const Registered& title) {
+  const proto::TitleState state = title_of(execution, title);
+  return std::ranges::any_of(state.applicants(), [&](const std::string& oid) {
+    return execution.exists(
+        attested_key(proto::ATTESTATION_KIND_CREDENTIAL, credential_scope(oid, proto::ACTIVITY_DEPARTMENT)));
+  });
+}
+
 std::optional<Veto> public_data_veto(const Result<void>& check) {
   if (check) return std::nullopt;
   return Veto{check.error()};
@@ -56,6 +71,24 @@ std::optional<Veto> reserved_twin_guard(Execution& execution, const Target& targ
   return public_data_veto(check_private_title(execution, state.grouped(), &*title));
 }
 
+// A holder of only right H or U can request the class public, which would reserve the title against the holders of O.
+std::optional<Veto> reserving_class_guard(Execution& execution, const Target& target) {
+  const Registered title = *read_registered(execution, target.id);
+  if (!has_department_applicant(execution, title) ||
+      (!chain_terms(execution).operation_required() && !has_reserved_data(execution, title)))
+    return std::nullopt;
+  return public_data_veto(require_reservation_consent(execution, title, {}));
+}
+
+// A reservation reaches the titles that are grouped with a resource, but not the group that the resource joins.
+std::optional<Veto> grouped_resource_guard(Execution& execution, const Target& target) {
+  if (!operated_title(execution, target.id)) return std::nullopt;
+  const Registered title = *read_registered(execution, target.id);
+  if (title.asset() == nullptr || !title_of(execution, title).grouped().empty()) return std::nullopt;
+  return Veto{error(Code::E_PUBLIC_ASSET,
+                    "the asset has been added to an operation; group the other title with it instead")};
+}
+
 std::optional<Veto> barred_resource_veto(Execution& execution, const ShortId& id) {
   if (!operated_title(execution, id) || !has_barred_data(execution, *read_registered(execution, id)))
     return std::nullopt;
@@ -72,6 +105,16 @@ std::optional<Veto> barred_listing_guard(Execution& execution, const Target& tar
     if (auto veto = barred_resource_veto(execution, id)) return veto;
   }
   return std::nullopt;
+}
+
+// The department's signature is the only check of a reported deal's price and purpose.
+std::optional<Veto> reporting_department_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_product(execution, target.id);
+  if (!operated) return std::nullopt;
+  const auto scope = credential_scope(operation_of(execution, operated->operation_id()).department(),
+                                      proto::ACTIVITY_DEPARTMENT);
+  const auto credential = require_attestation(execution, proto::ATTESTATION_KIND_CREDENTIAL, scope, {});
+  return credential ? std::nullopt : std::optional(Veto{credential.error()});
 }
 
 // A seized share of right U would otherwise replace a purchase, even after the operation.
@@ -163,20 +206,25 @@ std::optional<Veto> treasury_account_guard(Execution& execution, const Target& t
 
 constexpr Action kPublicDisposals[] = {Action::kDispose, Action::kLendDirect, Action::kReclassify};
 constexpr Action kPublicSales[] = {Action::kList, Action::kSell};
-constexpr Action kPublicListings[] = {Action::kList};
+constexpr Action kPublicListings[] = {Action::kList, Action::kReport};
 constexpr Action kPublicProvisions[] = {Action::kProvide};
 constexpr Action kPublicDerivations[] = {Action::kDerive};
 constexpr Action kPublicPayouts[] = {Action::kPayAnywhere};
 constexpr Action kPublicTwins[] = {Action::kCertify, Action::kAdopt};
 constexpr Action kPublicDeregistrations[] = {Action::kDeregister};
 constexpr Action kDownstreamUses[] = {Action::kList, Action::kSell, Action::kLendDirect, Action::kDerive};
+constexpr Action kPublicClassChanges[] = {Action::kReclassify};
+constexpr Action kPublicGroupings[] = {Action::kGroup};
+constexpr Action kPublicReports[] = {Action::kReport};
 constexpr Guard kPublicDataGuards[] = {
     {kPublicDisposals, public_disposal_guard},         {kPublicSales, public_sale_guard},
     {kPublicProvisions, public_provision_guard},       {kPublicDerivations, public_derivation_guard},
     {kPublicPayouts, treasury_account_guard},          {kPublicTwins, reserved_twin_guard},
     {kPublicDeregistrations, operated_resource_guard}, {kDownstreamUses, ended_operation_guard},
     {kPublicDerivations, redevelopment_guard},         {kPublicProvisions, operator_stake_guard},
-    {kPublicDerivations, custodian_derivation_guard},  {kPublicListings, barred_listing_guard}};
+    {kPublicDerivations, custodian_derivation_guard},  {kPublicListings, barred_listing_guard},
+    {kPublicClassChanges, reserving_class_guard},      {kPublicGroupings, grouped_resource_guard},
+    {kPublicReports, reporting_department_guard}};
 
 }  // namespace
 
@@ -185,10 +233,8 @@ const Family kPublicDataFamily = {"public_data", {}, {}, {}, {}, kPublicDataGuar
 bool is_public_resource(Execution& execution, const Registered& title) {
   if (title.asset() == nullptr || title.asset()->description().asset_class() != proto::ASSET_CLASS_PUBLIC)
     return false;
-  if (operated_title(execution, title.id())) return true;
-  const proto::TitleState state = title_of(execution, title);
-  return std::ranges::any_of(
-      state.applicants(), [&](const std::string& oid) { return is_restricted_department(execution, oid); });
+  return operated_title(execution, title.id()) || has_department_applicant(execution, title) ||
+         (had_department_applicant(execution, title) && has_reserved_data(execution, title));
 }
 
 }  // namespace circula::ledger

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/pledged_shares.h"
 #include "ledger/assets/title.h"
 #include "ledger/attestations/overruling.h"
 #include "ledger/members/identity.h"
@@ -84,6 +86,22 @@ bool has_barred_data(Execution& execution, const Registered& asset) {
   const proto::TitleState title = title_of(execution, asset);
   return !reservation_of(execution, title.data()).regulators().empty() ||
          !reservation_of(execution, title.grouped()).regulators().empty();
+}
+
+Result<void> check_unpledged(Execution& execution, const Registered& asset, const std::string& field) {
+  if (open_pledges(execution, asset.id()).pledges().empty()) return {};
+  return error(
+      Code::E_ENCUMBERED,
+      fmt::format("{} is pledged; its lenders must release their pledges first", shown_key(asset.key())),
+      field);
+}
+
+Result<void> require_reservation_consent(Execution& execution, const Registered& asset,
+                                         const std::string& field) {
+  CIRCULA_TRY(check_unpledged(execution, asset, field));
+  CIRCULA_TRY(execution.permit(Action::kLicense, Target::title(asset.id()), field));
+  if (!has_right(title_of(execution, asset), proto::RIGHT_KIND_OPERATION)) return {};
+  return require_operators(execution, std::string(asset.id().text()), asset.grade(), kExecutive, field);
 }
 
 Result<void> check_private_title(Execution& execution, const std::string& digest,

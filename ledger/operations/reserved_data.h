@@ -14,6 +14,13 @@ inline constexpr std::uint16_t kEffectReserved = 3206;
 [[nodiscard]] bool has_reserved_data(Execution& execution, const Registered& asset);
 [[nodiscard]] bool has_barred_data(Execution& execution, const Registered& asset);
 
+// A reservation would devalue the collateral, because a purchaser could not resell it: E_ENCUMBERED.
+[[nodiscard]] Result<void> check_unpledged(Execution& execution, const Registered& asset,
+                                           const std::string& field);
+// For a record that reserves a title indirectly. The title is unpledged and unblocked, and a majority of right O has signed.
+[[nodiscard]] Result<void> require_reservation_consent(Execution& execution, const Registered& asset,
+                                                       const std::string& field);
+
 // E_PUBLIC_ASSET unless the data can get a title that is not a public resource. An adoption has no `application`.
 [[nodiscard]] Result<void> check_private_title(Execution& execution, const std::string& digest,
                                                const Registered* application);

@@ -4,9 +4,10 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/agreements/later_holders.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
-#include "ledger/assets/custody.h"
+#include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
@@ -15,10 +16,11 @@
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/money/account.h"
 #include "ledger/money/frozen.h"
 #include "ledger/state/task.h"
-#include "ledger/trade/lending.pb.h"
+#include "ledger/trade/exclusivity.h"
 
 namespace circula::ledger {
 namespace {
@@ -38,14 +40,16 @@ Result<void> require_pledge_registrar(Execution& execution, const Registered& ti
                                          : require_for_grade(execution, registrar, title.grade(), "signers");
 }
 
-// A regulator that records a court's order.
+// A regulator that records a court's order. As for a seizure, it also covers the party that loses its property.
 Result<void> require_pledge_regulator(Execution& execution, const std::string& oid, const Registered& title,
-                                      const std::string& field) {
+                                      const std::string& dispossessed, const std::string& field) {
   CIRCULA_TRY(const auto regulator, active_organisation(execution, oid, field));
   const SupervisedPlace place = supervised_place(execution, title);
   if (!supervises(execution.codes(), regulator, place.region, place.industry))
     return error(Code::E_SCOPE, fmt::format("{} is not a regulator with jurisdiction over the title", oid),
                  field);
+  if (!has_jurisdiction_over(execution, oid, dispossessed))
+    return error(Code::E_SCOPE, "the organisation is outside the regulator's region or industry", field);
   return execution.require(oid, kExecutive, field);
 }
 
@@ -112,14 +116,8 @@ Result<void> check_pledgeable(Execution& execution, const Registered& title, con
 
 // Otherwise the holder could collect the signatures, burden the title, and only then submit the pledge.
 Result<void> check_unburdened_since_draft(Execution& execution, const Registered& title) {
-  Seconds burdened_s = last_product_change(execution, title.id());
-  const proto::TitleState state = title_of(execution, title);
-  for (const proto::LentRight& lent : state.lent()) {
-    const ShortId id = short_id(lent.grant());
-    if (lent.below().empty() &&
-        execution.read<proto::GrantState>(grant_key(id))->terms().exclusivity() != proto::EXCLUSIVITY_NONE)
-      burdened_s = std::max(burdened_s, custody_of(execution, id, lent.licensee()).received_at_s());
-  }
+  const Seconds burdened_s =
+      std::max(last_product_change(execution, title.id()), last_exclusive_licence(execution, title.id()));
   if (ledger_ms(burdened_s) <= execution.created_at_ms()) return {};
   return error(Code::E_CONFLICT,
                fmt::format("{} has gained an exclusive licence or a version since this pledge was drafted; "
@@ -254,9 +252,9 @@ Result<void> require_pledge_releaser(Execution& execution, const proto::PledgeSt
     return check_lender_unfrozen(execution, pledge, "release.pledge");
   }
   // Affiliation is not checked: a holder could protect a sham pledge by naming the regulator as its parent.
-  CIRCULA_TRY(require_pledge_regulator(execution, author, title, "author"));
+  CIRCULA_TRY(require_pledge_regulator(execution, author, title, pledge.lender(), "author"));
   CIRCULA_TRY(check_orders_liftable(execution, title.id()));
-  if (has_document) return {};
+  if (has_document) return require_creditors_regulators(execution, pledge.lender(), "release.pledge");
   return error(Code::E_FORMAT, "a regulator must supply a court's order as the document", "release.document");
 }
 
@@ -283,7 +281,9 @@ Result<void> require_enforcers(Execution& execution, const proto::PledgeEnforce&
     CIRCULA_TRY(check_lender_unfrozen(execution, pledge, "enforce.regulator"));
     return require_grade_approval(execution, title);
   }
-  CIRCULA_TRY(require_pledge_regulator(execution, body.regulator(), title, "enforce.regulator"));
+  CIRCULA_TRY(
+      require_pledge_regulator(execution, body.regulator(), title, pledge.holder(), "enforce.regulator"));
+  CIRCULA_TRY(require_creditors_regulators(execution, pledge.lender(), "enforce.regulator"));
   CIRCULA_TRY(check_unaffiliated(execution, body.regulator(), pledge.lender(), "enforce.regulator"));
   return check_unaffiliated(execution, body.regulator(), body.to(), "enforce.regulator");
 }
@@ -313,6 +313,11 @@ Result<void> enforce_pledge(Execution& execution, const proto::PledgeEnforce& bo
   CIRCULA_TRY(require_enforcers(execution, body, pledge, title));
   CIRCULA_TRY(check_pledge_sale(execution, body, pledge));
   CIRCULA_TRY(execution.permit(Action::kTransfer, Target::title(title.id()), "enforce.pledge"));
+  const Target sold = Target::shares(title.id(), right_letter(pledge.right()), pledge.holder(), body.ppm());
+  auto outdated = newer_licence_guard(execution, sold);
+  // An unwilling holder could otherwise delay the sale with a scheduled agreement version.
+  if (!outdated && body.regulator().empty()) outdated = outdated_draft_guard(execution, sold);
+  if (outdated) return error(outdated->refusal.code, outdated->refusal.detail, "enforce.pledge");
 
   proto::RightEnforced sale;
   sale.set_from(pledge.holder());

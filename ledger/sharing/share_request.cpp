@@ -303,7 +303,11 @@ Result<void> end_share(Execution& execution, const proto::ShareReason& body, pro
     }
   } else if (author != share.receiver()) {
     CIRCULA_TRY(check_share_precedence(execution, share, share.decided_by()));
-    CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
+    // The receiver's regulator must not preserve a grant by suspending it first.
+    if (!oversees_share_provider(execution, author, share) ||
+        oversees_share_provider(execution, share.suspended_by(), share)) {
+      CIRCULA_TRY(check_share_precedence(execution, share, share.suspended_by()));
+    }
     CIRCULA_TRY(check_share_rank(execution, share, share.resumed_by()));
   }
   CIRCULA_TRY(const bool is_barred, bar_share(execution, share));

@@ -3,6 +3,7 @@
 #include "crypto/try.h"
 #include "ledger/attestations/attestation.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/values/text.h"
 
 namespace circula::ledger {
@@ -13,6 +14,11 @@ Result<std::string> regulator_of_department(Execution& execution, const std::str
   CIRCULA_TRY(const auto credential,
               require_attestation(execution, proto::ATTESTATION_KIND_CREDENTIAL,
                                   credential_scope(oid, proto::ACTIVITY_DEPARTMENT), field));
+  if (oversees_department(execution, credential.issuer(), oid)) return credential.issuer();
+  // The department has moved, or the issuer's scope has changed.
+  for (const std::string& regulator : execution.chain().chain.regulators()) {
+    if (is_national_regulator(execution, regulator)) return regulator;
+  }
   return credential.issuer();
 }
 

@@ -29,6 +29,7 @@ enum class Action : std::uint8_t {
   kDerive,       // use as an asset's source or a product's input
   kList,         // create or resume a listing
   kSell,         // place or accept a purchase order; sign, enlarge or report a contract
+  kReport,       // report a contract, which needs no listing
   kPlaceHold,    // reserve money for a milestone
   kReleaseHold,  // release a hold, or let it expire
   kDeliver,      // start or complete a delivery

@@ -77,7 +77,9 @@ Result<void> judge(Execution& execution, const proto::Acceptance& body) {
     return {};
   }
   milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
-  milestone.set_accept_until_s(0);
+  // The rejection ends the acceptance period.
+  milestone.set_accept_until_s(execution.rules().has(Feature::kOutdatedTerminations) ? execution.time_s()
+                                                                                     : 0);
   // Once: who delivers the same again would hold the buyer's money for ever. Who was early has its date.
   if (!milestone.rejected())
     milestone.set_cure_until_s(

@@ -92,6 +92,7 @@ Result<void> report(Execution& execution, const proto::ContractReport& body) {
   if (auto good = check_form(execution, body); !good) return good;
   if (auto good = check_parties(execution, body); !good) return good;
   CIRCULA_TRY(execution.permit(Action::kSell, Target::newest(short_id(body.product())), "report.product"));
+  CIRCULA_TRY(execution.permit(Action::kReport, Target::newest(short_id(body.product())), "report.product"));
   if (body.signed_at_s() > execution.time_s())
     return error(Code::E_TERMS, "the signing date must not be later than ledger time", "report.signed_at_s");
   const auto cascade = check_agreement(execution, body);

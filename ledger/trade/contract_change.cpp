@@ -4,6 +4,7 @@
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/asked_royalties.h"
+#include "ledger/assets/custody.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
@@ -163,6 +164,23 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone, const
          was_failed(execution, milestone, contract, execution.author_oid(), execution.time_s());
 }
 
+// The buyer could otherwise keep a signed termination until the seller has started to deliver, or until a rejection or
+// acceptance makes a delivered milestone terminable.
+Result<void> check_unchanged_since_draft(Execution& execution, const LiveContract& contract,
+                                         std::uint32_t n) {
+  if (!execution.rules().has(Feature::kOutdatedTerminations) || execution.created_at_ms() == 0) return {};
+  const proto::MilestoneState& milestone = contract.state.milestones(static_cast<int>(n) - 1);
+  if (milestone.status() < proto::CONTRACT_STATUS_DELIVERING) return {};
+  const std::int64_t changed_s =
+      std::max({custody_of(execution, contract.id, contract.state.buyer()).received_at_s(),
+                milestone.accepted_at_s(), milestone.accept_until_s()});
+  if (ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  return error(Code::E_CONFLICT,
+               fmt::format("the delivery of milestone {} changed at {}; review it, and create a new draft", n,
+                           format_time(changed_s)),
+               "terminate.contract");
+}
+
 Result<void> permit_ending(Execution& execution, const LiveContract& contract, std::uint32_t n) {
   CIRCULA_TRY(
       execution.permit(Action::kPayOrRepay, Target::of_milestone(contract.id, n), "terminate.contract"));
@@ -277,6 +295,7 @@ Result<void> terminate_contract(Execution& execution, const proto::ContractTermi
       restricted = std::move(permitted);
       continue;
     }
+    CIRCULA_TRY(check_unchanged_since_draft(execution, *contract, n));
     ends_accepted = ends_accepted || milestone.status() == proto::CONTRACT_STATUS_ACCEPTED;
     const auto hold = execution.read<proto::HoldState>(hold_key(contract->id, n));
     if (hold && hold->status() == proto::HOLD_STATUS_LIVE)

@@ -3,10 +3,12 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/custody.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/purchased_licence.h"
+#include "ledger/values/calendar.h"
 
 namespace circula::ledger {
 namespace {
@@ -93,10 +95,11 @@ std::optional<Veto> derivation_guard(Execution& execution, const Target& target)
                                            rivals.front().licensee()))};
 }
 
-// Holders can derive despite a sole licence, so a new holder would be a second licensee in all but name.
+// Holders can derive despite a sole licence, so a new holder would be a second licensee in all but name. A sublicence adds
+// no restriction, because its parent is at least as exclusive.
 std::optional<Veto> new_holder_guard(Execution& execution, const Target& target) {
   for (const proto::GrantState& grant : current_licences(execution, target.id)) {
-    if (is_sole(grant) && allows_deriving(grant) && excludes(grant, target.oid))
+    if (grant.grant().empty() && is_sole(grant) && allows_deriving(grant) && excludes(grant, target.oid))
       return Veto{error(
           Code::E_EXCLUSIVE,
           fmt::format(
@@ -108,7 +111,9 @@ std::optional<Veto> new_holder_guard(Execution& execution, const Target& target)
 
 constexpr Action kDerivationActions[] = {Action::kDerive};
 constexpr Action kNewHolderActions[] = {Action::kAcquireUse};
-constexpr Guard kExclusivityGuards[] = {{kDerivationActions, derivation_guard},
+constexpr Action kDraftedActions[] = {Action::kDispose};
+constexpr Guard kExclusivityGuards[] = {{kDraftedActions, newer_licence_guard},
+                                        {kDerivationActions, derivation_guard},
                                         {kNewHolderActions, new_holder_guard}};
 
 }  // namespace
@@ -123,6 +128,31 @@ std::set<std::string> licensees_from(Execution& execution, std::string grant) {
     grant = state.grant();
   }
   return licensees;
+}
+
+std::int64_t last_exclusive_licence(Execution& execution, const ShortId& subject, bool must_derive) {
+  std::int64_t granted_s = 0;
+  const auto title = execution.read<proto::TitleState>(title_key(subject)).value_or(proto::TitleState());
+  for (const proto::LentRight& lent : title.lent()) {
+    if (lent.below().empty() && (lent.derives() || !must_derive) &&
+        stored_grant(execution, lent.grant()).terms().exclusivity() != proto::EXCLUSIVITY_NONE)
+      granted_s =
+          std::max(granted_s, custody_of(execution, short_id(lent.grant()), lent.licensee()).received_at_s());
+  }
+  return granted_s;
+}
+
+std::optional<Veto> newer_licence_guard(Execution& execution, const Target& target) {
+  if (target.ppm == 0 || execution.created_at_ms() == 0) return std::nullopt;
+  // Only licences that the holder had to sign count, so that the others cannot lock its shares.
+  const bool operates =
+      held_ppm(right_table(execution, target.id, proto::RIGHT_KIND_OPERATION), target.oid) > 0;
+  if (!operates && target.right != 'U') return std::nullopt;
+  const std::int64_t granted_s = last_exclusive_licence(execution, target.id, /*must_derive=*/!operates);
+  if (ledger_ms(granted_s) <= execution.created_at_ms()) return std::nullopt;
+  return Veto{error(Code::E_CONFLICT,
+                    fmt::format("an exclusive licence was granted at {}; review it, and create a new draft",
+                                format_time(granted_s)))};
 }
 
 Result<void> check_beside(Execution& execution, const proto::TitleState& title, const std::string& licensee,

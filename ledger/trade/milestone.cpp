@@ -37,7 +37,11 @@ void release_parties(Execution& execution, const LiveContract& contract, OpenIte
                  open_items);
   --open_items[contract.state.seller()];
   --open_items[contract.state.buyer()];
-  if (contract.state.status() == proto::CONTRACT_STATUS_TERMINATED) terminate_licence(execution, contract.id);
+  // From rules 3, a milestone of a paid contract can close at a price of 0.
+  const bool is_unpaid = !contract.is_free() && contract.state.status() == proto::CONTRACT_STATUS_CLOSED &&
+                         any_with(contract.state, proto::CONTRACT_STATUS_TERMINATED);
+  if (is_unpaid || contract.state.status() == proto::CONTRACT_STATUS_TERMINATED)
+    terminate_licence(execution, contract.id);
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "crypto/try.h"
-#include "ledger/agreements/event.pb.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/milestone.h"
 #include "ledger/values/text.h"
@@ -35,15 +34,14 @@ proto::PurchasesState other_purchases(Execution& execution, const proto::Licence
   return kept;
 }
 
-// Delivery alone is not enough: the buyer could register its product, then reject the delivery.
+// Delivery alone is not enough: the buyer could register its product, then reject the delivery. Refunds are ignored,
+// because they need no signature from the buyer.
 bool has_paid_milestone(Execution& execution, const std::string& id) {
   const auto contract = live_contract(execution, id, {});
   assert(contract && "a licence belongs to an exchange contract");
   return std::ranges::any_of(contract->state.milestones(), [&](const proto::MilestoneState& milestone) {
-    if (milestone.status() != proto::CONTRACT_STATUS_SETTLED)
-      return contract->is_free() && milestone.status() == proto::CONTRACT_STATUS_CLOSED;
-    const auto event = execution.read<proto::EventState>(event_key(short_id(milestone.event())));
-    return event && event->refunded_minor() < event->gross_minor();
+    return milestone.status() == proto::CONTRACT_STATUS_SETTLED ||
+           (contract->is_free() && milestone.status() == proto::CONTRACT_STATUS_CLOSED);
   });
 }
 

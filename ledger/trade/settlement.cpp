@@ -153,6 +153,10 @@ Result<void> share_income(Execution& execution, const proto::Settle& body,
       distribute({product, accepted_at_s, body.amount_minor()}, agreements, book, kRecordDistributionLimits);
   // The path is that of a node of the cascade, which the record does not have.
   if (!distribution) return error(distribution.error().code, distribution.error().detail, "contract");
+  if (contract.exchange().empty()) {
+    CIRCULA_TRY(
+        check_reported_income(execution, short_id(contract.product()), body.amount_minor(), "amount_minor"));
+  }
   auto money = post(*distribution);
   if (!money) return money.error();
 

@@ -30,7 +30,7 @@ Result<void> check_buyer_can_receive(Execution& execution, const LiveContract& c
 
 Result<void> check_seller_could_perform(Execution& execution, const LiveContract& contract,
                                         const std::string& field) {
-  if (!execution.rules().has(Feature::kDisputes)) return {};
+  if (!execution.rules().has(Feature::kSuspendedSellers)) return {};
   const std::string& seller = contract.state.seller();
   if (execution.read<proto::OrgState>(org_key(seller))->status() == proto::ORG_STATUS_SUSPENDED)
     return error(

@@ -187,3 +187,17 @@ CIRCULA_FEATURE(kIdempotentRegistration, 3, "Registering the same asset or produ
                 "Not detected", "Rejected if both records have an [idempotency key](assets.md#idempotency-keys)")
 CIRCULA_FEATURE(kProtectedHolders, 3, "[Changing the agreement](agreements.md#protection-of-later-holders) of a title that is frozen or changing hands",
                 "Unrestricted", "Requires the regulator, lender or recipient")
+CIRCULA_FEATURE(kNeutralReductions, 3, "A refund or reduction in which [the exchange has an interest](trade.md#interested-exchanges)",
+                "The exchange approves it", "Also requires a regulator")
+CIRCULA_FEATURE(kGuardedRefunds, 3, "A [refund](agreements.md#refunds-after-a-close) that undercuts the guarantee of a closed period",
+                "Allowed", "Requires a regulator or a ruling")
+CIRCULA_FEATURE(kSuspendedSellers, 3, "Started milestones of a [suspended seller](trade.md#contract-terminate)",
+                "The buyer can end them when they are overdue", "Keep their holds until 10 days after reinstatement")
+CIRCULA_FEATURE(kReplacedExchanges, 3, "An exchange that has a [successor](governance.md#successors)",
+                "Admits members and signs for its fee", "Does neither; the successor can end its listings")
+CIRCULA_FEATURE(kPrivateOpenItems, 3, "A refused [exit](members.md#org-exit)",
+                "Reports the number of open items", "Omits the number")
+CIRCULA_FEATURE(kApplicantConsent, 3, "[Certifying](assets.md#certify-issue) a title for a holder that did not apply",
+                "The registrar decides", "Also requires the applicants")
+CIRCULA_FEATURE(kOutdatedTerminations, 3, "A [termination](trade.md#contract-terminate) drafted before a rejection or acceptance",
+                "Ends that milestone too", "Rejected")

@@ -299,8 +299,16 @@ std::string TitleModel::adopt(const TitleStep& step) {
 
 std::string TitleModel::check_adoption(const TitleStep& step) const {
   if (rules < 3) return "E_OK";
+  std::set<std::string> parties{*step.applicants.begin()};
+  for (const auto& [right, table] : step.tables) {
+    for (const auto& [holder, ppm] : table) parties.insert(holder);
+  }
   const auto competes = [&](int number) {
     const Title& other = titles.at(number);
+    for (const auto& [right, table] : other.tables) {
+      if (std::ranges::any_of(table, [&](const auto& share) { return !parties.contains(share.first); }))
+        return true;
+    }
     const bool is_licensed = std::ranges::any_of(licences, [&](const auto& entry) {
       return entry.second.title == number && !entry.second.is_ended && time_s < entry.second.to_s;
     });
@@ -434,6 +442,17 @@ std::string TitleModel::issue(const TitleStep& step, Title& title) {
     if (table == step.tables.end() || !is_full_table(table->second)) return "E_PPM";
     tables[right] = table->second;
   }
+  const auto has_stranger = [&](const auto& table) {
+    return std::ranges::any_of(table.second,
+                               [&](const auto& share) { return !title.applicants.contains(share.first); });
+  };
+  if (rules >= 3 && std::ranges::any_of(tables, has_stranger)) {
+    for (const char* applicant : {"provider", "vendor-b", "merchant", "broker"}) {  // as their codes ascend
+      if (!title.applicants.contains(applicant)) continue;
+      if (left.contains(applicant)) return "E_STATE";
+      if (!signs_as_executive(step, applicant)) return "E_POLICY";
+    }
+  }
   title.status = Status::kCertified;
   title.ends_s = time_s + std::min(step.seconds, kTitleSeconds);
   title.tables.swap(tables);
@@ -449,6 +468,7 @@ std::string TitleModel::group(const TitleStep& step, Title& title) {
   if (is_over) return "E_STATE";
   if (!listed.contains(step.data)) return "E_NOT_FOUND";
   if (step.data == (title.grouped == 0 ? title.data : title.grouped)) return "E_DUPLICATE";
+  if (rules >= 3 && !registrars_of_titles().contains(step.author) && step.data != title.data) return "E_ROLE";
   if (title.grouped != 0) listed[title.grouped].erase(step.on);
   title.grouped = step.data == title.data ? '\0' : step.data;
   listed[step.data].insert(step.on);

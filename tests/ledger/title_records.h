@@ -32,4 +32,20 @@ template <class Body>
   return body;
 }
 
+// Adopts "provider"'s data for a year, with all of right O for the holder.
+[[nodiscard]] inline proto::TitleDecision adoption_body(TestChain& chain, const std::string& data,
+                                                        const std::string& national_no,
+                                                        const std::string& holder) {
+  proto::TitleDecision body;
+  proto::TitleAdoption& adoption = *body.mutable_adopt();
+  *adoption.mutable_description() = asset_body(data).description();
+  adoption.set_applicant(chain.oid("provider"));
+  adoption.set_national_no(national_no);
+  adoption.set_valid_to_s(static_cast<std::int64_t>(chain.time_ms() / 1000) + kYearSeconds);
+  adoption.add_operation()->set_oid(chain.oid(holder));
+  adoption.mutable_operation(0)->set_ppm(1'000'000);
+  *adoption.mutable_extract() = data_digest("extract");
+  return body;
+}
+
 }  // namespace circula::ledger::testing

@@ -237,6 +237,10 @@ class TitleDraw {
       step.voucher = 1 + static_cast<int>(below(3));
     if (step.kind != Kind::kIssue) return step;
     for (const char right : title.rights) step.tables[right] = whole_table(step.author);
+    for (const std::string& applicant : title.applicants) {
+      if (model_.rules >= 3 && !model_.left.contains(applicant) && chance(95))
+        step.signers.emplace(applicant, 'o');
+    }
     if (chance(2)) step.tables[any_of(std::string("HUO"))] = whole_table(step.author);
     step.seconds = chance(25)   ? days(5, 60)
                    : chance(60) ? days(180, 400)

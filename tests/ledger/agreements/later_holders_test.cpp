@@ -3,9 +3,12 @@
 
 #include "ledger/agreements/agreement.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/chain_terms.h"
 #include "tests/ledger/control_records.h"
 #include "tests/ledger/duty_records.h"
+#include "tests/ledger/lending_records.h"
 #include "tests/ledger/pledge_records.h"
+#include "tests/ledger/security_records.h"
 #include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
@@ -57,9 +60,10 @@ class LaterHolders : public ::testing::Test {
                 pledge_open_body(title, ppm, chain.oid("bank"), chain.now_s() + kDay), {"bank", "registrar"});
   }
 
-  TradeChain chain{TestChain::Options{.rules = TestChain::rules_from(3)}};
-  const ShortId title = chain.product("provider", "Bus GPS");
-  const ShortId agreement = chain.agree("provider", title, all_to(chain.oid("provider")));
+  TradeChain chain{
+      TestChain::Options{.rules = TestChain::rules_from(3), .scopes = {{"bank", {"350200", ""}}}}};
+  ShortId title = chain.product("provider", "Bus GPS");
+  ShortId agreement = chain.agree("provider", title, all_to(chain.oid("provider")));
 };
 
 TEST_F(LaterHolders, regulator_signs_during_a_freeze) {
@@ -101,6 +105,55 @@ TEST_F(LaterHolders, product_change_cannot_overtake_a_signed_draft) {
     EXPECT_EQ(submit(draft), "E_CONFLICT");
     EXPECT_EQ(submit(with_registrar(chain, sale_of(product))), "E_OK");
   }
+}
+
+TEST_F(LaterHolders, exclusive_licence_cannot_overtake_a_signed_draft) {
+  const RecordSpec draft = with_registrar(chain, sale_of(title));
+  chain.advance_ms(2000);
+  proto::Licence body = licence_body(chain, title, "merchant");
+  body.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_SOLE);
+  body.mutable_grant()->mutable_terms()->set_acts(0, proto::LICENCE_ACT_VIEW);
+  body.mutable_grant()->mutable_terms()->mutable_acts()->Truncate(1);
+  chain.must(spec("provider.cdo", kLicence, body, {"merchant.cdo"}));
+  EXPECT_EQ(submit(draft), "E_CONFLICT");
+  EXPECT_EQ(submit(with_registrar(chain, sale_of(title))), "E_OK");
+}
+
+TEST_F(LaterHolders, exclusive_licence_outdates_a_sale_of_right_u_even_if_right_o_has_moved) {
+  proto::Rights body = transfer_body(chain, title, "provider", {{"buyer", 1'000'000}}, 1'000'000);
+  body.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  RecordSpec draft = with_registrar(chain, chain.by_cdos(kRights, body, {"provider", "buyer"}));
+  draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  chain.advance_ms(2000);
+  proto::Licence licence = licence_body(chain, title, "merchant");
+  licence.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_EXCLUSIVE);
+  chain.must(spec("provider.cdo", kLicence, licence, {"merchant.cdo"}));
+  chain.must(with_registrar(chain, transfer("provider", "merchant", 1'000'000)));
+  EXPECT_EQ(submit(draft), "E_CONFLICT");
+}
+
+TEST_F(LaterHolders, version_cannot_overtake_a_signed_enforcement) {
+  const ShortId id = chain.made_by(pledge("provider", 1'000'000));
+  chain.advance_ms(3 * kDayMs);
+  const auto body =
+      pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
+  RecordSpec draft = spec("bank", kRecordPledge, body, {"provider.cdo", "buyer.cdo", "registrar"});
+  draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  ASSERT_EQ(submit(version("provider", true), {"bank"}), "E_OK");
+  EXPECT_EQ(submit(draft), "E_CONFLICT");
+  draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  EXPECT_EQ(submit(draft), "E_OK");
+}
+
+TEST_F(LaterHolders, version_does_not_delay_an_enforcement_by_a_regulator) {
+  const ShortId id = chain.made_by(pledge("provider", 1'000'000));
+  chain.advance_ms(3 * kDayMs);
+  auto body = pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
+  body.mutable_enforce()->set_regulator(chain.oid("regulator"));
+  RecordSpec draft = spec("bank", kRecordPledge, body, {"regulator", "buyer.cdo", "registrar"});
+  draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  ASSERT_EQ(submit(version("provider", false), {"bank"}), "E_OK");
+  EXPECT_EQ(submit(draft), "E_OK");
 }
 
 TEST_F(LaterHolders, recipient_signs_a_retirement) {
@@ -160,6 +213,66 @@ TEST_F(LaterHolders, regulator_adds_a_version_beyond_the_limit) {
   chain.must(plain_freeze_spec(id_text(title)));
   EXPECT_EQ(submit(version("provider", false), {"regulator"}), "E_LIMIT");
   EXPECT_EQ(submit(version("provider", false), {"regulator", "regulator.cdo"}), "E_OK");
+}
+
+// "fujian" regulates the title and the bank, but not the provider.
+class LaterHoldersInFujian : public LaterHolders {
+ protected:
+  LaterHoldersInFujian() {
+    auto entry = chain.organisation_entry("fujian", test_oid(935), {proto::ORG_KIND_REGULATOR}, "");
+    entry.mutable_profile()->set_region("350000");
+    admit_by_resolution(chain, entry);
+    proto::AssetRegister body = asset_body("Ferries");
+    body.mutable_description()->set_region("350200");
+    title = certified(chain, "provider", body);
+    agreement = chain.agree("provider", title, all_to(chain.oid("provider")));
+  }
+  // Leaves "provider" with a claim, and "vendor-b" with right O.
+  void sell_with_claim() {
+    chain.must(version("provider", true));
+    chain.must(with_registrar(chain, transfer("provider", "vendor-b", 1'000'000)));
+  }
+};
+
+TEST_F(LaterHoldersInFujian, regulator_needs_its_superior_to_release_a_frozen_lenders_pledge) {
+  const ShortId id = chain.made_by(pledge("provider", 1));
+  chain.must(plain_freeze_spec(chain.oid("bank")));
+  const RecordSpec release = spec("fujian", kRecordPledge, pledge_release_body(id, true));
+  EXPECT_EQ(submit(release), "E_FROZEN");
+  EXPECT_EQ(submit(release, {"regulator"}), "E_OK");
+}
+
+TEST_F(LaterHoldersInFujian, regulator_needs_its_superior_to_remove_a_frozen_creditors_claim) {
+  sell_with_claim();
+  chain.must(plain_freeze_spec(chain.oid("provider")));
+  chain.must(plain_freeze_spec(id_text(title), "fujian"));
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo"}), "E_FROZEN");
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo", "regulator"}), "E_OK");
+}
+
+TEST_F(LaterHoldersInFujian, inherited_freeze_does_not_let_its_regulator_remove_a_claim) {
+  const RecordSpec freeze = plain_freeze_spec(id_text(title), "fujian");
+  auto order = parse_canonical<proto::RegOrder>(freeze.body, Code::E_FORMAT).value();
+  order.mutable_freeze()->set_with_products(true);
+  title = index();
+  agreement = chain.agree("provider", title, all_to(chain.oid("provider")));
+  sell_with_claim();
+  chain.must(spec("fujian", kRegulatoryOrder, order));
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo"}), "E_COSIGN");
+  EXPECT_EQ(submit(version("vendor-b", false), {"regulator", "regulator.cdo"}), "E_OK");
+}
+
+TEST_F(LaterHoldersInFujian, regulator_needs_its_superior_to_enforce_a_frozen_lenders_pledge) {
+  const ShortId id = chain.made_by(pledge("provider", 1));
+  chain.advance_ms(3 * kDayMs);
+  chain.must(plain_freeze_spec(chain.oid("bank")));
+  auto body = pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
+  body.mutable_enforce()->set_regulator(chain.oid("fujian"));
+  const RecordSpec sale = spec("bank", kRecordPledge, body, {"fujian", "buyer.cdo", "registrar"});
+  EXPECT_EQ(submit(sale), "E_SCOPE");
+  relocate(chain, "provider", "350200");
+  EXPECT_EQ(submit(sale), "E_FROZEN");
+  EXPECT_EQ(submit(sale, {"regulator"}), "E_OK");
 }
 
 }  // namespace

@@ -46,7 +46,7 @@ TEST(Certify, a_certificate_opens_three_tables_and_has_a_number) {
   EXPECT_EQ(asset_state(chain, asset).status(), proto::ASSET_STATUS_NOTICE);
   const proto::Certify issue = issue_body(chain, asset, {{"provider", 600'000}, {"vendor-b", 400'000}},
                                           kAllToProvider, {{"merchant", 1}, {"vendor-b", 999'999}});
-  EXPECT_EQ(outcome(chain, registrar_spec(issue)), "E_OK");
+  EXPECT_EQ(outcome(chain, spec("registrar", kCertify, issue, {"provider"})), "E_OK");
 
   const proto::AssetState state = asset_state(chain, asset);
   EXPECT_EQ(state.status(), proto::ASSET_STATUS_CERTIFIED);

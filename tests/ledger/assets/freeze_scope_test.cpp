@@ -1,5 +1,6 @@
 // Freezes, objections and revocations cannot be shed by a new version, a derived title, a twin or deregistration.
 #include "ledger/restrictions.h"
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/lending_records.h"
 #include "tests/ledger/title_safeguards.h"
 #include "tests/ledger/trade_records.h"
@@ -33,16 +34,7 @@ class TitleEscapes : public TitleSafeguards {
   // The applicant is provider, and the holder vendor-b.
   RecordSpec adoption(const std::string& data,
                       std::vector<std::string> signers = {"provider.cdo", "vendor-b.cdo"}) {
-    proto::TitleDecision body;
-    proto::TitleAdoption& adopt = *body.mutable_adopt();
-    *adopt.mutable_description() = asset_body(data).description();
-    adopt.set_applicant(chain.oid("provider"));
-    adopt.set_national_no("SJ351202607000" + std::to_string(++adoptions_));
-    adopt.set_valid_to_s(chain.now_s() + kYearSeconds);
-    proto::Holder& holder = *adopt.add_operation();
-    holder.set_oid(chain.oid("vendor-b"));
-    holder.set_ppm(1'000'000);
-    *adopt.mutable_extract() = data_digest("extract");
+    const auto body = adoption_body(chain, data, "SJ351202607000" + std::to_string(++adoptions_), "vendor-b");
     return title_spec("exchange", kCertify, 2, body, std::move(signers));
   }
 
@@ -204,6 +196,16 @@ TEST_P(TitleEscapes, adoption_requires_unclaimed_data) {
   EXPECT_EQ(submit(adoption("licensed")), "E_OK") << "the licence has expired";
 }
 
+TEST_P(TitleEscapes, adoption_does_not_take_a_lapsed_title_from_its_last_holder) {
+  (void)chain.product("merchant", "sold");
+  (void)chain.product("provider", "kept");
+  upgrade();
+  chain.advance_ms(kDayMs * 6 * 366);
+  chain.execute({});
+  EXPECT_EQ(submit(adoption("sold")), if_guarded("E_DUP_CONTENT"));
+  EXPECT_EQ(submit(adoption("kept")), "E_OK");
+}
+
 TEST_P(TitleEscapes, adoption_respects_a_certificate_from_rules_1) {
   TestChain old({.rules = 1});
   (void)certified(old, "provider", asset_body("roads"));
@@ -249,6 +251,28 @@ TEST_P(TitleEscapes, a_withdrawn_application_has_no_certificate_to_revoke) {
   upgrade();
   EXPECT_EQ(submit(revocation(product)), "E_STATE");
   EXPECT_EQ(submit(objection(product)), "E_STATE");
+}
+
+TEST_P(TitleEscapes, a_registrar_cannot_give_an_application_to_a_stranger) {
+  upgrade();
+  const ShortId applied = registered(chain, "provider", asset_body("Ferries"));
+  chain.must(chain.notice_spec(applied));
+  chain.advance_ms(30 * kDayMs);
+  const NamedShares own{{"provider", 1'000'000}}, stranger{{"vendor-b", 1'000'000}};
+  const RecordSpec issue = spec("registrar", kCertify, issue_body(chain, applied, own, own, stranger));
+  EXPECT_EQ(submit(issue), if_guarded("E_POLICY"));
+  if (guarded()) {
+    EXPECT_EQ(submit(also_signed_by(issue, {"provider"})), "E_OK");
+  }
+}
+
+TEST_P(TitleEscapes, an_exchange_cannot_group_an_adopted_title) {
+  upgrade();
+  proto::TitleDecision body;
+  body.mutable_group()->set_subject(id_text(chain.made_by(adoption("Junk"))));
+  const ShortId victim = certified(chain, "merchant", asset_body("Ferries"));
+  body.mutable_group()->set_data(asset_state(chain, victim).description().content().digest());
+  EXPECT_EQ(submit(title_spec("exchange", kCertify, 2, body)), if_guarded("E_ROLE"));
 }
 
 }  // namespace

@@ -93,6 +93,64 @@ TEST_P(LicenceBars, a_licence_prevents_or_lifts_a_bar_only_once_it_starts) {
   EXPECT_EQ(submit(purchase(offer)), "E_OK");
 }
 
+TEST_P(LicenceBars, revocation_reaches_an_expired_sublicence) {
+  upgrade();
+  const ShortId parent = chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true}));
+  const ShortId child =
+      chain.made_by(licence("merchant", "broker", parent, {.is_sublicence = true, .days = 1}));
+  const OnSale derived = list("broker", derive("broker", licensed(asset)), all_to(chain.oid("broker")));
+  pass_days(2);
+  chain.must(licence("provider", "buyer", asset, {}));  // rewrites the title's list of licences
+  EXPECT_EQ(submit(purchase(derived)), "E_OK");
+  if (guarded()) {
+    EXPECT_EQ(submit(spec("merchant", kLicence, taken_back_body(parent))), "E_NO_RIGHT");
+  }
+  revoke("provider", parent);
+  EXPECT_EQ(submit(purchase(derived)), if_guarded("E_LICENCE_INACTIVE"));
+  EXPECT_EQ(chain.read<proto::GrantState>(grant_key(child))->ended_at_s(), 0) << "it expired instead";
+}
+
+TEST_P(LicenceBars, revoking_a_renewal_reaches_the_sublicences_of_the_expired_licence) {
+  upgrade();
+  const ShortId first =
+      chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true, .days = 3}));
+  chain.must(licence("merchant", "broker", first, {.is_sublicence = true, .days = 1}));
+  const OnSale derived = list("broker", derive("broker", licensed(asset)), all_to(chain.oid("broker")));
+  const ShortId renewal = chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true}));
+  pass_days(4);
+  EXPECT_EQ(submit(purchase(derived)), "E_OK");
+  revoke("provider", renewal);
+  EXPECT_EQ(submit(purchase(derived)), if_guarded("E_LICENCE_INACTIVE"));
+}
+
+TEST_P(LicenceBars, an_expired_sublicence_is_dropped_with_its_parent) {
+  upgrade();
+  const ShortId parent =
+      chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true, .days = 3}));
+  chain.must(licence("merchant", "broker", parent, {.is_sublicence = true, .days = 1}));
+  const OnSale derived = list("broker", derive("broker", licensed(asset)), all_to(chain.oid("broker")));
+  pass_days(4);
+  chain.must(licence("provider", "buyer", asset, {}));
+  EXPECT_EQ(chain.read<proto::TitleState>(title_key(asset))->lent_size(), 2) << "vendor-b's and buyer's";
+  EXPECT_EQ(submit(purchase(derived)), "E_OK");
+}
+
+TEST_P(LicenceBars, revoking_a_later_sublicence_spares_the_products_of_an_earlier_one) {
+  upgrade();
+  const auto sublicense = [&](const std::string& via) {
+    const ShortId parent = chain.made_by(licence("provider", via, asset, {.sublicensable = true}));
+    return chain.made_by(licence(via, "broker", parent, {.is_sublicence = true, .days = 50}));
+  };
+  const ShortId earlier = sublicense("merchant");
+  const OnSale derived = list("broker", derive("broker", licensed(asset)), all_to(chain.oid("broker")));
+  const ShortId later = sublicense("buyer");
+  chain.must(derivation("broker", licensed(asset)));
+  revoke("buyer", later);
+  EXPECT_EQ(submit(purchase(derived)), "E_OK");
+  revoke("merchant", earlier);
+  EXPECT_EQ(submit(purchase(derived)), "E_LICENCE_INACTIVE");
+}
+
 TEST_P(LicenceBars, sublicences_leave_capacity_for_the_holders) {
   upgrade();
   const ShortId parent = chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true}));

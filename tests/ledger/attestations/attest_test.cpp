@@ -7,6 +7,7 @@
 #include "tests/ledger/chain_terms.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/proposals.h"
+#include "tests/ledger/security_records.h"
 #include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
@@ -266,6 +267,27 @@ TEST_F(Attestations, a_regulators_revocation_lasts_until_it_signs) {
   EXPECT_EQ(attest("broker", quality, {"provider", "regulator.finance"}), "E_POLICY");
   EXPECT_EQ(attest("broker", quality, {"provider", "regulator"}), "E_OK");
   EXPECT_EQ(assess(quality), "E_OK");
+}
+
+TEST_F(Attestations, a_former_holders_regulator_loses_control_of_an_assessment) {
+  make_regulator("auditor", "44");
+  relocate(chain, "provider", "440300");
+  ASSERT_EQ(assess(quality), "E_OK");
+  ASSERT_EQ(revoke("auditor", quality), "E_OK");
+  ASSERT_EQ(attest("broker", quality, {"provider", "auditor"}), "E_OK");
+  give("buyer", 500'000);
+  EXPECT_EQ(revoke("auditor", quality), "E_ROLE");
+}
+
+TEST_F(Attestations, a_former_co_holders_regulator_cannot_revoke_an_assessment) {
+  make_regulator("auditor", "44");
+  relocate(chain, "buyer", "440300");
+  give("buyer", 500'000);
+  ASSERT_EQ(attest("broker", quality, {"provider", "buyer"}), "E_OK");
+  require_ok(chain.submit(with_registrar(
+      chain, chain.by_cdos(kRights, transfer_body(chain, asset, "buyer", {{"provider", 500'000}}, 500'000),
+                           {"buyer", "provider"}))));
+  EXPECT_EQ(revoke("auditor", quality), "E_ROLE");
 }
 
 TEST_F(Attestations, a_refused_revocation_does_not_reveal_a_filing) {

@@ -13,6 +13,7 @@
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/institutions.h"
 #include "tests/ledger/market_draw.h"
+#include "tests/ledger/title_records.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -425,6 +426,16 @@ TEST_F(Clearing, delays_an_exchanges_release_until_it_has_settled) {
   deposit("local", kHome, 1);
 }
 
+TEST_F(Clearing, releases_a_creditor_that_has_replaced_a_defaulted_payment) {
+  must(move(kHome, kHost, 700));
+  const ShortId id = chain_.made_by(cut());
+  move_clock(10 * kDayMs);
+  EXPECT_EQ(submit(chain_.payout_spec("guest", 700)), "E_FUNDS");
+  must(received(id));
+  chain_.pay_out("guest", 700);
+  decided(release(kHost, kHome));
+}
+
 TEST_F(Clearing, releases_an_exchange_that_refuses_to_leave) {
   decided(release(kHost, kHome));
   EXPECT_EQ(submit(move(kHome, kHost, 1)), "E_CROSS_EXCHANGE");
@@ -447,6 +458,9 @@ TEST_F(Clearing, excludes_a_replaced_exchange_even_after_its_reinstatement) {
   const proto::Org newcomer = registration(chain_, "newcomer", test_oid(777));
   EXPECT_EQ(submit(spec(kHost, kOrg, newcomer)), "E_STATE");
   EXPECT_EQ(submit(spec(kHome, kOrg, newcomer)), "E_OK");
+  const auto adoption = adoption_body(chain_, "Ferries", "SJ3512026070001", "provider");
+  EXPECT_EQ(submit(title_spec(kHost, kCertify, 2, adoption, {"provider.cdo"})), "E_STATE");
+  EXPECT_EQ(submit(title_spec(kHome, kCertify, 2, adoption, {"provider.cdo"})), "E_OK");
   EXPECT_EQ(submit(spec(kHome, kListing, delist)), "E_OK");
   must(received(chain_.made_by(cut(kHome))));
   chain_.pay_out("guest", 100);

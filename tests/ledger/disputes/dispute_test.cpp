@@ -53,6 +53,11 @@ class Disputes : public DutyMarket {
   RecordSpec waive(std::int64_t minor, const std::string& by = "buyer") {
     return spec(by, kRecordDispute, dispute_waive_body(chain.oid("provider"), chain.oid("exchange"), minor));
   }
+  RecordSpec drafted(RecordSpec record) {
+    record.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+    chain.advance_ms(1'000);
+    return record;
+  }
   void set_parent(const std::string& child, const std::string& parent) {
     proto::Org body;
     body.mutable_update()->set_oid(chain.oid(child));
@@ -454,6 +459,112 @@ TEST_F(Disputes, an_interested_exchange_needs_a_regulator_or_a_ruling_to_reduce_
   EXPECT_EQ(submit(rule(1)), "E_OK");
 }
 
+TEST_F(Disputes, a_forum_that_shares_in_the_sale_cannot_rule) {
+  const OnSale index = chain.put_on_sale("provider", "index", 600, all_to(chain.oid("arbitrator")));
+  contract = chain.signed_contract(index, "provider", "buyer", {600});
+  accept();
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(rule(600)), "E_RELATED");
+  EXPECT_EQ(submit(rule(0, "regulator")), "E_OK");
+}
+
+TEST_F(Disputes, a_forum_that_acquires_right_o_cannot_rule) {
+  accept();
+  id = chain.made_by(open());
+  chain.must(chain.by_cdos(kRights, transfer_body(chain, sale.product, "provider", {{"arbitrator", 1}}, 1),
+                           {"provider", "arbitrator", "registrar"}));
+  EXPECT_EQ(submit(rule(600)), "E_RELATED");
+}
+
+TEST_F(Disputes, a_local_regulators_ruling_respects_a_national_freeze_of_the_seller) {
+  admit_regional_regulator();
+  proto::Proposal move;
+  move.mutable_standing()->set_oid(chain.oid("exchange"));
+  const auto exchange = *chain.read<proto::OrgState>(org_key(chain.oid("exchange")));
+  *move.mutable_standing()->mutable_before()->mutable_kinds() = exchange.kinds();
+  move.mutable_standing()->mutable_before()->set_registrar_code(exchange.registrar_code());
+  *move.mutable_standing()->mutable_after() = move.standing().before();
+  move.mutable_standing()->mutable_after()->set_region("350200");
+  require_ok(chain.decide(move));
+  accept();
+  id = chain.made_by(open());
+  chain.must(plain_freeze_spec(chain.oid("provider")));
+  suspend("arbitrator");
+  EXPECT_EQ(submit(rule(0, "fujian")), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(rule(0, "fujian"), {"regulator"})), "E_OK");
+}
+
+TEST_F(Disputes, an_offer_lapses_with_a_delivery_or_a_ruling) {
+  hold();
+  const RecordSpec before_delivery = drafted(agree(0));
+  chain.deliver("provider", contract, 1);
+  EXPECT_EQ(submit(before_delivery), "E_CONFLICT");
+  id = chain.made_by(open());
+  const RecordSpec before_ruling = drafted(agree(300));
+  chain.must(rule(600));
+  chain.must(settle(600));
+  EXPECT_EQ(submit(before_ruling), "E_CONFLICT");
+  EXPECT_EQ(submit(agree(300)), "E_OK");
+}
+
+TEST_F(Disputes, a_termination_lapses_when_the_buyer_answers_a_delivery) {
+  for (const bool accepts : {false, true}) {
+    contract = chain.signed_contract(sale, "provider", "buyer", {600, 400});
+    hold();
+    chain.deliver("provider", contract, 1);
+    const auto termination = [&] {
+      return chain.terminate_spec({"buyer", "provider", "exchange"}, contract);
+    };
+    const RecordSpec draft = drafted(termination());
+    chain.must(accepts ? chain.accept_spec("buyer", contract, 1) : chain.reject_spec("buyer", contract, 1));
+    EXPECT_EQ(submit(draft), "E_CONFLICT");
+    EXPECT_EQ(submit(termination()), "E_OK");
+  }
+}
+
+TEST_F(Disputes, a_termination_and_an_offer_lapse_when_delivery_starts) {
+  hold();
+  const RecordSpec termination = drafted(chain.terminate_spec({"buyer", "provider"}, contract));
+  const RecordSpec offer = drafted(agree(0));
+  chain.must(chain.start_spec("provider", contract, 1));
+  EXPECT_EQ(submit(termination), "E_CONFLICT");
+  EXPECT_EQ(submit(offer), "E_CONFLICT");
+}
+
+TEST_F(Disputes, an_instalment_cancelled_by_a_ruling_is_unpaid) {
+  settled();
+  chain.must(chain.hold_spec("buyer", contract, 2, 400));
+  id = chain.made_by(open("buyer", 0, 2));
+  chain.must(rule(0));
+  go_to("2026-08-01");
+  EXPECT_EQ(submit(open("provider", 600)), "E_OK");
+}
+
+TEST_F(Disputes, a_milestone_closed_at_0_does_not_keep_an_unpaid_licence_active) {
+  chain.must(chain.hold_spec("buyer", contract, 2, 400));
+  id = chain.made_by(open("buyer", 0, 2));
+  chain.must(rule(0));
+  hold();
+  chain.deliver("provider", contract, 1);
+  chain.must(chain.reject_spec("buyer", contract, 1));
+  go_to("2026-08-01");
+  chain.must(chain.terminate_spec({"buyer"}, contract));
+  EXPECT_EQ(chain.read<proto::LicenceState>(licence_key(contract))->status(),
+            proto::LICENCE_STATUS_TERMINATED);
+}
+
+TEST_F(Disputes, the_exchange_does_not_terminate_as_the_sellers_agent) {
+  accept();
+  const auto terminate_by = [&](const std::string& agent) {
+    proto::MandateTerms terms = mandate_terms(chain, "provider");
+    terms.set_agent(chain.oid(agent));
+    return submit(as_agent(chain, chain.made_by(mandate_spec(chain, terms)),
+                           chain.terminate_spec({"provider"}, contract), {"buyer", "exchange"}));
+  };
+  EXPECT_EQ(terminate_by("exchange"), "E_DELEGATION");
+  EXPECT_EQ(terminate_by("merchant"), "E_OK");
+}
+
 // The only milestone was delivered and rejected on 1 April.
 class RejectedDelivery : public Disputes {
  protected:
@@ -498,6 +609,17 @@ TEST_F(RejectedDelivery, keeps_its_hold_until_10_days_after_the_sellers_suspensi
   EXPECT_EQ(reclaim(), "E_TOO_SOON");
   go_to("2026-06-12");
   EXPECT_EQ(reclaim(), "E_OK");
+}
+
+TEST_F(RejectedDelivery, reaches_the_regulator_despite_a_withdrawal_and_reopening) {
+  id = chain.made_by(open());
+  const Seconds rule_by_s = state().rule_by_s();
+  chain.set_time_ms(ledger_ms(rule_by_s - 1));
+  chain.must(also_signed_by(withdraw(), {"provider"}));
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(rule(0, "regulator")), "E_TOO_SOON");
+  chain.set_time_ms(ledger_ms(rule_by_s));
+  EXPECT_EQ(submit(rule(0, "regulator")), "E_OK");
 }
 
 TEST_F(RejectedDelivery, ends_at_once_by_consent) {

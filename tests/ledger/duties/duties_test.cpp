@@ -111,6 +111,18 @@ TEST_F(Duties, erasure_after_the_licence_covers_earlier_and_later_recalls) {
             "buyer erase_after_licence 2026-07-30 done; buyer erase_after_recall 2026-06-22 late");
 }
 
+TEST_F(Duties, rejected_erasure_after_the_licence_needs_the_regulator_for_every_cause) {
+  const SubjectKey licence = grant_key(grant(asset, "buyer", 30));
+  go_to("2026-06-01");
+  RecordSpec erasure = erasure_spec("buyer", licence, recall(asset));
+  go_to("2026-07-01");
+  chain.must(erasure_spec("buyer", licence));
+  EXPECT_EQ(revoke_erasure("regulator", licence, {}), "E_OK");
+  EXPECT_EQ(submit(erasure), "E_POLICY");
+  erasure.signers = {"regulator"};
+  EXPECT_EQ(submit(erasure), "E_OK");
+}
+
 TEST_F(Duties, rejected_erasure_reopens_and_needs_the_regulator) {
   const SubjectKey licence = grant_key(grant(asset, "buyer", 30));
   go_to("2026-06-01");

@@ -78,11 +78,23 @@ TEST_F(MoneySafeguards, a_sale_settled_after_the_close_counts_in_the_month_of_it
   wait_until("2026-07-10");
   must(close("2026-06"));
   const ShortId late = chain_.made_by(chain_.exchange_settle_spec("exchange", delayed, 1, 1'000));
-  must(refund(punctual, 500));
+  must(also_signed_by(refund(punctual, 500), {"regulator"}));
   wait_until("2026-08-10");
   must(refund(late, 30));
   must(close("2026-07"));
   EXPECT_EQ(owed("backer"), 30);
+}
+
+TEST_F(MoneySafeguards, a_refund_below_a_closed_guarantee_requires_a_regulator) {
+  list();
+  const ShortId first = chain_.settle_whole("provider", "buyer", contract(), 1, 1'000);
+  const ShortId second = chain_.settle_whole("provider", "buyer", contract(), 1, 1'000);
+  EXPECT_EQ(submit(refund(first, 900)), "E_OK");
+  wait_until("2026-07-10");
+  must(close("2026-06"));
+  EXPECT_EQ(submit(refund(first, 100)), "E_OK") << "the remaining income equals the guarantee";
+  EXPECT_EQ(submit(refund(second, 1)), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(refund(second, 1), {"regulator"})), "E_OK");
 }
 
 TEST_F(MoneySafeguards, a_guarantee_requires_finance_approval_and_obeys_policies) {
@@ -162,6 +174,14 @@ TEST_F(MoneySafeguards, a_frozen_bank_corrects_only_the_deposits_of_others) {
   must(plain_freeze_spec(oid("bank")));
   EXPECT_EQ(submit(reassignment(own)), "E_FROZEN");
   EXPECT_EQ(submit(reassignment(other)), "E_OK");
+}
+
+TEST_F(MoneySafeguards, a_bank_corrects_its_own_deposit_only_if_it_has_the_money) {
+  const ShortId own = deposit("bank");
+  must(chain_.payout_spec("bank", 1));
+  EXPECT_EQ(submit(reassignment(own)), "E_FUNDS");
+  chain_.fund("bank", 1);
+  EXPECT_EQ(submit(reassignment(own)), "E_OK");
 }
 
 }  // namespace

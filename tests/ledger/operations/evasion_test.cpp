@@ -1,6 +1,8 @@
 // Attempts to take public data out of an operation's caps, its reservation or a regulator's `end`.
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/operations/operation_fixture.h"
+#include "tests/ledger/share_records.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -34,6 +36,17 @@ class OperationEvasions : public RegionalOperations {
     proto::TitleUpdate body;
     body.mutable_deregister()->set_subject(id_text(op.asset));
     return spec("department", 7, body);
+  }
+  ShortId second_title(const std::string& data, const std::string& applicant = "department") {
+    const ShortId twin = registered(chain, applicant, public_asset_body(data));
+    chain.must(chain.notice_spec(twin));
+    wait_until(chain.now_s() + 30 * kDay);
+    const NamedShares all{{applicant, 1'000'000}};
+    proto::TitleDecision issue;
+    *issue.mutable_issue()->mutable_issue() = issue_body(chain, twin, all, all, all).issue();
+    issue.mutable_issue()->set_beside_because("another period");
+    chain.must(title_spec("registrar", kCertify, 2, issue));
+    return twin;
   }
   std::string certify_twin(const std::string& applicant, const proto::AssetRegister& body,
                            const std::string& cosigner = "exchange") {
@@ -208,6 +221,97 @@ TEST_F(OperationEvasions, by_a_custodian_of_right_u_make_no_derivative) {
   chain.must(seizure_spec(body));
   chain.must(lifting_spec(freeze));
   EXPECT_EQ(submit(derivation("broker", proto::INPUT_BASIS_RIGHT)), "E_PUBLIC_ASSET");
+}
+
+TEST_F(OperationEvasions, by_a_second_title_need_the_holders_and_lenders_of_the_first) {
+  const ShortId sold = resource("Roads");
+  const ShortId twin = second_title("Roads");
+  chain.must(spec("department.cdo", kRights,
+                  transfer_body(chain, sold, "department", {{"buyer", 1'000'000}}, 1'000'000),
+                  {"buyer.cdo", "registrar"}));
+  const auto add = [&] { return also_signed_by(jointly(operation_add_body(op.id, twin)), {"buyer"}); };
+  EXPECT_EQ(submit(jointly(operation_add_body(op.id, twin))), "E_NO_RIGHT");
+  const ShortId pledged = chain.made_by(pledge(sold, "buyer"));
+  EXPECT_EQ(submit(add()), "E_ENCUMBERED");
+  chain.must(spec("bank", kRecordPledge, pledge_release_body(pledged)));
+  const ShortId freeze = chain.made_by(plain_freeze_spec(id_text(sold)));
+  EXPECT_EQ(submit(add()), "E_FROZEN");
+  chain.must(lifting_spec(freeze));
+  EXPECT_EQ(submit(add()), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_reported_deal_do_not_sell_barred_data) {
+  accredit(chain, "provider");
+  const ShortId other = chain.made_by(authorise("provider"));
+  chain.must(jointly(operation_add_body(other, op.asset), "provider"));
+  chain.must(by("regulator", operation_end_body(other)));
+  const auto body = chain.contract_body("merchant", "buyer", sale.product, sale.agreement, {100});
+  EXPECT_EQ(submit(spec("merchant", kContract, body, {"buyer", "department"})), "E_LICENCE_INACTIVE");
+}
+
+TEST_F(OperationEvasions, by_a_resources_regulator_end_only_that_resource) {
+  for (const char* name : {"tax", "provider"}) accredit(chain, name);
+  const ShortId id =
+      chain.made_by(spec("tax", kRecordOperation,
+                         operation_authorise_body(chain.oid("provider"), at("2025-01-01")), {"provider"}));
+  const ShortId own = certified(chain, "tax", public_asset_body("Invoices"));
+  chain.must(spec("tax", kRecordOperation, operation_add_body(id, own), {"provider"}));
+  chain.must(spec("tax", kRecordOperation, operation_add_body(id, op.asset), {"provider", "department"}));
+  EXPECT_EQ(submit(by("fujian", operation_end_body(id))), "E_OK");
+  EXPECT_EQ(submit(by("fujian", operation_end_body(id))), "E_STATE");
+  EXPECT_NE(submit(operated_product_spec(chain, "provider", op.asset)), "E_OK");
+  EXPECT_EQ(submit(operated_product_spec(chain, "provider", own)), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_change_of_class_need_the_holders_of_right_o) {
+  const ShortId sold = certified(chain, "department", asset_body("Roads"));
+  chain.must(spec("department.cdo", kRights,
+                  transfer_body(chain, sold, "department", {{"buyer", 1'000'000}}, 1'000'000),
+                  {"buyer.cdo", "registrar"}));
+  chain.must(jointly(operation_add_body(op.id, second_title("Roads"))));
+  proto::TitleUpdate change;
+  change.mutable_change()->set_subject(id_text(sold));
+  *change.mutable_change()->mutable_description() = asset_state(chain, sold).description();
+  change.mutable_change()->mutable_description()->set_asset_class(proto::ASSET_CLASS_PUBLIC);
+  const RecordSpec answer = approval(chain.made_by(spec("department", 7, change)));
+  EXPECT_EQ(submit(answer), "E_NO_RIGHT");
+  EXPECT_EQ(submit(also_signed_by(answer, {"buyer"})), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_copy_end_when_it_is_grouped_with_the_resource) {
+  const ShortId copy = resource("Company register, salted");
+  const auto group = [&](const ShortId& title, const ShortId& with) {
+    proto::TitleDecision body;
+    body.mutable_group()->set_subject(id_text(title));
+    body.mutable_group()->set_data(asset_state(chain, with).description().content().digest());
+    return submit(title_spec("registrar", kCertify, 2, body));
+  };
+  EXPECT_EQ(group(op.asset, copy), "E_PUBLIC_ASSET");
+  EXPECT_EQ(group(copy, op.asset), "E_OK");
+  EXPECT_EQ(submit(transfer(copy)), "E_PUBLIC_ASSET");
+}
+
+TEST_F(OperationEvasions, by_a_reported_deal_cannot_saturate_the_years_income) {
+  (void)op.sell(chain, kAmountMax / 2);
+  EXPECT_THAT([&] { (void)op.sell(chain, 1); },
+              ::testing::ThrowsMessage<std::exception>(::testing::HasSubstr("E_AMOUNT")));
+}
+
+TEST_F(OperationEvasions, by_a_reported_deal_need_the_departments_credential) {
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
+                                     credential_scope(chain.oid("department"), proto::ACTIVITY_DEPARTMENT))));
+  const auto body = chain.contract_body("merchant", "buyer", sale.product, sale.agreement, {100});
+  EXPECT_EQ(submit(spec("merchant", kContract, body, {"buyer", "department"})), "E_CRED");
+}
+
+TEST_F(OperationEvasions, by_losing_the_credential_leave_a_companys_second_title_reserved) {
+  chain.must(department_credential_spec(chain.oid("provider")));
+  const ShortId twin = second_title("Company register", "provider");
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
+                                     credential_scope(chain.oid("provider"), proto::ACTIVITY_DEPARTMENT))));
+  EXPECT_EQ(submit(transfer(twin, "provider")), "E_PUBLIC_ASSET");
 }
 
 }  // namespace

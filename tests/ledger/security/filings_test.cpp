@@ -63,6 +63,17 @@ TEST_F(Filings, only_the_holders_of_a_personal_asset_file_its_basis) {
   EXPECT_EQ(submit(filing(lawful_basis_body(personal_offer().product))), "E_REF");
 }
 
+TEST_F(Filings, a_holder_of_only_right_u_neither_files_nor_revokes_the_basis) {
+  chain.must(risk(asset, "merchant"));
+  proto::Rights sale = transfer_body(chain, asset, "provider", {{"merchant", 510'000}}, 510'000);
+  sale.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  chain.must(with_registrar(chain, chain.by_cdos(kRights, sale, {"provider", "merchant"})));
+  EXPECT_EQ(submit(filing(lawful_basis_body(asset), "merchant")), "E_ROLE");
+  const proto::Attest revocation = attest_revoke_body(proto::ATTESTATION_KIND_BASIS, title_scope(asset));
+  EXPECT_EQ(submit(filing(revocation, "merchant")), "E_ROLE");
+  EXPECT_EQ(submit(filing(revocation)), "E_OK");
+}
+
 TEST_F(Filings, withdrawals_and_revocations_start_an_erasure_period) {
   proto::Attest first = lawful_basis_body(registered(chain, "provider", personal_asset_body("Cards")));
   first.mutable_basis()->set_withdrawn(1);

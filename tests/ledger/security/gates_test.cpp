@@ -4,6 +4,7 @@
 #include "ledger/assets/protection.pb.h"
 #include "ledger/security/security.h"
 #include "ledger/tasks.h"
+#include "tests/ledger/identity_records.h"
 #include "tests/ledger/lending_records.h"
 #include "tests/ledger/security/personal_market.h"
 #include "tests/ledger/title_records.h"
@@ -125,9 +126,9 @@ TEST_F(Gates, certification_requires_a_basis_at_every_level_and_in_both_record_v
 
 TEST_F(Gates, a_first_holder_that_did_not_apply_is_a_recipient) {
   const ShortId id = published(product(classified({of_asset(asset)}, kPersonal)));
-  EXPECT_EQ(gated(chain.issue_spec(id, "buyer")), "E_ASSESS_MISSING");
+  EXPECT_EQ(gated(with(chain.issue_spec(id, "buyer"), {"provider"})), "E_ASSESS_MISSING");
   chain.must(risk(id));
-  EXPECT_EQ(submit(chain.issue_spec(id, "buyer")), "E_OK");
+  EXPECT_EQ(submit(with(chain.issue_spec(id, "buyer"), {"provider"})), "E_OK");
 }
 
 TEST_F(Gates, personal_data_is_sold_abroad_after_a_risk_assessment_and_an_export_filing) {
@@ -287,6 +288,25 @@ TEST_F(Gates, a_lowered_version_needs_an_assessor_before_any_use) {
     chain.must(deidentification(id));
     EXPECT_EQ(submit(chain.issue_spec(id, "provider")), "E_OK");
   }
+}
+
+TEST_F(Gates, a_regulator_signs_the_deidentification_of_an_ended_title) {
+  const ShortId id = chain.made_by(product(classified({of_asset(asset)}, kAnonymised)));
+  chain.must(deidentification(id));
+  chain.certify(id, "provider");
+  for (const ShortId& title : {id, asset}) {
+    proto::TitleUpdate request;
+    request.mutable_deregister()->set_subject(id_text(title));
+    proto::TitleDecision approval;
+    approval.mutable_answer()->set_title_request(id_text(chain.made_by(spec("provider", 7, request))));
+    chain.must(title_spec("registrar", kCertify, 2, approval));
+  }
+  RecordSpec renewal = deidentification(id);
+  EXPECT_EQ(submit(renewal), "E_POLICY");
+  renewal.signers = {"regulator"};
+  EXPECT_EQ(submit(renewal), "E_OK");
+  chain.must(spec("provider", kOrg, exit_of(chain.oid("provider")), {"exchange"}));
+  EXPECT_EQ(submit(renewal), "E_OK");
 }
 
 TEST_F(Gates, anonymised_products_depend_on_their_assessment_instead_of_the_basis) {

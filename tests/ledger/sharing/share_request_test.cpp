@@ -3,6 +3,7 @@
 #include "tests/ledger/audit/planted_chain.h"
 #include "tests/ledger/control_records.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/security_records.h"
 #include "tests/ledger/sharing/sharing_fixture.h"
 #include "tests/ledger/title_records.h"
 
@@ -175,6 +176,30 @@ TEST_F(SharingRequests, are_decided_by_a_regulator_of_both_departments) {
   request(conditional);
   EXPECT_EQ(act("regulator", "refuse", id), "E_OK");
   EXPECT_EQ(act("department", "grant", id), "E_SCOPE");
+}
+
+TEST_F(SharingRequests, pass_to_a_national_regulator_when_the_provider_leaves_its_issuers_region) {
+  admit_local_regulators();
+  wait_until("2031-03-03");  // the national credentials have expired
+  chain.must(department_credential_spec(chain.oid("department"), "fujian"));
+  chain.must(department_credential_spec(chain.oid("tax")));
+  const auto ask = [&] {
+    id = chain.made_by(share_spec("tax", share_request_body(conditional, start_of("2032-01-01"))));
+    key = share_key(id);
+  };
+  ask();
+  EXPECT_EQ(state().regulator(), chain.oid("fujian"));
+  relocate(chain, "department", "440300");
+  ask();
+  EXPECT_EQ(state().regulator(), chain.oid("regulator"));
+  EXPECT_EQ(act("fujian", "end", id), "E_ROLE");
+}
+
+TEST_F(SharingRequests, suspended_by_the_receivers_regulator_can_be_ended_by_the_providers) {
+  admit_local_regulators();
+  provide();
+  EXPECT_EQ(act("guangdong", "suspend", id), "E_OK");
+  EXPECT_EQ(act("fujian", "end", id), "E_OK");
 }
 
 TEST_F(SharingRequests, with_a_token_grant_can_be_granted_again_by_a_regulator) {

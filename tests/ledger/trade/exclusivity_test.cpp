@@ -62,6 +62,13 @@ TEST_P(ExclusiveUse, a_sole_licence_spares_the_holders_but_admits_no_new_one) {
   EXPECT_EQ(submit(with_registrar(chain, transfer(asset, 1))), "E_OK") << "right O";
 }
 
+TEST_P(ExclusiveUse, a_sole_sublicence_does_not_restrict_the_holders) {
+  const ShortId parent = reserve(asset, {.exclusivity = kExclusive, .sublicensable = true});
+  chain.must(licence("merchant", "broker", parent, {.exclusivity = kSole, .is_sublicence = true}));
+  upgrade();
+  EXPECT_EQ(submit(share_of_use()), "E_OK");
+}
+
 TEST_P(ExclusiveUse, needs_the_consent_of_every_holder_of_right_U) {
   chain.must(share_of_use());
   upgrade();

@@ -44,7 +44,7 @@ TEST_P(PurchasedLicences, from_rules_2_must_be_claimed) {
   EXPECT_EQ(use(), "E_OK");
 }
 
-TEST_P(PurchasedLicences, are_a_basis_only_while_paid_for) {
+TEST_P(PurchasedLicences, are_a_basis_only_once_paid_for) {
   upgrade();
   const ShortId contract = buy("provider", sale);
   chain.fund("buyer", 1'000);
@@ -53,10 +53,9 @@ TEST_P(PurchasedLicences, are_a_basis_only_while_paid_for) {
   chain.must(chain.accept_spec("buyer", contract, 1));
   EXPECT_EQ(use(), "E_INPUT_BASIS");
   const ShortId event = chain.made_by(chain.exchange_settle_spec("exchange", contract, 1, 1'000));
-  chain.must(chain.exchange_refund_spec("provider", event, 999));
   EXPECT_EQ(use(), "E_OK");
-  chain.must(chain.exchange_refund_spec("provider", event, 1));
-  EXPECT_EQ(use(), "E_INPUT_BASIS");
+  chain.must(chain.exchange_refund_spec("provider", event, 1'000));
+  EXPECT_EQ(use(), "E_OK") << "the buyer did not sign the refund";
 }
 
 TEST_P(PurchasedLicences, are_not_paid_for_by_a_price_of_0) {
@@ -189,6 +188,20 @@ TEST_P(PurchasedLicences, can_be_claimed_after_eviction_from_the_index) {
   EXPECT_EQ(use(), "E_INPUT_BASIS");
   EXPECT_EQ(claim(oldest), "E_OK");
   EXPECT_EQ(use(), "E_OK");
+}
+
+TEST_P(PurchasedLicences, are_not_rescinded_with_an_unstarted_milestone) {
+  upgrade();
+  bought();
+  derive("buyer", licensed(sale.product, 1));
+  const ShortId contract = buy("provider", sale);
+  chain.fund("buyer", 1'000);
+  chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
+  proto::Dispute body = dispute_rule_body(
+      chain.made_by(spec("provider", kRecordDispute, dispute_open_body(contract, 1, 0))), 0);
+  body.mutable_rule()->set_end_licence(true);
+  chain.must(spec("arbitrator", kRecordDispute, body));
+  EXPECT_EQ(chain.read<proto::TitleState>(title_key(sale.product))->barred_size(), 0);
 }
 
 }  // namespace
