@@ -170,8 +170,12 @@ proto::Certify issue_body(GeneratorYearPlan& year, const GeneratedAsset& asset, 
 
 void certify(GeneratorYearPlan& year, const GeneratedAsset& asset) {
   const GeneratedOrganisation& registrar = registrar_of(year.world);
-  const proto::Certify body = issue_body(year, asset, year.draw.one_in(6));
-  year.diary.write(8, body, {&registrar.cdo()});
+  const bool shared = year.draw.one_in(6);
+  const proto::Certify body = issue_body(year, asset, shared);
+  Signers signers{&registrar.cdo()};
+  if (shared && has_feature(year.rules, ledger::Feature::kApplicantConsent))
+    signers.push_back(&asset.applicant->cdo());
+  year.diary.write(8, body, signers);
   open_tables(year, asset, body.issue());
   ++year.truth.counts["certificates"];
   year.certified_provinces.insert(asset.province);

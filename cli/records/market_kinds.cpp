@@ -35,7 +35,11 @@ std::string basis_of(Names& names, const std::string& own, const std::string& id
     });
   };
   const auto table = names.fields("right/" + id + "/U");
-  if (!table || is_own(*table, "holders", "oid")) return "right";
+  if (!table) return "right";
+  if (is_own(*table, "holders", "oid")) {
+    const auto operated = names.fields("operated/" + id);
+    return operated && is_own(*operated, "operators", "operator") ? "licence" : "right";
+  }
   const auto title = names.fields("title/" + id);
   // Purchases are private, so the ledger decides whether a product's licence was bought.
   return id.starts_with("pd-") || (title && is_own(*title, "lent", "licensee")) ? "licence" : "right";

@@ -18,6 +18,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/members/successors.h"
 #include "ledger/money/account.h"
 #include "ledger/values/calendar.h"
@@ -159,7 +160,11 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   candidate.signers = parties_of(next);
   if (previous == nullptr) return candidate;
   add_creditors(execution, *previous, candidate);
-  if (is_imposed) candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
+  if (!is_imposed) return candidate;
+  candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
+  for (const std::string& creditor : candidate.creditors) {
+    if (!is_signed_by_regulator_of(execution, creditor)) candidate.signers.insert(creditor);
+  }
   return candidate;
 }
 

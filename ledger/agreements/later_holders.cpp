@@ -71,7 +71,10 @@ std::optional<Veto> outdated_draft_guard(Execution& execution, const Target& tar
   const auto product = execution.read<proto::ProductState>(product_key(target.id));
   // The other holders could add versions without a smaller holder, and thus lock its shares. They can retire only once.
   const proto::RightState table = right_table(execution, target.id, proto::RIGHT_KIND_OPERATION);
-  const bool signs_versions = held_ppm(table, target.oid) >= kHolderQuorumPpm - 1;
+  // The recipients' shares count, or the seller could complete the sale of a majority after giving away its other shares.
+  std::uint32_t ppm = held_ppm(table, target.oid);
+  for (const std::string& recipient : target.recipients) ppm += held_ppm(table, recipient);
+  const bool signs_versions = ppm >= kHolderQuorumPpm - 1;
   if (product && (signs_versions || product->retired())) {
     if (auto veto = newer_product_veto(execution, target.id)) return veto;
   }

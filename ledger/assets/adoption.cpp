@@ -8,6 +8,7 @@
 #include "ledger/assets/asset.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/members/chain_family.h"
 #include "ledger/members/replaced_exchange.h"
 
 namespace circula::ledger {
@@ -32,7 +33,24 @@ bool was_held_by_others(Execution& execution, const ShortId& title, const std::s
   });
 }
 
+SubjectKey objected_key(const std::string& digest) {
+  return unique_key("objected", Digest::from(crypto::as_bytes(digest)));
+}
+
+Error requires_registrar(const SubjectKey& other) {
+  return error(Code::E_DUP_CONTENT,
+               fmt::format("{} covers the same data; apply to a registrar with `circula submit title apply`",
+                           shown_key(other)),
+               "adopt.description.content");
+}
+
 }  // namespace
+
+void prevent_adoption(Execution& execution, const Registered& refused) {
+  if (!execution.rules().has(Feature::kStrictAdoption) || refused.asset() == nullptr) return;
+  const SubjectKey key = objected_key(refused.asset()->description().content().digest());
+  if (!execution.exists(key)) take_unique(execution, key, refused.key());
+}
 
 Result<void> check_adoption(Execution& execution, const proto::TitleAdoption& body) {
   if (!execution.rules().has(Feature::kStrictAdoption)) return {};
@@ -45,12 +63,11 @@ Result<void> check_adoption(Execution& execution, const proto::TitleAdoption& bo
     const auto other = read_registered(execution, id);
     if (!other || (!competes_with_adoption(execution, *other) && !was_held_by_others(execution, id, parties)))
       continue;
-    return error(
-        Code::E_DUP_CONTENT,
-        fmt::format("{} covers the same data; apply to a registrar with `circula submit title apply`",
-                    shown_key(other->key())),
-        "adopt.description.content");
+    return requires_registrar(other->key());
   }
+  if (const auto mark =
+          execution.read<proto::UniqueState>(objected_key(body.description().content().digest())))
+    return requires_registrar(mark->subject());
   for (const std::string& party : parties) {
     CIRCULA_TRY(require_for_grade(execution, party, body.description().grade(), "signers"));
   }

@@ -403,7 +403,8 @@ Result<void> adopt_certificate(Execution& execution, const proto::TitleAdoption&
   write_title(execution, id, kEffectTitleIssued, title);
   name_voucher(execution, body.national_no(), id);
   open_tables(execution, id, *number, tables);
-  return {};
+  if (!execution.rules().has(Feature::kStrictAdoption)) return {};
+  return permit_first_holders(execution, *read_registered(execution, id), tables);
 }
 
 void end_application(Execution& execution, Registered subject, const proto::AssetRefused& why,

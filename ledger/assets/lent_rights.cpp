@@ -77,22 +77,24 @@ std::string renewal_or_parent(const Execution& execution, const proto::TitleStat
 }
 
 // Keeps an expired sublicence on which products depend, below its nearest current ancestor, so that revoking the
-// ancestor still bars them.
-void retain_sublicence(const Execution& execution, proto::TitleState& title, proto::LentRight lent,
+// ancestor still bars them. It keeps its place, before the `later` newest licences.
+void retain_sublicence(const Execution& execution, proto::TitleState& title, proto::LentRight lent, int later,
                        const std::map<std::string, std::string>& parents_of_expired) {
   while (parents_of_expired.contains(lent.below())) lent.set_below(parents_of_expired.at(lent.below()));
   const auto is_duplicate = [&](const proto::LentRight& other) {
     return has_run_out(execution, other) && other.licensee() == lent.licensee() &&
            other.below() == lent.below();
   };
-  if (!lent.below().empty() && std::ranges::none_of(title.lent(), is_duplicate))
-    *title.add_lent() = std::move(lent);
+  if (lent.below().empty() || std::ranges::any_of(title.lent(), is_duplicate)) return;
+  *title.add_lent() = std::move(lent);
+  const auto end = title.mutable_lent()->end();
+  std::rotate(end - 1 - later, end - 1, end);
 }
 
 // Licences start and expire without an effect, so each reader of `used` and `barred` first applies the elapsed time.
 void advance_licences(const Execution& execution, proto::TitleState& title) {
   const bool lasting = execution.rules().has(Feature::kLastingBars);
-  std::vector<proto::LentRight> expired;
+  std::vector<std::pair<proto::LentRight, int>> expired;  // each with the number of later current licences
   std::map<std::string, std::string> parents_of_expired;
   auto& all = *title.mutable_lent();
   for (int at = all.size() - 1; at >= 0; --at) {
@@ -103,12 +105,12 @@ void advance_licences(const Execution& execution, proto::TitleState& title) {
     }
     if (!has_run_out(execution, lent)) continue;
     parents_of_expired[lent.grant()] = renewal_or_parent(execution, title, lent);
-    if (lasting && lent.used()) expired.insert(expired.begin(), lent);
+    if (lasting && lent.used()) expired.emplace(expired.begin(), lent, all.size() - 1 - at);
     all.DeleteSubrange(at, 1);
   }
-  for (const proto::LentRight& lent : expired) {
+  for (const auto& [lent, later] : expired) {
     if (!pass_on_use(execution, title, lent.licensee(), lent.below(), /*can_start_later=*/true))
-      retain_sublicence(execution, title, lent, parents_of_expired);
+      retain_sublicence(execution, title, lent, later, parents_of_expired);
   }
 }
 
@@ -200,8 +202,11 @@ bool is_licence_used(Execution& execution, const Registered& subject, const std:
 std::vector<std::string> take_back(const Execution& execution, proto::TitleState& title,
                                    const std::string& grant) {
   advance_licences(execution, title);
-  // What is passed on stands behind the licence that it comes from.
+  // A current sublicence follows its parent in the list. An expired one can precede a renewal that replaced its parent.
   std::set<std::string> ended{grant};
+  for (const proto::LentRight& lent : title.lent()) {
+    if (ended.contains(lent.below()) && !has_run_out(execution, lent)) ended.insert(lent.grant());
+  }
   std::set<std::pair<std::string, std::string>> used;  // licensee and parent
   google::protobuf::RepeatedPtrField<proto::LentRight> kept;
   for (const proto::LentRight& lent : title.lent()) {
@@ -209,7 +214,6 @@ std::vector<std::string> take_back(const Execution& execution, proto::TitleState
       *kept.Add() = lent;
       continue;
     }
-    if (!has_run_out(execution, lent)) ended.insert(lent.grant());
     if (lent.used() && !has_earlier_basis(execution, kept, lent)) used.emplace(lent.licensee(), lent.below());
   }
   title.mutable_lent()->Swap(&kept);

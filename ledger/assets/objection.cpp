@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/adoption.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
@@ -213,6 +214,7 @@ void uphold(Execution& execution, const Open& open, const proto::ObjectionResolv
     why.set_registrar(open.subject.registrar());
     why.set_reason(proto::REFUSAL_REASON_OBJECTION);
     end_application(execution, open.subject, why, open.id.text());
+    prevent_adoption(execution, open.subject);
     return;
   }
   proto::CertificateRevoked why;

@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/lent_rights.h"
+#include "ledger/assets/operated.h"
 #include "ledger/assets/product.h"
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
@@ -72,6 +73,18 @@ Result<void> check_licence(Execution& execution, const Registered& input, std::u
   return {};
 }
 
+// The current licence under which the maker operates a public resource.
+std::optional<proto::LentRight> operator_licence(Execution& execution, const Registered& input,
+                                                 const std::string& maker) {
+  const auto operated = operated_title(execution, input.id()).value_or(proto::OperatedState());
+  const auto row = std::ranges::find(operated.operators(), maker, &proto::ResourceOperator::operator_);
+  if (row == operated.operators().end()) return std::nullopt;
+  const proto::TitleState title = title_of(execution, input);
+  const auto lent = std::ranges::find(title.lent(), row->grant(), &proto::LentRight::grant);
+  if (lent == title.lent().end() || lent->to_s() <= execution.time_s()) return std::nullopt;
+  return *lent;
+}
+
 Result<void> check_basis(Execution& execution, const Registered& input, const proto::ProductInput& named,
                          const std::string& maker, const std::string& field, Lineage& lineage) {
   const bool survives_retirement =
@@ -79,6 +92,16 @@ Result<void> check_basis(Execution& execution, const Registered& input, const pr
   if (input.product() != nullptr && input.product()->retired() && !survives_retirement)
     return error(Code::E_INPUT_BASIS, fmt::format("{} is retired", title_in_error(execution, input)),
                  field + ".subject");
+  // Otherwise an earlier licence or share would cancel the operation's royalty.
+  if (const auto licence = operator_licence(execution, input, maker)) {
+    if (named.basis() != proto::INPUT_BASIS_LICENCE)
+      return error(Code::E_INPUT_BASIS, "an operator must use its resource with the basis licence",
+                   field + ".basis");
+    CIRCULA_TRY(auto licensed, licensed_input(execution, input, maker, field));
+    licensed.set_royalty_ppm(licence->royalty_ppm());
+    lineage.licensed.push_back(std::move(licensed));
+    return {};
+  }
   switch (named.basis()) {
     case proto::INPUT_BASIS_OWN:
       // What it owes for its data it owes for what it makes of them next.

@@ -98,7 +98,7 @@ bool requests_renewal(const proto::TitleUpdate& body) { return body.has_renew();
 
 constexpr RecordType kTitleRecords[] = {
     record_type<proto::TitleApplication, apply_for_title>(6, 2, "ASSET_REGISTER"),
-    record_type<proto::TitleUpdate, update_title, requests_renewal>(7, 1, "ASSET_UPDATE",
+    record_type<proto::TitleUpdate, update_title, requests_renewal>(kRecordAssetUpdate, 1, "ASSET_UPDATE",
                                                                     Feature::kSuspensionRemedies),
     record_type<proto::TitleDecision, decide_title>(8, 2, "CERTIFY"),
 };

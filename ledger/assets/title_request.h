@@ -11,6 +11,8 @@
 
 namespace circula::ledger {
 
+inline constexpr std::uint16_t kRecordAssetUpdate = 7;
+
 // Whether the registrar in charge has signed with the parties, so that a transfer counts at once.
 [[nodiscard]] bool registrar_has_signed(Execution& execution, const Registered& subject);
 

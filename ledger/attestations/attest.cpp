@@ -65,12 +65,13 @@ Result<void> check_issuer_role(Execution& execution, const AttestationRule& rule
 }
 
 // Sales depend on a title's assessments. A quality report excludes other assessors, and a replacement can be revoked,
-// so a holder of only H or U could use either against the holders of O. The same applies to a lawful basis.
+// so a holder of only H or U could use either against the holders of O. The same applies to a lawful basis,
+// and to a de-identification, which removes the need for one.
 Result<std::set<std::string>> current_clients(Execution& execution, const AttestationRule& rule,
                                               const proto::AttestationScope& scope) {
   const bool assesses_title =
       rule.issuer == Issuer::kAssessor && !scope.subject().empty() && scope.client().empty();
-  if (rule.kind == proto::ATTESTATION_KIND_BASIS ||
+  if (rule.kind == proto::ATTESTATION_KIND_BASIS || rule.kind == proto::ATTESTATION_KIND_DEIDENTIFICATION ||
       (assesses_title &&
        (rule.kind == proto::ATTESTATION_KIND_QUALITY || attestation_in_force(execution, rule.kind, scope)))) {
     if (auto holders = operating_majority(execution, short_id(scope.subject())); !holders.empty())
@@ -140,6 +141,14 @@ Error issued_by_another_regulator(const proto::AttestationState& credential) {
 
 Result<void> check_replaceable(Execution& execution, const AttestationRule& rule,
                                const proto::AttestationState& previous) {
+  // Otherwise an assessor could keep a signed draft, and displace its successor's report or a regulator's revocation.
+  const Seconds changed_s = previous.revoked_by_regulator()               ? previous.revoked_at_s()
+                            : previous.issuer() != execution.author_oid() ? previous.issued_at_s()
+                                                                          : 0;
+  if (rule.issuer == Issuer::kAssessor && execution.created_at_ms() != 0 &&
+      execution.created_at_ms() < ledger_ms(changed_s))
+    return error(Code::E_CONFLICT,
+                 "a report was filed or revoked after this draft was created; create a new draft");
   if (previous.revoked_by_regulator()) return require_reinstatement(execution, previous);
   if (rule.issuer == Issuer::kRegulator && is_in_force(previous, execution.time_s()) &&
       !can_overrule(execution, execution.author_oid(), previous.issuer(), previous))

@@ -5,6 +5,7 @@
 
 #include "crypto/try.h"
 #include "ledger/assets/joint_signatures.h"
+#include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/identity.h"
@@ -131,6 +132,12 @@ Result<void> check_issuer_independent(Execution& execution, const proto::Attesta
     const proto::TitleState state = title_of(execution, title);
     interested.insert(state.applicants().begin(), state.applicants().end());
     interested.merge(title_owners(execution, title.id()));
+    if (attestation.kind() == proto::ATTESTATION_KIND_DEIDENTIFICATION && title.product() != nullptr) {
+      const auto version =
+          execution.read<proto::ProductVersionState>(product_key(title.id(), scope.version()));
+      for (const proto::ProductInput& input : version->description().inputs())
+        interested.merge(title_owners(execution, short_id(input.subject())));
+    }
   }
   for (const std::string& oid : interested) {
     if (are_affiliated(execution, attestation.issuer(), oid))

@@ -7,6 +7,7 @@
 
 #include "ledger/assets/asset.h"
 #include "ledger/assets/product.pb.h"
+#include "ledger/assets/title_request.h"
 #include "ledger/audit/audit_effects.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/controls/mandate.h"
@@ -111,7 +112,7 @@ class ControlsAudit final : public AuditRule {
     return deal;
   }
 
-  // A revoked mandate, a rejected or cancelled order, or a rejected delivery.
+  // A revoked mandate, a rejected or cancelled order, a rejected delivery, a pleading or a request for renewal.
   static bool averts_commitment(const AuditedEntry& entry) {
     constexpr std::uint16_t kEffects[] = {kEffectMandateRevoked, 1603, 1604, 2202};
     bool found = false;
@@ -121,7 +122,10 @@ class ControlsAudit final : public AuditRule {
     each_effect(entry, {"dispute/"}, [&](const SubjectKey&, const Effect& effect) {  // opened, or replied in
       found = found || read_effect<proto::DisputeState>(effect).status() == proto::DISPUTE_STATUS_OPEN;
     });
-    return found;
+    const proto::Record& record = entry.record->fields;
+    proto::TitleUpdate update;
+    return found || (record.type() == kRecordAssetUpdate && update.ParseFromString(record.body()) &&
+                     update.has_renew());
   }
 
   // The contract of a usage count; empty for other records.

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "ledger/assets/title_request.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/disputes/dispute.h"
@@ -25,7 +26,7 @@ constexpr PolicyUsage kPolicyUsages[] = {{kOfficer, "officer", &proto::PolicyRul
                                          {kCdo, "cdo", &proto::PolicyRule::cdo_keys},
                                          {kFinance, "finance", &proto::PolicyRule::finance_keys}};
 
-// These operations avert a commitment, and may not be able to wait for further signatures.
+// These operations avert a commitment or a loss, and may not be able to wait for further signatures.
 bool is_exempt_from_policies(Execution& execution, const proto::Record& record) {
   if (proto::Usage body; record.type() == kRecordUsage && body.ParseFromString(record.body())) {
     const auto contract = execution.find_object<proto::ContractState>(body.count().contract(), {});
@@ -35,6 +36,8 @@ bool is_exempt_from_policies(Execution& execution, const proto::Record& record) 
     return body.ParseFromString(record.body()) && body.has_revoke();
   if (proto::Dispute body; record.type() == kRecordDispute)
     return body.ParseFromString(record.body()) && is_pleading(body);
+  if (proto::TitleUpdate body; record.type() == kRecordAssetUpdate)
+    return body.ParseFromString(record.body()) && body.has_renew();
   if (proto::Order body; record.type() == mandated_record(proto::MANDATE_TYPE_ORDER))
     return body.ParseFromString(record.body()) && (body.has_reject() || body.has_cancel());
   if (proto::Acceptance body; record.type() == mandated_record(proto::MANDATE_TYPE_ACCEPTANCE))

@@ -168,8 +168,13 @@ Result<void> open_dispute(Execution& execution, const proto::DisputeOpen& body) 
   CIRCULA_TRY(check_data_digest(body.evidence(), "open.evidence"));
   CIRCULA_TRY(auto contract, live_contract(execution, body.contract(), "open.contract"));
   CIRCULA_TRY(require_disputing_side(execution, contract.state));
-  CIRCULA_TRY(const auto most_minor,
-              require_disputable(execution, contract, body.milestone(), "open.milestone"));
+  CIRCULA_TRY(find_milestone(contract, body.milestone(), "open.milestone"));
+  // The licence is still at stake after a full refund.
+  if (execution.author_oid() == contract.state.buyer() ||
+      !can_contest_unpaid_licence(execution, contract, body.milestone())) {
+    CIRCULA_TRY(require_disputable(execution, contract, body.milestone(), "open.milestone"));
+  }
+  const std::int64_t most_minor = disputable_minor(execution, contract, body.milestone());
   CIRCULA_TRY(const auto window, dispute_window(execution, contract, body));
   CIRCULA_TRY(check_admissible(execution, contract, body.milestone(), window));
   CIRCULA_TRY(
@@ -209,6 +214,22 @@ bool protects_respondent(Execution& execution, const proto::DisputeState& disput
          (dispute.claimant() == dispute.seller() && (*milestone)->accepted_at_s() != 0);
 }
 
+// Otherwise the claimant could keep a signed withdrawal until the respondent depends on the dispute.
+Result<void> check_withdrawal_current(Execution& execution, const DisputeCase& dispute,
+                                      const std::string& field) {
+  LiveContract contract = live_contract(execution, dispute.state.contract(), {}).value();
+  const auto milestone = find_milestone(contract, dispute.state.milestone(), {});
+  std::int64_t changed_s = milestone ? last_delivery_step(**milestone) : 0;
+  for (const proto::DisputeSubmission& one : dispute.state.submissions()) {
+    if (one.by() == dispute.respondent()) changed_s = std::max(changed_s, one.submitted_at_s());
+  }
+  if (execution.created_at_ms() == 0 || ledger_ms(changed_s) <= execution.created_at_ms()) return {};
+  return error(Code::E_CONFLICT,
+               fmt::format("the dispute or its delivery changed at {}; review it, and create a new draft",
+                           format_time(changed_s)),
+               field);
+}
+
 Result<void> withdraw_dispute(Execution& execution, const proto::DisputeWithdraw& body) {
   const std::string field = "withdraw.dispute";
   CIRCULA_TRY(auto dispute, find_dispute(execution, body.dispute(), field));
@@ -218,6 +239,7 @@ Result<void> withdraw_dispute(Execution& execution, const proto::DisputeWithdraw
   CIRCULA_TRY(check_dispute_open(dispute.state, field));
   if (dispute.replied_at_s() != 0 || protects_respondent(execution, dispute.state)) {
     CIRCULA_TRY(execution.require(dispute.respondent(), kExecutive, field));
+    CIRCULA_TRY(check_withdrawal_current(execution, dispute, field));
   }
   end_dispute(execution, dispute, proto::DISPUTE_STATUS_WITHDRAWN);
   return {};
@@ -276,7 +298,7 @@ void add_regulator_ruling(Execution& execution, const proto::DisputeState& state
   if (!has_forum_failed(execution, state)) return;
   Task task{
       .action = "rule_instead", .role = "regulator", .optional = execution.time_s() < state.stay_until_s()};
-  if (!list.candidate.empty() && is_dispute_regulator(execution, list.candidate, state))
+  if (!list.candidate.empty() && can_rule_instead(execution, list.candidate, state))
     task.actors = {list.candidate};
   list.add(std::move(task));
 }

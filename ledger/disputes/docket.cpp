@@ -6,6 +6,7 @@
 #include "crypto/try.h"
 #include "ledger/assets/title.h"
 #include "ledger/members/terms.h"
+#include "ledger/trade/licence.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -23,6 +24,28 @@ proto::DisputedMilestone& docket_row(proto::DisputedState& docket, std::uint32_t
   proto::DisputedMilestone& row = *docket.add_milestones();
   row.set_milestone(n);
   return row;
+}
+
+// Such a dispute affects no later one, because its claimant can withdraw it alone.
+bool is_withdrawn_outside_delivery(Execution& execution, const proto::DisputeState& dispute) {
+  if (dispute.status() != proto::DISPUTE_STATUS_WITHDRAWN) return false;
+  const auto contract = execution.read<proto::ContractState>(contract_key(short_id(dispute.contract())));
+  const int at = static_cast<int>(dispute.milestone()) - 1;
+  return at >= contract->milestones_size() ||
+         contract->milestones(at).status() != proto::CONTRACT_STATUS_DELIVERING;
+}
+
+// The buyer's accomplice may have caused the block, for example by revoking an attestation on the due date.
+std::optional<Veto> blocked_delivery_veto(Execution& execution, const ShortId& contract,
+                                          const proto::MilestoneState& milestone) {
+  if (permit_on_contract(execution, Action::kDeliver, contract, {})) return std::nullopt;
+  const Seconds until_s = working_days_later(execution, std::max(milestone.due_s(), milestone.cure_until_s()),
+                                             chain_terms(execution).dispute_reply_working_days());
+  if (execution.time_s() >= until_s) return std::nullopt;
+  return Veto{
+      error(Code::E_TOO_SOON, fmt::format("the delivery is blocked, and the seller can still open a "
+                                          "dispute; terminate from {}, or with the seller's signature",
+                                          day_key(until_s)))};
 }
 
 }  // namespace
@@ -89,7 +112,7 @@ void write_dispute(Execution& execution, const DisputeCase& dispute,
   proto::DisputedMilestone& row = docket_row(docket, dispute.state.milestone());
   const std::string open(dispute.state.status() == proto::DISPUTE_STATUS_OPEN ? dispute.id.text() : "");
   if (row.dispute() == open) return;  // a reply, or a price agreed without a dispute
-  if (open.empty()) row.set_ended(row.dispute());
+  if (open.empty() && !is_withdrawn_outside_delivery(execution, dispute.state)) row.set_ended(row.dispute());
   row.set_dispute(open);
   for (const proto::DisputeEntitlement one : exhausts) {
     if (std::ranges::count(row.exhausted(), int{one}) == 0) row.add_exhausted(one);
@@ -124,7 +147,7 @@ std::optional<Veto> contestable_hold_guard(Execution& execution, const Target& t
                                             object_text(ObjectKind::kDispute, dispute->id)))};
   const auto contract = execution.read<proto::ContractState>(contract_key(*target.contract));
   const proto::MilestoneState& milestone = contract->milestones(static_cast<int>(target.milestone) - 1);
-  if (!milestone.rejected()) return std::nullopt;
+  if (!milestone.rejected()) return blocked_delivery_veto(execution, *target.contract, milestone);
   // The period starts at the latest possible rejection, so an early one does not shorten it.
   const Seconds until_s =
       working_days_later(execution, milestone.delivered_at_s() + contract->acceptance_days() * kSecondsPerDay,

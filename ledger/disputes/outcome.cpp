@@ -8,12 +8,12 @@
 #include "ledger/agreements/agreement_terms.h"
 #include "ledger/agreements/event_refund.h"
 #include "ledger/agreements/late_refund.h"
-#include "ledger/assets/custody.h"
 #include "ledger/assets/lent_rights.h"
 #include "ledger/assets/rights.h"
 #include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/trade/bill.h"
 #include "ledger/trade/hold.h"
 #include "ledger/trade/licence.h"
@@ -116,7 +116,7 @@ Result<void> require_adjudicator(Execution& execution, const proto::DisputeState
   CIRCULA_TRY(execution.require(author, kExecutive, "author"));
   CIRCULA_TRY(check_dispute_open(dispute, "rule.dispute"));
   if (author == dispute.forum()) return check_forum_can_rule(execution, dispute);
-  if (has_forum_failed(execution, dispute)) return {};
+  if (can_rule_instead(execution, author, dispute)) return {};
   return error(Code::E_TOO_SOON,
                fmt::format("only the forum {} can rule now; a regulator can rule from {}", dispute.forum(),
                            day_key(dispute.rule_by_s())),
@@ -126,15 +126,15 @@ Result<void> require_adjudicator(Execution& execution, const proto::DisputeState
 // Otherwise a side could keep a signed offer, and submit it if the delivery or the ruling is worse.
 Result<void> check_offer_current(Execution& execution, const LiveContract& contract, std::uint32_t n) {
   const proto::DisputeState ended = last_ended_dispute(execution, contract.id, n);
-  Seconds changed_s = custody_of(execution, contract.id, contract.state.buyer()).received_at_s();
-  if (ended.status() != proto::DISPUTE_STATUS_WITHDRAWN) changed_s = std::max(changed_s, ended.ended_at_s());
+  Seconds changed_s = ended.status() == proto::DISPUTE_STATUS_WITHDRAWN ? 0 : ended.ended_at_s();
   if (n <= static_cast<std::uint32_t>(contract.state.milestones_size()))
-    changed_s = std::max(changed_s, contract.state.milestones(static_cast<int>(n) - 1).delivered_at_s());
+    changed_s = std::max(changed_s, last_delivery_step(contract.state.milestones(static_cast<int>(n) - 1)));
   if (execution.created_at_ms() == 0 || ledger_ms(changed_s) <= execution.created_at_ms()) return {};
-  return error(Code::E_CONFLICT,
-               fmt::format("milestone {} was delivered or decided at {}; review it, and create a new draft",
-                           n, format_time(changed_s)),
-               "agree.milestone");
+  return error(
+      Code::E_CONFLICT,
+      fmt::format("the delivery or price of milestone {} changed at {}; review it, and create a new draft", n,
+                  format_time(changed_s)),
+      "agree.milestone");
 }
 
 // The holders of right O and the parties of the pinned agreements. Other payees do not sign, so a seller could
@@ -212,6 +212,14 @@ bool is_dispute_regulator(Execution& execution, const std::string& oid, const pr
   const auto exchange = execution.read<proto::OrgState>(org_key(dispute.exchange()));
   return supervises(execution.codes(), *regulator, exchange->profile().region(),
                     exchange->profile().industry());
+}
+
+bool can_rule_instead(Execution& execution, const std::string& oid, const proto::DisputeState& dispute) {
+  if (!is_dispute_regulator(execution, oid, dispute) || !has_forum_failed(execution, dispute)) return false;
+  // Otherwise it could suspend the forum, and rule at once over members that it does not supervise.
+  return execution.time_s() >= dispute.rule_by_s() || active_organisation(execution, dispute.forum(), {}) ||
+         (has_jurisdiction_over(execution, oid, dispute.seller()) &&
+          has_jurisdiction_over(execution, oid, dispute.buyer()));
 }
 
 Result<void> agree_on_price(Execution& execution, const proto::DisputeAgree& body) {

@@ -22,6 +22,9 @@ namespace circula::ledger {
 // An active regulator of the exchange that is not a side.
 [[nodiscard]] bool is_dispute_regulator(Execution& execution, const std::string& oid,
                                         const proto::DisputeState& dispute);
+// Whether this regulator can rule now.
+[[nodiscard]] bool can_rule_instead(Execution& execution, const std::string& oid,
+                                    const proto::DisputeState& dispute);
 
 [[nodiscard]] Result<void> agree_on_price(Execution& execution, const proto::DisputeAgree& body);
 [[nodiscard]] Result<void> rule_on_dispute(Execution& execution, const proto::DisputeRule& body);

@@ -1,12 +1,28 @@
 #include "ledger/members/jurisdiction.h"
 
 #include <fmt/core.h>
+#include <algorithm>
 
 #include "ledger/members/chain_family.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/overruling.h"
 
 namespace circula::ledger {
+namespace {
+
+// Scopes by region and by industry overlap, so covering both places does not suffice: the move would let a regulator
+// take a member out of the scope of one that it does not outrank.
+bool can_approve_move(Execution& execution, const std::string& regulator, const RegionAndIndustry& from,
+                      const RegionAndIndustry& to) {
+  const auto covers = [&](const RegionAndIndustry& place) {
+    return has_jurisdiction_in(
+        execution, regulator,
+        {from.industry == to.industry ? place.region : "", from.region == to.region ? place.industry : ""});
+  };
+  return covers(from) && covers(to);
+}
+
+}  // namespace
 
 bool has_jurisdiction_in(Execution& execution, const std::string& regulator, const RegionAndIndustry& place) {
   if (regulator.empty()) return false;
@@ -30,12 +46,18 @@ bool outranks(Execution& execution, const std::string& regulator, const std::str
                                                          !has_jurisdiction_over(execution, other, regulator));
 }
 
+bool is_signed_by_regulator_of(Execution& execution, const std::string& oid) {
+  return std::ranges::any_of(execution.signers(), [&](const Signer& signer) {
+    return execution.has_signed(signer.oid, kExecutive) && has_jurisdiction_over(execution, signer.oid, oid);
+  });
+}
+
 bool has_regulator_approval(Execution& execution, const RegionAndIndustry& from,
                             const RegionAndIndustry& to) {
   for (const Signer& signer : execution.signers()) {
     // A suspended organisation can be among the signers of a key revocation.
     if (execution.has_signed(signer.oid, kExecutive) && active_organisation(execution, signer.oid, {}) &&
-        has_jurisdiction_in(execution, signer.oid, from) && has_jurisdiction_in(execution, signer.oid, to))
+        can_approve_move(execution, signer.oid, from, to))
       return execution.require(signer.oid, kExecutive, "signers").has_value();
   }
   for (const std::string& national : execution.chain().chain.regulators()) {
@@ -51,7 +73,8 @@ Result<void> require_relocation_approval(Execution& execution, const RegionAndIn
       has_regulator_approval(execution, from, to))
     return {};
   return error(Code::E_POLICY,
-               "a regulator that covers both the old and the new region and industry must also sign",
+               "a regulator of both the old and the new values must also sign; it must cover all industries "
+               "for a new region, and the whole country for a new industry",
                "signers");
 }
 

@@ -27,6 +27,9 @@ struct RegionAndIndustry {
 // Whether it is national, or its scope strictly contains that of the other regulator.
 [[nodiscard]] bool outranks(Execution& execution, const std::string& regulator, const std::string& other);
 
+// Whether a regulator of the organisation has signed the record with an executive key.
+[[nodiscard]] bool is_signed_by_regulator_of(Execution& execution, const std::string& oid);
+
 // Whether a regulator of both places has signed. A dry run requires an active national regulator instead, if one exists.
 [[nodiscard]] bool has_regulator_approval(Execution& execution, const RegionAndIndustry& from,
                                           const RegionAndIndustry& to);

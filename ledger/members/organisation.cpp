@@ -253,6 +253,8 @@ Result<void> exit_org(Execution& execution, const proto::OrgExit& body) {
   if (!exchange) return exchange.error();
   if (auto signed_by = execution.require(body.oid(), kOfficer, "exit.oid"); !signed_by) return signed_by;
   if (auto signed_by = execution.require(*exchange, kExecutive, "exit.oid"); !signed_by) return signed_by;
+  // An exit forfeits claims, so a freeze restricts it like a payment to others.
+  CIRCULA_TRY(execution.permit(Action::kSpendHold, Target::account(body.oid(), {}, {}), "exit.oid"));
   if (const std::uint64_t open = open_items_of(execution, body.oid()); open != 0) {
     // The number is private, and any exchange can dry-run the exit of a member from genesis.
     if (execution.rules().has(Feature::kPrivateOpenItems))

@@ -126,7 +126,7 @@ Result<void> start_month(Execution& execution, MeteredMonth& month) {
   CIRCULA_TRY(check_buyer_can_receive(execution, month.contract, "count.contract"));
   if (!hold->pinned()) pin_hold(execution, month.contract.id, month.n, *hold);
   activate_licence(execution, month.contract.id);
-  month.milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
+  set_delivering(execution, month.milestone);
   month.milestone.set_mode(proto::DELIVERY_MODE_API);
   month.milestone.set_cure_until_s(month_around(month.milestone.due_s()).to +
                                    contract.cure_days() * kSecondsPerDay);

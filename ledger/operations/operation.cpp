@@ -7,6 +7,7 @@
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/title.h"
 #include "ledger/attestations/attestation.h"
+#include "ledger/attestations/parties.h"
 #include "ledger/format/data_digest.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/jurisdiction.h"
@@ -100,11 +101,20 @@ Result<void> authorise_operator(Execution& execution, const proto::OperationAuth
   return {};
 }
 
+// A government body can obtain its credential later.
+bool can_become_resource(Execution& execution, const Registered& title) {
+  if (is_public_resource(execution, title)) return true;
+  const auto is_government = [&](const std::string& oid) { return is_government_body(execution, oid); };
+  return title.asset() != nullptr &&
+         title.asset()->description().asset_class() == proto::ASSET_CLASS_PUBLIC &&
+         std::ranges::any_of(title_of(execution, title).applicants(), is_government);
+}
+
 // Adding a title also reserves the other public resources with its data, which may have been sold or seized.
 Result<void> require_twin_holders(Execution& execution, const Registered& title) {
   for (const ShortId& id : listed_titles(execution, title_of(execution, title).data())) {
     const Registered twin = *read_registered(execution, id);
-    if (id == title.id() || !twin.is_in_force(execution.time_s()) || !is_public_resource(execution, twin) ||
+    if (id == title.id() || !twin.is_in_force(execution.time_s()) || !can_become_resource(execution, twin) ||
         has_reserved_data(execution, twin))
       continue;
     CIRCULA_TRY(require_reservation_consent(execution, twin, "add.asset"));

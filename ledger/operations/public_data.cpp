@@ -62,13 +62,18 @@ std::optional<Veto> reserved_resource_guard(Execution& execution, const Target& 
 
 // A new title to reserved data must be a public resource, which makes it reserved too.
 std::optional<Veto> reserved_twin_guard(Execution& execution, const Target& target) {
+  const auto first_veto = [&](const std::set<std::string>& digests, const Registered* application) {
+    std::optional<Veto> veto;
+    for (const std::string& digest : digests) {
+      if (!veto) veto = public_data_veto(check_private_title(execution, digest, application));
+    }
+    return veto;
+  };
   if (target.kind == Target::Kind::kData)
-    return public_data_veto(check_private_title(execution, target.digest, nullptr));
+    return first_veto(digest_with_groups(execution, target.digest), nullptr);
   const auto title = read_registered(execution, target.id);
   if (!title || title->asset() == nullptr || is_public_resource(execution, *title)) return std::nullopt;
-  const proto::TitleState state = title_of(execution, *title);
-  if (auto veto = public_data_veto(check_private_title(execution, state.data(), &*title))) return veto;
-  return public_data_veto(check_private_title(execution, state.grouped(), &*title));
+  return first_veto(digest_with_groups(execution, *title), &*title);
 }
 
 // A holder of only right H or U can request the class public, which would reserve the title against the holders of O.
@@ -102,6 +107,20 @@ std::optional<Veto> barred_resource_veto(Execution& execution, const ShortId& id
 std::optional<Veto> barred_listing_guard(Execution& execution, const Target& target) {
   if (!operated_product(execution, target.id)) return std::nullopt;
   for (const ShortId& id : upstream_titles(execution, target)) {
+    if (auto veto = barred_resource_veto(execution, id)) return veto;
+  }
+  return std::nullopt;
+}
+
+// A regulator can withdraw one resource from an operation. Another licence or a share of right U does not replace it.
+std::optional<Veto> withdrawn_resource_guard(Execution& execution, const Target& target) {
+  const auto operated = operated_product(execution, target.id);
+  if (!operated) return std::nullopt;
+  const auto upstream = upstream_titles(execution, target);
+  const proto::OperationState operation = operation_of(execution, operated->operation_id());
+  for (const proto::OperationResource& resource : operation.resources()) {
+    const ShortId id = short_id(resource.asset());
+    if (std::ranges::count(upstream, id) == 0 || is_grant_running(execution, resource.grant())) continue;
     if (auto veto = barred_resource_veto(execution, id)) return veto;
   }
   return std::nullopt;
@@ -224,7 +243,7 @@ constexpr Guard kPublicDataGuards[] = {
     {kPublicDerivations, redevelopment_guard},         {kPublicProvisions, operator_stake_guard},
     {kPublicDerivations, custodian_derivation_guard},  {kPublicListings, barred_listing_guard},
     {kPublicClassChanges, reserving_class_guard},      {kPublicGroupings, grouped_resource_guard},
-    {kPublicReports, reporting_department_guard}};
+    {kPublicReports, reporting_department_guard},      {kDownstreamUses, withdrawn_resource_guard}};
 
 }  // namespace
 

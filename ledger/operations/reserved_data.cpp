@@ -50,12 +50,18 @@ bool has_reserving_applicant(Execution& execution, const proto::ReservedState& s
   return std::ranges::find_first_of(own.applicants(), reserving.applicants()) != own.applicants().end();
 }
 
-// Adds the data's applicants, so that choosing parties elsewhere does not pass a bar to another regulator.
-std::set<std::string> with_reserving_applicants(Execution& execution, const proto::ReservedState& state,
+// Adds the applicants of the data's added titles, so that choosing parties elsewhere does not pass a bar to another regulator.
+std::set<std::string> with_reserving_applicants(Execution& execution, const std::string& digest,
                                                 std::set<std::string> parties) {
-  const proto::TitleState title = title_of(execution, reserving_title(execution, state));
-  for (const std::string& oid : title.applicants()) {
-    if (!is_regulator(execution, oid)) parties.insert(oid);
+  const auto add_applicants = [&](const Registered& added) {
+    const proto::TitleState title = title_of(execution, added);
+    for (const std::string& oid : title.applicants()) {
+      if (!is_regulator(execution, oid)) parties.insert(oid);
+    }
+  };
+  add_applicants(reserving_title(execution, reservation_of(execution, digest)));
+  for (const ShortId& id : listed_titles(execution, digest)) {
+    if (operated_title(execution, id)) add_applicants(*read_registered(execution, id));
   }
   return parties;
 }
@@ -70,9 +76,26 @@ bool is_closed_to(Execution& execution, const std::string& digest, const Registe
 
 }  // namespace
 
-bool has_reserved_data(Execution& execution, const Registered& asset) {
+std::set<std::string> digest_with_groups(Execution& execution, const std::string& digest) {
+  std::set<std::string> digests{digest};
+  for (const ShortId& id : listed_titles(execution, digest)) {
+    const Registered listed = *read_registered(execution, id);
+    const proto::TitleState title = title_of(execution, listed);
+    if (title.data() == digest && listed.status() != proto::ASSET_STATUS_REVOKED)
+      digests.insert(title.grouped());
+  }
+  return digests;
+}
+
+std::set<std::string> digest_with_groups(Execution& execution, const Registered& asset) {
   const proto::TitleState title = title_of(execution, asset);
-  for (const std::string& digest : {title.data(), title.grouped()}) {
+  std::set<std::string> digests = digest_with_groups(execution, title.data());
+  digests.insert(title.grouped());
+  return digests;
+}
+
+bool has_reserved_data(Execution& execution, const Registered& asset) {
+  for (const std::string& digest : digest_with_groups(execution, asset)) {
     const proto::ReservedState state = reservation_of(execution, digest);
     if (state.asset().empty()) continue;
     if (!state.regulators().empty() || has_reserving_applicant(execution, state, asset) ||
@@ -83,9 +106,9 @@ bool has_reserved_data(Execution& execution, const Registered& asset) {
 }
 
 bool has_barred_data(Execution& execution, const Registered& asset) {
-  const proto::TitleState title = title_of(execution, asset);
-  return !reservation_of(execution, title.data()).regulators().empty() ||
-         !reservation_of(execution, title.grouped()).regulators().empty();
+  return std::ranges::any_of(digest_with_groups(execution, asset), [&](const std::string& digest) {
+    return !reservation_of(execution, digest).regulators().empty();
+  });
 }
 
 Result<void> check_unpledged(Execution& execution, const Registered& asset, const std::string& field) {
@@ -100,8 +123,13 @@ Result<void> require_reservation_consent(Execution& execution, const Registered&
                                          const std::string& field) {
   CIRCULA_TRY(check_unpledged(execution, asset, field));
   CIRCULA_TRY(execution.permit(Action::kLicense, Target::title(asset.id()), field));
-  if (!has_right(title_of(execution, asset), proto::RIGHT_KIND_OPERATION)) return {};
-  return require_operators(execution, std::string(asset.id().text()), asset.grade(), kExecutive, field);
+  const proto::TitleState title = title_of(execution, asset);
+  for (const auto right : {proto::RIGHT_KIND_OPERATION, proto::RIGHT_KIND_USE, proto::RIGHT_KIND_HOLDING}) {
+    if (has_right(title, right))
+      return require_holders(execution, asset.id(), right, asset.grade(), kExecutive, field,
+                             kHolderQuorumPpm);
+  }
+  return {};
 }
 
 Result<void> check_private_title(Execution& execution, const std::string& digest,
@@ -131,14 +159,14 @@ Result<void> check_private_title(Execution& execution, const std::string& digest
 Result<void> reserve_data(Execution& execution, const Registered& asset, const std::string& operation_id) {
   const proto::OperationState operation = operation_of(execution, operation_id);
   const proto::TitleState title = title_of(execution, asset);
-  for (const std::string& digest : {title.data(), title.grouped()}) {
+  for (const std::string& digest : digest_with_groups(execution, asset)) {
     proto::ReservedState state = reservation_of(execution, digest);
     const bool is_own = digest == title.data();
     if (!is_own && state.regulators().empty()) continue;
     for (const std::string& regulator : state.regulators()) {
       CIRCULA_TRY(require_overruling(
           execution, regulator,
-          with_reserving_applicants(execution, state, {operation.department(), operation.operator_()})));
+          with_reserving_applicants(execution, digest, {operation.department(), operation.operator_()})));
       mark_reversal(execution, regulator, reservation_key(digest));
       mark_reversal(execution, regulator, operation_key(short_id(operation_id)));
     }

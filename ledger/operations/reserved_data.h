@@ -7,6 +7,11 @@
 
 namespace circula::ledger {
 
+// The digests whose reservations apply: this one, and the groups of its unrevoked titles. A recognised copy thus stays
+// recognised when it is registered again. An empty digest has no reservation.
+[[nodiscard]] std::set<std::string> digest_with_groups(Execution& execution, const std::string& digest);
+[[nodiscard]] std::set<std::string> digest_with_groups(Execution& execution, const Registered& asset);
+
 inline constexpr std::uint16_t kEffectReserved = 3206;
 
 // For the asset's own digest or that of its group. Revoking the added titles releases unbarred data for other
@@ -17,7 +22,7 @@ inline constexpr std::uint16_t kEffectReserved = 3206;
 // A reservation would devalue the collateral, because a purchaser could not resell it: E_ENCUMBERED.
 [[nodiscard]] Result<void> check_unpledged(Execution& execution, const Registered& asset,
                                            const std::string& field);
-// For a record that reserves a title indirectly. The title is unpledged and unblocked, and a majority of right O has signed.
+// For a record that reserves a title indirectly. The title is unpledged and unblocked, and a majority of its strongest right has signed.
 [[nodiscard]] Result<void> require_reservation_consent(Execution& execution, const Registered& asset,
                                                        const std::string& field);
 

@@ -8,6 +8,7 @@
 #include "ledger/assets/asset.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/frozen_consent.h"
+#include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/royalties.h"
@@ -313,10 +314,15 @@ Result<void> enforce_pledge(Execution& execution, const proto::PledgeEnforce& bo
   CIRCULA_TRY(require_enforcers(execution, body, pledge, title));
   CIRCULA_TRY(check_pledge_sale(execution, body, pledge));
   CIRCULA_TRY(execution.permit(Action::kTransfer, Target::title(title.id()), "enforce.pledge"));
-  const Target sold = Target::shares(title.id(), right_letter(pledge.right()), pledge.holder(), body.ppm());
+  Target sold = Target::shares(title.id(), right_letter(pledge.right()), pledge.holder(), body.ppm());
+  sold.recipients = {body.to()};
   auto outdated = newer_licence_guard(execution, sold);
-  // An unwilling holder could otherwise delay the sale with a scheduled agreement version.
-  if (!outdated && body.regulator().empty()) outdated = outdated_draft_guard(execution, sold);
+  // Below half, others can schedule an agreement version without the lender, which must not delay a court's sale.
+  // The sum prevents the sale of a majority in parts.
+  const std::uint32_t at_stake_ppm = pledged_ppm(execution, title.id(), pledge.right(), pledge.holder()) +
+                                     held_ppm(right_table(execution, title.id(), pledge.right()), body.to());
+  if (!outdated && (body.regulator().empty() || at_stake_ppm >= kHolderQuorumPpm - 1))
+    outdated = outdated_draft_guard(execution, sold);
   if (outdated) return error(outdated->refusal.code, outdated->refusal.detail, "enforce.pledge");
 
   proto::RightEnforced sale;

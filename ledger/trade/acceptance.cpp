@@ -76,10 +76,7 @@ Result<void> judge(Execution& execution, const proto::Acceptance& body) {
     write(execution, *contract, body, kEffectMilestoneAccepted, proto::MilestoneAccepted());
     return {};
   }
-  milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
-  // The rejection ends the acceptance period.
-  milestone.set_accept_until_s(execution.rules().has(Feature::kOutdatedTerminations) ? execution.time_s()
-                                                                                     : 0);
+  set_delivering(execution, milestone);
   // Once: who delivers the same again would hold the buyer's money for ever. Who was early has its date.
   if (!milestone.rejected())
     milestone.set_cure_until_s(

@@ -4,7 +4,6 @@
 #include "ledger/agreements/agreement.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/asked_royalties.h"
-#include "ledger/assets/custody.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
@@ -12,6 +11,7 @@
 #include "ledger/assets/reg_order.h"
 #include "ledger/assets/registered.h"
 #include "ledger/members/identity.h"
+#include "ledger/members/jurisdiction.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/contract_terms.h"
 #include "ledger/trade/exclusivity.h"
@@ -113,10 +113,13 @@ std::vector<StandingOrder> recalls_of(Execution& execution, const LiveContract& 
 }
 
 // A recall blocks settlement. Its regulator can therefore end an accepted milestone together with one side.
+// A recall can be inherited from an input in another region, so a regulator of the seller must be among the signers.
 bool recalling_regulator_signed(Execution& execution, const LiveContract& contract) {
-  return std::ranges::any_of(recalls_of(execution, contract), [&](const StandingOrder& recall) {
-    return freeze_authority_signed(execution, contract, recall.regulator);
-  });
+  return execution.rules().has(Feature::kRecalls) &&
+         is_signed_by_regulator_of(execution, contract.state.seller()) &&
+         std::ranges::any_of(recalls_of(execution, contract), [&](const StandingOrder& recall) {
+           return freeze_authority_signed(execution, contract, recall.regulator);
+         });
 }
 
 Result<void> check_termination(Execution& execution, const LiveContract& contract) {
@@ -166,14 +169,11 @@ bool can_end(Execution& execution, const proto::MilestoneState& milestone, const
 
 // The buyer could otherwise keep a signed termination until the seller has started to deliver, or until a rejection or
 // acceptance makes a delivered milestone terminable.
-Result<void> check_unchanged_since_draft(Execution& execution, const LiveContract& contract,
+Result<void> check_unchanged_since_draft(const Execution& execution, const LiveContract& contract,
                                          std::uint32_t n) {
   if (!execution.rules().has(Feature::kOutdatedTerminations) || execution.created_at_ms() == 0) return {};
   const proto::MilestoneState& milestone = contract.state.milestones(static_cast<int>(n) - 1);
-  if (milestone.status() < proto::CONTRACT_STATUS_DELIVERING) return {};
-  const std::int64_t changed_s =
-      std::max({custody_of(execution, contract.id, contract.state.buyer()).received_at_s(),
-                milestone.accepted_at_s(), milestone.accept_until_s()});
+  const std::int64_t changed_s = std::max(last_delivery_step(milestone), milestone.accepted_at_s());
   if (ledger_ms(changed_s) <= execution.created_at_ms()) return {};
   return error(Code::E_CONFLICT,
                fmt::format("the delivery of milestone {} changed at {}; review it, and create a new draft", n,
@@ -223,7 +223,13 @@ Result<void> permit_reclaim(Execution& execution, const LiveContract& contract, 
                             const std::string& field) {
   const bool is_started =
       contract.state.milestones(static_cast<int>(n) - 1).status() == proto::CONTRACT_STATUS_DELIVERING;
-  if (!is_started || contract.is_free() || !recalls_of(execution, contract).empty()) return {};
+  if (!is_started || contract.is_free()) return {};
+  const auto binds_seller = [&](const StandingOrder& recall) {
+    return has_jurisdiction_over(execution, recall.regulator, contract.state.seller());
+  };
+  if (std::ranges::any_of(recalls_of(execution, contract), binds_seller) ||
+      recalling_regulator_signed(execution, contract))
+    return {};
   CIRCULA_TRY(check_seller_could_perform(execution, contract, field));
   return execution.permit(Action::kReclaimHold, Target::of_milestone(contract.id, n), field);
 }

@@ -81,7 +81,7 @@ Result<void> start(Execution& execution, DeliveryOf& about, const proto::Deliver
   // Money that came late does not put the seller in default.
   const std::int64_t cure_until_s = execution.time_s() + about.contract.state.cure_days() * kSecondsPerDay;
   if (!again && milestone.due_s() < cure_until_s) milestone.set_cure_until_s(cure_until_s);
-  milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
+  set_delivering(execution, milestone);
   milestone.set_suspended(false);
   milestone.set_mode(body.mode());
   proto::DeliveryStarted effect;

@@ -13,8 +13,25 @@
 namespace circula::ledger {
 namespace {
 
-bool share_place(const CodeBook& codes, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
-  if (one.territory().empty() || other.territory().empty()) return true;
+// The 34 provincial codes of GB/T 2260.
+bool is_in_a_province(std::string_view region) {
+  constexpr std::pair<std::string_view, std::string_view> kRanges[] = {
+      {"11", "15"}, {"21", "23"}, {"31", "37"}, {"41", "46"},
+      {"50", "54"}, {"61", "65"}, {"71", "71"}, {"81", "82"}};
+  const std::string_view province = region.substr(0, 2);
+  return std::ranges::any_of(
+      kRanges, [&](const auto& range) { return range.first <= province && province <= range.second; });
+}
+
+// An invented province would otherwise be disjoint from every real territory.
+bool is_nationwide(const Execution& execution, const proto::LicenceTerms& terms) {
+  return terms.territory().empty() || (execution.rules().has(Feature::kStrictExclusivity) &&
+                                       !std::ranges::all_of(terms.territory(), is_in_a_province));
+}
+
+bool share_place(Execution& execution, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
+  if (is_nationwide(execution, one) || is_nationwide(execution, other)) return true;
+  const CodeBook& codes = execution.codes();
   return std::ranges::any_of(one.territory(), [&](const std::string& here) {
     return std::ranges::any_of(other.territory(), [&](const std::string& there) {
       return codes.region_lies_within(here, there) || codes.region_lies_within(there, here);
@@ -22,11 +39,11 @@ bool share_place(const CodeBook& codes, const proto::LicenceTerms& one, const pr
   });
 }
 
-bool overlap(const CodeBook& codes, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
+bool overlap(Execution& execution, const proto::LicenceTerms& one, const proto::LicenceTerms& other) {
   const bool share_act = std::ranges::any_of(
       one.acts(), [&](int act) { return has_act(other, static_cast<proto::LicenceAct>(act)); });
   return share_act && one.from_s() < other.to_s() && other.from_s() < one.to_s() &&
-         share_place(codes, one, other);
+         share_place(execution, one, other);
 }
 
 proto::GrantState stored_grant(Execution& execution, const std::string& id) {
@@ -67,7 +84,7 @@ bool avoids_rivals(Execution& execution, const std::vector<proto::GrantState>& r
                    const proto::LicenceTerms& terms, const std::string& parent) {
   const std::set<std::string> above = licensees_from(execution, parent);
   return std::ranges::all_of(rivals, [&](const proto::GrantState& rival) {
-    return above.contains(rival.licensee()) || !share_place(execution.codes(), terms, rival.terms());
+    return above.contains(rival.licensee()) || !share_place(execution, terms, rival.terms());
   });
 }
 
@@ -165,7 +182,7 @@ Result<void> check_beside(Execution& execution, const proto::TitleState& title, 
     assert(other && "what is lent stands on its own subject");
     const bool is_exclusive = terms.exclusivity() != proto::EXCLUSIVITY_NONE ||
                               other->terms().exclusivity() != proto::EXCLUSIVITY_NONE;
-    if (!is_exclusive || !overlap(execution.codes(), terms, other->terms())) continue;
+    if (!is_exclusive || !overlap(execution, terms, other->terms())) continue;
     return error(
         Code::E_EXCLUSIVE,
         fmt::format(

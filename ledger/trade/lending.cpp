@@ -14,6 +14,7 @@
 #include "ledger/assets/registered.h"
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.h"
+#include "ledger/assets/title_request.h"
 #include "ledger/members/identity.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/trade/licence.h"
@@ -134,6 +135,7 @@ Result<void> check_signers(Execution& execution, const proto::LicenceGrant& body
   if (is_exclusive && !lending.above) {
     CIRCULA_TRY(require_pledge_lenders(execution, lending.subject.id(), proto::RIGHT_KIND_OPERATION,
                                        "grant.terms.exclusivity"));
+    CIRCULA_TRY(require_signers_transferees(execution, lending.subject, "grant.terms.exclusivity"));
   }
   // Such a licence also restricts right U, whose holders may differ from those of right O.
   if (execution.rules().has(Feature::kStrictExclusivity) && is_exclusive && !lending.above &&

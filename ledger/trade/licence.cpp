@@ -59,6 +59,8 @@ void change(Execution& execution, const ShortId& licence, proto::LicenceState st
 }
 
 Error inactive(const proto::LicenceState& state, const std::string& field) {
+  if (state.status() == proto::LICENCE_STATUS_TERMINATED)
+    return error(Code::E_LICENCE_INACTIVE, "the licence was terminated", field);
   return error(Code::E_LICENCE_INACTIVE,
                fmt::format("the licence is not in force; its term is {} to {} (exclusive)",
                            format_time(state.terms().from_s()), format_time(state.terms().to_s())),

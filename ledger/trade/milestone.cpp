@@ -98,6 +98,17 @@ Result<proto::MilestoneState*> find_milestone(LiveContract& contract, std::uint3
   return error(Code::E_NOT_FOUND, fmt::format("the contract has no milestone {}", n), field);
 }
 
+void set_delivering(const Execution& execution, proto::MilestoneState& milestone) {
+  milestone.set_status(proto::CONTRACT_STATUS_DELIVERING);
+  milestone.set_accept_until_s(execution.rules().has(Feature::kOutdatedTerminations) ? execution.time_s()
+                                                                                     : 0);
+}
+
+std::int64_t last_delivery_step(const proto::MilestoneState& milestone) {
+  const bool is_delivering = milestone.status() == proto::CONTRACT_STATUS_DELIVERING;
+  return std::max(milestone.delivered_at_s(), is_delivering ? milestone.accept_until_s() : 0);
+}
+
 void write_contract(Execution& execution, LiveContract& contract, std::uint16_t effect_type,
                     const google::protobuf::Message& effect, OpenItems& open_items) {
   contract.state.set_status(status_of(contract.state));

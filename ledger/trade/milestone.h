@@ -55,4 +55,10 @@ std::vector<std::uint32_t> deem_accepted(LiveContract& contract, std::int64_t ti
 void write_contract(Execution& execution, LiveContract& contract, std::uint16_t effect_type,
                     const google::protobuf::Message& effect, OpenItems& open_items);
 
+// For a start or a rejection. From rules 3, its time is stored in `accept_until_s`, because the released message cannot
+// gain a field, and that one is unused in this status.
+void set_delivering(const Execution& execution, proto::MilestoneState& milestone);
+// When the delivery was last started, completed or rejected, or 0.
+[[nodiscard]] std::int64_t last_delivery_step(const proto::MilestoneState& milestone);
+
 }  // namespace circula::ledger

@@ -106,12 +106,20 @@ json::object requirement_view(const ledger::Requirement& one) {
   return {{"oid", one.oid}, {"usages", usages_view(one.usages)}, {"met", one.met}, {"count", one.count}};
 }
 
+bool is_account(const ledger::SubjectKey& key) {
+  return ledger::kind_of(key) == ledger::SubjectKind::kAccount;
+}
+
+bool touches_other_accounts(const Caller& caller, const ledger::DryRun& run) {
+  return std::ranges::any_of(run.of_parties, [&](const ledger::SubjectKey& key) {
+    return is_account(key) && !caller.may_read_subject(key);
+  });
+}
+
 // A buyer can rehearse a dispute's refund at any time. Its own postings would then show each payee's balance and share.
 bool probes_other_accounts(const Caller& caller, const ledger::DryRun& run) {
   return std::ranges::count(run.of_parties, ledger::SubjectKind::kDispute, ledger::kind_of) != 0 &&
-         std::ranges::any_of(run.of_parties, [&](const ledger::SubjectKey& key) {
-           return ledger::kind_of(key) == ledger::SubjectKind::kAccount && !caller.may_read_subject(key);
-         });
+         touches_other_accounts(caller, run);
 }
 
 json::object dry_run_view(const Backend& backend, const Caller& caller, const ledger::DryRun& run) {
@@ -160,6 +168,7 @@ std::span<const ledger::Requirement> entitled_signers(const ledger::DryRun& run)
 // only while the records before are the caller's own: else one could pretend to be a side first.
 ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger::DryRun> runs) {
   bool own = !caller.oid().empty();
+  bool has_moved_others_money = false;  // the caller's own balance then depends on theirs
   for (std::size_t n = 0; n < runs.size(); ++n) {
     const auto is_callers = [&](const ledger::Requirement& one) { return one.oid == caller.oid(); };
     const auto is_readable = [&](const ledger::SubjectKey& key) { return caller.may_read_subject(key); };
@@ -167,8 +176,10 @@ ledger::Result<void> check_open_to(const Caller& caller, std::span<const ledger:
                       std::ranges::all_of(runs[n].of_parties, is_readable);
     if ((!open || runs[n].by_policies) && caller.oid().empty())
       return error(Code::E_SESSION, "the record affects private subjects; open a session first");
-    if (!open) return Caller::not_party();
+    if (!open || (has_moved_others_money && std::ranges::any_of(runs[n].of_parties, is_account)))
+      return Caller::not_party();
     own = own && std::ranges::all_of(runs[n].requirements, is_callers);
+    has_moved_others_money = has_moved_others_money || (!own && touches_other_accounts(caller, runs[n]));
   }
   return {};
 }

@@ -447,11 +447,10 @@ std::string TitleModel::issue(const TitleStep& step, Title& title) {
                                [&](const auto& share) { return !title.applicants.contains(share.first); });
   };
   if (rules >= 3 && std::ranges::any_of(tables, has_stranger)) {
-    for (const char* applicant : {"provider", "vendor-b", "merchant", "broker"}) {  // as their codes ascend
-      if (!title.applicants.contains(applicant)) continue;
-      if (left.contains(applicant)) return "E_STATE";
-      if (!signs_as_executive(step, applicant)) return "E_POLICY";
-    }
+    const auto has_left = [&](const std::string& applicant) { return left.contains(applicant); };
+    const auto signs = [&](const std::string& applicant) { return signs_as_executive(step, applicant); };
+    if (std::ranges::any_of(title.applicants, has_left)) return "E_STATE";
+    if (!std::ranges::all_of(title.applicants, signs)) return "E_POLICY";
   }
   title.status = Status::kCertified;
   title.ends_s = time_s + std::min(step.seconds, kTitleSeconds);
@@ -814,6 +813,13 @@ std::string TitleModel::lend(const TitleStep& step) {
     const auto has_signed = [&](const auto& share) {
       return signs_for_title(step, share.first, title.grade);
     };
+    const auto lacks_recipient = [&](const auto& numbered) {
+      const TitleStep& asked = numbered.second.asked;
+      const auto signs = [&](const auto& share) { return signs_as_executive(step, share.first); };
+      return numbered.second.status == Waits::kAgreed && asked.on == on && asked.kind == Kind::kTransfer &&
+             signs_as_executive(step, asked.from) && !std::ranges::all_of(asked.to, signs);
+    };
+    if (rules >= 3 && step.yes && std::ranges::any_of(requests, lacks_recipient)) return "E_COSIGN";
     if (rules >= 3 && step.yes && has_letter(title.rights, 'U') &&
         !std::ranges::all_of(title.tables.at('U'), has_signed))
       return "E_NO_RIGHT";

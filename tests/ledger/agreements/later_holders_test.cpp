@@ -107,6 +107,15 @@ TEST_F(LaterHolders, product_change_cannot_overtake_a_signed_draft) {
   }
 }
 
+TEST_F(LaterHolders, recipient_signs_an_exclusive_licence_during_a_pending_transfer) {
+  chain.must(transfer("provider", "buyer", 1'000'000));
+  proto::Licence body = licence_body(chain, title, "merchant");
+  body.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_EXCLUSIVE);
+  const RecordSpec licence = spec("provider.cdo", kLicence, body, {"merchant.cdo"});
+  EXPECT_EQ(submit(licence), "E_COSIGN");
+  EXPECT_EQ(submit(licence, {"buyer.cdo"}), "E_OK");
+}
+
 TEST_F(LaterHolders, exclusive_licence_cannot_overtake_a_signed_draft) {
   const RecordSpec draft = with_registrar(chain, sale_of(title));
   chain.advance_ms(2000);
@@ -145,15 +154,43 @@ TEST_F(LaterHolders, version_cannot_overtake_a_signed_enforcement) {
   EXPECT_EQ(submit(draft), "E_OK");
 }
 
-TEST_F(LaterHolders, version_does_not_delay_an_enforcement_by_a_regulator) {
-  const ShortId id = chain.made_by(pledge("provider", 1'000'000));
+TEST_F(LaterHolders, version_outdates_a_courts_sale_only_of_half_or_more) {
+  chain.keep();
+  for (const std::uint32_t ppm : {500'000U, 499'999U}) {
+    chain.rewind();
+    const ShortId id = chain.made_by(pledge("provider", ppm));
+    chain.advance_ms(3 * kDayMs);
+    auto body = pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
+    body.mutable_enforce()->set_regulator(chain.oid("regulator"));
+    RecordSpec draft = spec("bank", kRecordPledge, body, {"regulator", "buyer.cdo", "registrar"});
+    draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+    ASSERT_EQ(submit(version("provider", false), {"bank"}), "E_OK");
+    EXPECT_EQ(submit(draft), ppm == 500'000 ? "E_CONFLICT" : "E_OK");
+  }
+}
+
+TEST_F(LaterHolders, version_outdates_a_courts_sale_of_a_majority_in_parts) {
+  const RecordSpec part = pledge("provider", 499'999);
+  std::vector<RecordSpec> drafts;
+  const ShortId ids[] = {chain.made_by(part), chain.made_by(part)};
   chain.advance_ms(3 * kDayMs);
-  auto body = pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
-  body.mutable_enforce()->set_regulator(chain.oid("regulator"));
-  RecordSpec draft = spec("bank", kRecordPledge, body, {"regulator", "buyer.cdo", "registrar"});
+  for (const ShortId& id : ids) {
+    auto body = pledge_enforce_body(id, *chain.read<proto::PledgeState>(pledge_key(id)), chain.oid("buyer"));
+    body.mutable_enforce()->set_regulator(chain.oid("regulator"));
+    drafts.push_back(spec("bank", kRecordPledge, body, {"regulator", "buyer.cdo", "registrar"}));
+    drafts.back().created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  }
+  ASSERT_EQ(submit(version("provider", true), {"bank"}), "E_OK");
+  for (const RecordSpec& draft : drafts) EXPECT_EQ(submit(draft), "E_CONFLICT");
+}
+
+TEST_F(LaterHolders, version_outdates_the_rest_of_a_majority_after_its_seller_has_lost_it) {
+  chain.must(with_registrar(chain, transfer("provider", "buyer", 450'000)));
+  RecordSpec draft = with_registrar(chain, transfer("provider", "buyer", 450'000));
   draft.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
-  ASSERT_EQ(submit(version("provider", false), {"bank"}), "E_OK");
-  EXPECT_EQ(submit(draft), "E_OK");
+  chain.must(version("provider", true));
+  chain.must(with_registrar(chain, transfer("provider", "vendor-b", 100'000)));
+  EXPECT_EQ(submit(draft), "E_CONFLICT");
 }
 
 TEST_F(LaterHolders, recipient_signs_a_retirement) {
@@ -246,7 +283,14 @@ TEST_F(LaterHoldersInFujian, regulator_needs_its_superior_to_remove_a_frozen_cre
   sell_with_claim();
   chain.must(plain_freeze_spec(chain.oid("provider")));
   chain.must(plain_freeze_spec(id_text(title), "fujian"));
-  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo"}), "E_FROZEN");
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo", "provider.cdo"}), "E_FROZEN");
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo", "regulator"}), "E_OK");
+}
+
+TEST_F(LaterHoldersInFujian, regulator_cannot_remove_the_claim_of_a_creditor_elsewhere) {
+  sell_with_claim();
+  chain.must(plain_freeze_spec(id_text(title), "fujian"));
+  EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo"}), "E_COSIGN");
   EXPECT_EQ(submit(version("vendor-b", false), {"fujian", "fujian.cdo", "regulator"}), "E_OK");
 }
 

@@ -196,6 +196,19 @@ TEST_P(TitleEscapes, adoption_requires_unclaimed_data) {
   EXPECT_EQ(submit(adoption("licensed")), "E_OK") << "the licence has expired";
 }
 
+TEST_P(TitleEscapes, adoption_does_not_undo_an_upheld_objection) {
+  upgrade();
+  const ShortId application = registered(chain, "provider", asset_body("rails"));
+  chain.must(chain.notice_spec(application));
+  proto::Objection decision;
+  decision.mutable_resolve()->set_objection(id_text(chain.made_by(objection(application))));
+  decision.mutable_resolve()->set_upheld(true);
+  decision.mutable_resolve()->set_reason("the objector collected the data");
+  *decision.mutable_resolve()->mutable_document() = data_digest("case file");
+  chain.must(spec("registrar.cdo", kObjectionRecord, decision, {"registrar"}));
+  EXPECT_EQ(submit(adoption("rails")), if_guarded("E_DUP_CONTENT"));
+}
+
 TEST_P(TitleEscapes, adoption_does_not_take_a_lapsed_title_from_its_last_holder) {
   (void)chain.product("merchant", "sold");
   (void)chain.product("provider", "kept");

@@ -123,6 +123,19 @@ TEST_P(LicenceBars, revoking_a_renewal_reaches_the_sublicences_of_the_expired_li
   EXPECT_EQ(submit(purchase(derived)), if_guarded("E_LICENCE_INACTIVE"));
 }
 
+TEST_P(LicenceBars, a_later_sublicence_does_not_shield_an_expired_one) {
+  upgrade();
+  const ShortId parent = chain.made_by(licence("provider", "merchant", asset, {.sublicensable = true}));
+  chain.must(licence("merchant", "broker", parent, {.is_sublicence = true, .days = 1}));
+  const OnSale derived = list("broker", derive("broker", licensed(asset)), all_to(chain.oid("broker")));
+  pass_days(2);
+  const ShortId other = chain.made_by(licence("provider", "buyer", asset, {.sublicensable = true}));
+  chain.must(licence("buyer", "broker", other, {.is_sublicence = true, .days = 2}));
+  chain.must(derivation("broker", licensed(asset)));
+  revoke("provider", parent);
+  EXPECT_EQ(submit(purchase(derived)), if_guarded("E_LICENCE_INACTIVE"));
+}
+
 TEST_P(LicenceBars, an_expired_sublicence_is_dropped_with_its_parent) {
   upgrade();
   const ShortId parent =

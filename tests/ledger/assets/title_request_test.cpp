@@ -91,7 +91,7 @@ TEST_P(PendingRequests, guards_block_the_registrars_task) {
   EXPECT_EQ(task_code(request), "E_OK");
   proto::Licence exclusive = licence_body(chain, asset, "buyer");
   exclusive.mutable_grant()->mutable_terms()->set_exclusivity(proto::EXCLUSIVITY_SOLE);
-  chain.must(spec("provider", kLicence, exclusive, {"buyer"}));
+  chain.must(spec("provider", kLicence, exclusive, {"buyer", "vendor-b"}));
   EXPECT_EQ(task_code(request), if_guarded("E_EXCLUSIVE"));
   chain.must(objection(asset));
   EXPECT_EQ(task_code(request), "E_OBJECTION_OPEN");

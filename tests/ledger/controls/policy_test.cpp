@@ -1,5 +1,6 @@
 #include <gmock/gmock.h>
 
+#include "ledger/assets/title.h"
 #include "ledger/members/clock.pb.h"
 #include "ledger/money/payout_request.pb.h"
 #include "ledger/tasks.h"
@@ -143,6 +144,16 @@ TEST_F(ApprovalPolicies, that_nobody_can_satisfy_allow_rejections_revocations_an
   EXPECT_EQ(submit(order(1)), "E_POLICY");
   chain.must(policy_spec("buyer", {}));
   EXPECT_EQ(submit(order(1)), "E_OK");
+}
+
+TEST_F(ApprovalPolicies, cannot_make_a_title_lapse) {
+  const Seconds ends_s = chain.read<proto::TitleState>(title_key(sale.product))->ends_s();
+  chain.must(policy_spec("provider", {"record_type: 7 cdo_keys: 3"}));
+  chain.set_time_ms(ledger_ms(ends_s - 5 * kDay));
+  proto::TitleUpdate body;
+  body.mutable_renew()->set_subject(id_text(sale.product));
+  body.mutable_renew()->set_to_s(ends_s + kDay);
+  EXPECT_EQ(submit(spec("provider", 7, body)), "E_OK");
 }
 
 TEST_F(ApprovalPolicies, are_validated) {

@@ -490,6 +490,8 @@ TEST_F(Disputes, a_local_regulators_ruling_respects_a_national_freeze_of_the_sel
   id = chain.made_by(open());
   chain.must(plain_freeze_spec(chain.oid("provider")));
   suspend("arbitrator");
+  EXPECT_EQ(submit(rule(0, "fujian")), "E_TOO_SOON") << "it supervises neither side";
+  chain.set_time_ms(ledger_ms(state().rule_by_s()));
   EXPECT_EQ(submit(rule(0, "fujian")), "E_POLICY");
   EXPECT_EQ(submit(also_signed_by(rule(0, "fujian"), {"regulator"})), "E_OK");
 }
@@ -529,6 +531,91 @@ TEST_F(Disputes, a_termination_and_an_offer_lapse_when_delivery_starts) {
   chain.must(chain.start_spec("provider", contract, 1));
   EXPECT_EQ(submit(termination), "E_CONFLICT");
   EXPECT_EQ(submit(offer), "E_CONFLICT");
+}
+
+TEST_F(Disputes, a_signed_withdrawal_lapses_with_a_rejection_or_a_reply) {
+  hold();
+  chain.deliver("provider", contract, 1);
+  id = chain.made_by(open());
+  const auto signed_withdrawal = [&] {
+    return drafted(spec("buyer", kRecordDispute, dispute_withdraw_body(id), {"provider"}));
+  };
+  const RecordSpec before_rejection = signed_withdrawal();
+  chain.must(chain.reject_spec("buyer", contract, 1));
+  EXPECT_EQ(submit(before_rejection), "E_CONFLICT");
+  const RecordSpec before_reply = signed_withdrawal();
+  chain.must(reply());
+  EXPECT_EQ(submit(before_reply), "E_CONFLICT");
+  EXPECT_EQ(submit(signed_withdrawal()), "E_OK");
+}
+
+TEST_F(Disputes, withdrawn_before_the_delivery_leave_the_forum_its_full_period) {
+  hold();
+  id = chain.made_by(open());
+  chain.must(withdraw());
+  go_to("2026-06-01");
+  chain.must(chain.start_spec("provider", contract, 1));
+  id = chain.made_by(open("provider", 600));
+  EXPECT_EQ(submit(rule(0, "regulator")), "E_TOO_SOON");
+}
+
+TEST_F(Disputes, an_unpaid_licence_can_be_contested_after_a_full_refund) {
+  chain.must(chain.exchange_refund_spec("provider", settled(), 600));
+  go_to("2026-08-01");
+  EXPECT_EQ(submit(open()), "E_NOT_FUNDED");
+  id = chain.made_by(open("provider"));
+  proto::Dispute ruling = dispute_rule_body(id, 0);
+  ruling.mutable_rule()->set_end_licence(true);
+  chain.must(spec("arbitrator", kRecordDispute, ruling));
+  EXPECT_TRUE(state().licence_ended());
+}
+
+// A funded contract with "merchant", for a product whose source is in Fujian.
+class InheritedRecall : public Disputes {
+ protected:
+  InheritedRecall() {
+    admit_regional_regulator();
+    proto::AssetRegister body = asset_body("Ferries");
+    body.mutable_description()->set_region("350200");
+    source = certified(chain, "merchant", body);
+    OnSale derived{chain.made_by(chain.product_spec("merchant", source, "Timetable"))};
+    chain.certify(derived.product, "merchant");
+    derived.agreement = chain.agree("merchant", derived.product, all_to(chain.oid("merchant")));
+    derived.listing = chain.made_by(chain.listing_spec("merchant", derived, 1'000));
+    contract = chain.signed_contract(derived, "merchant", "buyer", {1'000});
+    chain.must(chain.hold_spec("buyer", contract, 1, 1'000));
+  }
+  std::string reclaim() { return submit(chain.terminate_spec({"buyer"}, contract)); }
+
+  ShortId source{};
+};
+
+TEST_F(InheritedRecall, leaves_the_seller_time_to_dispute_a_started_delivery) {
+  chain.must(chain.start_spec("merchant", contract, 1));
+  chain.must(recall_spec(source, true, "fujian"));
+  EXPECT_EQ(reclaim(), "E_TOO_SOON");
+  const proto::MilestoneState milestone = chain.milestone(contract, 1);
+  const Seconds due_s = std::max(milestone.due_s(), milestone.cure_until_s());
+  chain.set_time_ms(ledger_ms(due_s + kDay));
+  EXPECT_EQ(reclaim(), "E_TOO_SOON");
+  chain.set_time_ms(ledger_ms(due_s + 16 * kDay));
+  EXPECT_EQ(reclaim(), "E_OK");
+}
+
+TEST_F(InheritedRecall, ends_a_rejected_delivery_only_with_a_regulator_of_the_seller) {
+  chain.deliver("merchant", contract, 1);
+  chain.must(chain.reject_spec("buyer", contract, 1));
+  chain.must(recall_spec(source, true, "fujian"));
+  EXPECT_EQ(reclaim(), "E_TOO_SOON");
+  EXPECT_EQ(submit(chain.terminate_spec({"buyer", "regulator"}, contract)), "E_OK");
+}
+
+TEST_F(InheritedRecall, does_not_let_its_regulator_cancel_an_accepted_sale) {
+  chain.deliver("merchant", contract, 1);
+  chain.must(chain.accept_spec("buyer", contract, 1));
+  chain.must(recall_spec(source, true, "fujian"));
+  EXPECT_EQ(submit(chain.terminate_spec({"buyer", "fujian"}, contract)), "E_POLICY");
+  EXPECT_EQ(submit(chain.terminate_spec({"buyer", "regulator"}, contract)), "E_OK");
 }
 
 TEST_F(Disputes, an_instalment_cancelled_by_a_ruling_is_unpaid) {

@@ -3,6 +3,7 @@
 #include "tests/ledger/duties/duty_market.h"
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/pledge_records.h"
+#include "tests/ledger/security_records.h"
 
 namespace circula::ledger::testing {
 namespace {
@@ -53,6 +54,34 @@ TEST_F(Jurisdiction, changes_only_with_a_regulator_of_both_places) {
   body.mutable_change()->mutable_description()->set_region("11");
   EXPECT_EQ(submit(spec("provider", kUpdateTitle, body, {"beijing"})), "E_POLICY");
   EXPECT_EQ(submit(spec("provider", kUpdateTitle, body, {"regulator"})), "E_OK");
+}
+
+TEST_F(Jurisdiction, a_sector_regulator_cannot_move_a_member_out_of_a_province) {
+  proto::Proposal proposal = chain.admission("sector", {proto::ORG_KIND_REGULATOR});
+  proposal.mutable_admit()->mutable_profile()->clear_region();
+  proposal.mutable_admit()->mutable_profile()->set_industry("J");
+  require_ok(chain.decide(proposal));
+  const auto move = [&](const char* region, const char* industry, const char* regulator) {
+    proto::Org body;
+    body.mutable_update()->set_oid(chain.oid("provider"));
+    proto::OrgProfile& profile = *body.mutable_update()->mutable_profile();
+    profile.set_name("provider");
+    profile.set_region(region);
+    profile.set_industry(industry);
+    return submit(spec("provider", kOrg, body, {regulator}));
+  };
+  ASSERT_EQ(move("3501", "J", "regulator"), "E_OK");
+  EXPECT_EQ(move("11", "J", "sector"), "E_POLICY");
+  EXPECT_EQ(move("3501", "I", "fujian"), "E_POLICY") << "nor a province out of a sector";
+  EXPECT_EQ(move("11", "I", "regulator"), "E_OK");
+}
+
+TEST_F(Jurisdiction, a_frozen_member_cannot_exit) {
+  const ShortId freeze = chain.made_by(plain_freeze_spec(chain.oid("broker")));
+  const proto::Org body = exit_of(chain.oid("broker"));
+  EXPECT_EQ(submit(spec("broker", kOrg, body, {"exchange"})), "E_FROZEN");
+  chain.must(lifting_spec(freeze));
+  EXPECT_EQ(submit(spec("broker", kOrg, body, {"exchange"})), "E_OK");
 }
 
 TEST_F(Jurisdiction, a_parent_consents_and_only_a_regulator_removes_it) {
@@ -175,13 +204,15 @@ TEST_F(Jurisdiction, local_freezes_leave_space_for_superiors) {
 TEST_F(Jurisdiction, a_province_cannot_release_a_pledge_during_a_national_freeze) {
   accredit(chain, "broker");
   chain.must(spec("broker", kRecordAttest, valuation_body(asset, chain.oid("provider")), {"provider"}));
-  const ShortId pledge = chain.made_by(spec("provider", kRecordPledge,
-                                            pledge_open_body(asset, 1'000, chain.oid("bank"), now_s() + kDay),
-                                            {"provider.cdo", "bank", "registrar"}));
+  const ShortId pledge = chain.made_by(
+      spec("provider", kRecordPledge, pledge_open_body(asset, 1'000, chain.oid("buyer"), now_s() + kDay),
+           {"provider.cdo", "buyer", "registrar"}));
   const ShortId order = chain.made_by(plain_freeze_spec(id_text(asset)));
   const RecordSpec release = spec("fujian", kRecordPledge, pledge_release_body(pledge, true));
   EXPECT_EQ(submit(release), "E_SCOPE");
   chain.must(lifting_spec(order));
+  EXPECT_EQ(submit(release), "E_SCOPE") << "the lender is outside the province";
+  relocate(chain, "buyer", "350200");
   EXPECT_EQ(submit(release), "E_OK");
 }
 

@@ -226,6 +226,11 @@ TEST_F(Deposits, leave_the_books_whole_in_any_order) {
         const bool came = below(4) != 0;
         const Made meant{made.id, came ? name : "", came ? amount : 0};
         const bool same = made.name == meant.name && made.amount == meant.amount;
+        const std::int64_t taken_back = made.amount - (made.name == meant.name ? meant.amount : 0);
+        if (TestChain::usual_rules() >= 3 && made.name == "bank" && taken_back > model.has["bank"]) {
+          ASSERT_EQ(correct(made.id, meant.name, meant.amount), "E_FUNDS");
+          continue;
+        }
         ASSERT_EQ(correct(made.id, meant.name, meant.amount), same ? "E_DUPLICATE" : "E_OK");
         if (made.name == meant.name) {
           if (meant.amount < made.amount) model.take_back(name, made.amount - meant.amount);

@@ -193,6 +193,25 @@ TEST_F(OperationEvasions, by_another_department_keep_the_applicants_regulator_an
   EXPECT_EQ(submit(by("fujian", operation_end_body(id))), "E_OK");
 }
 
+TEST_F(OperationEvasions, by_a_peer_regulator_do_not_lift_the_bar_on_a_second_title) {
+  accredit(chain, "tax");
+  const ShortId first = certified(chain, "tax", public_asset_body("Roads"));
+  const auto authorise_elsewhere = [&] {
+    return chain.made_by(spec("tax", kRecordOperation,
+                              operation_authorise_body(chain.oid("merchant"), at("2025-01-01")),
+                              {"merchant"}));
+  };
+  const ShortId ended = authorise_elsewhere();
+  chain.must(spec("tax", kRecordOperation, operation_add_body(ended, first), {"merchant"}));
+  chain.must(by("tax", operation_end_body(ended)));
+  chain.must(jointly(operation_add_body(op.id, second_title("Roads"))));
+  chain.must(by("fujian", operation_end_body(op.id)));
+  const RecordSpec add =
+      spec("tax", kRecordOperation, operation_add_body(authorise_elsewhere(), first), {"merchant"});
+  EXPECT_THAT(chain.submit(add).detail, ::testing::HasSubstr("stopped an earlier use"));
+  EXPECT_EQ(submit(also_signed_by(add, {"fujian"})), "E_OK");
+}
+
 TEST_F(OperationEvasions, by_ending_first_or_a_standby_operation_are_barred_until_a_superior_signs) {
   cap(50 * kMicrosPerMinor);
   accredit(chain, "provider");
@@ -238,6 +257,15 @@ TEST_F(OperationEvasions, by_a_second_title_need_the_holders_and_lenders_of_the_
   EXPECT_EQ(submit(add()), "E_FROZEN");
   chain.must(lifting_spec(freeze));
   EXPECT_EQ(submit(add()), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_later_credential_need_the_holders_of_a_government_bodys_title) {
+  const ShortId sold = certified(chain, "tax", public_asset_body("Roads"));
+  chain.must(spec("tax.cdo", kRights, transfer_body(chain, sold, "tax", {{"buyer", 1'000'000}}, 1'000'000),
+                  {"buyer.cdo", "registrar"}));
+  const RecordSpec add = jointly(operation_add_body(op.id, second_title("Roads")));
+  EXPECT_EQ(submit(add), "E_NO_RIGHT");
+  EXPECT_EQ(submit(also_signed_by(add, {"buyer"})), "E_OK");
 }
 
 TEST_F(OperationEvasions, by_a_reported_deal_do_not_sell_barred_data) {
@@ -289,6 +317,12 @@ TEST_F(OperationEvasions, by_a_copy_end_when_it_is_grouped_with_the_resource) {
   EXPECT_EQ(group(op.asset, copy), "E_PUBLIC_ASSET");
   EXPECT_EQ(group(copy, op.asset), "E_OK");
   EXPECT_EQ(submit(transfer(copy)), "E_PUBLIC_ASSET");
+
+  proto::TitleUpdate request;
+  request.mutable_deregister()->set_subject(id_text(copy));
+  chain.must(approval(chain.made_by(spec("department", 7, request))));
+  EXPECT_EQ(certify_twin("department", asset_body("Company register, salted")), "E_PUBLIC_ASSET");
+  EXPECT_EQ(submit(transfer(second_title("Company register, salted"))), "E_PUBLIC_ASSET");
 }
 
 TEST_F(OperationEvasions, by_a_reported_deal_cannot_saturate_the_years_income) {
@@ -312,6 +346,58 @@ TEST_F(OperationEvasions, by_losing_the_credential_leave_a_companys_second_title
                   attest_revoke_body(proto::ATTESTATION_KIND_CREDENTIAL,
                                      credential_scope(chain.oid("provider"), proto::ACTIVITY_DEPARTMENT))));
   EXPECT_EQ(submit(transfer(twin, "provider")), "E_PUBLIC_ASSET");
+}
+
+TEST_F(OperationEvasions, by_a_second_title_need_the_holders_of_a_title_without_right_o) {
+  accredit(chain, "tax");
+  proto::TitleApplication application =
+      application_body(chain, "Roads", {"tax"}, proto::TITLE_BASIS_PUBLISHED);
+  *application.mutable_description() = public_asset_body("Roads").description();
+  application.mutable_description()->mutable_rights_claimed()->Truncate(2);
+  const ShortId first = chain.made_by(title_spec("tax.cdo", kAssetRegister, 2, application));
+  chain.must(chain.notice_spec(first));
+  wait_until(chain.now_s() + 30 * kDay);
+  const NamedShares all{{"tax", 1'000'000}};
+  chain.must(spec("registrar", kCertify, issue_body(chain, first, all, all, {})));
+  const RecordSpec add = jointly(operation_add_body(op.id, second_title("Roads")));
+  EXPECT_EQ(submit(add), "E_NO_RIGHT");
+  EXPECT_EQ(submit(also_signed_by(add, {"tax"})), "E_OK");
+}
+
+TEST_F(OperationEvasions, by_a_share_of_right_u_do_not_survive_the_withdrawal_of_a_resource) {
+  accredit(chain, "tax");
+  const ShortId id =
+      chain.made_by(spec("tax", kRecordOperation,
+                         operation_authorise_body(chain.oid("merchant"), at("2025-01-01")), {"merchant"}));
+  const ShortId roads = resource("Roads");
+  proto::Rights share = transfer_body(chain, roads, "department", {{"merchant", 1}}, 1);
+  share.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  chain.must(spec("department.cdo", kRights, share, {"merchant.cdo", "registrar"}));
+  for (const ShortId& asset : {roads, certified(chain, "tax", public_asset_body("Invoices"))})
+    chain.must(spec("tax", kRecordOperation, operation_add_body(id, asset), {"merchant", "department"}));
+  sale.product = chain.made_by(operated_product_spec(chain, "merchant", roads));
+  chain.certify(sale.product, "merchant");
+  sale.agreement = chain.agree("merchant", sale.product, all_to(chain.oid("merchant")));
+  chain.must(by("tax", price_cap_body(id, sale.product, 50 * kMicrosPerMinor)));
+  sale.listing = chain.made_by(chain.listing_spec("merchant", sale, 50));
+  EXPECT_EQ(submit(order(50)), "E_OK");
+  chain.must(by("fujian", operation_end_body(id)));
+  EXPECT_EQ(submit(order(50)), "E_LICENCE_INACTIVE");
+}
+
+TEST_F(OperationEvasions, an_earlier_licence_or_share_does_not_cancel_the_royalty) {
+  const ShortId asset = resource("Tax register");
+  chain.must(spec("department", kLicence, licence_body(chain, asset, "merchant"), {"merchant"}));
+  proto::Rights share = transfer_body(chain, asset, "department", {{"merchant", 1}}, 1);
+  share.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  chain.must(spec("department.cdo", kRights, share, {"merchant.cdo", "registrar"}));
+  proto::AuthorisedOperation addition = operation_add_body(op.id, asset);
+  addition.mutable_add()->set_royalty_ppm(200'000);
+  chain.must(jointly(addition));
+  EXPECT_EQ(submit(operated_product_spec(chain, "merchant", asset, proto::INPUT_BASIS_RIGHT)),
+            "E_INPUT_BASIS");
+  const ShortId product = chain.made_by(operated_product_spec(chain, "merchant", asset));
+  EXPECT_EQ(chain.read<proto::TitleState>(title_key(product))->licensed(0).royalty_ppm(), 200'000U);
 }
 
 }  // namespace

@@ -74,6 +74,48 @@ TEST_F(Filings, a_holder_of_only_right_u_neither_files_nor_revokes_the_basis) {
   EXPECT_EQ(submit(filing(revocation)), "E_OK");
 }
 
+TEST_F(Filings, a_holder_of_only_right_u_obtains_no_deidentification) {
+  const ShortId id = chain.made_by(product(classified({of_asset(asset)}, kAnonymised)));
+  chain.must(deidentification(id));
+  chain.certify(id, "provider");
+  proto::Rights sale = transfer_body(chain, id, "provider", {{"merchant", 1'000'000}}, 1'000'000);
+  sale.mutable_transfer()->set_right(proto::RIGHT_KIND_USE);
+  chain.must(with_registrar(chain, chain.by_cdos(kRights, sale, {"provider", "merchant"})));
+  chain.must(spec("broker", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_DEIDENTIFICATION, title_scope(id, 1))));
+  RecordSpec report = deidentification(id);
+  report.signers = {"merchant"};
+  EXPECT_EQ(submit(report), "E_POLICY");
+  EXPECT_EQ(submit(deidentification(id)), "E_OK");
+}
+
+TEST_F(Filings, an_assessor_does_not_deidentify_its_own_data) {
+  const ShortId id = chain.made_by(product(classified({of_asset(asset)}, kAnonymised)));
+  chain.must(risk(asset, "broker"));
+  const proto::Rights share = transfer_body(chain, asset, "provider", {{"broker", 1}}, 1);
+  chain.must(with_registrar(chain, chain.by_cdos(kRights, share, {"provider", "broker"})));
+  EXPECT_EQ(submit(deidentification(id)), "E_RELATED");
+}
+
+TEST_F(Filings, a_withheld_report_does_not_displace_a_later_one) {
+  const ShortId id = chain.made_by(product(classified({of_asset(asset)}, kAnonymised)));
+  accredit(chain, "merchant");
+  RecordSpec withheld = deidentification(id);
+  withheld.author = "merchant";
+  withheld.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  chain.advance_ms(2'000);
+  chain.must(deidentification(id));
+  EXPECT_EQ(submit(withheld), "E_CONFLICT");
+  withheld.created_at_ms = static_cast<std::int64_t>(chain.time_ms());
+  EXPECT_EQ(submit(withheld), "E_OK");
+
+  withheld.signers.emplace_back("regulator");
+  chain.advance_ms(2'000);
+  chain.must(spec("regulator", kRecordAttest,
+                  attest_revoke_body(proto::ATTESTATION_KIND_DEIDENTIFICATION, title_scope(id, 1))));
+  EXPECT_EQ(submit(withheld), "E_CONFLICT") << "nor a later revocation";
+}
+
 TEST_F(Filings, withdrawals_and_revocations_start_an_erasure_period) {
   proto::Attest first = lawful_basis_body(registered(chain, "provider", personal_asset_body("Cards")));
   first.mutable_basis()->set_withdrawn(1);

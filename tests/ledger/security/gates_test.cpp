@@ -131,6 +131,19 @@ TEST_F(Gates, a_first_holder_that_did_not_apply_is_a_recipient) {
   EXPECT_EQ(submit(with(chain.issue_spec(id, "buyer"), {"provider"})), "E_OK");
 }
 
+TEST_F(Gates, a_holder_of_an_adopted_title_is_a_recipient) {
+  turn_on(chain, "risk_required");
+  proto::TitleDecision body = adoption_body(chain, "grid", "SJ3512026070001", "buyer");
+  body.mutable_adopt()->mutable_description()->set_grade(5);
+  const auto adopt = [&] {
+    return submit(title_spec("exchange", kCertify, 2, body,
+                             {"exchange.cdo", "provider", "provider.cdo", "buyer", "buyer.cdo"}));
+  };
+  EXPECT_EQ(adopt(), "E_ASSESS_MISSING");
+  body.mutable_adopt()->mutable_operation(0)->set_oid(chain.oid("provider"));
+  EXPECT_EQ(adopt(), "E_OK");
+}
+
 TEST_F(Gates, personal_data_is_sold_abroad_after_a_risk_assessment_and_an_export_filing) {
   relocate(chain, "buyer", "81");
   const OnSale sale = personal_offer();
@@ -246,6 +259,9 @@ TEST_F(Gates, a_revoked_basis_stops_deliveries_but_strands_no_money) {
   chain.must(chain.accept_spec("buyer", delivered, 1));
   chain.must(chain.exchange_settle_spec("exchange", delivered, 1, 1'000));
   chain.advance_ms(10 * kDayMs);
+  EXPECT_EQ(chain.submit_name(chain.terminate_spec({"buyer"}, started)), "E_TOO_SOON")
+      << "the seller can still dispute";
+  chain.advance_ms(16 * kDayMs);
   chain.must(chain.terminate_spec({"buyer"}, started));
   EXPECT_EQ(chain.available("buyer"), 9'000);
 }

@@ -54,12 +54,21 @@ TEST_P(ExclusiveUse, binds_a_sublicensor) {
 
 TEST_P(ExclusiveUse, a_sole_licence_spares_the_holders_but_admits_no_new_one) {
   const ShortId pending = chain.made_by(transfer(asset, 1, proto::RIGHT_KIND_USE));
-  reserve(asset, {.exclusivity = kSole});
+  RecordSpec sole = licence("provider", "merchant", asset, {.exclusivity = kSole});
+  sole.signers.emplace_back("vendor-b");
+  chain.must(sole);
   upgrade();
   EXPECT_EQ(submit(derivation("provider", of_asset(asset))), "E_OK");
   EXPECT_EQ(submit(approval(pending)), excluded);
   EXPECT_EQ(submit(share_of_use()), excluded);
   EXPECT_EQ(submit(with_registrar(chain, transfer(asset, 1))), "E_OK") << "right O";
+}
+
+TEST_P(ExclusiveUse, is_not_evaded_through_an_invented_province) {
+  reserve(asset, {.exclusivity = kExclusive, .region = "110000"});
+  upgrade();
+  EXPECT_EQ(submit(licence("provider", "broker", asset, {.region = "160000"})), excluded);
+  EXPECT_EQ(submit(licence("provider", "broker", asset, {.region = "150000"})), "E_OK");
 }
 
 TEST_P(ExclusiveUse, a_sole_sublicence_does_not_restrict_the_holders) {

@@ -59,6 +59,8 @@ TEST_F(DryRuns, of_a_dispute_reveal_no_payees_balance_to_the_buyer) {
   EXPECT_EQ(code({refund}, "buyer"), "E_OK");
   EXPECT_FALSE(shows_postings("buyer"));
   EXPECT_TRUE(shows_postings("regulator"));
+  EXPECT_EQ(code({refund, chain.payout_spec("buyer", 1)}, "buyer"), "E_NOT_PARTY")
+      << "nor through its own balance";
 }
 
 TEST_F(DryRuns, do_not_tell_a_balance) {
