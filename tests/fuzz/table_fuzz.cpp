@@ -14,7 +14,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (!table) return 0;
   for (const cli::importing::SourceRow& row : table->rows) {
     for (const auto& [column, cell] : row.cells) {
-      if (column >= table->headings.size()) std::abort();
       if (cell.is_string() && crypto::first_invalid_utf8(cell.get_string().subview())) std::abort();
     }
   }

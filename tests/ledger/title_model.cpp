@@ -299,6 +299,11 @@ std::string TitleModel::adopt(const TitleStep& step) {
 
 std::string TitleModel::check_adoption(const TitleStep& step) const {
   if (rules < 3) return "E_OK";
+  for (const auto& [number, objection] : objections) {
+    const Title& title = titles.at(objection.title);
+    if (objection.status == Heard::kUpheld && title.status == Status::kRefused && title.data == step.data)
+      return "E_DUP_CONTENT";
+  }
   std::set<std::string> parties{*step.applicants.begin()};
   for (const auto& [right, table] : step.tables) {
     for (const auto& [holder, ppm] : table) parties.insert(holder);
