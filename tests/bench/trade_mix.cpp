@@ -121,7 +121,8 @@ TradeMix::Record TradeMix::certified(std::uint64_t time_ms) {
   for (auto* table : {issue.mutable_holding(), issue.mutable_use(), issue.mutable_operation()})
     open_table(*table, market_.seller, market_.buyer);
   assets_.push_back({newest_, 0});
-  return signed_by({market_.registrar.key}, time_ms, 8, ledger::serialise_canonical(body));
+  return signed_by({market_.registrar.key, market_.seller.key}, time_ms, 8,
+                   ledger::serialise_canonical(body));
 }
 
 // Back and forth, so that no table ever runs dry.
