@@ -65,6 +65,14 @@ TEST_P(Corpus, an_audit_finds_no_fault_with_it) {
   }
 }
 
+// A saved audit up to the named memory, or all of it.
+ledger::Bytes before_memory(const std::string& name, const ledger::Bytes& saved) {
+  ledger::Bytes label;
+  crypto::put_u64be(label, name.size());
+  crypto::put_bytes(label, name);
+  return {saved.begin(), std::ranges::search(saved, label).begin()};
+}
+
 // Each of them learns what the whole one does, and the second one needs nothing else.
 TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
   for (Chain chain : released_chains()) {
@@ -81,11 +89,7 @@ TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
     for (const auto& rule : ledger::audit_rules()) {
       const std::string name = rule->memory_name();
       if (name.empty() || GetParam() >= 3) continue;
-      ledger::Bytes label;
-      crypto::put_u64be(label, name.size());
-      crypto::put_bytes(label, name);
-      EXPECT_TRUE(std::ranges::search(whole.end, label).empty())
-          << "0.2.0 cannot read the memory of " << name;
+      EXPECT_EQ(before_memory(name, whole.end), whole.end) << "0.2.0 cannot read the memory of " << name;
     }
     const auto blocks = chain.blocks;
     chain.blocks.resize(blocks.size() / 2);
@@ -96,7 +100,12 @@ TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
     EXPECT_EQ(second.continued_from, blocks.size() / 2);
     EXPECT_EQ(first.blocks + second.blocks, whole.blocks);
     EXPECT_TRUE(second.good()) << ledger::audit_json(second);
-    EXPECT_EQ(second.end, whole.end);
+    // So that 0.2.0 can read it, an audit of earlier rules omits the gates' facts. The second audit then lacks them.
+    if (before_memory("gates", first.end) == first.end) {
+      EXPECT_EQ(before_memory("gates", second.end), before_memory("gates", whole.end));
+    } else {
+      EXPECT_EQ(second.end, whole.end);
+    }
   }
 }
 
