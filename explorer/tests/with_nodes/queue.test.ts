@@ -200,9 +200,9 @@ describeChain(
       );
       submit("registrar", `certify notice ${product}`);
       advance("14d");
-      submit(
-        "registrar",
-        `certify issue ${product} --valid-to 2028-12-31 --holders @provider=600000,@vendor-b=400000`,
+      cosign(
+        ["registrar", "provider"],
+        `draft certify issue ${product} --valid-to 2028-12-31 --holders @provider=600000,@vendor-b=400000`,
       );
       const terms = {
         rounding: "largest_remainder",

@@ -45,8 +45,12 @@ describe.skipIf(!program || !chromiumPath)(
     const idIn = (text: string | null, prefix: string) =>
       text?.match(new RegExp(`${prefix}-\\w{26}`, "g"))?.at(-1) ?? "";
     const advance = () => run("exchange-a", "clock advance --by 14d");
-    const issue = (id: string, holders: string) =>
-      run("registrar", `submit certify issue ${id} --valid-to 2028-12-31 --holders ${holders}`);
+    /** The provider, as the applicant, must consent to further holders. */
+    function issue(id: string, holders: string) {
+      const record = `certify issue ${id} --valid-to 2028-12-31 --holders ${holders}`;
+      if (holders.includes(",")) agreed(["registrar", "provider"], record);
+      else run("registrar", `submit ${record}`);
+    }
     function certify(id: string, holders = "@provider=1000000") {
       run("registrar", `submit certify notice ${id}`);
       advance();
