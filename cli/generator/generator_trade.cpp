@@ -148,8 +148,13 @@ void give_back(GeneratorYearPlan& year, const GeneratedTrade& trade, const ledge
   body.set_amount_minor(amount_minor);
   body.set_reason(proto::REFUND_REASON_AGREED);
   const GeneratedOrganisation& exchange = *trade.product->exchange;
-  const crypto::Digest record =
-      year.diary.write(24, body, {&seller_of(trade).finance(), &exchange.finance()});
+  Signers signers{&seller_of(trade).finance(), &exchange.finance()};
+  for (const proto::AgreementStep& step : trade.product->item.terms.steps()) {
+    if (has_feature(year.rules, ledger::Feature::kTierRefunds) && step.has_tiered() &&
+        step.tiered().payee() != exchange.oid)
+      signers.push_back(&find_oid(year.world, step.tiered().payee())->finance());
+  }
+  const crypto::Digest record = year.diary.write(24, body, signers);
   post_refund(year, exchange, *trade.buyer, object_of(record), event, amount_minor);
 }
 

@@ -201,3 +201,5 @@ CIRCULA_FEATURE(kApplicantConsent, 3, "[Certifying](assets.md#certify-issue) a t
                 "The registrar decides", "Also requires the applicants")
 CIRCULA_FEATURE(kOutdatedTerminations, 3, "A [termination](trade.md#contract-terminate) drafted before a rejection or acceptance",
                 "Ends that milestone too", "Rejected")
+CIRCULA_FEATURE(kTierRefunds, 3, "A [refund](agreements.md#refunds-of-tiered-sales) of a sale that used up part of a tier",
+                "Allowed", "Requires the payees who lose by it, a regulator or a ruling")
