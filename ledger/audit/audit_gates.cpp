@@ -163,12 +163,12 @@ class GatesRule final : public AuditRule {
     }
   }
 
-  // Adoptions and seizures have no provider.
+  // Seizures have no provider.
   void check_new_holder(AuditedGates& gates, const std::string& id, const std::string& holder) const {
     const CheckedEntry& entry = gates.entry;
     const GateFacts::Title& title = facts_.title(id);
-    if (!entry.subjects({kEffectRightOpened}).empty() && !entry.creates("asset/" + id) &&
-        holder != title.applicant && !title.applicants.contains(holder))
+    if (!entry.subjects({kEffectRightOpened}).empty() && holder != title.applicant &&
+        !title.applicants.contains(holder))
       gates.provide({{id, 0}, title.applicant, holder});
     entry.each<proto::RightTransferred>(kEffectRightTransferred, [&](const auto&, const auto& moved) {
       gates.provide({{id, 0}, moved.from(), holder});

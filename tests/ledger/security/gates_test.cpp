@@ -135,13 +135,13 @@ TEST_F(Gates, a_holder_of_an_adopted_title_is_a_recipient) {
   turn_on(chain, "risk_required");
   proto::TitleDecision body = adoption_body(chain, "grid", "SJ3512026070001", "buyer");
   body.mutable_adopt()->mutable_description()->set_grade(5);
-  const auto adopt = [&] {
-    return submit(title_spec("exchange", kCertify, 2, body,
-                             {"exchange.cdo", "provider", "provider.cdo", "buyer", "buyer.cdo"}));
+  const auto adoption = [&] {
+    return title_spec("exchange", kCertify, 2, body,
+                      {"exchange.cdo", "provider", "provider.cdo", "buyer", "buyer.cdo"});
   };
-  EXPECT_EQ(adopt(), "E_ASSESS_MISSING");
+  EXPECT_EQ(gated(adoption()), "E_ASSESS_MISSING");
   body.mutable_adopt()->mutable_operation(0)->set_oid(chain.oid("provider"));
-  EXPECT_EQ(adopt(), "E_OK");
+  EXPECT_EQ(submit(adoption()), "E_OK");
 }
 
 TEST_F(Gates, personal_data_is_sold_abroad_after_a_risk_assessment_and_an_export_filing) {
