@@ -1,4 +1,5 @@
 // A product is identified by its id, or else by its maker and title.
+#include "ledger/assets/operated.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "node/imports/listing_rows.h"
@@ -28,6 +29,16 @@ InputAssets find_inputs(Row& row, const std::string& owner) {
   return assets;
 }
 
+// The operator of a public resource must use its licence, even if it holds right U.
+proto::InputBasis input_basis(Row& row, const std::string& owner, const ledger::ShortId& asset) {
+  const auto use = row.read<proto::RightState>(ledger::right_key(asset, 'U'));
+  const bool holds = use && std::ranges::count(use->holders(), owner, &proto::Holder::oid) != 0;
+  const auto operated = row.read<proto::OperatedState>(ledger::operated_key(asset));
+  const bool operates =
+      operated && std::ranges::count(operated->operators(), owner, &proto::ResourceOperator::operator_) != 0;
+  return holds && !operates ? proto::INPUT_BASIS_RIGHT : proto::INPUT_BASIS_LICENCE;
+}
+
 // Inputs have equal weights. Unless the row classifies the product, it inherits their highest classification.
 void set_inputs(Row& row, const std::string& owner, proto::ProductDescription& product) {
   if (row.value("inputs") == nullptr) return;
@@ -40,11 +51,9 @@ void set_inputs(Row& row, const std::string& owner, proto::ProductDescription& p
     const proto::AssetDescription& data = asset.description();
     if (!TitleProgress(asset).is_in_force(row.now_s()))
       row.report("inputs", "input_uncertified", data.title());
-    const auto use = row.read<proto::RightState>(ledger::right_key(ledger::short_id(id), 'U'));
-    const bool holds = use && std::ranges::count(use->holders(), owner, &proto::Holder::oid) != 0;
     proto::ProductInput& input = *product.add_inputs();
     input.set_subject(id);
-    input.set_basis(holds ? proto::INPUT_BASIS_RIGHT : proto::INPUT_BASIS_LICENCE);
+    input.set_basis(input_basis(row, owner, ledger::short_id(id)));
     input.set_weight_ppm(static_cast<std::uint32_t>(1'000'000 / assets.size()));
     if (row.value("grade") == nullptr) product.set_grade(std::max(product.grade(), data.grade()));
     if (row.value("personal_information") == nullptr &&

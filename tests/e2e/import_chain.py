@@ -70,6 +70,11 @@ class ImportChain(unittest.TestCase):
         assert process.returncode == expected, f"{words}: exit {process.returncode}\n{out[:3000]}{err}"
         return json.loads(out or "{}") if as_json else out + err
 
+    def submit_jointly(self, members, *words):
+        """Drafts a record as the first member, and submits it with all signatures. Returns the result."""
+        self.command(members[0], "draft", *words, "-o", "joint.json")
+        return [self.command(member, "sign", "joint.json", "--submit") for member in members][-1]
+
     def load(self, member, *words, **options):
         return self.command(member, "import", *words, **options)
 

@@ -77,6 +77,25 @@ class Products(ImportChain):
         agreement = self.related(other["rows"][0]["subject"], "listing")[0]["fields"]["agreement"]
         self.assertEqual(self.fields(f"agreement/{agreement}/1")["terms"]["steps"][0]["percent"]["rate_ppm"], 25_000)
 
+    def test_operator_that_holds_right_u_uses_its_licence(self):
+        document = "--document", __file__
+        parties = "department", "merchant"
+        for member, activity in ("@department", "department"), ("@merchant", "operator"):
+            self.command("regulator", "submit", "attest", "credential", member, "--for", activity, *document)
+        public = "--title", "Permits", "--class", "public", "--content", __file__
+        asset = self.command("department", "submit", "asset", *public)["id"]
+        self.command("registrar", "submit", "certify", "notice", asset)
+        shared = "--valid-to", "2031-01-01", "--holders", "@department=900000,@merchant=100000"
+        self.submit_jointly(["registrar", "department"], "certify", "issue", asset, *shared)
+        terms = "--to", "2030-01-01", "--purposes", "credit", *document
+        operation = self.submit_jointly(parties, "operation", "authorise", "@merchant", *terms)["id"]
+        self.submit_jointly(parties, "operation", "add", operation, asset)
+
+        file = self.table([["Title", "Description", "Source assets", "Price"], ["Check", "By firm", asset, "5"]])
+        self.assertEqual(self.load("merchant", "products", file, *AT_EXCHANGE)["sent"], 1)
+        product = "--title", "Score", "--kind", "api", "--input", asset, "--process", __file__
+        self.assertRegex(self.command("merchant", "submit", "product", *product)["id"], "^pd-")
+
     def test_all_problems_at_once_and_their_remedies(self):
         self.certified_asset("Rail")
         file = self.table(
