@@ -97,7 +97,10 @@ Result<std::vector<std::string>> signers_of(const Session& session, const Argume
     add_once(signers, *oid);
   }
   if (arguments.has("signer")) return signers;
-  return enough_signers(session.names, session.council, demand, std::move(signers));
+  // An institution that is being replaced is the least likely to sign.
+  const std::string& affected =
+      proposal.has_standing() ? proposal.standing().oid() : proposal.release().oid();
+  return enough_signers(session.names, session.council, demand, std::move(signers), {affected});
 }
 
 // Officers do not sign what the node would refuse.

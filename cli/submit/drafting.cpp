@@ -84,17 +84,22 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
   return found.key;
 }
 
-// A new member registers its keys one by one. Returns the home's next suitable key, if the author is not registered.
-std::optional<PublicKey> replace_unregistered(Shell& shell, const Home& home, const RecordInput& input,
-                                              const PublicKey& author, const boost::json::object& outcome) {
-  if (text_at(outcome, "code") != "E_KEY_UNKNOWN" || text_at(outcome, "field") != "author")
+// A home can contain unregistered, revoked and expired keys. If the author is one, returns the next suitable key.
+std::optional<PublicKey> replace_invalid_author(Shell& shell, const Home& home, const RecordInput& input,
+                                                const PublicKey& author, const boost::json::object& outcome) {
+  const std::string code = text_at(outcome, "code");
+  const bool is_unknown = code == "E_KEY_UNKNOWN";
+  if (text_at(outcome, "field") != "author" ||
+      !(is_unknown || code == "E_KEY_REVOKED" || code == "E_KEY_EXPIRED"))
     return std::nullopt;
   const auto keys = keys_for(home, input.author_usages);
   if (!keys) return std::nullopt;
   auto tried = std::ranges::find(*keys, author, &StoredKey::key);
   if (tried == keys->end()) return std::nullopt;
-  shell.terminal().note(tr("The key {} is not registered. A member can add it with: {}", tried->name,
-                           shell.next_command({"submit", "key", "add", tried->name})));
+  shell.terminal().note(is_unknown
+                            ? tr("The key {} is not registered. A member can add it with: {}", tried->name,
+                                 shell.next_command({"submit", "key", "add", tried->name}))
+                            : tr("The key {} is revoked, expired or not yet valid.", tried->name));
   return ++tried == keys->end() ? std::nullopt : std::optional(tried->key);
 }
 
@@ -340,7 +345,7 @@ Result<Drafted> draft_record(Shell& shell, NodeClient& client, Names& names, con
     CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
     drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
-    if (const auto other = replace_unregistered(shell, home, input, author, drafted.dry_run);
+    if (const auto other = replace_invalid_author(shell, home, input, author, drafted.dry_run);
         other && options.author_key.empty()) {
       author = *other;
       record.set_author(bytes_text(author));

@@ -25,6 +25,18 @@ class FirstSteps(ImportChain):
         self.assertIn("submit key add cdo-2", shown)
         self.assertEqual(self.asset_titles("provider"), ["Roads"])
 
+    def test_revoked_and_future_keys_are_skipped(self):
+        lost = self.command("merchant", "key", "new", "cdo-2", "--usage", "cdo")["key"]
+        self.command("merchant", "submit", "key", "add", "cdo-2")
+        self.command("merchant", "submit", "key", "revoke", lost, "--reason", "lost")
+        self.command("merchant", "key", "new", "cdo-3", "--usage", "cdo")
+        self.command("merchant", "submit", "key", "add", "cdo-3", "--not-before", "2026-06-20")
+        asset = "submit", "asset", "--title", "Ports", "--content", self.table([["ports"]])
+        shown = self.command("merchant", *asset, as_json=False)
+        for name in "cdo-2", "cdo-3":
+            self.assertIn(f"{name} is revoked, expired or not yet valid", shown)
+        self.assertEqual(self.asset_titles("merchant"), ["Ports"])
+
     def test_untrusted_certificate_is_not_taken_for_a_stopped_node(self):
         request = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=node -keyout tls.key -out tls.pem"
         subprocess.run(request.split(), cwd=self.directory, check=True, capture_output=True)

@@ -335,6 +335,11 @@ TEST_F(Deciding, has_those_among_the_signers_who_get_duties) {
       << text;
 }
 
+TEST_F(Deciding, prefers_other_voters_to_the_institution_that_is_changed) {
+  const std::string text = flat(told("exchange", "decide standing exchange-2 --region 35 --dry-run"));
+  EXPECT_NE(text.find("officers @exchange, @bank\n"), std::string::npos) << text;
+}
+
 TEST_F(Deciding, lifts_a_stop_that_it_made) {
   decide("stop HOLD --for 12h", {"exchange", "bank", "regulator"});
   const std::string text = flat(told("exchange", "decide resume hold --dry-run"));
