@@ -160,6 +160,7 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   candidate.signers = parties_of(next);
   if (previous == nullptr) return candidate;
   add_creditors(execution, *previous, candidate);
+  candidate.signers.merge(payees_of_pinned_counters(execution, next));
   if (!is_imposed) return candidate;
   candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
   for (const std::string& creditor : candidate.creditors) {

@@ -1,6 +1,7 @@
 #include "ledger/agreements/tier_refund.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "crypto/try.h"
@@ -9,37 +10,22 @@
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/interested_exchange.h"
 #include "ledger/members/successors.h"
-#include "ledger/values/apportion.h"
 
 namespace circula::ledger {
 namespace {
 
-// A tiered line is the difference of two rounded prices.
-constexpr std::int64_t kTierRoundingMinor = 1;
-
-std::int64_t base_at_step(const IncomeNode& node, std::size_t step, ShareBase base) {
-  std::int64_t minor = node.gross_minor;
-  for (const IncomeLine& line : node.lines) {
-    if ((base == ShareBase::kNet && line.kind == IncomeKind::kTax) ||
-        (base == ShareBase::kRemaining && line.step < step))
-      minor -= line.amount_minor;
-  }
-  return minor;
-}
-
-// The refunded volume pushes as much real volume into the last tier, so the sale's rate is compared with that tier's.
-std::set<std::string> losers_of_tiers(const IncomeNode& node, std::size_t step, const TieredStep& tiered) {
-  const std::int64_t left = base_at_step(node, step + 1, ShareBase::kRemaining);
-  const std::int64_t paid = base_at_step(node, step, ShareBase::kRemaining) - left;
-  const std::int64_t premium =
-      paid - part_of(base_at_step(node, step, tiered.base), tiered.tiers.back().rate_ppm);
-  // If the money ran out, the line does not show which rate was used up.
-  if (left == 0 || premium > kTierRoundingMinor) return {tiered.payee};
+// Judged by the terms alone. The sale's lines cannot show who loses, because a sham sale can be sized to pay a payee nothing.
+std::set<std::string> losers_of_tiers(const RevenueAgreement& terms) {
   std::set<std::string> losers;
-  if (premium >= -kTierRoundingMinor) return losers;
-  // The payee of a royalty is a product, which cannot sign.
-  for (const IncomeLine& line : node.lines) {
-    if (line.step > step) losers.insert(line.kind == IncomeKind::kWithhold ? line.for_party : line.payee);
+  for (const RevenueStep& step : terms.steps) {
+    const auto* tiered = std::get_if<TieredStep>(&step);
+    if (tiered == nullptr) continue;
+    const bool falls = !std::ranges::is_sorted(tiered->tiers, std::less(), &Tier::rate_ppm);
+    const bool rises = !std::ranges::is_sorted(tiered->tiers, std::greater(), &Tier::rate_ppm);
+    if (falls) losers.insert(tiered->payee);
+    if (!rises) continue;
+    losers.merge(payees_of(terms));
+    losers.merge(royalty_products_of(terms));  // a product cannot sign, so the regulator must
   }
   return losers;
 }
@@ -47,13 +33,9 @@ std::set<std::string> losers_of_tiers(const IncomeNode& node, std::size_t step, 
 std::set<std::string> losers_of_tiers(Execution& execution, const ShortId& event) {
   const LedgerAgreements agreements(execution);
   std::set<std::string> losers;
-  for (const IncomeNode& node : read_nodes(execution, event)) {
-    const auto& steps = agreements.version(node.agreement, node.version)->list(node.is_royalty());
-    for (std::size_t step = 0; step < steps.size(); ++step) {
-      const auto* tiered = std::get_if<TieredStep>(&steps[step]);
-      if (tiered != nullptr && tiered->tiers.size() > 1) losers.merge(losers_of_tiers(node, step, *tiered));
-    }
-  }
+  for (const IncomeNode& node : read_nodes(execution, event))
+    losers.merge(
+        losers_of_tiers(with_list(*agreements.version(node.agreement, node.version), node.is_royalty())));
   return losers;
 }
 
@@ -73,7 +55,7 @@ Result<void> require_tier_refund_approval(Execution& execution, const ShortId& e
         execution, {sale->exchange(), sale->seller(), sale->buyer(), sale->product()},
         error(
             Code::E_POLICY,
-            "this sale used up part of a tier, which a refund does not reopen, so the affected payees or the "
+            "this sale counted towards tiers, which a refund does not reopen, so the affected payees or the "
             "exchange's regulator must also sign; otherwise ask the forum for a ruling",
             field));
   for (const std::string& oid : losers) {

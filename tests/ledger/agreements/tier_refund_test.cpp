@@ -1,5 +1,7 @@
-// Rules 3: a reversed sale cannot use up a tier without the consent of the payees who lose by it.
+// Rules 3: a sham sale cannot use up a tier without the consent of the payees who lose by it.
+#include "ledger/values/apportion.h"
 #include "tests/ledger/audit_sample.h"
+#include "tests/ledger/control_records.h"
 #include "tests/ledger/dispute_records.h"
 #include "tests/ledger/institutions.h"
 
@@ -15,15 +17,20 @@ class TierRefunds : public Institutions {
   }
   void TearDown() override { EXPECT_EQ(findings_in(chain_), ""); }
 
-  // One sale fills the first tier.
-  TieredStep tiers(const std::string& payee, std::int64_t first_ppm, std::int64_t last_ppm,
-                   ShareBase base = ShareBase::kGross) {
-    return {"tiers", oid(payee), base, TierPeriod::kNone, {{500, first_ppm}, {std::nullopt, last_ppm}}};
+  TieredStep tiers(const std::string& payee, std::int64_t first_ppm, std::int64_t last_ppm) {
+    return {"tiers",
+            oid(payee),
+            ShareBase::kGross,
+            TierPeriod::kNone,
+            {{500, first_ppm}, {std::nullopt, last_ppm}}};
   }
-  void list(const std::vector<RevenueStep>& steps, const std::string& title = "roads") {
-    RevenueAgreement terms = all_to(oid("provider"));
-    terms.steps.insert(terms.steps.begin(), steps.begin(), steps.end());
-    sale_ = chain_.put_on_sale("provider", title, 1'000, terms);
+  RevenueAgreement terms(const std::vector<RevenueStep>& steps) {
+    RevenueAgreement agreement = all_to(oid("provider"));
+    agreement.steps.insert(agreement.steps.begin(), steps.begin(), steps.end());
+    return agreement;
+  }
+  void list(const std::vector<RevenueStep>& steps) {
+    sale_ = chain_.put_on_sale("provider", "roads", 1'000, terms(steps));
   }
   // Settles a new sale, and returns a record that refunds half of it.
   RecordSpec sell() {
@@ -46,22 +53,43 @@ TEST_F(TierRefunds, a_falling_rate_requires_its_payee_or_a_regulator) {
   EXPECT_EQ(chain_.available("buyer"), 10'000);
 }
 
-TEST_F(TierRefunds, a_rising_rate_requires_the_later_payees) {
-  list({FixedStep{oid("buyer"), 10}, tiers("merchant", 50'000, 400'000), FixedStep{oid("backer"), 700}});
+TEST_F(TierRefunds, a_rising_rate_requires_even_payees_that_the_sale_paid_nothing) {
+  list({RecoupStep{"costs", oid("provider"), kWholePpm, 1'000}, tiers("provider", 0, 500'000),
+        FixedStep{oid("backer"), 700}});
   const RecordSpec refund = sell();
-  EXPECT_EQ(submit(also_signed_by(refund, {"merchant"})), "E_POLICY");
+  EXPECT_EQ(submit(refund), "E_POLICY");
   EXPECT_EQ(submit(also_signed_by(refund, {"backer"})), "E_OK");
 }
 
-TEST_F(TierRefunds, sales_in_the_last_tier_require_no_approval_with_any_base_or_rounding) {
-  for (const ShareBase base : {ShareBase::kGross, ShareBase::kNet, ShareBase::kRemaining}) {
-    list({TaxStep{oid("tax"), 130'000}, FixedStep{oid("exchange"), 100},
-          tiers("backer", 400'000, 50'500, base), FixedStep{oid("merchant"), 10}},
-         "roads " + std::to_string(static_cast<int>(base)));
-    EXPECT_EQ(submit(sell()), "E_POLICY");
-    EXPECT_EQ(submit(sell()), "E_OK");
-    EXPECT_EQ(submit(sell()), "E_OK");
-  }
+TEST_F(TierRefunds, a_rate_that_rises_and_returns_counts_as_rising) {
+  TieredStep peak = tiers("provider", 50'000, 50'000);
+  peak.tiers = {{1'000, 50'000}, {2'000, 400'000}, {std::nullopt, 50'000}};
+  list({peak, FixedStep{oid("backer"), 700}});
+  EXPECT_EQ(submit(sell()), "E_POLICY");
+}
+
+TEST_F(TierRefunds, a_constant_rate_requires_no_approval) {
+  list({tiers("backer", 50'000, 50'000)});
+  EXPECT_EQ(submit(sell()), "E_OK");
+}
+
+TEST_F(TierRefunds, a_version_that_continues_a_pinned_counter_requires_the_pinned_payees) {
+  list({tiers("backer", 400'000, 50'000)});
+  const ShortId contract = chain_.signed_contract(sale_, "provider", "buyer", {1'000});
+  const auto next_version = [&](std::uint32_t number, const char* counter,
+                                const std::vector<std::string>& by) {
+    TieredStep own = tiers("provider", 0, 0);
+    own.id = counter;
+    chain_.advance_ms(1'000);
+    return submit(chain_.by_cdos(
+        kAgreement, chain_.version_body(sale_.agreement, sale_.product, number, terms({own})), by));
+  };
+  EXPECT_EQ(next_version(2, "tiers", {"provider"}), "E_COSIGN");
+  EXPECT_EQ(next_version(2, "other", {"provider"}), "E_OK");
+  EXPECT_EQ(next_version(3, "tiers", {"provider"}), "E_COSIGN");
+  EXPECT_EQ(next_version(3, "tiers", {"provider", "backer"}), "E_OK");
+  (void)chain_.settle_whole("provider", "buyer", contract, 1, 1'000);
+  EXPECT_EQ(next_version(4, "tiers", {"provider"}), "E_OK");
 }
 
 TEST_F(TierRefunds, the_exchanges_own_tiers_require_no_further_signature) {
