@@ -60,8 +60,9 @@ Signers agreement_signers(const GeneratorYearPlan& year, const GeneratedAsset& a
   const auto engine = ledger::read_terms(terms);
   assert(engine && "generated terms are well formed");
   std::set<std::string> oids = ledger::parties_of(*engine);
+  const bool shares_counters = asset.versions > 0 && has_feature(year.rules, ledger::Feature::kPinnedParties);
   for (const std::string& oid : ledger::fee_payees_of(*engine)) {
-    if (find_oid(year.world, oid)->is(proto::ORG_KIND_EXCHANGE)) oids.insert(oid);
+    if (shares_counters || find_oid(year.world, oid)->is(proto::ORG_KIND_EXCHANGE)) oids.insert(oid);
   }
   for (const std::string& oid : oids) {
     const crypto::SigningKey* key = &find_oid(year.world, oid)->cdo();

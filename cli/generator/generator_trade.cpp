@@ -149,11 +149,9 @@ void give_back(GeneratorYearPlan& year, const GeneratedTrade& trade, const ledge
   body.set_reason(proto::REFUND_REASON_AGREED);
   const GeneratedOrganisation& exchange = *trade.product->exchange;
   Signers signers{&seller_of(trade).finance(), &exchange.finance()};
-  for (const proto::AgreementStep& step : trade.product->item.terms.steps()) {
-    if (has_feature(year.rules, ledger::Feature::kTierRefunds) && step.has_tiered() &&
-        step.tiered().payee() != exchange.oid)
-      signers.push_back(&find_oid(year.world, step.tiered().payee())->finance());
-  }
+  // Many of the generated agreements have tiers, caps or claims.
+  if (has_feature(year.rules, ledger::Feature::kTierRefunds))
+    signers.push_back(&year.member("regulator").officer());
   const crypto::Digest record = year.diary.write(24, body, signers);
   post_refund(year, exchange, *trade.buyer, object_of(record), event, amount_minor);
 }

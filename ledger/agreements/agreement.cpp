@@ -11,6 +11,7 @@
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/later_holders.h"
 #include "ledger/agreements/pins.h"
+#include "ledger/agreements/shared_counters.h"
 #include "ledger/assets/asset.h"
 #include "ledger/assets/frozen_consent.h"
 #include "ledger/assets/joint_signatures.h"
@@ -160,7 +161,8 @@ Result<Candidate> read_candidate(Execution& execution, const proto::AgreementReg
   candidate.signers = parties_of(next);
   if (previous == nullptr) return candidate;
   add_creditors(execution, *previous, candidate);
-  candidate.signers.merge(payees_of_pinned_counters(execution, next));
+  CIRCULA_TRY(auto affected, payees_of_shared_counters(execution, next, candidate.state.versions_over()));
+  candidate.signers.merge(affected);
   if (!is_imposed) return candidate;
   candidate.signers = parties_of(next);  // the regulators of frozen creditors still sign
   for (const std::string& creditor : candidate.creditors) {

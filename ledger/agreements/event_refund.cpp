@@ -7,7 +7,7 @@
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/interested_exchange.h"
 #include "ledger/agreements/late_refund.h"
-#include "ledger/agreements/tier_refund.h"
+#include "ledger/agreements/shared_counters.h"
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
 #include "ledger/members/identity.h"
@@ -80,7 +80,7 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
     CIRCULA_TRY(require_neutral_approval(
         execution, {state->exchange(), state->seller(), state->buyer(), state->product()}, "event"));
     CIRCULA_TRY(require_late_refund_approval(execution, body, "event"));
-    CIRCULA_TRY(require_tier_refund_approval(execution, event, "event"));
+    CIRCULA_TRY(require_counter_refund_approval(execution, event, "event"));
   }
   CIRCULA_TRY(const auto fund, approved_use_of_fund(execution, *state));
   return execute_refund(execution, body, {.fund = fund});

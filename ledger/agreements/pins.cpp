@@ -1,14 +1,10 @@
 #include "ledger/agreements/pins.h"
 
-#include <algorithm>
-
 #include "crypto/hash.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/guarantors.h"
 #include "ledger/agreements/pins.pb.h"
 #include "ledger/members/chain_family.h"
-#include "ledger/members/identity.h"
-#include "ledger/members/successors.h"
 #include "ledger/values/object_id.h"
 
 namespace circula::ledger {
@@ -61,33 +57,14 @@ void unpin_versions(Execution& execution, const ShortId& contract, const PinnedV
   }
 }
 
-std::set<std::string> payees_of_pinned_counters(Execution& execution, const RevenueAgreement& next) {
-  std::set<std::string> payees;
-  if (!execution.rules().has(Feature::kPinnedParties)) return payees;
-  std::set<std::string> counters = counters_of(next);
-  for (const Claim& claim : claims_of(next)) counters.erase(claim.id);  // its creditor signs anyway
-  const LedgerAgreements agreements(execution);
-  for (std::uint32_t version = 1; version < next.version && !counters.empty(); ++version) {
-    if (pin_count(execution, pins_key(agreement_of(next.id), version)) == 0) continue;
-    const RevenueAgreement& pinned = *agreements.version(next.id, version);
-    if (std::ranges::none_of(counters_of(pinned), [&](const auto& id) { return counters.contains(id); }))
-      continue;
-    payees.merge(parties_of(pinned));
-    payees.merge(fee_payees_of(pinned));
-  }
-  // Former members and replaced exchanges cannot sign.
-  std::erase_if(payees, [&](const std::string& oid) {
-    return execution.read<proto::OrgState>(org_key(oid))->status() == proto::ORG_STATUS_EXITED ||
-           exchange_in_charge(execution, oid) != oid;
-  });
-  return payees;
+bool is_pinned(Execution& execution, const ShortId& agreement, std::uint32_t version) {
+  return execution.rules().has(Feature::kPinnedParties) &&
+         pin_count(execution, pins_key(agreement, version)) != 0;
 }
 
 void release_version_parties(Execution& execution, const ShortId& agreement, std::uint32_t version,
                              std::map<std::string, int>& open_items) {
-  if (execution.rules().has(Feature::kPinnedParties) &&
-      pin_count(execution, pins_key(agreement, version)) != 0)
-    return;
+  if (is_pinned(execution, agreement, version)) return;
   const LedgerAgreements agreements(execution);
   const RevenueAgreement* terms = agreements.version(agreement_name(agreement), version);
   assert(terms != nullptr);

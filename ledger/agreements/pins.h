@@ -5,10 +5,8 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 
-#include "ledger/revenue/revenue_agreement.h"
 #include "ledger/state/registry.h"
 
 namespace circula::ledger {
@@ -26,10 +24,7 @@ void pin_versions(Execution& execution, const ShortId& contract, const PinnedVer
 void unpin_versions(Execution& execution, const ShortId& contract, const PinnedVersions& pinned,
                     std::map<std::string, int>& open_items);
 
-// The payees of pinned versions whose tier or cap counters `next` continues. A sham sale under `next` could otherwise use up
-// a counter that determines their income from a signed contract.
-[[nodiscard]] std::set<std::string> payees_of_pinned_counters(Execution& execution,
-                                                              const RevenueAgreement& next);
+[[nodiscard]] bool is_pinned(Execution& execution, const ShortId& agreement, std::uint32_t version);
 
 // Releases the version's parties, unless it is pinned. REQUIRES: the version is over.
 void release_version_parties(Execution& execution, const ShortId& agreement, std::uint32_t version,

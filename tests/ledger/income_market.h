@@ -136,12 +136,12 @@ class Market {
                                       : chain_.agreement_body(about.asset, terms);
     terms.version = about.agreement ? version : 1;
     // All may have a claim that is not repaid; an unnecessary signature does no harm.
-    std::vector<std::string> signers = {owner(product), "exchange", "bank"};
+    std::vector<std::string> signers = {owner(product), "exchange", "bank", "tax"};
     for (const std::string& name : parties_) {
       if (name != owner(product) && !draw_.one_in(60)) signers.push_back(name);
     }
     return {"agreement", chain_.by_cdos(kAgreement, body, signers),
-            [this, product, terms, broken, all = signers.size() == parties_.size() + 2,
+            [this, product, terms, broken, all = signers.size() == parties_.size() + 3,
              opens = !about.agreement](const ShortId& id, const std::string& outcome) mutable {
               Product& governed = products_[product];
               const bool late = opens == governed.agreement.has_value() ||
@@ -167,10 +167,21 @@ class Market {
     if (defect || empty || before) {
       EXPECT_NE(outcome, "E_OK");
     } else if (all_signed && is_in_force(product) && royalty_products_of(terms).empty() &&
-               !terms.effective_to_s) {
+               !terms.effective_to_s &&
+               !(outcome == "E_DUP_ID" && may_share_tiers_with_royalty(product, terms))) {
       EXPECT_EQ(outcome, "E_OK");
       ++seen_["agreement without a reason to refuse it"];
     }
+  }
+
+  // Rules 3 reject some of these versions; SharedTiers tests which.
+  bool may_share_tiers_with_royalty(const Product& product, const RevenueAgreement& terms) {
+    if (terms.effective_from_s <= chain_.now_s()) return false;
+    for (std::uint32_t version = 1; version <= product.versions; ++version) {
+      if (!royalty_products_of(*engine_.version(agreement_name(*product.agreement), version)).empty())
+        return true;
+    }
+    return false;
   }
 
   bool is_in_force(const Product& product) {

@@ -1,0 +1,175 @@
+#include "ledger/agreements/shared_counters.h"
+
+#include <fmt/core.h>
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "crypto/try.h"
+#include "ledger/agreements/agreement_lookup.h"
+#include "ledger/agreements/agreement_terms.h"
+#include "ledger/agreements/event.pb.h"
+#include "ledger/agreements/income.h"
+#include "ledger/agreements/interested_exchange.h"
+#include "ledger/agreements/pins.h"
+#include "ledger/members/identity.h"
+#include "ledger/members/successors.h"
+
+namespace circula::ledger {
+namespace {
+
+// The payees whose income falls as a counter rises. They follow from the terms, and not from a sale's lines, because a
+// sham sale can be sized to pay its victim nothing.
+struct CounterExposure {
+  std::string id;
+  std::optional<std::int64_t> total_minor;  // the value from which they lose; absent for tiers
+  std::set<std::string> payees;
+  bool reduces_royalty = false;
+};
+
+CounterExposure exposure_to_tiers(const TieredStep& step, std::vector<RevenueStep> later_steps) {
+  CounterExposure exposure{step.id, std::nullopt, {}};
+  const bool falls = !std::ranges::is_sorted(step.tiers, std::less(), &Tier::rate_ppm);
+  const bool rises = !std::ranges::is_sorted(step.tiers, std::greater(), &Tier::rate_ppm);
+  if (falls) exposure.payees.insert(step.payee);
+  if (rises) {
+    RevenueAgreement rest;
+    rest.steps = std::move(later_steps);
+    exposure.payees.merge(payees_of(rest));
+    exposure.reduces_royalty = !royalty_products_of(rest).empty();
+  }
+  return exposure;
+}
+
+// REQUIRES: the share has a cap.
+CounterExposure exposure_to_cap(const SplitPayee& share) {
+  CounterExposure exposure{share.cap->id, share.cap->total_minor, {share.party}};
+  if (share.advance) exposure.payees.insert(share.advance->to);
+  if (share.withhold) exposure.payees.insert(share.withhold->payee);
+  return exposure;
+}
+
+std::vector<CounterExposure> counter_exposures(const RevenueAgreement& terms) {
+  std::vector<CounterExposure> found;
+  for (const Claim& claim : claims_of(terms))
+    found.push_back({claim.id, claim.total_minor, {claim.creditor}});
+  for (const auto* steps : {&terms.steps, &terms.royalty_steps}) {
+    for (auto step = steps->begin(); step != steps->end(); ++step) {
+      if (const auto* tiered = std::get_if<TieredStep>(&*step))
+        found.push_back(exposure_to_tiers(*tiered, {std::next(step), steps->end()}));
+      if (const auto* percent = std::get_if<PercentStep>(&*step); percent != nullptr && percent->cap)
+        found.push_back({percent->cap->id, percent->cap->total_minor, {percent->payee}});
+      const auto* split = std::get_if<SplitStep>(&*step);
+      if (split == nullptr) continue;
+      for (const SplitPayee& share : split->payees) {
+        if (share.cap) found.push_back(exposure_to_cap(share));
+      }
+    }
+  }
+  // A guarantor pays for its beneficiary's loss.
+  for (CounterExposure& exposure : found) {
+    for (const Guarantee& guarantee : terms.guarantees) {
+      if (exposure.payees.contains(guarantee.party)) exposure.payees.insert(guarantee.guarantor);
+    }
+  }
+  return found;
+}
+
+// The ids of the counters that a sale has advanced, by agreement.
+std::map<std::string, std::set<std::string>> advanced_counters(const std::vector<IncomeNode>& nodes,
+                                                               const AgreementSource& agreements) {
+  std::map<std::string, std::set<std::string>> advanced;
+  for (const IncomeNode& node : nodes) {
+    const auto& steps = agreements.version(node.agreement, node.version)->list(node.is_royalty());
+    for (const RevenueStep& step : steps) {
+      if (const auto* tiered = std::get_if<TieredStep>(&step)) advanced[node.agreement].insert(tiered->id);
+    }
+    for (const IncomeLine& line : node.lines) {
+      for (const std::string& id : counter_ids_of(line, steps)) advanced[node.agreement].insert(id);
+    }
+  }
+  return advanced;
+}
+
+// Covers every version, because other sales may have settled under any of them since this one.
+std::vector<CounterExposure> exposures_to_sale(Execution& execution, const ShortId& event) {
+  const LedgerAgreements agreements(execution);
+  const LedgerBook book(execution, IncomeOrigin::kPosted);
+  std::vector<CounterExposure> found;
+  for (const auto& [agreement, ids] : advanced_counters(read_nodes(execution, event), agreements)) {
+    for (int version = 1; version <= agreements.state(agreement)->versions_size(); ++version) {
+      for (CounterExposure& exposure : counter_exposures(*agreements.version(agreement, version))) {
+        if (ids.contains(exposure.id) &&
+            (!exposure.total_minor || book.counter({agreement, exposure.id, {}}) >= *exposure.total_minor))
+          found.push_back(std::move(exposure));
+      }
+    }
+  }
+  return found;
+}
+
+// Adds the payees of `terms` who lose by a sale under `other`.
+Result<void> add_exposed_payees(const RevenueAgreement& terms, const RevenueAgreement& other,
+                                std::set<std::string>& payees) {
+  const std::set<std::string> shared = counters_of(other);
+  for (CounterExposure& exposure : counter_exposures(terms)) {
+    if (!shared.contains(exposure.id)) continue;
+    if (exposure.reduces_royalty)
+      return error(
+          Code::E_DUP_ID,
+          fmt::format("counter \"{}\" can reduce a royalty and is still in use; use a new id", exposure.id),
+          "register.terms");
+    payees.merge(exposure.payees);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<std::set<std::string>> payees_of_shared_counters(Execution& execution, const RevenueAgreement& next,
+                                                        std::uint32_t versions_over) {
+  std::set<std::string> payees;
+  if (!execution.rules().has(Feature::kPinnedParties) || counters_of(next).empty()) return payees;
+  const LedgerAgreements agreements(execution);
+  for (std::uint32_t version = 1; version < next.version; ++version) {
+    const bool can_be_pinned = version > versions_over && next.effective_from_s > execution.time_s();
+    if (!can_be_pinned && !is_pinned(execution, agreement_of(next.id), version)) continue;
+    const RevenueAgreement& earlier = *agreements.version(next.id, version);
+    CIRCULA_TRY(add_exposed_payees(earlier, next, payees));
+    CIRCULA_TRY(add_exposed_payees(next, earlier, payees));
+  }
+  // These cannot sign. The caller reports an unknown payee.
+  std::erase_if(payees, [&](const std::string& oid) {
+    const auto organisation = execution.read<proto::OrgState>(org_key(oid));
+    return !organisation || organisation->status() == proto::ORG_STATUS_EXITED ||
+           exchange_in_charge(execution, oid) != oid;
+  });
+  return payees;
+}
+
+Result<void> require_counter_refund_approval(Execution& execution, const ShortId& event,
+                                             const std::string& field) {
+  if (!execution.rules().has(Feature::kTierRefunds)) return {};
+  const auto sale = execution.read<proto::EventState>(event_key(event));
+  std::vector<CounterExposure> exposures = exposures_to_sale(execution, event);
+  std::set<std::string> payees;
+  for (CounterExposure& exposure : exposures) payees.merge(exposure.payees);
+  // These two sign anyway, but may not yet be among the signers of a dry run.
+  payees.erase(sale->seller());
+  payees.erase(exchange_of_deal(execution, sale->exchange(), sale->seller(), sale->buyer()));
+  // A dry run suggests the regulator, because the payees may be confidential.
+  if (std::ranges::any_of(exposures, &CounterExposure::reduces_royalty) ||
+      !std::ranges::all_of(payees, [&](const auto& oid) { return execution.has_signed(oid, kBusiness); }))
+    return require_exchange_regulator(
+        execution, {sale->exchange(), sale->seller(), sale->buyer(), sale->product()},
+        error(Code::E_POLICY,
+              "this sale counted towards a tier or a total that has been reached, so the affected payees or "
+              "the exchange's regulator must also sign the refund; otherwise ask the forum for a ruling",
+              field));
+  for (const std::string& oid : payees) {
+    CIRCULA_TRY(execution.require(oid, kBusiness, field));
+  }
+  return {};
+}
+
+}  // namespace circula::ledger
