@@ -80,7 +80,7 @@ Result<void> give_back(Execution& execution, const proto::Refund& body) {
     CIRCULA_TRY(require_neutral_approval(
         execution, {state->exchange(), state->seller(), state->buyer(), state->product()}, "event"));
     CIRCULA_TRY(require_late_refund_approval(execution, body, "event"));
-    CIRCULA_TRY(require_counter_refund_approval(execution, event, "event"));
+    CIRCULA_TRY(require_exposed_payees(execution, body, "event"));
   }
   CIRCULA_TRY(const auto fund, approved_use_of_fund(execution, *state));
   return execute_refund(execution, body, {.fund = fund});

@@ -8,7 +8,6 @@
 #include "crypto/try.h"
 #include "ledger/agreements/agreement_lookup.h"
 #include "ledger/agreements/agreement_terms.h"
-#include "ledger/agreements/event.pb.h"
 #include "ledger/agreements/income.h"
 #include "ledger/agreements/interested_exchange.h"
 #include "ledger/agreements/pins.h"
@@ -18,47 +17,58 @@
 namespace circula::ledger {
 namespace {
 
+struct ExposedPayees {
+  std::set<std::string> oids;
+  bool has_royalty = false;
+
+  static ExposedPayees all_of(const RevenueAgreement& terms) {
+    return {payees_of(terms), !royalty_products_of(terms).empty()};
+  }
+  void add(ExposedPayees more) {
+    oids.merge(more.oids);
+    has_royalty = has_royalty || more.has_royalty;
+  }
+};
+
 // The payees whose income falls as a counter rises. They follow from the terms, and not from a sale's lines, because a
 // sham sale can be sized to pay its victim nothing.
 struct CounterExposure {
   std::string id;
   std::optional<std::int64_t> total_minor;  // the value from which they lose; absent for tiers
-  std::set<std::string> payees;
-  bool reduces_royalty = false;
+  ExposedPayees payees;
 };
 
 CounterExposure exposure_to_tiers(const TieredStep& step, std::vector<RevenueStep> later_steps) {
   CounterExposure exposure{step.id, std::nullopt, {}};
   const bool falls = !std::ranges::is_sorted(step.tiers, std::less(), &Tier::rate_ppm);
   const bool rises = !std::ranges::is_sorted(step.tiers, std::greater(), &Tier::rate_ppm);
-  if (falls) exposure.payees.insert(step.payee);
+  if (falls) exposure.payees.oids.insert(step.payee);
   if (rises) {
     RevenueAgreement rest;
     rest.steps = std::move(later_steps);
-    exposure.payees.merge(payees_of(rest));
-    exposure.reduces_royalty = !royalty_products_of(rest).empty();
+    exposure.payees.add(ExposedPayees::all_of(rest));
   }
   return exposure;
 }
 
 // REQUIRES: the share has a cap.
 CounterExposure exposure_to_cap(const SplitPayee& share) {
-  CounterExposure exposure{share.cap->id, share.cap->total_minor, {share.party}};
-  if (share.advance) exposure.payees.insert(share.advance->to);
-  if (share.withhold) exposure.payees.insert(share.withhold->payee);
+  CounterExposure exposure{share.cap->id, share.cap->total_minor, {.oids = {share.party}}};
+  if (share.advance) exposure.payees.oids.insert(share.advance->to);
+  if (share.withhold) exposure.payees.oids.insert(share.withhold->payee);
   return exposure;
 }
 
 std::vector<CounterExposure> counter_exposures(const RevenueAgreement& terms) {
   std::vector<CounterExposure> found;
   for (const Claim& claim : claims_of(terms))
-    found.push_back({claim.id, claim.total_minor, {claim.creditor}});
+    found.push_back({claim.id, claim.total_minor, {.oids = {claim.creditor}}});
   for (const auto* steps : {&terms.steps, &terms.royalty_steps}) {
     for (auto step = steps->begin(); step != steps->end(); ++step) {
       if (const auto* tiered = std::get_if<TieredStep>(&*step))
         found.push_back(exposure_to_tiers(*tiered, {std::next(step), steps->end()}));
       if (const auto* percent = std::get_if<PercentStep>(&*step); percent != nullptr && percent->cap)
-        found.push_back({percent->cap->id, percent->cap->total_minor, {percent->payee}});
+        found.push_back({percent->cap->id, percent->cap->total_minor, {.oids = {percent->payee}}});
       const auto* split = std::get_if<SplitStep>(&*step);
       if (split == nullptr) continue;
       for (const SplitPayee& share : split->payees) {
@@ -69,7 +79,7 @@ std::vector<CounterExposure> counter_exposures(const RevenueAgreement& terms) {
   // A guarantor pays for its beneficiary's loss.
   for (CounterExposure& exposure : found) {
     for (const Guarantee& guarantee : terms.guarantees) {
-      if (exposure.payees.contains(guarantee.party)) exposure.payees.insert(guarantee.guarantor);
+      if (exposure.payees.oids.contains(guarantee.party)) exposure.payees.oids.insert(guarantee.guarantor);
     }
   }
   return found;
@@ -92,17 +102,37 @@ std::map<std::string, std::set<std::string>> advanced_counters(const std::vector
 }
 
 // Covers every version, because other sales may have settled under any of them since this one.
-std::vector<CounterExposure> exposures_to_sale(Execution& execution, const ShortId& event) {
-  const LedgerAgreements agreements(execution);
-  const LedgerBook book(execution, IncomeOrigin::kPosted);
-  std::vector<CounterExposure> found;
-  for (const auto& [agreement, ids] : advanced_counters(read_nodes(execution, event), agreements)) {
+ExposedPayees exposed_by_counters(const std::vector<IncomeNode>& nodes, const LedgerAgreements& agreements,
+                                  const LedgerBook& book) {
+  ExposedPayees found;
+  for (const auto& [agreement, ids] : advanced_counters(nodes, agreements)) {
     for (int version = 1; version <= agreements.state(agreement)->versions_size(); ++version) {
-      for (CounterExposure& exposure : counter_exposures(*agreements.version(agreement, version))) {
-        if (ids.contains(exposure.id) &&
-            (!exposure.total_minor || book.counter({agreement, exposure.id, {}}) >= *exposure.total_minor))
-          found.push_back(std::move(exposure));
+      const RevenueAgreement& terms = *agreements.version(agreement, version);
+      for (const CounterExposure& counter : counter_exposures(terms)) {
+        if (!ids.contains(counter.id)) continue;
+        if (!counter.total_minor) {
+          found.add(counter.payees);
+        } else if (book.counter({agreement, counter.id, {}}) >= *counter.total_minor) {
+          // Its payee lost while it was full, and the others lose when it reopens.
+          found.add(ExposedPayees::all_of(terms));
+        }
       }
+    }
+  }
+  return found;
+}
+
+// A partial refund scales a fixed or bounded fee down, although a smaller sale would have paid it in full.
+ExposedPayees exposed_by_partial_refund(const std::vector<IncomeNode>& nodes,
+                                        const AgreementSource& agreements) {
+  ExposedPayees found;
+  for (const IncomeNode& node : nodes) {
+    for (const RevenueStep& step :
+         agreements.version(node.agreement, node.version)->list(node.is_royalty())) {
+      if (const auto* fixed = std::get_if<FixedStep>(&step)) found.oids.insert(fixed->payee);
+      const auto* percent = std::get_if<PercentStep>(&step);
+      if (percent != nullptr && (percent->min_minor > 0 || percent->max_minor))
+        found.oids.insert(percent->payee);
     }
   }
   return found;
@@ -114,12 +144,12 @@ Result<void> add_exposed_payees(const RevenueAgreement& terms, const RevenueAgre
   const std::set<std::string> shared = counters_of(other);
   for (CounterExposure& exposure : counter_exposures(terms)) {
     if (!shared.contains(exposure.id)) continue;
-    if (exposure.reduces_royalty)
+    if (exposure.payees.has_royalty)
       return error(
           Code::E_DUP_ID,
           fmt::format("counter \"{}\" can reduce a royalty and is still in use; use a new id", exposure.id),
           "register.terms");
-    payees.merge(exposure.payees);
+    payees.merge(exposure.payees.oids);
   }
   return {};
 }
@@ -147,24 +177,28 @@ Result<std::set<std::string>> payees_of_shared_counters(Execution& execution, co
   return payees;
 }
 
-Result<void> require_counter_refund_approval(Execution& execution, const ShortId& event,
-                                             const std::string& field) {
+Result<void> require_exposed_payees(Execution& execution, const proto::Refund& body,
+                                    const std::string& field) {
   if (!execution.rules().has(Feature::kTierRefunds)) return {};
+  const ShortId event = short_id(body.event());
   const auto sale = execution.read<proto::EventState>(event_key(event));
-  std::vector<CounterExposure> exposures = exposures_to_sale(execution, event);
-  std::set<std::string> payees;
-  for (CounterExposure& exposure : exposures) payees.merge(exposure.payees);
+  const std::vector<IncomeNode> nodes = read_nodes(execution, event);
+  const LedgerAgreements agreements(execution);
+  ExposedPayees exposed =
+      exposed_by_counters(nodes, agreements, LedgerBook(execution, IncomeOrigin::kPosted));
+  if (body.amount_minor() < left_of(nodes.front())) exposed.add(exposed_by_partial_refund(nodes, agreements));
+  std::set<std::string>& payees = exposed.oids;
   // These two sign anyway, but may not yet be among the signers of a dry run.
   payees.erase(sale->seller());
   payees.erase(exchange_of_deal(execution, sale->exchange(), sale->seller(), sale->buyer()));
   // A dry run suggests the regulator, because the payees may be confidential.
-  if (std::ranges::any_of(exposures, &CounterExposure::reduces_royalty) ||
+  if (exposed.has_royalty ||
       !std::ranges::all_of(payees, [&](const auto& oid) { return execution.has_signed(oid, kBusiness); }))
     return require_exchange_regulator(
         execution, {sale->exchange(), sale->seller(), sale->buyer(), sale->product()},
         error(Code::E_POLICY,
-              "this sale counted towards a tier or a total that has been reached, so the affected payees or "
-              "the exchange's regulator must also sign the refund; otherwise ask the forum for a ruling",
+              "this refund affects a tier, a total that has been reached or a fixed fee, so the affected "
+              "payees or the exchange's regulator must also sign; otherwise ask the forum for a ruling",
               field));
   for (const std::string& oid : payees) {
     CIRCULA_TRY(execution.require(oid, kBusiness, field));

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "ledger/agreements/event.pb.h"
 #include "ledger/revenue/revenue_agreement.h"
 #include "ledger/state/execution.h"
 
@@ -17,9 +18,9 @@ namespace circula::ledger {
                                                                       const RevenueAgreement& next,
                                                                       std::uint32_t versions_over);
 
-// Requires the payees who lose by the counters that the sale has advanced, or a regulator (E_POLICY).
+// Requires the payees who can lose more than their part of the refund, or a regulator (E_POLICY).
 // REQUIRES: the event exists at an exchange, and the caller requires the signatures of its seller and exchange.
-[[nodiscard]] Result<void> require_counter_refund_approval(Execution& execution, const ShortId& event,
-                                                           const std::string& field);
+[[nodiscard]] Result<void> require_exposed_payees(Execution& execution, const proto::Refund& body,
+                                                  const std::string& field);
 
 }  // namespace circula::ledger

@@ -56,7 +56,7 @@ Result<void> refund_outcome(Execution& execution, const LiveContract& contract,
   body.set_reason(is_ruling ? proto::REFUND_REASON_RULING : proto::REFUND_REASON_AGREED);
   if (!is_ruling) {
     CIRCULA_TRY(require_late_refund_approval(execution, body, "agree.price_minor"));
-    CIRCULA_TRY(require_counter_refund_approval(execution, short_id(body.event()), "agree.price_minor"));
+    CIRCULA_TRY(require_exposed_payees(execution, body, "agree.price_minor"));
   }
   return execute_refund(execution, body, {Postings::Fund::kKeeps, is_ruling ? kRulingClaimsMax : kClaimsMax});
 }

@@ -25,6 +25,9 @@ class TierRefunds : public Institutions {
             TierPeriod::kNone,
             {{500, first_ppm}, {std::nullopt, last_ppm}}};
   }
+  PercentStep percent(const std::string& payee, std::optional<FeeCap> cap = {}) {
+    return {oid(payee), 400'000, ShareBase::kRemaining, 0, std::nullopt, std::move(cap)};
+  }
   RevenueAgreement terms(const std::vector<RevenueStep>& steps) {
     RevenueAgreement agreement = all_to(oid("provider"));
     agreement.steps.insert(agreement.steps.begin(), steps.begin(), steps.end());
@@ -56,7 +59,7 @@ TEST_F(TierRefunds, a_falling_rate_requires_its_payee_or_a_regulator) {
 
 TEST_F(TierRefunds, a_rising_rate_requires_even_payees_that_the_sale_paid_nothing) {
   list({RecoupStep{"costs", oid("provider"), kWholePpm, 1'000}, tiers("provider", 0, 500'000),
-        FixedStep{oid("backer"), 700}});
+        percent("backer")});
   const RecordSpec refund = sell();
   EXPECT_EQ(submit(refund), "E_POLICY");
   EXPECT_EQ(submit(also_signed_by(refund, {"backer"})), "E_OK");
@@ -65,7 +68,7 @@ TEST_F(TierRefunds, a_rising_rate_requires_even_payees_that_the_sale_paid_nothin
 TEST_F(TierRefunds, a_rate_that_rises_and_returns_counts_as_rising) {
   TieredStep peak = tiers("provider", 50'000, 50'000);
   peak.tiers = {{1'000, 50'000}, {2'000, 400'000}, {std::nullopt, 50'000}};
-  list({peak, FixedStep{oid("backer"), 700}});
+  list({peak, percent("backer")});
   EXPECT_EQ(submit(sell()), "E_POLICY");
 }
 
@@ -75,7 +78,7 @@ TEST_F(TierRefunds, a_constant_rate_requires_no_approval) {
 }
 
 TEST_F(TierRefunds, a_sale_that_helped_to_fill_a_cap_requires_its_payee) {
-  list({PercentStep{oid("backer"), 400'000, ShareBase::kGross, 0, std::nullopt, FeeCap{"cap", 600}}});
+  list({percent("backer", FeeCap{"cap", 600})});
   const RecordSpec first = sell();
   EXPECT_EQ(submit(first), "E_OK") << "the cap is not full yet";
   sell();
@@ -95,19 +98,22 @@ TEST_F(TierRefunds, a_full_share_cap_and_a_repaid_claim_require_their_payees) {
   EXPECT_EQ(submit(also_signed_by(refund, {"backer", "merchant"})), "E_OK");
 }
 
-TEST_F(TierRefunds, the_sellers_own_cap_requires_everybody_who_depends_on_its_share) {
-  RevenueAgreement capped = all_to(oid("provider"));
-  SplitPayee& share = std::get<SplitStep>(capped.steps.back()).payees[0];
-  share.cap = ShareCap{"cap", 1'000, oid("buyer")};
-  share.advance = Advance{"advance", oid("backer"), 5'000, 400'000};
-  share.withhold = Withholding{oid("tax"), 200'000};
-  capped.guarantees = {{oid("provider"), oid("merchant"), 1'000}};
-  sale_ = chain_.put_on_sale("provider", "roads", 1'000, capped);
+TEST_F(TierRefunds, reopening_the_sellers_own_claim_requires_the_other_payees) {
+  list({RecoupStep{"costs", oid("provider"), kWholePpm, 1'000}, percent("backer")});
   const RecordSpec refund = sell();
-  EXPECT_EQ(submit(also_signed_by(refund, {"backer", "tax"})), "E_POLICY");
-  EXPECT_EQ(submit(also_signed_by(refund, {"backer", "merchant"})), "E_POLICY");
-  EXPECT_EQ(submit(also_signed_by(refund, {"tax", "merchant"})), "E_POLICY");
-  EXPECT_EQ(submit(also_signed_by(refund, {"backer", "tax", "merchant"})), "E_OK");
+  EXPECT_EQ(submit(refund), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(refund, {"backer"})), "E_OK");
+}
+
+TEST_F(TierRefunds, a_partial_refund_requires_the_payees_of_fixed_and_bounded_fees) {
+  PercentStep bounded = percent("merchant");
+  bounded.max_minor = 100;
+  list({FixedStep{oid("backer"), 100}, bounded});
+  const RecordSpec refund = sell();
+  EXPECT_EQ(submit(also_signed_by(refund, {"backer"})), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(refund, {"merchant"})), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(refund, {"backer", "merchant"})), "E_OK");
+  EXPECT_EQ(submit(refund), "E_OK") << "this completes the refund";
 }
 
 TEST_F(TierRefunds, the_exchanges_own_tiers_require_no_further_signature) {
@@ -190,6 +196,23 @@ TEST_F(SharedTiers, protect_earlier_and_later_versions_from_a_refund) {
   EXPECT_EQ(submit(early), "E_POLICY");
   EXPECT_EQ(revise(3, terms({flat_})), "E_OK");
   EXPECT_EQ(submit(sell()), "E_POLICY");
+}
+
+TEST_F(SharedTiers, require_everybody_who_depends_on_a_capped_share) {
+  RevenueAgreement capped = all_to(oid("provider"));
+  SplitPayee& share = std::get<SplitStep>(capped.steps.back()).payees[0];
+  share.cap = ShareCap{"cap", 1'000, oid("buyer")};
+  share.advance = Advance{"advance", oid("backer"), 5'000, 400'000};
+  share.withhold = Withholding{oid("tax"), 200'000};
+  capped.guarantees = {{oid("provider"), oid("merchant"), 1'000}};
+  sale_ = chain_.put_on_sale("provider", "roads", 1'000, capped);
+  pin();
+  const RevenueAgreement next = terms({percent("provider", FeeCap{"cap", 1'000})});
+  EXPECT_EQ(revise(2, all_to(oid("provider")), {"provider", "backer"}), "E_OK");
+  EXPECT_EQ(revise(3, next, {"provider", "backer", "tax"}), "E_COSIGN");
+  EXPECT_EQ(revise(3, next, {"provider", "backer", "merchant"}), "E_COSIGN");
+  EXPECT_EQ(revise(3, next, {"provider", "tax", "merchant"}), "E_COSIGN");
+  EXPECT_EQ(revise(3, next, {"provider", "backer", "tax", "merchant"}), "E_OK");
 }
 
 TEST_F(SharedTiers, cannot_reduce_a_royalty) {
