@@ -36,7 +36,9 @@ class ConfidentialTerms : public testing::ApiServer {
     chain.fund("buyer", 100'000);
     event_ = chain.settle_whole("provider", "buyer",
                                 chain.signed_contract(sale_, "provider", "buyer", {100'000}), 1, 100'000);
-    refund_ = record(chain.exchange_refund_spec("provider", event_, 10'000));
+    auto refund = chain.exchange_refund_spec("provider", event_, 10'000);
+    refund.signers.emplace_back("regulator");  // on behalf of the confidential payees
+    refund_ = record(refund);
   }
 
   static ledger::RoyaltyStep royalties(const std::vector<ledger::ShortId>& products) {
