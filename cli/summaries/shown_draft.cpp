@@ -100,7 +100,7 @@ std::string Informant::signer(const DraftFile& draft, const PublicKey& key) cons
   if (const auto hint = draft.oid_hints.find(key); owner.empty() && hint != draft.oid_hints.end())
     owner = hint->second;
   if (!ledger::check_oid(owner)) return tr("key {}", hex);
-  const std::string text = tr("{}, with the key {}…", telling_.organisation(owner), hex.substr(0, 16));
+  std::string text = tr("{}, with the key {}…", telling_.organisation(owner), hex.substr(0, 16));
   if (state.unverified) return tr("{} (owner unverified)", text);
   // The usage distinguishes the people of one organisation.
   const auto is_owners = [&](const PublicKey& one) {
