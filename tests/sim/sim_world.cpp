@@ -413,7 +413,9 @@ SimReport World::finish_report() {
   report_.with_ed25519 = signatures_of(options_.seed) == Signatures::kEd25519;
   report_.scripts_finished = scripted_.finished();
   report_.settled = trade_.settled();
-  report_.decided = officers_.enacted(members().front()->ledger());
+  const std::vector<SimNode*> all = members();  // the victim of a Byzantine leader has stopped
+  if (const auto running = std::ranges::find_if(all, &SimNode::alive); running != all.end())
+    report_.decided = officers_.enacted((*running)->ledger());
   report_.clocks_set = times_.clocks_set();
   report_.pauses = times_.pauses();
   report_.virtual_s = now_us_ / 1'000'000;
