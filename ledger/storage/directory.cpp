@@ -10,6 +10,8 @@
 #include <optional>
 #include <string_view>
 
+#include "crypto/try.h"
+
 namespace circula::ledger {
 
 namespace {
@@ -71,6 +73,19 @@ Error other_version(const std::string& directory, const std::string& found, Vers
                   directory, found, in_words(ours)));
 }
 
+// A directory can exist without being durable: an operator has just made it, or an earlier start failed before its
+// sync. Ancestors that this process cannot read or sync belong to the system.
+Result<void> sync_ancestors(DiskCalls& disk, std::string path) {
+  while (path != parent_directory(path)) {
+    path = parent_directory(path);
+    const Descriptor ancestor(disk, disk.open(path, O_RDONLY | O_DIRECTORY));
+    if (ancestor.is_open() && disk.fsync(ancestor.number()) == 0) continue;
+    if (errno != EACCES && errno != EROFS && errno != EINVAL)
+      return disk_error("cannot sync directory {}", path);
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<DirectoryLock> DirectoryLock::take(DiskCalls& disk, const std::string& directory) {
@@ -97,6 +112,7 @@ Result<void> claim_directory(DiskCalls& disk, const std::string& directory, Vers
     std::erase_if(names, [](const std::string& name) { return name == "LOCK" || name == "VERSION.new"; });
     if (!names.empty())
       return other_version(directory, fmt::format("{} but no VERSION file", names.front()), ours);
+    CIRCULA_TRY(sync_ancestors(disk, directory));
     return write_version(disk, directory, {ours.format, kFirstRules});
   }
   const auto found = read_version(disk, directory);

@@ -215,5 +215,19 @@ TEST(PowerCuts, come_the_same_way_again) {
   }
 }
 
+TEST(NewStore, survives_a_power_cut_below_directories_that_were_never_synced) {
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    SimDisk disk(seed);
+    for (const char* path : {"/srv", "/srv/data", "/srv/data/meta"}) ASSERT_EQ(disk.mkdir(path), 0);
+    ledger::StoreOptions options;
+    options.instance = ledger::Instance::kMeta;
+    options.directory = "/srv/data/meta";
+    options.disk = &disk;
+    ASSERT_TRUE(SimStorage::open(options));
+    disk.power_cut();
+    EXPECT_TRUE(ledger::file_exists(disk, "/srv/data/meta/CURRENT")) << "seed " << seed;
+  }
+}
+
 }  // namespace
 }  // namespace circula::sim
