@@ -231,6 +231,7 @@ void take_from_data(Execution& execution, const std::string& data, const ShortId
 }
 
 std::vector<ShortId> listed_titles(Execution& execution, const std::string& data) {
+  if (data.empty()) return {};  // the title of a product
   proto::DataState state = data_state(execution, data);
   if (state.assets().empty()) add_earlier(execution, data, {}, state);
   std::vector<ShortId> ids;

@@ -277,6 +277,35 @@ TEST_F(OperationEvasions, by_a_reported_deal_do_not_sell_barred_data) {
   EXPECT_EQ(submit(spec("merchant", kContract, body, {"buyer", "department"})), "E_LICENCE_INACTIVE");
 }
 
+TEST_F(OperationEvasions, through_another_operations_product_do_not_sell_barred_data) {
+  buy_and_derive();
+  for (const char* name : {"buyer", "provider"}) accredit(chain, name);
+  const ShortId roads = resource("Roads");
+  chain.must(jointly(operation_add_body(chain.made_by(authorise("buyer")), roads), "buyer"));
+  const ShortId combined =
+      chain.made_by(altered<proto::Product>(derivation("buyer", proto::INPUT_BASIS_OWN), [&](auto& body) {
+        auto& inputs = *body.mutable_register_()->mutable_description()->mutable_inputs();
+        proto::ProductInput& added = *inputs.Add();
+        added.set_subject(id_text(roads));
+        added.set_basis(proto::INPUT_BASIS_LICENCE);
+        for (proto::ProductInput& input : inputs) input.set_weight_ppm(500'000);
+        if (added.subject() < inputs[0].subject()) inputs.SwapElements(0, 1);
+      }));
+  chain.certify(combined, "buyer");
+  const ShortId agreement = chain.agree("buyer", combined, all_to(chain.oid("buyer")));
+  const auto report = [&] {
+    return submit(spec("buyer", kContract,
+                       chain.contract_body("buyer", "vendor-b", combined, agreement, {100}),
+                       {"vendor-b", "department"}));
+  };
+  EXPECT_EQ(report(), "E_OK");
+
+  const ShortId other = chain.made_by(authorise("provider"));
+  chain.must(jointly(operation_add_body(other, op.asset), "provider"));
+  chain.must(by("regulator", operation_end_body(other)));
+  EXPECT_EQ(report(), "E_LICENCE_INACTIVE");
+}
+
 TEST_F(OperationEvasions, by_a_resources_regulator_end_only_that_resource) {
   for (const char* name : {"tax", "provider"}) accredit(chain, name);
   const ShortId id =
