@@ -19,6 +19,7 @@
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
+#include "ledger/state/entry_values.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"
 
@@ -329,7 +330,7 @@ void BlockRun::append(const Entry& entry, proto::IndexedEntry& row) {
   row.mutable_entry()->assign(crypto::as_text(bytes));
   row.set_height(height_);
   const std::uint64_t index = log_.size();
-  rows_.add_entry(index, row);
+  rows_.add_entry(index, row, encode_entry_values(row, state_.changes()));
   log_.append(crypto::leaf_hash(bytes), [&](unsigned level, std::uint64_t n, const Digest& head) {
     rows_.add_log_head(level, n, head);
   });

@@ -88,6 +88,11 @@ void StoredComparison::compare_entries(const Ledger& ledger, const proto::Indexe
       report_.findings.add("I05", height, "the node stored a different entry or different effects", at);
       continue;
     }
+    const auto values = index_->new_values(at, **stored);
+    if (!values) return unreadable(height, values.error());
+    const auto our_values = ledger.index().new_values(at, **computed);
+    if (!values->empty() && our_values && *values != *our_values)
+      report_.findings.add("I05", height, "the node stored different values for the change feed", at);
     for (const proto::IndexedEffect& effect : (*computed)->effects()) compare_history(height, at, effect);
   }
 }

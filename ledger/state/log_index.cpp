@@ -4,6 +4,8 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
+#include "ledger/state/entry_values.h"
 
 namespace circula::ledger {
 namespace {
@@ -159,6 +161,14 @@ Result<void> LogIndex::entries(std::uint64_t first,
         return visit(last_u64(key), row);
       });
   return scanned ? outcome : scanned;
+}
+
+Result<std::vector<std::string>> LogIndex::new_values(std::uint64_t index,
+                                                      const proto::IndexedEntry& entry) const {
+  CIRCULA_TRY(const auto row, rows_.get(number_key('e', index)));
+  auto values = row ? decode_entry_values(*row, entry) : std::nullopt;
+  if (!values) return corrupt("an entry");
+  return std::move(*values);
 }
 
 Result<std::optional<proto::IndexedBlock>> LogIndex::block(std::uint64_t height) const {
@@ -326,8 +336,9 @@ Result<Bytes> LogIndex::log_tile(unsigned level, std::uint64_t n, std::uint64_t 
   return tile;
 }
 
-void IndexWriter::add_entry(std::uint64_t log_index, const proto::IndexedEntry& row) {
-  rows_.put(number_key('e', log_index), crypto::as_bytes(row.SerializeAsString()));
+void IndexWriter::add_entry(std::uint64_t log_index, const proto::IndexedEntry& row, std::string values) {
+  row.AppendToString(&values);
+  rows_.put(number_key('e', log_index), crypto::as_bytes(values));
 }
 
 void IndexWriter::add_history(const SubjectKey& key, const HistoryRow& row) {

@@ -2,7 +2,7 @@
 // with its height in it, and rebuilt by executing the chain again.
 //
 // Rows
-//   'e' || be64(log index)                       IndexedEntry
+//   'e' || be64(log index)                       new values (entry_values.h) || IndexedEntry
 //   'B' || be64(height)                          IndexedBlock
 //   'r' || record id                             be64(log index), first entry that decided
 //   'v' || envelope id                           IndexedEnvelope
@@ -55,6 +55,10 @@ class LogIndex {
   [[nodiscard]] Result<void> entries(
       std::uint64_t first, const std::function<bool(std::uint64_t, const proto::IndexedEntry&)>& visit,
       std::uint64_t end = kToTheEnd) const;
+  // For each effect of the entry at `index`, the fields of its subject afterwards. Empty if the entry was indexed by
+  // a release before 0.3.0.
+  [[nodiscard]] Result<std::vector<std::string>> new_values(std::uint64_t index,
+                                                            const proto::IndexedEntry& entry) const;
   [[nodiscard]] Result<std::optional<proto::IndexedBlock>> block(std::uint64_t height) const;
   [[nodiscard]] Result<std::optional<proto::IndexedBlock>> last_block_at(std::uint64_t time_ms) const;
   [[nodiscard]] Result<std::optional<std::uint64_t>> record(const Digest& record_id) const;
@@ -95,7 +99,8 @@ class LogIndex {
 // Collects one block's rows.
 class IndexWriter {
  public:
-  void add_entry(std::uint64_t log_index, const proto::IndexedEntry& row);
+  // `values` comes from encode_entry_values().
+  void add_entry(std::uint64_t log_index, const proto::IndexedEntry& row, std::string values = {});
   void add_history(const SubjectKey& key, const HistoryRow& row);
   void add_subject(const SubjectKey& key);
   void add_record(const Digest& record_id, std::uint64_t log_index);

@@ -85,6 +85,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes proof_routes(const ContextPtr& context);
 [[nodiscard]] Routes log_routes(const ContextPtr& context);
 [[nodiscard]] Routes event_routes(const ContextPtr& context);
+[[nodiscard]] Routes change_routes(const ContextPtr& context);
 [[nodiscard]] Routes status_routes(const ContextPtr& context);
 [[nodiscard]] Routes nodes_routes(const ContextPtr& context);
 [[nodiscard]] Routes rules_routes(const ContextPtr& context);

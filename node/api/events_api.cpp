@@ -3,7 +3,7 @@
 #include <boost/json/serialize.hpp>
 #include <limits>
 
-#include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "node/api/context.h"
 #include "node/api/parameters.h"
 #include "node/api/views.h"
@@ -14,7 +14,6 @@ namespace {
 
 namespace json = boost::json;
 using ledger::Code;
-using ledger::error;
 using ledger::proto::IndexedEntry;
 
 // Entries looked at for one answer, so that a rare type does not hold up a thread; the client goes on from
@@ -76,15 +75,7 @@ ledger::Result<Cursor> read_cursor(const Backend& backend, const Request& reques
   // A browser that connects again asks the same address, and says in the header how far it came.
   std::string after(request.header("last-event-id"));
   if (after.empty()) after = request.query_value("after").value_or("");
-  if (after == "latest") {
-    cursor.next = backend.final_checkpoint().size;
-  } else if (!after.empty()) {
-    const auto index = crypto::u64_from_decimal(after);
-    if (!index || *index == UINT64_MAX) {
-      return error(Code::E_REQUEST, "after must be the index of the last entry seen, or latest", "after");
-    }
-    cursor.next = *index + 1;
-  }
+  CIRCULA_TRY(cursor.next, entry_after(backend, after));
   return cursor;
 }
 

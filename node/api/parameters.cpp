@@ -207,6 +207,15 @@ Result<SubjectKey> subject_key_in_path(const Backend& backend, std::string_view 
   return key;
 }
 
+ledger::Result<std::uint64_t> entry_after(const Backend& backend, std::string_view after) {
+  if (after.empty()) return std::uint64_t{0};
+  if (after == "latest") return backend.final_checkpoint().size;
+  const auto index = crypto::u64_from_decimal(after);
+  if (!index || *index == UINT64_MAX)
+    return error(Code::E_REQUEST, "after must be the index of the last entry seen, or latest", "after");
+  return *index + 1;
+}
+
 std::string display_id(const Backend& backend, const SubjectKey& key) {
   const std::size_t slash = key.find('/');
   const std::string kind = key.substr(0, slash);

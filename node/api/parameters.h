@@ -31,6 +31,9 @@ inline constexpr std::size_t kPrefixCandidatesMax = 64;  // more share a prefix:
                                                                           const std::string& name,
                                                                           std::uint64_t otherwise);
 
+// The log index that follows the cursor `after`, which is an index, "latest" or empty.
+[[nodiscard]] ledger::Result<std::uint64_t> entry_after(const Backend& backend, std::string_view after);
+
 // A record's or an envelope's id, of a full one or a unique prefix among those that stand in the log.
 // Nothing: no id begins so.
 [[nodiscard]] ledger::Result<std::optional<Digest>> id_in_path(const Backend& backend,

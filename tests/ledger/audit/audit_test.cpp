@@ -12,6 +12,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/members/identity.pb.h"
+#include "ledger/state/entry_values.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/record_numbers.h"
 
@@ -184,6 +185,23 @@ void change(Storage& storage, const Bytes& key, const std::optional<Bytes>& valu
   if (value) batch.put(key, *value);
   if (!value) batch.remove(key);
   ASSERT_TRUE(storage.write(batch));
+}
+
+TEST(Audit, finds_an_altered_value_of_the_change_feed_but_accepts_an_entry_without_values) {
+  AuditSample sample;
+  Storage& index = sample.chain.index();
+  const Bytes key = first_key(index, 'e');
+  const proto::IndexedEntry entry = sample.chain.ledger().index().entry(0).value().value();
+  const auto store = [&](const std::string& values) {
+    change(index, key, bytes_of(values + entry.SerializeAsString()));
+  };
+  StateChanges forged;
+  for (const proto::IndexedEffect& effect : entry.effects())
+    forged.subjects[effect.subject()].fields = "forged";
+  store(encode_entry_values(entry, forged));
+  EXPECT_EQ(sample.findings(), "I05");
+  store("");
+  EXPECT_EQ(sample.findings(), "none");
 }
 
 // Somebody who may write to the disk changes a row and seals it again. No root commits where a record is

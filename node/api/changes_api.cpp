@@ -1,0 +1,227 @@
+// GET /v1/changes (docs/reference/changes.md). The cursor is a log index, so the node keeps no state for a client.
+#include <fmt/core.h>
+
+#include <boost/json/serialize.hpp>
+
+#include "crypto/try.h"
+#include "ledger/families.h"
+#include "node/api/fields.h"
+#include "node/api/parameters.h"
+#include "node/api/views.h"
+
+namespace circula::node::api {
+namespace {
+
+namespace json = boost::json;
+using ledger::Code;
+using ledger::error;
+using ledger::SubjectKey;
+using ledger::proto::IndexedEntry;
+
+constexpr std::uint64_t kChangesExaminedMax = 10'000;  // entries, and also effects
+constexpr std::size_t kChangesBytesMax = std::size_t{4} << 20;
+
+struct ChangesQuery {
+  std::uint64_t first = 0;
+  std::uint64_t limit = 0;
+  bool with_proof = false;
+  std::chrono::milliseconds wait{};
+};
+
+ledger::Result<ChangesQuery> parse_changes_query(const Backend& backend, const Request& request) {
+  ChangesQuery query;
+  CIRCULA_TRY(query.first, entry_after(backend, request.query_value("after").value_or("")));
+  CIRCULA_TRY(query.limit, number_parameter(request, "limit", kLimitDefault, kChangesExaminedMax, 1));
+  CIRCULA_TRY(query.with_proof, flag_parameter(request, "proof"));
+  CIRCULA_TRY(query.wait, timeout_parameter(request, "wait_ms", 0));
+  return query;
+}
+
+std::string_view feed_scope(const Caller& caller) {
+  if (caller.reads_everything()) return "all";
+  if (caller.is_exchange() || caller.is_regulator_in_part()) return "supervised";
+  return caller.oid().empty() ? "none" : "own";
+}
+
+// The proof for the entries [first, end), without the entries.
+ledger::Result<json::object> prove_page(const ledger::LogIndex& index, std::uint64_t first, std::uint64_t end,
+                                        const FinalCheckpoint& checkpoint) {
+  const auto hashes = index.log_hashes();
+  json::array frontier, consistency;
+  for (unsigned level = 64; level-- > 0;) {
+    if ((first >> level & 1) == 0) continue;
+    const auto root = hashes->subtree(level, (first >> level) - 1);
+    if (!root) return error(Code::E_UNAVAILABLE, root.error().detail);
+    frontier.emplace_back(hex_text(root->view()));
+  }
+  const auto path = crypto::prove_consistency(*hashes, end, checkpoint.size);
+  if (!path) return error(Code::E_UNAVAILABLE, path.error().detail);
+  for (const Digest& hash : *path) consistency.emplace_back(hex_text(hash.view()));
+  return json::object{{"frontier", std::move(frontier)},
+                      {"checkpoint", checkpoint.note},
+                      {"consistency", std::move(consistency)}};
+}
+
+// Collects the changes of consecutive entries. Each is serialised at once, so that the page's size is known.
+class ChangesPage {
+ public:
+  ChangesPage(const Backend& backend, const Caller& caller, const ChangesQuery& query)
+      : backend_(backend), caller_(caller), query_(query), end_(query.first) {}
+
+  [[nodiscard]] bool is_full() const {
+    return count_ >= query_.limit || effects_ >= kChangesExaminedMax || changes_.size() >= kChangesBytesMax;
+  }
+
+  ledger::Result<void> add(std::uint64_t index, const IndexedEntry& entry) {
+    if (index != end_) return error(Code::E_STORAGE_CORRUPT, fmt::format("index/ lacks entry {}", end_));
+    ++end_;
+    if (height_ != entry.height()) {
+      height_ = entry.height();
+      put_time(time_, "time", block_time(backend_, entry.height()));
+    }
+    if (query_.with_proof)
+      entries_.emplace_back(json::object{{"bytes", base64url_text(crypto::as_bytes(entry.entry()))},
+                                         {"time_ms", time_.at("time_ms")}});
+    return entry.effects().empty() ? ledger::Result<void>() : add_effects(index, entry);
+  }
+
+  Answer finish(const FinalCheckpoint& checkpoint) {
+    json::object page{{"more", end_ < checkpoint.size},
+                      {"log_size", number_text(checkpoint.size)},
+                      {"scope", feed_scope(caller_)},
+                      {"chain_id", hex_text(backend_.genesis().chain_id().view())}};
+    if (end_ > 0) page["after"] = number_text(end_ - 1);
+    if (!caller_.oid().empty()) page["reader"] = caller_.oid();
+    if (!entries_.empty()) {
+      CIRCULA_TRY(auto proof, prove_page(backend_.index(), query_.first, end_, checkpoint));
+      proof["entries"] = std::move(entries_);
+      page["proof"] = std::move(proof);
+    }
+    std::string body = json::serialize(page);
+    body.pop_back();
+    body.append(R"(,"changes":[)").append(changes_).append("]}");
+    return Response::json(200, std::move(body));
+  }
+
+ private:
+  bool includes(const SubjectKey& key) {
+    const ledger::SubjectKind kind = ledger::kind_of(key);
+    if (kind == ledger::SubjectKind::kReplay) return false;
+    if (caller_.reads_everything()) return true;
+    // Each certificate is public, but a list of them would reveal every seller's turnover.
+    if (kind == ledger::SubjectKind::kTradeCertificate)
+      return caller_.may_read(parties_of_subject(backend_, key));
+    const auto [known, is_new] = readable_.try_emplace(key, false);
+    if (is_new) known->second = caller_.may_read_subject(key);
+    return known->second;
+  }
+
+  ledger::Result<void> add_effects(std::uint64_t index, const IndexedEntry& entry) {
+    CIRCULA_TRY(const auto values, backend_.index().new_values(index, entry));
+    if (values.empty())
+      return error(Code::E_STATE,
+                   fmt::format("this node indexed entry {} before version 0.3.0, without values; its "
+                               "operator must stop it, move state/ and index/ aside and start it again",
+                               index));
+    json::object change = time_;
+    change["index"] = number_text(index);
+    const auto record = record_entry(entry);
+    change["source"] = record ? "record" : index == 0 ? "genesis" : "due";
+    if (record) change["record"] = hex_text(record->record_id.view());
+    effects_ += values.size();
+    for (std::size_t n = 0; n < values.size(); ++n) {
+      const auto& effect = entry.effects(static_cast<int>(n));
+      if (!includes(effect.subject())) continue;
+      CIRCULA_TRY(put_change(change, effect, values[n]));
+      if (count_++ > 0) changes_ += ',';
+      changes_ += json::serialize(change);
+    }
+    return {};
+  }
+
+  ledger::Result<void> put_change(json::object& change, const ledger::proto::IndexedEffect& indexed,
+                                  const std::string& value) const {
+    const SubjectKey& key = indexed.subject();
+    CIRCULA_TRY(const auto effect, ledger::decode_effect(crypto::as_bytes(indexed.effect())));
+    const MessagePtr effect_fields = effect_message(effect.type, effect.fields);
+    const MessagePtr value_fields = subject_message(key, value);
+    if (!effect_fields || !value_fields)
+      return error(Code::E_STORAGE_CORRUPT, fmt::format("index/: cannot parse {}", key));
+    change["subject"] = key;
+    change["kind"] = key.substr(0, key.find('/'));
+    change["id"] = display_id(backend_, key);
+    change["version"] = number_text(effect.seq + 1);
+    change["effect"] = json::object{{"type", effect.type},
+                                    {"name", ledger::rule_book().find_effect_type(effect.type)->name},
+                                    {"fields", message_view(backend_, *effect_fields)}};
+    change["value"] = message_view(backend_, *value_fields, true);
+    return {};
+  }
+
+  const Backend& backend_;
+  const Caller& caller_;
+  const ChangesQuery& query_;
+  std::uint64_t end_;
+  std::uint64_t count_ = 0;    // changes in the page
+  std::uint64_t effects_ = 0;  // examined
+  std::optional<std::uint64_t> height_;
+  json::object time_;  // of the block at height_
+  std::string changes_;
+  json::array entries_;
+  std::map<SubjectKey, bool> readable_;
+};
+
+Answer list_changes(const Backend& backend, const Request& request, const ChangesQuery& query) {
+  constexpr std::uint64_t kBatch = 1'000;  // as in each_effect()
+  const FinalCheckpoint checkpoint = backend.final_checkpoint();
+  if (backend.status().log_size < checkpoint.size)
+    return error(Code::E_UNAVAILABLE,
+                 "this node is catching up with the final log; retry, or use another node");
+  const Caller caller = Caller::of(backend, request.caller);
+  ChangesPage page(backend, caller, query);
+  ledger::Result<void> added;
+  const auto add = [&](std::uint64_t index, const IndexedEntry& entry) {
+    added = page.add(index, entry);
+    return added && !page.is_full();
+  };
+  for (std::uint64_t at = query.first;
+       at < checkpoint.size && at - query.first < kChangesExaminedMax && !page.is_full(); at += kBatch) {
+    CIRCULA_TRY(backend.index().entries(at, add, std::min(checkpoint.size, at + kBatch)));
+    if (!added) return added.error();
+  }
+  return page.finish(checkpoint);
+}
+
+void serve_changes(const ContextPtr& context, const Request& request, const Respond& respond) {
+  const auto query = parse_changes_query(context->backend, request);
+  if (!query) return respond(Response::problem(query.error(), request.trace));
+  const auto enqueue = [=](std::uint64_t /*final_size*/) {
+    context->read_queues.post(ReadQueue::kScan, request, respond, [=] {
+      Answer page = list_changes(context->backend, request, *query);
+      respond(page ? std::move(*page) : Response::problem(page.error(), request.trace));
+    });
+  };
+  const std::uint64_t final_size = context->backend.final_checkpoint().size;
+  if (query->wait.count() == 0 || query->first < final_size) return enqueue(final_size);
+  context->backend.wait_for_entries(query->first, query->wait, enqueue);
+}
+
+}  // namespace
+
+Routes change_routes(const ContextPtr& context) {
+  return {
+      {Method::get,
+       "/v1/changes",
+       Visibility::public_,
+       {"listChanges", "List the final changes that the caller may read, with their new values", "Changes"},
+       later(context, std::bind_front(serve_changes, context), Reads::kFinal),
+       {{"after", "the cursor of the previous page, or latest; omit it to start at genesis"},
+        {"limit", "the number of changes after which a page ends: 1 to 10,000, default 100", "Decimal"},
+        {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
+        {"proof", "1: add the entries, a checkpoint and a consistency proof", "YesOrNo"}},
+       {},
+       {Code::E_CONNECTIONS, Code::E_STATE},
+       [](const Request& request) { return request.query_value("wait_ms").value_or("0") != "0"; }}};
+}
+
+}  // namespace circula::node::api
