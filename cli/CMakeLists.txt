@@ -3,12 +3,13 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|allocator)\\.cpp$")
 add_library(circula_cli STATIC ${sources})
 target_link_libraries(circula_cli PUBLIC circula_flags circula_node CLI11::CLI11 PkgConfig::utf8proc csv mustache pugixml::pugixml)
-target_link_libraries(circula_cli PRIVATE ${RE2_LIBRARY} ${ZIP_LIBRARY} ${ZLIB_LIBRARY} ${FREEXL_LIBRARY})
+target_link_libraries(circula_cli PRIVATE ${RE2_LIBRARY} ${ZIP_LIBRARY} ${ZLIB_LIBRARY} ${FREEXL_LIBRARY} ${libpq_LINK_LIBRARIES})
+set_source_files_properties(feed/postgres.cpp PROPERTIES INCLUDE_DIRECTORIES "${libpq_INCLUDE_DIRS}")
 # Only what is linked with it needs the pages.
 target_link_libraries(circula_cli INTERFACE circula_web)
 circula_precompile(circula_cli RARELY_HOT)
-# Alone: the commit in bench_report changes often, and page_command reads headers of the system that no other needs.
-list(FILTER sources EXCLUDE REGEX "/(bench_report|page_command)\\.cpp$")
+# Alone: the commit in bench_report changes often, and the others need system headers of their own.
+list(FILTER sources EXCLUDE REGEX "/(bench_report|page_command|postgres)\\.cpp$")
 # Apart, so that a new file in one of them changes no groups of the other.
 set(documents ${sources})
 list(FILTER documents INCLUDE REGEX "/cli/documents/")

@@ -82,6 +82,7 @@ struct Command {
 [[nodiscard]] std::span<const Command> node_commands();
 [[nodiscard]] std::span<const Command> digest_commands();
 [[nodiscard]] std::span<const Command> draft_commands();
+[[nodiscard]] std::span<const Command> feed_commands();
 [[nodiscard]] std::span<const Command> genesis_commands();
 [[nodiscard]] std::span<const Command> import_commands();
 [[nodiscard]] std::span<const Command> invite_commands();

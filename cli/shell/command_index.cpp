@@ -55,7 +55,7 @@ std::span<const HelpTopic> help_topics() {
        {"import", "approval", "tasks", "digest", "revenue", "usage", "bill-run"}},
       {"Read the ledger",
        {"find", "title", "statement"},
-       {"show", "history", "market", "overdue", "report", "tax-report"}},
+       {"show", "history", "market", "overdue", "report", "tax-report", "feed"}},
       {"Check without trusting a node", {"verify", "audit"}, {"proof", "reconcile", "export", "policy"}},
       {"Manage keys and homes", {}, {"org", "key", "context"}},
       {"Govern a consortium", {}, {"genesis", "decide", "voter", "rules"}},

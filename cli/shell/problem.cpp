@@ -17,8 +17,16 @@ bool is_declined(const ledger::Error& error) {
   return error.code == ledger::Code::E_DRAFT && error.field == kAnswer;
 }
 
+// The outcome table describes these codes as faults of a node.
+bool is_from_database(const ledger::Error& error) {
+  return (error.code == ledger::Code::E_CONNECT || error.code == ledger::Code::E_CONFIG) &&
+         error.field == "database";
+}
+
 std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, std::string_view command) {
   if (is_declined(error)) return "Run the command again to confirm.";
+  if (is_from_database(error))
+    return "Check --to, the database server, and the user's password and privileges.";
   if (row.code == ledger::Code::E_NOT_FOUND && error.field == kContext)
     return "List the contexts with `circula context list`.";
   if (row.code == ledger::Code::E_CONNECT && error.field == "certificate")
@@ -70,6 +78,9 @@ std::string problem_text(const ledger::Error& error, std::string_view command, c
   if (is_declined(error)) return translated(error.detail) + "\n";
   const ledger::OutcomeRow& row = ledger::outcome_row(error.code);
   std::string text = terminal.coloured_err(tr("error[{}]", row.name), Colour::kRed) + ": ";
+  if (is_from_database(error))
+    return text + tr("Cannot use the database\n") + problem_row(translated(error.detail), terminal) +
+           problem_row(translated(remedy(row, error, command)), terminal);
   text += outcome_title(row, output_language()) + "\n";
   if (!error.detail.empty()) {
     text += detail_rows(error, terminal);

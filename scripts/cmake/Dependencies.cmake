@@ -28,6 +28,9 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 find_library(ZIP_LIBRARY zip REQUIRED)
 find_library(FREEXL_LIBRARY freexl REQUIRED)
 
+# circula feed.
+pkg_check_modules(libpq REQUIRED libpq)
+
 # Rotated gateway logs.
 find_library(ZLIB_LIBRARY z REQUIRED)
 

@@ -1,0 +1,154 @@
+#include "cli/feed/change_reader.h"
+
+#include <fmt/core.h>
+
+#include <boost/json.hpp>
+
+#include "crypto/encoding.h"
+#include "crypto/merkle.h"
+#include "crypto/try.h"
+
+namespace circula::cli {
+namespace {
+
+Error malformed_feed_page() { return error(Code::E_PROOF, "the node sent a malformed page of changes"); }
+
+Result<boost::json::value> fetch_changes(NodeClient& client, const std::string& target) {
+  auto text = client.get_text(target);
+  if (!text && text.error().code == Code::E_NO_ROUTE)
+    return error(Code::E_NO_ROUTE,
+                 "this node has no change feed; choose a node of version 0.3.0 or later with --url");
+  if (!text) return text.error();
+  boost::system::error_code failed;
+  auto response =
+      boost::json::parse(*text, failed, boost::json::make_shared_resource<boost::json::monotonic_resource>());
+  if (failed || !object_in(response).contains("changes")) return malformed_feed_page();
+  return response;
+}
+
+// The route also serves visitors, so it does not ask for the session that a change of node has discarded.
+Result<boost::json::value> fetch_changes_signed_in(NodeClient& client, const std::string& target) {
+  if (auto response = fetch_changes(client, target); !response || object_in(*response).contains("reader"))
+    return response;
+  CIRCULA_TRY(client.open_session());
+  auto response = fetch_changes(client, target);
+  if (response && !object_in(*response).contains("reader"))
+    return error(Code::E_UNAVAILABLE, "the node lost the session");
+  return response;
+}
+
+Result<void> check_same_feed(const FeedCursor& before, const FeedCursor& now) {
+  if (before.chain_id.empty()) return {};
+  if (before.chain_id != now.chain_id)
+    return error(Code::E_CHAIN, fmt::format("this feed follows chain {}, but the node is on chain {}",
+                                            before.chain_id, now.chain_id));
+  if (before.reader == now.reader && before.scope == now.scope) return {};
+  return error(Code::E_STATE, fmt::format("this feed was read by {} with scope \"{}\", but the reader is now "
+                                          "{} with scope \"{}\"; restore that access, or start a new feed",
+                                          before.reader, before.scope, now.reader, now.scope));
+}
+
+Result<crypto::HashPath> proof_hashes(const boost::json::object& proof, std::string_view name) {
+  crypto::HashPath hashes;
+  for (const boost::json::value& text : array_at(proof, name)) {
+    if (!text.is_string()) return malformed_feed_page();
+    const auto hash = crypto::fixed_from_hex<crypto::Digest>(text.get_string());
+    if (!hash) return malformed_feed_page();
+    hashes.push_back(*hash);
+  }
+  return hashes;
+}
+
+Result<crypto::CompactRange> log_before_page(const boost::json::object& proof, const FeedCursor& cursor) {
+  CIRCULA_TRY(const auto frontier, proof_hashes(proof, "frontier"));
+  crypto::Bytes bytes;
+  crypto::put_u64be(bytes, cursor.log_size);
+  for (const crypto::Digest& hash : frontier) crypto::put_bytes(bytes, hash.view());
+  auto log = crypto::CompactRange::parse(bytes);
+  if (!log) return malformed_feed_page();
+  if (!cursor.root.empty() && cursor.root != crypto::to_hex(log->root().view()))
+    return error(Code::E_PROOF, fmt::format("the node's first {} entries differ from those that this feed "
+                                            "has read; keep the feed's checkpoint as evidence",
+                                            cursor.log_size));
+  return std::move(*log);
+}
+
+// Advances the page's cursor over its entries.
+Result<void> verify_feed_entries(FeedPage& page, const boost::json::object& proof,
+                                 const crypto::Policy& policy) {
+  CIRCULA_TRY(auto log, log_before_page(proof, page.cursor));
+  for (const boost::json::value& item : array_at(proof, "entries")) {
+    const auto bytes = crypto::from_base64url(text_at(object_in(item), "bytes"));
+    if (!bytes) return malformed_feed_page();
+    const auto entry = ledger::decode_entry(*bytes);
+    if (!entry) return malformed_feed_page();
+    page.time_ms = number_at(object_in(item), "time_ms");
+    if (const auto* record = std::get_if<ledger::RecordEntry>(&*entry))
+      page.records.push_back({log.size(), page.time_ms, *record});
+    log.append(crypto::leaf_hash(*bytes));
+  }
+  page.cursor.checkpoint = text_at(proof, "checkpoint");
+  const auto accepted = policy.accept(page.cursor.checkpoint);
+  if (!accepted)
+    return error(Code::E_TRUST,
+                 fmt::format("the node's checkpoint is not trusted: {}", accepted.error().detail));
+  CIRCULA_TRY(const auto path, proof_hashes(proof, "consistency"));
+  const crypto::Checkpoint& checkpoint = accepted->checkpoint;
+  if (!crypto::verify_consistency(log.size(), log.root(), checkpoint.size, checkpoint.root, path))
+    return error(
+        Code::E_PROOF,
+        fmt::format("the entries from {} onwards are not those of the node's checkpoint", page.first));
+  page.cursor.log_size = log.size();
+  page.cursor.root = crypto::to_hex(log.root().view());
+  return {};
+}
+
+Result<void> check_change_order(const FeedPage& page) {
+  if (page.is_empty() && page.has_more()) return malformed_feed_page();
+  std::uint64_t previous = page.first;
+  for (const boost::json::value& change : page.changes()) {
+    const std::uint64_t index = number_at(object_in(change), "index");
+    if (index < previous || index >= page.cursor.log_size) return malformed_feed_page();
+    previous = index;
+  }
+  return {};
+}
+
+}  // namespace
+
+boost::json::object FeedCursor::to_json() const {
+  return {{"log_size", std::to_string(log_size)},
+          {"root", root},
+          {"chain_id", chain_id},
+          {"reader", reader},
+          {"scope", scope},
+          {"checkpoint", checkpoint}};
+}
+
+FeedCursor FeedCursor::from_json(const boost::json::object& stored) {
+  return {number_at(stored, "log_size"), text_at(stored, "root"),  text_at(stored, "chain_id"),
+          text_at(stored, "reader"),     text_at(stored, "scope"), text_at(stored, "checkpoint")};
+}
+
+Result<FeedPage> read_feed_page(NodeClient& client, const crypto::Policy& policy, const FeedCursor& cursor,
+                                std::chrono::milliseconds wait) {
+  std::string target = fmt::format("/v1/changes?limit=10000&proof=1&wait_ms={}", wait.count());
+  if (cursor.log_size > 0) target += fmt::format("&after={}", cursor.log_size - 1);
+  CIRCULA_TRY(auto fetched, fetch_changes_signed_in(client, target));
+  FeedPage page{std::move(fetched), cursor.log_size, cursor};
+  const boost::json::object& response = object_in(page.response);
+  page.cursor.chain_id = text_at(response, "chain_id");
+  page.cursor.reader = text_at(response, "reader");
+  page.cursor.scope = text_at(response, "scope");
+  CIRCULA_TRY(check_same_feed(cursor, page.cursor));
+  if (const std::uint64_t size = number_at(response, "log_size"); size < cursor.log_size)
+    return error(Code::E_UNAVAILABLE, fmt::format("the node has only {} final entries, but the feed is at {}",
+                                                  size, cursor.log_size));
+  if (response.contains("proof")) {
+    CIRCULA_TRY(verify_feed_entries(page, object_at(response, "proof"), policy));
+  }
+  CIRCULA_TRY(check_change_order(page));
+  return page;
+}
+
+}  // namespace circula::cli
