@@ -26,6 +26,7 @@ test.each<[string, (text: string) => BlobPart]>([
 
 test.each([
   ["public.pem", String(publicKey.export({ type: "spki", format: "pem" })), "is a public key"],
+  ["cdo.signer", '{"format": "circula-external-key-1"}', "refers to a hardware key"],
   ["truncated.pem", pem.slice(0, 60), "is damaged"],
   ["large.pem", pem.padEnd(20_000), "is damaged"],
 ])("rejects %s as a key", async (name, text, message) => {

@@ -51,7 +51,7 @@ export function UnlockKeys({ submit = words().unlock, actions, signsIn, onUnlock
       onSubmit={() => attempt(open)}
     >
       <Field label={say.keyFiles} hint={say.keyFilesHint(idleMinutes)} error={errorAt("keys")}>
-        <FileButton accept=".pem" multiple onFiles={(chosen) => attempt(() => choose(chosen))}>
+        <FileButton accept=".pem,.signer" multiple onFiles={(chosen) => attempt(() => choose(chosen))}>
           {say.chooseFiles}
         </FileButton>
         {files.length > 0 && <UserText text={files.map(({ name }) => name).join(", ")} />}

@@ -1,4 +1,4 @@
-import { isEncryptedKey, LedgerError, readKeyFile } from "circula";
+import { isEncryptedKey, isExternalKey, LedgerError, readKeyFile } from "circula";
 import { InputError, readText } from "./input.ts";
 import { words } from "./words.ts";
 
@@ -19,6 +19,7 @@ export async function readKeyFiles(files: readonly File[]): Promise<KeyFile[]> {
 async function readOne(file: File): Promise<KeyFile> {
   const { name } = file;
   const pem = (await readText(file, maxBytes)) ?? "";
+  if (isExternalKey(pem)) throw new InputError("keys", words().externalKey(name));
   const isPublic = !pem.includes("PRIVATE KEY") && (/\.pub$/i.test(name) || pem.includes("PUBLIC KEY"));
   if (isPublic) throw new InputError("keys", words().publicKey(name));
   try {

@@ -14,6 +14,8 @@ export const words = inBothLanguages(
     noFile: "Choose a key file.",
     tooManyFiles: (limit: number) => `Choose at most ${limit} files.`,
     publicKey: (file: string) => `${file} is a public key. Choose the private key, which ends in .pem.`,
+    externalKey: (file: string) =>
+      `${file} refers to a hardware key, which a browser cannot use. Download the draft and sign it with circula sign.`,
     notAKey: (file: string) =>
       `${file} is damaged or is not a Circula private key. Choose a key file such as cdo.pem.`,
     noPassphrase: (file: string) => `Enter the passphrase for ${file}.`,
@@ -44,6 +46,7 @@ export const words = inBothLanguages(
     noFile: "请选择密钥文件。",
     tooManyFiles: (limit) => `最多可选择 ${limit} 个文件。`,
     publicKey: (file) => `${file} 是公钥。请选择以 .pem 结尾的私钥文件。`,
+    externalKey: (file) => `${file} 指向硬件密钥，浏览器无法使用。请下载草稿，再用 circula sign 签名。`,
     notAKey: (file) => `${file} 已损坏或不是 Circula 私钥。请选择 cdo.pem 等密钥文件。`,
     noPassphrase: (file) => `请输入 ${file} 的口令。`,
     wrongPassphrase: (file) => `该口令无法解锁 ${file}，请核对口令和文件。`,

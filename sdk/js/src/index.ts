@@ -43,7 +43,6 @@ export {
 export { chainOfTitle, type TitleChange } from "./content/title.ts";
 export { fromBase64, fromBase64Url, fromHex, toHex } from "./crypto/bytes.ts";
 export { type Checkpoint, formatCheckpoint, parseCheckpoint } from "./crypto/checkpoint.ts";
-export { publicKey } from "./crypto/ed25519.ts";
 export { Fault, type FaultKind } from "./crypto/fault.ts";
 export {
   type AcceptedCheckpoint,
@@ -111,6 +110,7 @@ export {
   newDraft,
   sealDraft,
   signDraft,
+  signDraftAsync,
   signersOf,
 } from "./records/draft.ts";
 export { isDraft, readDraft, recordView, writeDraft } from "./records/draft_file.ts";
@@ -120,10 +120,12 @@ export {
   readEnvelope,
   type SignedEnvelope,
   sealEnvelope,
+  sealEnvelopeAsync,
 } from "./records/envelope.ts";
-export { isEncryptedKey, readKeyFile } from "./records/key_file.ts";
-export { provePossession } from "./records/possession.ts";
+export { isEncryptedKey, isExternalKey, readKeyFile } from "./records/key_file.ts";
+export { provePossession, provePossessionAsync } from "./records/possession.ts";
 export { buildRecord, type LedgerRecord, type RecordHead, readRecord } from "./records/record.ts";
+export { publicKey, type Signer, type SigningKey } from "./records/signer.ts";
 export { quotedText, shownText } from "./records/words/quoted.ts";
 export type { Language, SummaryOptions, SummaryValue, WordNames } from "./records/words/renderer.ts";
 export { recordSentence, recordSummary, type SummaryLine } from "./records/words/sentence.ts";

@@ -1,4 +1,4 @@
-import { isEncryptedKey, provePossession, publicKey, readKeyFile, toHex } from "circula";
+import { isEncryptedKey, isExternalKey, provePossession, publicKey, readKeyFile, toHex } from "circula";
 import { useState } from "preact/hooks";
 import { Button } from "../../components/Button.tsx";
 import { Field } from "../../components/Field.tsx";
@@ -25,6 +25,7 @@ export function NewKey({ by, path, onFill }: AssistantProps) {
     if (!file) return setState({});
     try {
       const pem = await file.slice(0, maxKeyFileBytes).text();
+      if (isExternalKey(pem)) return setState({ file, error: say.externalKey });
       if (secret === undefined && isEncryptedKey(pem)) return setState({ file, isLocked: true });
       const seed = await readKeyFile(pem, secret);
       fill(toHex(publicKey(seed)), toHex(provePossession(context.chainId, by, seed)));

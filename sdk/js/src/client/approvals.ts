@@ -1,6 +1,5 @@
 // The approval inbox (docs/reference/records/approvals.md). All requests require a session.
 import { equalBytes, toHex } from "../crypto/bytes.ts";
-import { publicKey } from "../crypto/ed25519.ts";
 import { Approval, ApprovalState } from "../generated/messages.ts";
 import {
   checkSignatures,
@@ -9,10 +8,11 @@ import {
   missingSigners,
   newDraft,
   sealDraft,
-  signDraft,
+  signDraftAsync,
 } from "../records/draft.ts";
 import { keysOf } from "../records/envelope.ts";
 import { buildRecord } from "../records/record.ts";
+import { publicKey, type SigningKey } from "../records/signer.ts";
 import { objectId, objectText } from "../values/object_id.ts";
 import { type Code, LedgerError } from "../values/problem.ts";
 import type { Json } from "../wire/json_text.ts";
@@ -69,12 +69,12 @@ export async function fetchApproval(
 export async function askApproval(
   node: LedgerNode,
   draft: Draft,
-  seed: Uint8Array,
+  signingKey: SigningKey,
 ): Promise<ApprovalProgress> {
   const { bytes } = onlyRecord(draft);
-  const signed = signDraft(draft, seed);
+  const signed = await signDraftAsync(draft, signingKey);
   if (missingSigners(signed).length > 0)
-    await sendApproval(node, draft, seed, { ask: { draft: bytes, signatures: signaturesOf(signed) } });
+    await sendApproval(node, draft, signingKey, { ask: { draft: bytes, signatures: signaturesOf(signed) } });
   return submitIfComplete(node, signed);
 }
 
@@ -82,18 +82,18 @@ export async function askApproval(
 export async function giveApproval(
   node: LedgerNode,
   draft: Draft,
-  seed: Uint8Array,
+  signingKey: SigningKey,
 ): Promise<ApprovalProgress> {
   const id = approvalId(draft);
-  const key = publicKey(seed);
+  const key = publicKey(signingKey);
   const { draft: stored, state } = await fetchApproval(node, draft.chainId, id);
   // Even a refused record would disclose the signature to the nodes.
   if (state.status !== "open" && missingSigners(stored).length > 0)
     throw new LedgerError("E_STATE", `${id} is closed, with the status ${state.status}`);
   if (stored.signatures.has(toHex(key))) return submitIfComplete(node, stored);
-  const signed = signDraft(stored, seed);
+  const signed = await signDraftAsync(stored, signingKey);
   const signatures = signaturesOf(signed).filter(({ public_key }) => equalBytes(public_key, key));
-  await sendApproval(node, draft, seed, { give: { approval: objectId("approval", id), signatures } });
+  await sendApproval(node, draft, signingKey, { give: { approval: objectId("approval", id), signatures } });
   // Others may have signed in the meantime.
   const latest = await fetchApproval(node, draft.chainId, id);
   return submitIfComplete(node, mergeDrafts(signed, latest.draft));
@@ -103,10 +103,10 @@ export async function giveApproval(
 export async function declineApproval(
   node: LedgerNode,
   draft: Draft,
-  seed: Uint8Array,
+  signingKey: SigningKey,
   reason: string,
 ): Promise<void> {
-  await sendApproval(node, draft, seed, {
+  await sendApproval(node, draft, signingKey, {
     decline: { approval: objectId("approval", approvalId(draft)), reason },
   });
 }
@@ -126,12 +126,18 @@ function signaturesOf(draft: Draft) {
   });
 }
 
-async function sendApproval(node: LedgerNode, { chainId }: Draft, seed: Uint8Array, body: Init<Approval>) {
+async function sendApproval(
+  node: LedgerNode,
+  { chainId }: Draft,
+  signingKey: SigningKey,
+  body: Init<Approval>,
+) {
   const record = buildRecord(Approval, body, {
-    author: publicKey(seed),
+    author: publicKey(signingKey),
     createdAtMs: await recordTime(node),
   });
-  const { status, records } = await submit(node, sealDraft(signDraft(newDraft(chainId, [record]), seed)));
+  const signed = await signDraftAsync(newDraft(chainId, [record]), signingKey);
+  const { status, records } = await submit(node, sealDraft(signed));
   const result = records?.[0];
   if (status !== "final" || !result)
     throw new LedgerError("E_TIMEOUT", "the APPROVAL record is not final yet; check with fetchApproval()");

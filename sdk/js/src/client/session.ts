@@ -1,7 +1,7 @@
 // Sessions: with one, a node answers what only parties may read. Whoever holds a key signs the node's challenge with it,
 // together with the address that was opened, so that no other server can pass the challenge on.
 import { bigEndian, bytesOf, concatBytes, fromHex, toHex } from "../crypto/bytes.ts";
-import { publicKey, sign } from "../crypto/ed25519.ts";
+import { publicKey, type SigningKey, signWithKey } from "../records/signer.ts";
 import { LedgerError } from "../values/problem.ts";
 import type { Answer } from "./answers.ts";
 import { ask, type LedgerNode } from "./node.ts";
@@ -16,7 +16,7 @@ export interface Session extends LedgerNode {
 /** For an hour, or until the key is revoked. With `chainId`, only at a node of that chain. */
 export async function openSession(
   node: LedgerNode,
-  seed: Uint8Array,
+  signingKey: SigningKey,
   chainId?: Uint8Array,
 ): Promise<Session> {
   const challenge = await ask<Answer<"getChallenge">>(node, "/v1/session/challenge");
@@ -32,7 +32,7 @@ export async function openSession(
   if (chainId && toHex(chainId) !== challenge.chain_id) {
     throw new LedgerError("E_CHAIN", `${origin} is a node of another chain: nothing was signed`, "chain_id");
   }
-  const key = toHex(publicKey(seed));
+  const key = toHex(publicKey(signingKey));
   const statement = sessionStatement(chain, origin, nonce, BigInt(challenge.expires_ms));
   const answer = await ask<Answer<"openSession">>(node, "/v1/session", {
     method: "POST",
@@ -41,7 +41,7 @@ export async function openSession(
       nonce: challenge.nonce,
       expires_ms: challenge.expires_ms,
       origin,
-      signature: toHex(sign(statement, seed)),
+      signature: toHex(await signWithKey(statement, signingKey)),
     },
   });
   return { ...node, token: answer.token, oid: answer.oid, expiresMs: BigInt(answer.expires_ms) };

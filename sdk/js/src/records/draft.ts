@@ -3,10 +3,11 @@
 //  1. The records are canonical; who must sign follows from their bytes.
 //  2. Every signature is by one of these keys, and for these bytes and this chain.
 import { bytesOf, fromHex, toHex } from "../crypto/bytes.ts";
-import { isSignature, publicKey, sign } from "../crypto/ed25519.ts";
+import { isSignature } from "../crypto/ed25519.ts";
 import { LedgerError } from "../values/problem.ts";
 import { envelopeStatement, joinEnvelope, keysOf, type SignedEnvelope } from "./envelope.ts";
 import { type LedgerRecord, readRecord } from "./record.ts";
+import { publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
 
 export interface Draft {
   readonly chainId: Uint8Array;
@@ -65,7 +66,21 @@ function statementOf(draft: Draft): Uint8Array {
 
 /** The draft with one more signature. E_DRAFT when it does not ask for the key. */
 export function signDraft(draft: Draft, seed: Uint8Array): Draft {
-  const key = toHex(publicKey(seed));
+  const key = requireSigner(draft, seed);
+  const signature = signWithSeed(statementOf(draft), seed, "signDraft");
+  return { ...draft, signatures: new Map(draft.signatures).set(key, signature) };
+}
+
+/** Like signDraft(), but also accepts a signer. */
+export async function signDraftAsync(draft: Draft, signingKey: SigningKey): Promise<Draft> {
+  const key = requireSigner(draft, signingKey);
+  const signature = await signWithKey(statementOf(draft), signingKey);
+  return { ...draft, signatures: new Map(draft.signatures).set(key, signature) };
+}
+
+/** Returns the public key in hex. */
+function requireSigner(draft: Draft, signingKey: SigningKey): string {
+  const key = toHex(publicKey(signingKey));
   if (!signersOf(draft).includes(key)) {
     const asked = signersOf(draft).map((signer) => described(draft, signer));
     throw new LedgerError(
@@ -73,7 +88,7 @@ export function signDraft(draft: Draft, seed: Uint8Array): Draft {
       `the draft does not ask for the key ${key}; it asks for ${asked.join(", ")}`,
     );
   }
-  return { ...draft, signatures: new Map(draft.signatures).set(key, sign(statementOf(draft), seed)) };
+  return key;
 }
 
 /** The signatures of both together. */

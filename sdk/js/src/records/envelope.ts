@@ -2,12 +2,13 @@
 // The bytes are kept as they came: a written-again envelope is another one.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bigEndian, bytesOf, concatBytes, equalBytes, toHex } from "../crypto/bytes.ts";
-import { isSignature, publicKey, sign } from "../crypto/ed25519.ts";
+import { isSignature } from "../crypto/ed25519.ts";
 import { treeHead } from "../crypto/log_tree.ts";
 import { Envelope } from "../generated/messages.ts";
 import { LedgerError } from "../values/problem.ts";
 import { decode, encode } from "../wire/message.ts";
 import { checkRecord, distinct, inForm, type LedgerRecord, readRecord } from "./record.ts";
+import { publicKey, type SigningKey, signWithKey, signWithSeed } from "./signer.ts";
 
 export const recordsMax = 4096;
 const envelopeBytesMax = 1024 * 1024;
@@ -46,7 +47,24 @@ export function sealEnvelope(
 ): SignedEnvelope {
   const ids = records.map((bytes) => readRecord(bytes).id);
   const statement = envelopeStatement(chainId, ids);
-  const signatures = seeds.map((seed) => ({ key: publicKey(seed), signature: sign(statement, seed) }));
+  const signatures = seeds.map((seed) => ({
+    key: publicKey(seed),
+    signature: signWithSeed(statement, seed, "sealEnvelope"),
+  }));
+  return joinEnvelope(chainId, records, signatures);
+}
+
+/** Like sealEnvelope(), but also accepts signers. Calls them one at a time, because they may share a device. */
+export async function sealEnvelopeAsync(
+  chainId: Uint8Array,
+  records: readonly Uint8Array[],
+  keys: readonly SigningKey[],
+): Promise<SignedEnvelope> {
+  const ids = records.map((bytes) => readRecord(bytes).id);
+  const statement = envelopeStatement(chainId, ids);
+  const signatures = [];
+  for (const key of keys)
+    signatures.push({ key: publicKey(key), signature: await signWithKey(statement, key) });
   return joinEnvelope(chainId, records, signatures);
 }
 

@@ -28,6 +28,11 @@ const aesKeyBytes = new Map([
   ["608648016503040102", 16],
 ]);
 
+/** Whether this is a file from `circula key link`, which contains no private key. */
+export function isExternalKey(text: string): boolean {
+  return text.includes('"circula-external-key-1"');
+}
+
 /** Whether a passphrase is needed. */
 export function isEncryptedKey(pem: string): boolean {
   return firstBlock(pem).label === "ENCRYPTED PRIVATE KEY";
@@ -47,6 +52,7 @@ export async function readKeyFile(pem: string, passphrase?: string): Promise<Uin
 
 function firstBlock(pem: string): { label: string; content: Uint8Array } {
   if (pem.length > fileCharactersMax) throw unusable(`more than ${fileCharactersMax} characters`);
+  if (isExternalKey(pem)) throw unusable("its key is held by an external signer; pass a Signer instead");
   const [, label, text = ""] = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/.exec(pem) ?? [];
   const content = fromBase64(text.replaceAll(/\s/g, ""));
   if (label === undefined || !content) throw unusable('missing PEM block "-----BEGIN PRIVATE KEY-----"');

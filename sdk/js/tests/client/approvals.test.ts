@@ -19,6 +19,7 @@ import {
   readDraft,
   toHex,
 } from "../../src/index.ts";
+import { webCryptoSigner } from "../web_crypto_signer.ts";
 import { program, type Rehearsal, rehearse } from "./rehearsal.ts";
 
 describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", () => {
@@ -80,6 +81,20 @@ describe.skipIf(!program)("the approval inbox (CIRCULA_BIN names a program)", ()
     for (const name of ["vendor-b", "provider"])
       expect(run(name, "approval", "give", id, "-y")).toContain(id.replace("ap-", "as-"));
     expect(await stateOf(id, "regulator")).toMatchObject({ status: "executed" });
+  });
+
+  it("accepts a signer for sessions, requests, approvals and refusals", async () => {
+    const asker = await webCryptoSigner((await member("provider")).seed);
+    const approver = await webCryptoSigner((await member("buyer")).seed);
+    const session = await openSession({ url: market.url }, approver);
+    const approved = create("Bridges", ["--signer", "@buyer"]);
+    const declined = create("Tunnels");
+    for (const { draft } of [approved, declined])
+      await askApproval(await openSession({ url: market.url }, asker), draft, asker);
+    await giveApproval(session, approved.draft, approver);
+    await declineApproval(session, declined.draft, approver, "Not needed");
+    expect(await stateOf(approved.id)).toMatchObject({ status: "executed" });
+    expect(await stateOf(declined.id)).toMatchObject({ status: "declined" });
   });
 
   it("submits a draft that needs no other signature", () => {

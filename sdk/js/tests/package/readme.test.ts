@@ -127,6 +127,7 @@ describe("the README's code", () => {
       symlinkSync(market.directory, join(folder, "D"));
       const contract = await example("deal");
       expect(await example("session", contract)).toBe("settled 1000000");
+      expect(await example("signer")).toBe(JSON.parse(read("D/homes/provider/settings.json")).oid);
       const first = await nextSettlement();
       expect(await example("statement")).toBe("9,800.00 CNY");
       expect(market.run("verify", join(folder, "statement.html"), "--home", "homes/buyer")).toContain(
