@@ -13,9 +13,11 @@
 #include "cli/bench/bench_target.h"
 #include "cli/bench/bench_workload.h"
 #include "cli/shell/command.h"
+#include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/shell.h"
 #include "crypto/key_file.h"
+#include "crypto/try.h"
 
 namespace circula::cli {
 namespace {
@@ -107,6 +109,7 @@ Result<std::vector<crypto::SigningKey>> keys_of(Shell& shell, const Arguments& a
   }
   std::vector<crypto::SigningKey> keys;
   for (const std::string& file : files) {
+    CIRCULA_TRY(require_private_key(file));
     auto encrypted = crypto::key_file_is_encrypted(file);
     std::string passphrase;
     if (encrypted && *encrypted) {

@@ -1,6 +1,7 @@
 #include "cli/client/node_client.h"
 
 #include <fmt/core.h>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <map>
 #include <thread>
@@ -144,6 +145,9 @@ Result<void> NodeClient::open_session() {
   const std::vector<std::string> usages(std::begin(kRecordUsages), std::end(kRecordUsages));
   auto keys = keys_for(home_, usages);
   if (!keys) return error(Code::E_SESSION, keys.error().detail);
+  // All keys of an organisation grant the same access, so avoid a PIN prompt if possible.
+  std::stable_partition(keys->begin(), keys->end(),
+                        [](const StoredKey& key) { return !is_external_key(key.path); });
   Result<void> opened;
   for (const StoredKey& key : *keys) {
     opened = open_session_with(key);
@@ -174,14 +178,14 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
     return error(Code::E_CHAIN, fmt::format("the node is on chain {}, but this home is on chain {}",
                                             text_at(challenge, "chain_id"), home_.settings.chain_id));
   }
-  CIRCULA_TRY(auto key, open_key_file(*shell_, stored.path));
+  CIRCULA_TRY(auto key, open_key(*shell_, stored.path));
   const std::uint64_t expires_ms = number_at(challenge, "expires_ms");
-  const auto statement = node::session_statement(*chain, origin, *nonce, expires_ms);
+  CIRCULA_TRY(const auto signature, key.sign(node::session_statement(*chain, origin, *nonce, expires_ms)));
   const boost::json::object claim{{"key", crypto::to_hex(key.public_key().view())},
                                   {"nonce", crypto::to_hex(nonce->view())},
                                   {"expires_ms", std::to_string(expires_ms)},
                                   {"origin", origin},
-                                  {"signature", crypto::to_hex(key.sign(statement).view())}};
+                                  {"signature", crypto::to_hex(signature.view())}};
   CIRCULA_TRY(auto opened, ask_once("POST", "/v1/session", boost::json::serialize(claim)));
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
   CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));

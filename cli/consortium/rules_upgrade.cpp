@@ -173,7 +173,7 @@ class UpgradeStep {
       is_confirmed_ = true;
     }
     for (const auto& [public_key, oid] : local) {
-      CIRCULA_TRY(const auto key, open_key_file(request_.shell, signers_.key_files.at(public_key)));
+      CIRCULA_TRY(const auto key, open_key(request_.shell, signers_.key_files.at(public_key)));
       CIRCULA_TRY(draft.sign(key));
     }
     return absent;

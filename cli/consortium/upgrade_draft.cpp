@@ -88,10 +88,8 @@ std::uint64_t UpgradeDraft::deadline_ms(std::uint64_t lead_ms, std::uint64_t lif
   return std::min(from_ms - std::min(from_ms, lead_ms), expires_at_ms_ - 1);
 }
 
-Result<void> UpgradeDraft::sign(const crypto::SigningKey& key) {
-  if (resolution_) return resolution_->sign(key);
-  plan_.sign(key);
-  return {};
+Result<void> UpgradeDraft::sign(const ledger::KeyHandle& key) {
+  return resolution_ ? resolution_->sign(key) : plan_.sign(key);
 }
 
 Result<void> UpgradeDraft::submit(NodeClient& client, const Home& home) const {

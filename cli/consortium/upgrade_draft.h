@@ -40,7 +40,7 @@ class UpgradeDraft {
   // The last ledger time at which the chain accepts the draft.
   [[nodiscard]] std::uint64_t deadline_ms(std::uint64_t lead_ms, std::uint64_t lifetime_ms) const;
 
-  [[nodiscard]] Result<void> sign(const crypto::SigningKey& key);
+  [[nodiscard]] Result<void> sign(const ledger::KeyHandle& key);
   [[nodiscard]] Result<void> submit(NodeClient& client, const Home& home) const;
 
  private:

@@ -92,7 +92,7 @@ std::vector<Digest> DraftFile::record_ids() const {
 
 Bytes DraftFile::signing_bytes() const { return ledger::envelope_signing_bytes(chain_id, record_ids()); }
 
-Result<void> DraftFile::sign(const crypto::SigningKey& key) {
+Result<void> DraftFile::sign(const ledger::KeyHandle& key) {
   CIRCULA_TRY(auto keys, required());
   if (!std::binary_search(keys.begin(), keys.end(), key.public_key())) {
     std::string who;
@@ -100,7 +100,8 @@ Result<void> DraftFile::sign(const crypto::SigningKey& key) {
     return error(Code::E_DRAFT, fmt::format("key {} is not a signer of this draft, which requires {}",
                                             crypto::to_hex(key.public_key().view()), who));
   }
-  signatures[key.public_key()] = key.sign(signing_bytes());
+  CIRCULA_TRY(const auto signature, key.sign(signing_bytes()));
+  signatures[key.public_key()] = signature;
   return {};
 }
 

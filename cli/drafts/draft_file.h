@@ -22,6 +22,7 @@
 #include "cli/drafts/signature_list.h"
 #include "crypto/ed25519.h"
 #include "ledger/format/envelope.pb.h"
+#include "ledger/format/key_handle.h"
 #include "ledger/format/signing.h"
 #include "ledger/values/outcome.h"
 
@@ -52,7 +53,7 @@ struct DraftFile {
   [[nodiscard]] Bytes signing_bytes() const;
   [[nodiscard]] std::vector<Digest> record_ids() const;
   // E_DRAFT when the key is none of those that must sign.
-  [[nodiscard]] ledger::Result<void> sign(const crypto::SigningKey& key);
+  [[nodiscard]] ledger::Result<void> sign(const ledger::KeyHandle& key);
   // The envelope; E_DRAFT naming whose signature is missing.
   [[nodiscard]] ledger::Result<Bytes> seal() const;
   [[nodiscard]] std::string describe(const PublicKey& key) const;  // hex, and whose it is said to be

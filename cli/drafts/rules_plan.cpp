@@ -7,6 +7,7 @@
 #include "cli/shell/local_file.h"
 #include "cli/shell/quoted_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/json_text.h"
 #include "ledger/format/json_view.h"
@@ -37,8 +38,10 @@ Result<void> check_plan_signatures(const RulesPlan& plan) {
 
 }  // namespace
 
-void RulesPlan::sign(const crypto::SigningKey& officer) {
-  signatures[officer.public_key()] = officer.sign(ledger::rules_statement(chain_id, rules));
+Result<void> RulesPlan::sign(const ledger::KeyHandle& officer) {
+  CIRCULA_TRY(const auto signature, officer.sign(ledger::rules_statement(chain_id, rules)));
+  signatures[officer.public_key()] = signature;
+  return {};
 }
 
 ledger::proto::RulesInForce RulesPlan::agreed() const {

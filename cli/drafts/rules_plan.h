@@ -12,6 +12,7 @@
 #include "cli/drafts/signature_list.h"
 #include "crypto/ed25519.h"
 #include "ledger/format/genesis.pb.h"
+#include "ledger/format/key_handle.h"
 
 namespace circula::cli {
 
@@ -20,7 +21,7 @@ struct RulesPlan {
   ledger::proto::RulesInForce rules;
   Signatures signatures;  // of officers
 
-  void sign(const crypto::SigningKey& officer);
+  [[nodiscard]] ledger::Result<void> sign(const ledger::KeyHandle& officer);
   // As the chain takes it.
   [[nodiscard]] ledger::proto::RulesInForce agreed() const;
 };

@@ -16,6 +16,7 @@
 #include "cli/shell/program.h"
 #include "cli/shell/write_web_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "node/http/session.h"
 
 namespace circula::cli {
@@ -38,15 +39,15 @@ Result<std::string> link_of(Shell& shell, NodeClient& client, const std::string&
   const auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(*challenge, "chain_id"), "chain id");
   const auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(*challenge, "nonce"), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
-  auto key = open_key_file(shell, stored.path);
-  if (!key) return key.error();
+  CIRCULA_TRY(const auto key, open_key(shell, stored.path));
   const auto statement = node::session_statement(*chain, origin, *nonce, number_at(*challenge, "expires_ms"));
+  CIRCULA_TRY(const auto signature, key.sign(statement));
   const std::string claim =
       boost::json::serialize(boost::json::object{{"key", crypto::to_hex(stored.key.view())},
                                                  {"nonce", crypto::to_hex(nonce->view())},
                                                  {"expires_ms", text_at(*challenge, "expires_ms")},
                                                  {"origin", origin},
-                                                 {"signature", crypto::to_hex(key->sign(statement).view())}});
+                                                 {"signature", crypto::to_hex(signature.view())}});
   auto opened = client.post_bytes("/v1/session", crypto::as_bytes(claim));
   if (!opened) return opened.error();
   return origin + "/#/sign-in/" + text_at(*opened, "token");
@@ -80,7 +81,7 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
   if (!*agreed) return declined("no key was registered");
   if (auto made = make_key_once(shell, home, name, kUsage, false); !made) return made.error();
   const auto registered =
-      run_command({"submit", "key", "add", name, "--home", home.directory, "--url", url, "--json"});
+      run_command({"submit", "key", "add", name, "--home", home.directory, "--url", url, "--quiet"});
   if (registered) return {};
   return error(registered.error().code,
                fmt::format("the key \"{}\" was created but not registered (register it with `{}`): {}", name,

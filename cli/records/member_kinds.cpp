@@ -33,10 +33,10 @@ Result<std::string> put_new_key(Making& making) {
   CIRCULA_TRY(const auto keys, list_keys(home));
   for (const StoredKey& stored : keys) {
     if (stored.name != name) continue;
-    CIRCULA_TRY(const auto key, open_key_file(making.shell, stored.path));
-    const auto statement = ledger::possession_statement(*chain, home.settings.oid);
+    CIRCULA_TRY(const auto key, open_key(making.shell, stored.path));
+    CIRCULA_TRY(const auto possession, key.sign(ledger::possession_statement(*chain, home.settings.oid)));
     making.body["public_key"] = crypto::to_hex(stored.key.view());
-    making.body["possession"] = crypto::to_hex(key.sign(statement).view());
+    making.body["possession"] = crypto::to_hex(possession.view());
     return stored.usage;
   }
   return error(Code::E_KEY_FILE,

@@ -1,13 +1,15 @@
-// key new|list|move|show: the keys of the home in use.
+// key new|link|list|move|show: the keys of the home in use.
 #include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
 
 #include "cli/shell/command.h"
+#include "cli/shell/external_key.h"
 #include "cli/shell/key_store.h"
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/signing.h"
 
 namespace circula::cli {
@@ -18,14 +20,17 @@ boost::json::object key_json(const StoredKey& key) {
       {"name", key.name}, {"usage", key.usage}, {"key", crypto::to_hex(key.key.view())}, {"path", key.path}};
 }
 
+Result<std::string> usage_option(const Arguments& arguments) {
+  std::string usage = arguments.text("usage", "officer");
+  if (is_record_usage(usage)) return usage;
+  return error(Code::E_USAGE,
+               fmt::format("--usage must be officer, cdo, finance, system or audit, not \"{}\"", usage));
+}
+
 Result<int> make(Shell& shell, const Arguments& arguments) {
   auto home = shell.home();
   if (!home) return home.error();
-  const std::string usage = arguments.text("usage", "officer");
-  if (!is_record_usage(usage)) {
-    return error(Code::E_USAGE,
-                 fmt::format("--usage must be officer, cdo, finance, system or audit, not \"{}\"", usage));
-  }
+  CIRCULA_TRY(const auto usage, usage_option(arguments));
   const std::string name = arguments.text("NAME");
   auto key = make_key(shell, *home, name, usage, arguments.has("encrypt") || shell.has_passphrase_source());
   if (!key) return key.error();
@@ -34,6 +39,20 @@ Result<int> make(Shell& shell, const Arguments& arguments) {
       "key", key_json(made),
       tr("{}\n{} contains the new {} key. Back it up, then register it with `circula submit key add {}`.\n",
          crypto::to_hex(made.key.view()), made.path, usage, name));
+  return 0;
+}
+
+Result<int> link_external(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto usage, usage_option(arguments));
+  ExternalKey wanted{arguments.text("signer"), arguments.text("id")};
+  CIRCULA_TRY(wanted.timeout_s, arguments.number("timeout", wanted.timeout_s));
+  CIRCULA_TRY(const auto key, link_key(home, arguments.text("NAME"), usage, wanted));
+  std::string text = tr("{}\nLinked the {} key in {}. Its test signature is valid.\n",
+                        crypto::to_hex(key.key.view()), usage, key.path);
+  if (!home.settings.chain_id.empty())
+    text += tr("  To register it: {}\n", shell.next_command({"submit", "key", "add", key.name}));
+  shell.answer("key", key_json(key), text);
   return 0;
 }
 
@@ -50,7 +69,8 @@ Result<int> list_keys(Shell& shell, const Arguments&) {
     if (name.size() < 12) name.resize(12, ' ');
     std::string usage = key.usage;
     usage.resize(10, ' ');
-    text += name + " " + usage + crypto::to_hex(key.key.view()) + "\n";
+    text += name + " " + usage + crypto::to_hex(key.key.view());
+    text += is_external_key(key.path) ? tr("  (external signer)\n") : "\n";
   }
   if (text.empty()) text = tr("No keys in {}\n", home->path("keys"));
   shell.answer("keys", {{"keys", std::move(rows)}}, text);
@@ -73,10 +93,10 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
       if (!chain)
         return error(Code::E_USAGE,
                      "this home has no chain id; set it with `circula context set --chain HEX`");
-      auto signing = open_key_file(shell, key.path);
-      if (!signing) return signing.error();
-      const std::string proof = crypto::to_hex(
-          signing->sign(ledger::possession_statement(*chain, arguments.text("possession"))).view());
+      CIRCULA_TRY(const auto signer, open_key(shell, key.path));
+      CIRCULA_TRY(const auto signature,
+                  signer.sign(ledger::possession_statement(*chain, arguments.text("possession"))));
+      const std::string proof = crypto::to_hex(signature.view());
       object["possession"] = proof;
       text += proof + "\n";
     }
@@ -130,10 +150,19 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
+constexpr Option kKeyUsageOption = {"--usage", "USAGE",
+                                    "Set the key usage: officer (default), cdo, finance, system or audit"};
 constexpr Option kNewOptions[] = {
     {"NAME", "", "Name of the key file", Take::kValue, true},
-    {"--usage", "USAGE", "Set the key usage: officer (default), cdo, finance, system or audit"},
+    kKeyUsageOption,
     {"--encrypt", "", "Protect the key with a passphrase, typed or read from --passphrase-file", Take::kFlag},
+};
+constexpr Option kLinkOptions[] = {
+    {"NAME", "", "Name of the key", Take::kValue, true},
+    {"--signer", "SIGNER", "Sign with the program circula-signer-SIGNER, found on PATH", Take::kValue, true},
+    {"--id", "ID", "Select the key by this id, which is passed to the signer", Take::kValue, true},
+    kKeyUsageOption,
+    {"--timeout", "SECONDS", "Stop the signer after this time (default: 60; at most 3600)"},
 };
 constexpr Option kShowOptions[] = {
     {"NAME", "", "Name of the key", Take::kValue, true},
@@ -148,6 +177,10 @@ constexpr Option kMoveOptions[] = {
 const Command kKeyCommands[] = {
     {"key new", "Create a key that only you can read", kNewOptions, &make,
      "finance2 --usage finance --encrypt"},
+    {"key link", "Use a key held in an HSM or a USB token", kLinkOptions, &link_external,
+     "treasury --signer hsm --id 01 --usage finance",
+     "Reads the public key from the signer and verifies a test signature. The home stores neither the "
+     "private key nor the PIN. To set up a signer, see docs/operations/hardware-keys.md."},
     {"key list", "List the keys in the current home", {}, &list_keys, "--json"},
     {"key move", "Move a key to a colleague's home", kMoveOptions, &move, "finance-2 homes/li",
      "When a record needs two signatures, give each signer a home with one of the keys. A home can be moved "

@@ -5,10 +5,12 @@
 #include <filesystem>
 #include <iterator>
 
+#include "cli/shell/external_key.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
 #include "crypto/private_file.h"
+#include "crypto/try.h"
 #include "ledger/storage/durable_file.h"
 #include "ledger/values/nearest_name.h"
 
@@ -17,6 +19,7 @@ namespace {
 
 constexpr std::size_t kPublicFileBytesMax = 256;  // 64 hex characters and a usage
 constexpr std::size_t kKeyFileBytesMax = 16 * 1024;
+constexpr const char* kExternalKeySuffix = ".signer";
 
 Error key_error(const crypto::Error& found) { return error(Code::E_KEY_FILE, found.detail); }
 
@@ -27,6 +30,30 @@ bool is_key_name(std::string_view name) {
            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
                   c == '_' || c == '.';
          });
+}
+
+// `stem` is the path without its suffix.
+std::string key_path(const std::string& stem) {
+  return stem + (exists(stem + kExternalKeySuffix) ? kExternalKeySuffix : ".pem");
+}
+
+Result<void> check_key_absent(const Home& home, const std::string& name) {
+  const std::string path = key_path(home.path("keys/" + name));
+  if (!exists(path)) return {};
+  return error(Code::E_KEY_FILE,
+               fmt::format("{} already exists, and keys are never overwritten; choose another name", path));
+}
+
+Result<void> check_new_key_name(const Home& home, const std::string& name) {
+  if (is_key_name(name)) return check_key_absent(home, name);
+  return error(Code::E_USAGE,
+               fmt::format("invalid key name \"{}\"; use only letters, digits, '-', '_' and '.'", name));
+}
+
+Result<void> make_keys_directory(const Home& home) {
+  if (auto made = ledger::create_directory(ledger::system_disk(), home.path("keys")); !made)
+    return error(Code::E_FILE, made.error().detail);
+  return {};
 }
 
 Result<StoredKey> read_public(const std::string& directory, const std::string& name) {
@@ -41,12 +68,12 @@ Result<StoredKey> read_public(const std::string& directory, const std::string& n
   }
   std::string usage = text->substr(space + 1);
   while (!usage.empty() && usage.back() == '\n') usage.pop_back();
-  return StoredKey{name, usage, *key, path + ".pem"};
+  return StoredKey{name, usage, *key, key_path(path)};
 }
 
-Result<void> write_public(const Home& home, const std::string& name, const crypto::SigningKey& key,
+Result<void> write_public(const Home& home, const std::string& name, const crypto::PublicKey& key,
                           std::string_view usage) {
-  const std::string line = crypto::to_hex(key.public_key().view()) + " " + std::string(usage) + "\n";
+  const std::string line = crypto::to_hex(key.view()) + " " + std::string(usage) + "\n";
   return write_text(home.path("keys/" + name + ".pub"), line);
 }
 
@@ -56,45 +83,66 @@ bool is_record_usage(std::string_view usage) {
   return std::find(std::begin(kRecordUsages), std::end(kRecordUsages), usage) != std::end(kRecordUsages);
 }
 
+bool is_external_key(std::string_view path) { return path.ends_with(kExternalKeySuffix); }
+
+Result<void> require_private_key(const std::string& path) {
+  if (!is_external_key(path)) return {};
+  return error(Code::E_KEY_FILE, fmt::format("{} refers to a key in an external signer, but this command "
+                                             "needs the private key; use a .pem key file",
+                                             path));
+}
+
 Result<crypto::SigningKey> make_key(Shell& shell, const Home& home, const std::string& name,
                                     std::string_view usage, bool encrypted) {
-  if (!is_key_name(name)) {
-    return error(Code::E_USAGE,
-                 fmt::format("invalid key name \"{}\"; use only letters, digits, '-', '_' and '.'", name));
-  }
+  CIRCULA_TRY(check_new_key_name(home, name));
   std::optional<std::string> passphrase;
   if (encrypted) {
-    auto given = shell.new_passphrase();
-    if (!given) return given.error();
-    passphrase = std::move(*given);
+    CIRCULA_TRY(passphrase, shell.new_passphrase());
   }
-  const std::string path = home.path("keys/" + name + ".pem");
-  if (exists(path))
-    return error(Code::E_KEY_FILE,
-                 fmt::format("{} already exists, and keys are never overwritten; choose another name", path));
-  if (auto made = ledger::create_directory(ledger::system_disk(), home.path("keys")); !made) {
-    return error(Code::E_FILE, made.error().detail);
-  }
+  CIRCULA_TRY(make_keys_directory(home));
   auto key = crypto::SigningKey::generate();
-  if (auto written = crypto::write_key_file(path, key, passphrase); !written)
+  if (auto written = crypto::write_key_file(home.path("keys/" + name + ".pem"), key, passphrase); !written)
     return key_error(written.error());
-  if (auto written = write_public(home, name, key, usage); !written) return written.error();
+  CIRCULA_TRY(write_public(home, name, key.public_key(), usage));
   return key;
 }
 
-Result<crypto::SigningKey> make_key_once(Shell& shell, const Home& home, const std::string& name,
-                                         std::string_view usage, bool encrypted) {
-  const std::string path = home.path("keys/" + name + ".pem");
-  if (!exists(path)) return make_key(shell, home, name, usage, encrypted);
-  const auto is_encrypted = crypto::key_file_is_encrypted(path);
-  if (!is_encrypted) return key_error(is_encrypted.error());
-  if (encrypted && !*is_encrypted)
-    return error(Code::E_KEY_FILE,
-                 fmt::format("{} already exists without a passphrase; use a new home", path));
-  auto key = open_key_file(shell, path);
-  if (!key) return key.error();
-  if (auto written = write_public(home, name, *key, usage); !written) return written.error();
+Result<ledger::KeyHandle> make_key_once(Shell& shell, const Home& home, const std::string& name,
+                                        std::string_view usage, bool encrypted) {
+  const std::string path = key_path(home.path("keys/" + name));
+  if (!exists(path)) {
+    CIRCULA_TRY(auto made, make_key(shell, home, name, usage, encrypted));
+    return ledger::KeyHandle(std::move(made));
+  }
+  if (encrypted && !is_external_key(path)) {
+    const auto is_encrypted = crypto::key_file_is_encrypted(path);
+    if (!is_encrypted) return key_error(is_encrypted.error());
+    if (!*is_encrypted)
+      return error(Code::E_KEY_FILE,
+                   fmt::format("{} already exists without a passphrase; use a new home", path));
+  }
+  CIRCULA_TRY(auto key, open_key(shell, path));
+  CIRCULA_TRY(write_public(home, name, key.public_key(), usage));
   return key;
+}
+
+Result<StoredKey> link_key(const Home& home, const std::string& name, std::string_view usage,
+                           const ExternalKey& wanted) {
+  CIRCULA_TRY(check_new_key_name(home, name));
+  CIRCULA_TRY(const auto keys, list_keys(home));
+  CIRCULA_TRY(const auto key, probe_external_key(wanted));
+  for (const StoredKey& other : keys) {
+    if (other.key != key.public_key || other.name == name) continue;
+    return error(Code::E_KEY_FILE,
+                 fmt::format("this home already has that key as \"{}\"; choose another --id", other.name));
+  }
+  CIRCULA_TRY(make_keys_directory(home));
+  const std::string path = home.path("keys/" + name + kExternalKeySuffix);
+  // In this order, an interrupted command can be repeated.
+  CIRCULA_TRY(write_public(home, name, key.public_key, usage));
+  if (auto written = crypto::write_private_file(path, external_key_text(key)); !written)
+    return key_error(written.error());
+  return StoredKey{name, std::string(usage), key.public_key, path};
 }
 
 Result<ledger::proto::Member> make_node_keys(Shell& shell, const std::string& node_directory) {
@@ -122,20 +170,21 @@ Result<StoredKey> move_key(const Home& home, const std::string& name, const Home
   if (key == keys->end() || !is_record_usage(key->usage))
     return error(Code::E_KEY_FILE, fmt::format("no personal key \"{}\" in {}", name, home.path("keys")) +
                                        ledger::nearest_name_hint(name, names));
-  auto pem = crypto::read_private_file(key->path, kKeyFileBytesMax);
-  if (!pem) return key_error(pem.error());
+  auto content = crypto::read_private_file(key->path, kKeyFileBytesMax);
+  if (!content) return key_error(content.error());
   auto line = read_text(home.path("keys/" + name + ".pub"), kPublicFileBytesMax);
   if (!line) return line.error();
-  if (auto made = ledger::create_directory(ledger::system_disk(), other.path("keys")); !made)
-    return error(Code::E_FILE, made.error().detail);
+  CIRCULA_TRY(check_key_absent(other, name));
+  CIRCULA_TRY(make_keys_directory(other));
+  const char* key_suffix = is_external_key(key->path) ? kExternalKeySuffix : ".pem";
   StoredKey moved = *key;
-  moved.path = other.path("keys/" + name + ".pem");
+  moved.path = other.path("keys/" + name + key_suffix);
   // There before it is gone here.
-  if (auto written = crypto::write_private_file(moved.path, *pem); !written)
+  if (auto written = crypto::write_private_file(moved.path, *content); !written)
     return key_error(written.error());
   if (auto written = write_text(other.path("keys/" + name + ".pub"), *line); !written) return written.error();
   std::error_code failed;
-  for (const char* suffix : {".pub", ".pem"}) {
+  for (const char* suffix : {".pub", key_suffix}) {
     const std::string path = home.path("keys/" + name + suffix);
     if (!std::filesystem::remove(path, failed) || failed)
       return error(Code::E_FILE, fmt::format("the key was copied to {}, but you must delete {} yourself: {}",
@@ -160,6 +209,15 @@ Result<std::vector<StoredKey>> list_keys(const Home& home) {
   return keys;
 }
 
+Result<ledger::KeyHandle> open_key(Shell& shell, const std::string& path) {
+  if (is_external_key(path)) {
+    CIRCULA_TRY(const auto external, read_external_key(path));
+    return external_signer(shell.terminal(), external);
+  }
+  CIRCULA_TRY(auto key, open_key_file(shell, path));
+  return ledger::KeyHandle(std::move(key));
+}
+
 Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path) {
   auto encrypted = crypto::key_file_is_encrypted(path);
   if (!encrypted) return key_error(encrypted.error());
@@ -174,15 +232,15 @@ Result<crypto::SigningKey> open_key_file(Shell& shell, const std::string& path) 
   return std::move(*key);
 }
 
-Result<crypto::SigningKey> find_key(Shell& shell, const Home& home, const std::string& wanted) {
+Result<ledger::KeyHandle> find_key(Shell& shell, const Home& home, const std::string& wanted) {
   auto keys = list_keys(home);
   if (!keys) return keys.error();
   std::vector<std::string> names;
   for (const StoredKey& key : *keys) {
-    if (key.name == wanted || crypto::to_hex(key.key.view()) == wanted) return open_key_file(shell, key.path);
+    if (key.name == wanted || crypto::to_hex(key.key.view()) == wanted) return open_key(shell, key.path);
     names.push_back(key.name);
   }
-  if (exists(wanted)) return open_key_file(shell, wanted);
+  if (exists(wanted)) return open_key(shell, wanted);
   return error(Code::E_KEY_FILE, fmt::format("no key \"{}\" in {}", wanted, home.path("keys")) +
                                      ledger::nearest_name_hint(wanted, names));
 }

@@ -11,6 +11,7 @@
 #include "cli/shell/typed_address.h"
 #include "cli/shell/typed_text.h"
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/genesis.h"
 #include "ledger/format/json_field.h"
 #include "ledger/values/nearest_name.h"
@@ -78,12 +79,13 @@ Result<void> make_record_keys(Shell& shell, const Home& home, bool encrypted,
                               proto::GenesisOrganisation& organisation) {
   std::map<std::string, proto::GenesisKey> ordered;
   for (const RecordKey& wanted : kRecordKeys) {
-    auto key = make_key_once(shell, home, std::string(wanted.name), wanted.usage, encrypted);
-    if (!key) return key.error();
+    CIRCULA_TRY(const auto key,
+                make_key_once(shell, home, std::string(wanted.name), wanted.usage, encrypted));
+    CIRCULA_TRY(const auto possession, key.sign(ledger::possession_statement({}, organisation.oid())));
     proto::GenesisKey entry;
-    entry.set_public_key(std::string(key->public_key().text()));
+    entry.set_public_key(std::string(key.public_key().text()));
     entry.set_usage(wanted.number);
-    entry.set_possession(std::string(key->sign(ledger::possession_statement({}, organisation.oid())).text()));
+    entry.set_possession(std::string(possession.text()));
     ordered[entry.public_key()] = entry;
   }
   for (const auto& [key, entry] : ordered) *organisation.add_keys() = entry;

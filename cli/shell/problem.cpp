@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <sstream>
 
+#include "cli/shell/external_key.h"
 #include "cli/shell/language.h"
 #include "cli/shell/quoted_text.h"
 
@@ -31,6 +32,8 @@ std::string remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
     return "List the contexts with `circula context list`.";
   if (row.code == ledger::Code::E_CONNECT && error.field == "certificate")
     return "Check the host name, or set SSL_CERT_FILE to your certificate authority's certificate.";
+  if (row.code == ledger::Code::E_KEY_FILE && error.field == kExternalSignerField)
+    return "Check the signer, its device and the PIN, then run the command again.";
   // Before the founding no chain can be meant.
   if (row.code == ledger::Code::E_NOT_FOUND && command.starts_with("genesis")) return "Check the spelling.";
   if (row.code == ledger::Code::E_TRUST && error.field == "policy")
@@ -51,7 +54,8 @@ std::string problem_row(std::string_view sentence, const Terminal& terminal) {
 }
 
 std::string detail_rows(const ledger::Error& error, const Terminal& terminal) {
-  const std::string field = error.field.empty() || error.field == kContext ? "" : " (" + error.field + ")";
+  const bool is_implied = error.field == kContext || error.field == kExternalSignerField;
+  const std::string field = error.field.empty() || is_implied ? "" : " (" + error.field + ")";
   std::istringstream lines(translated(error.detail) + field);
   std::string text;
   for (std::string line; std::getline(lines, line);) text += problem_row(line, terminal);

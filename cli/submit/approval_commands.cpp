@@ -105,7 +105,7 @@ Result<std::vector<StoredKey>> review_and_sign(InboxSession& session, DraftFile&
   CIRCULA_TRY(review_inbox_draft(session.shell, draft, tr("Approve this? A signature cannot be withdrawn.")));
   for (const StoredKey& stored : keys) {
     if (draft.signatures.contains(stored.key)) continue;
-    CIRCULA_TRY(const auto key, open_key_file(session.shell, stored.path));
+    CIRCULA_TRY(const auto key, open_key(session.shell, stored.path));
     CIRCULA_TRY(draft.sign(key));
   }
   return keys;

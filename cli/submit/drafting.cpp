@@ -96,10 +96,14 @@ std::optional<PublicKey> replace_invalid_author(Shell& shell, const Home& home, 
   if (!keys) return std::nullopt;
   auto tried = std::ranges::find(*keys, author, &StoredKey::key);
   if (tried == keys->end()) return std::nullopt;
-  shell.terminal().note(is_unknown
-                            ? tr("The key {} is not registered. A member can add it with: {}", tried->name,
-                                 shell.next_command({"submit", "key", "add", tried->name}))
-                            : tr("The key {} is revoked, expired or not yet valid.", tried->name));
+  const bool is_being_added =
+      text_at(object_at(input.body, "add"), "public_key") == crypto::to_hex(author.view());
+  if (!is_being_added) {
+    shell.terminal().note(is_unknown
+                              ? tr("The key {} is not registered. A member can add it with: {}", tried->name,
+                                   shell.next_command({"submit", "key", "add", tried->name}))
+                              : tr("The key {} is revoked, expired or not yet valid.", tried->name));
+  }
   return ++tried == keys->end() ? std::nullopt : std::optional(tried->key);
 }
 

@@ -20,7 +20,7 @@ Result<void> move_clock(Shell& shell, NodeClient& client, const Home& home, cons
                         std::uint64_t to_ms) {
   const std::vector<std::string> usages{"officer", "cdo"};
   CIRCULA_TRY(const auto stored, key_for(home, usages));
-  CIRCULA_TRY(const auto key, open_key_file(shell, stored.path));
+  CIRCULA_TRY(const auto key, open_key(shell, stored.path));
   CIRCULA_TRY(auto draft, clock_draft(chain_id, key.public_key(), to_ms));
   CIRCULA_TRY(draft.sign(key));
   return submit_quietly(shell, client, home, draft);

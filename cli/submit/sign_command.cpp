@@ -26,10 +26,10 @@ namespace circula::cli {
 namespace {
 
 // The keys to sign with: the one that --key names, else all of the home that are wanted.
-Result<std::vector<crypto::SigningKey>> keys_to_sign(Shell& shell, const Home& home,
-                                                     const Arguments& arguments,
-                                                     const std::vector<PublicKey>& wanted) {
-  std::vector<crypto::SigningKey> keys;
+Result<std::vector<ledger::KeyHandle>> keys_to_sign(Shell& shell, const Home& home,
+                                                    const Arguments& arguments,
+                                                    const std::vector<PublicKey>& wanted) {
+  std::vector<ledger::KeyHandle> keys;
   if (arguments.has("key")) {
     CIRCULA_TRY(auto key, find_key(shell, home, arguments.text("key")));
     keys.push_back(std::move(key));
@@ -41,7 +41,7 @@ Result<std::vector<crypto::SigningKey>> keys_to_sign(Shell& shell, const Home& h
   for (const StoredKey& candidate : stored) {
     if (!is_record_usage(candidate.usage)) continue;
     if (std::find(wanted.begin(), wanted.end(), candidate.key) == wanted.end()) continue;
-    CIRCULA_TRY(auto key, open_key_file(shell, candidate.path));
+    CIRCULA_TRY(auto key, open_key(shell, candidate.path));
     keys.push_back(std::move(key));
   }
   if (keys.empty()) {
@@ -97,12 +97,13 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
                              tr("Show all keys and parameters: {}\n", every_field)));
   CIRCULA_TRY(auto keys, keys_to_sign(shell, home, arguments, officers));
   boost::json::array signed_by;
-  for (const crypto::SigningKey& key : keys) {
+  for (const ledger::KeyHandle& key : keys) {
     if (std::find(officers.begin(), officers.end(), key.public_key()) == officers.end()) {
       return error(Code::E_DRAFT, fmt::format("key {} is not an officer key of a founder in this genesis",
                                               crypto::to_hex(key.public_key().view())));
     }
-    file->signatures[key.public_key()] = key.sign(ledger::genesis_statement(genesis.chain_id()));
+    CIRCULA_TRY(const auto signature, key.sign(ledger::genesis_statement(genesis.chain_id())));
+    file->signatures[key.public_key()] = signature;
     signed_by.emplace_back(crypto::to_hex(key.public_key().view()));
   }
   CIRCULA_TRY(auto path, write_signed(arguments, text, ledger::write_genesis_file(*file)));
@@ -123,11 +124,11 @@ Result<int> sign_genesis(Shell& shell, const Arguments& arguments, const std::st
 }
 
 // The one that --key names, else the home's first one of an officer.
-Result<crypto::SigningKey> officers_key(Shell& shell, const Home& home, const Arguments& arguments) {
+Result<ledger::KeyHandle> officers_key(Shell& shell, const Home& home, const Arguments& arguments) {
   if (arguments.has("key")) return find_key(shell, home, arguments.text("key"));
   const std::string officer[] = {"officer"};
   CIRCULA_TRY(auto stored, key_for(home, officer));
-  return open_key_file(shell, stored.path);
+  return open_key(shell, stored.path);
 }
 
 // Which officers count shows where the recovery is applied: no node may be there to ask.
@@ -155,7 +156,7 @@ Result<int> sign_rules(Shell& shell, const Arguments& arguments, const std::stri
   CIRCULA_TRY(check_own_chain(home, plan.chain_id));
   CIRCULA_TRY(ask(shell, rules_plan_text(plan)));
   CIRCULA_TRY(auto key, officers_key(shell, home, arguments));
-  plan.sign(key);
+  CIRCULA_TRY(plan.sign(key));
   CIRCULA_TRY(auto path, write_signed(arguments, text, write_rules_plan(plan)));
   const std::size_t count = plan.signatures.size();
   shell.answer("signed", {{"draft", path}, {"signatures", count}},
@@ -193,7 +194,7 @@ Result<int> sign_draft(Shell& shell, const Arguments& arguments, const std::stri
                                            : ask(shell, shown));
   CIRCULA_TRY(auto keys, keys_to_sign(shell, home, arguments, wanted));
   boost::json::array signed_by;
-  for (const crypto::SigningKey& key : keys) {
+  for (const ledger::KeyHandle& key : keys) {
     CIRCULA_TRY(draft.sign(key));
     signed_by.emplace_back(crypto::to_hex(key.public_key().view()));
   }

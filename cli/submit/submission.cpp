@@ -222,7 +222,7 @@ Result<void> sign_with_own_keys(Shell& shell, const Home& home, DraftFile& draft
   for (const StoredKey& stored : *keys) {
     if (!is_record_usage(stored.usage)) continue;
     if (std::find(missing->begin(), missing->end(), stored.key) == missing->end()) continue;
-    CIRCULA_TRY(auto key, open_key_file(shell, stored.path));
+    CIRCULA_TRY(auto key, open_key(shell, stored.path));
     CIRCULA_TRY(draft.sign(key));
   }
   return {};

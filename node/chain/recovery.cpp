@@ -6,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/json_text.h"
 #include "ledger/format/json_view.h"
@@ -111,7 +112,7 @@ Result<proto::RecoveryPlan> read_recovery(std::string_view text) {
   return plan;
 }
 
-Result<void> sign_recovery(const crypto::SigningKey& officer, proto::RecoveryPlan& plan) {
+Result<void> sign_recovery(const ledger::KeyHandle& officer, proto::RecoveryPlan& plan) {
   ledger::proto::Recovery& recovery = *plan.mutable_configuration()->mutable_recovery();
   const std::string key(officer.public_key().text());
   auto& approvals = *recovery.mutable_approvals();
@@ -121,9 +122,10 @@ Result<void> sign_recovery(const crypto::SigningKey& officer, proto::RecoveryPla
     return error(Code::E_DRAFT, "two officers have already signed");
   const crypto::Bytes text = ledger::recovery_statement(to_digest(plan.chain_id()), plan.height(),
                                                         to_digest(plan.parent()), plan.configuration());
+  CIRCULA_TRY(const auto signature, officer.sign(text));
   ledger::proto::RecoveryApproval& approval = *recovery.add_approvals();
   approval.set_officer(key);
-  approval.set_signature(std::string(officer.sign(text).text()));
+  approval.set_signature(std::string(signature.text()));
   std::ranges::sort(approvals, {}, &ledger::proto::RecoveryApproval::officer);
   return {};
 }

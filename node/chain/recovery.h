@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "crypto/ed25519.h"
+#include "ledger/format/key_handle.h"
 #include "node/chain/config.h"
 #include "node/chain/recovery.pb.h"
 #include "node/finality/member_log.h"
@@ -22,8 +23,7 @@ namespace circula::node {
 [[nodiscard]] ledger::Result<proto::RecoveryPlan> read_recovery(std::string_view text);  // E_FORMAT
 
 // What an officer signs, and where the signature goes. E_DRAFT when two others have signed.
-[[nodiscard]] ledger::Result<void> sign_recovery(const crypto::SigningKey& officer,
-                                                 proto::RecoveryPlan& plan);
+[[nodiscard]] ledger::Result<void> sign_recovery(const ledger::KeyHandle& officer, proto::RecoveryPlan& plan);
 
 // What an applied plan asks others to accept. E_STATE when it has no block yet; E_CHAIN, E_FORMAT.
 [[nodiscard]] ledger::Result<ledger::AcceptedRecovery> applied_recovery(const ledger::Genesis& genesis,
