@@ -69,6 +69,12 @@ Result<std::string> name_to_register(NodeClient& client, const Home& home,
   return name;
 }
 
+// Unwraps a key error, such as a wrong PIN, from the problem document that run_command() quotes.
+Error key_error_within(const Error& failure) {
+  const Error quoted = error_of_problem(400, failure.detail.substr(failure.detail.find('\n') + 1));
+  return quoted.code == Code::E_KEY_FILE ? quoted : failure;
+}
+
 // Makes the key unless it is there, and registers it.
 Result<void> register_key(Shell& shell, const Home& home, const std::string& name, const std::string& url) {
   const std::string officer[] = {"officer"};
@@ -80,12 +86,14 @@ Result<void> register_key(Shell& shell, const Home& home, const std::string& nam
   if (!agreed) return agreed.error();
   if (!*agreed) return declined("no key was registered");
   if (auto made = make_key_once(shell, home, name, kUsage, false); !made) return made.error();
-  const auto registered =
-      run_command({"submit", "key", "add", name, "--home", home.directory, "--url", url, "--quiet"});
+  const auto registered = run_command(
+      {"submit", "key", "add", name, "--home", home.directory, "--url", url, "--json", "--quiet"});
   if (registered) return {};
-  return error(registered.error().code,
+  const Error cause = key_error_within(registered.error());
+  return error(cause.code,
                fmt::format("the key \"{}\" was created but not registered (register it with `{}`): {}", name,
-                           shell.next_command({"submit", "key", "add", name}), registered.error().detail));
+                           shell.next_command({"submit", "key", "add", name}), cause.detail),
+               cause.field);
 }
 
 Result<std::string> sign_in_link(Shell& shell) {

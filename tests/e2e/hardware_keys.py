@@ -119,10 +119,11 @@ class HardwareKeys(unittest.TestCase):
             "circula approval ask ask.json -y",
         ):
             self.assertIn("Signing with", self.shell("exchange-a", script))
+        self.assertIn("error[E_KEY_FILE]", self.shell("exchange-a", "HSM_PIN=wrong circula page", KEY_ERROR))
         self.assertIn("/#/sign-in/", self.shell("exchange-a", "circula page"))
         self.shell("exchange-a", "circula decide parameter veto-window 72h -o decision.json")
-        self.assertIn("key id 02", self.shell("exchange-a", "circula sign decision.json -y --submit"))
-        self.assertIn("veto", self.shell("exchange-a", "circula decide list"))
+        self.assertIn("key id 02", self.shell("exchange-a", "circula sign decision.json -y"))
+        self.assertIn("succeeded and is final", self.shell("exchange-a", "circula submit decision.json -y"))
 
     def test_new_member(self) -> None:
         oid = "91310000MA1FL5HN02"
