@@ -7,6 +7,7 @@
 
 #include "node/openapi/answer_schemas.h"
 #include "node/openapi/message_schemas.h"
+#include "node/openapi/tags.h"
 
 namespace circula::node::openapi {
 namespace {
@@ -73,7 +74,10 @@ json::object content(std::string_view media_type, Schema schema) {
   return {{media_type, json::object{{"schema", std::move(schema)}}}};
 }
 
-json::object bytes() { return {{"contentMediaType", "application/octet-stream"}}; }
+// OpenAPI 3.1 requires only the media type, but generators recognise raw bytes by the type and format of 3.0.
+json::object bytes() {
+  return {{"type", "string"}, {"format", "binary"}, {"contentMediaType", "application/octet-stream"}};
+}
 
 bool has_content(std::uint16_t status) { return status != 204 && status != 304; }
 
@@ -91,12 +95,25 @@ json::object answer_content(const Route& route) {
 
 std::set<Code> codes_of(const Route& route) {
   std::set<Code> codes(route.errors.begin(), route.errors.end());
-  codes.insert({Code::E_REQUEST, Code::E_EXPECTED_HOST, Code::E_UNAVAILABLE});
+  codes.insert(
+      {Code::E_REQUEST, Code::E_NO_ROUTE, Code::E_HTTP_METHOD, Code::E_EXPECTED_HOST, Code::E_UNAVAILABLE});
   if (route.method == Method::get && !route.is_probe)
     codes.insert({Code::E_QUOTA, Code::E_STORAGE_CORRUPT, Code::E_STORAGE_FAILED});
   if (route.visibility.value == Visibility::party || route.visibility.value == Visibility::regulator)
     codes.insert({Code::E_SESSION, Code::E_NOT_PARTY});
   return codes;
+}
+
+json::object required_header(std::string_view name, std::string_view description) {
+  return {{name, json::object{{"description", description}, {"required", true}, {"schema", text()}}}};
+}
+
+json::object problem_response(std::uint16_t status, std::string_view description) {
+  json::object response{{"description", description},
+                        {"content", content("application/problem+json", named("Problem"))}};
+  if (status == 401) response["headers"] = required_header("WWW-Authenticate", "The authentication scheme");
+  if (status == 405) response["headers"] = required_header("Allow", "The methods that the path supports");
+  return response;
 }
 
 // Refusals with one status share its response, and routes with the same codes do, too.
@@ -111,8 +128,7 @@ void put_refusals(json::object& responses, const Route& route, json::object& sha
   }
   for (const auto& [status, response] : by_status) {
     const auto& [name, description] = response;
-    shared[name] = {{"description", description},
-                    {"content", content("application/problem+json", named("Problem"))}};
+    shared[name] = problem_response(status, description);
     responses[std::to_string(status)] = {{"$ref", "#/components/responses/" + name}};
   }
 }
@@ -154,6 +170,7 @@ json::array security_of(const Route& route) {
 json::object operation_of(const Route& route, const Path& path, json::object& shared) {
   json::object operation{{"operationId", route.operation.id},
                          {"summary", route.operation.summary},
+                         {"tags", tags_of(path.text)},
                          {"x-visibility", to_string(route.visibility.value)},
                          {"parameters", parameters_of(route, path)}};
   if (!path.rest.empty()) operation["x-rest"] = path.rest;
@@ -185,6 +202,7 @@ std::string document(std::span<const Route> routes, Schemas values, const std::s
                             {"version", version},
                             {"license", json::object{{"name", "Apache-2.0"}, {"identifier", "Apache-2.0"}}}}},
       {"servers", json::array{json::object{{"url", "/"}}}},
+      {"tags", tag_definitions()},
       {"paths", std::move(paths)},
       {"components", json::object{{"securitySchemes", json::object{{"session", session}}},
                                   {"responses", std::move(refusals)},

@@ -1,6 +1,7 @@
 #include "node/openapi/schema.h"
 
 #include <boost/json/array.hpp>
+#include <cassert>
 
 namespace circula::node::openapi {
 namespace {
@@ -32,7 +33,12 @@ Schema any_of(std::initializer_list<Schema> schemas) { return {{"anyOf", array_o
 Schema word_of(std::initializer_list<std::string_view> words) {
   return {{"type", "string"}, {"enum", array_of(words)}};
 }
-Schema always(const json::value& value) { return {{"const", value}}; }
+Schema always(const json::value& value) {
+  assert(value.is_bool() || value.is_int64() || value.is_uint64());
+  Schema schema = value.is_bool() ? flag() : number();
+  schema["const"] = value;
+  return schema;
+}
 Schema number() { return {{"type", "integer"}}; }
 Schema flag() { return {{"type", "boolean"}}; }
 Schema text() { return {{"type", "string"}}; }

@@ -36,13 +36,14 @@ class Caller:
             self.clients[who] = Client(self.port, KeyFile(market.net / f"homes/{who}/keys/officer.pem"))
         self.clients["party"] = self.clients["regulator"]  # who may read all
 
-    def call(self, operation_id, query="", body=None, media_type="application/octet-stream", client=None, headers=(), **path):
+    def call(self, operation_id, query="", body=None, media_type="application/octet-stream", client=None, headers=(),
+             method=None, **path):
         operation = self.document.operations[operation_id]
         target = operation["path"]
         for name, value in path.items():
             target = target.replace("{" + name + "}", quote(str(value), safe=""))
         answer = self.clients[client or operation["x-visibility"]].ask(
-            operation["method"], target + query, body, media_type if body else None, headers)
+            method or operation["method"], target + query, body, media_type if body else None, headers)
         self.calls += 1
         self.faults += [f"{operation['method']} {target}{query}: {fault}"
                         for fault in self.document.faults(operation_id, answer)]
@@ -190,6 +191,8 @@ def main():
         claim = caller.clients["public"].sign_challenge(KeyFile(market.net / "homes/buyer/keys/officer.pem"))
         caller.call("openSession", body=json.dumps(claim), media_type="application/json")
         caller.call("openSession", body="{}", media_type="application/json")
+        replayed = caller.call("openSession", body=json.dumps(claim), media_type="application/json")
+        assert replayed["status"] == 401, replayed
         # What takes nothing, and what is wrong everywhere.
         for operation in caller.document.operations.values():
             needs = [one["name"] for one in operation["parameters"] if one["required"]]
@@ -200,6 +203,10 @@ def main():
                 path = {one: "none" for one in needs if "{" + one + "}" in operation["path"]}
                 caller.call(name, "?unknown=1", **path)
                 caller.call(name, headers={"Host": "elsewhere.example"}, **path)
+                assert caller.call(name, method="PATCH", **path)["status"] == 405, name
+                if operation["x-visibility"] != "public":
+                    wrong_listener = "public" if operation["x-visibility"] == "operator" else "operator"
+                    assert caller.call(name, client=wrong_listener, **path)["status"] in (404, 405), name
         caller.call("closeSession", client="merchant")
         missing = set(caller.document.operations) - caller.answered
         for line in [*caller.faults, *(f"{name} was never answered" for name in sorted(missing))][:50]:

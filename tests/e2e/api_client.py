@@ -11,6 +11,7 @@ class Answer(NamedTuple):
     status: int
     media_type: str
     body: bytes
+    headers: http.client.HTTPMessage
 
 
 class KeyFile:
@@ -47,7 +48,7 @@ class Client:
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=120)) as connection:
             connection.request(method, target, body, sent)
             reply = connection.getresponse()
-            return Answer(reply.status, reply.getheader("Content-Type", "").split(";")[0], reply.read())
+            return Answer(reply.status, reply.getheader("Content-Type", "").split(";")[0], reply.read(), reply.headers)
 
     def json(self, target):
         answer = self.ask("GET", target)

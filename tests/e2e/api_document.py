@@ -67,6 +67,9 @@ class Document:
             return [f"status {answer.status} is not in the document"]
         if "$ref" in response:
             response = self.document["components"]["responses"][response["$ref"].split("/")[-1]]
+        for name in "Allow", "WWW-Authenticate":
+            if (name in answer.headers) != (name in response.get("headers", {})):
+                return [f"the response and the document disagree about the header {name}"]
         content = response.get("content", {})
         if not answer.body and not content:
             return []
