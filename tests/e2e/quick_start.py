@@ -61,15 +61,14 @@ def run_script(script, directory):
     return output
 
 
-def check_page(page):
+def check_page(page, directory):
     blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```", (ROOT / page).read_text(encoding="utf-8"))
     assert all(kind in ("sh", "text") for kind, _ in blocks), f"{page} has a block that would not be tested"
     blocks = [(kind, text) for kind, text in blocks if not text.startswith("scripts/")]
     script = "".join(f"{text}echo '{END}'\n" for kind, text in blocks if kind == "sh")
     commands = len(re.findall(r"(?m)^circula ", script))
     assert commands > 0, f"{page} has no commands"
-    with tempfile.TemporaryDirectory() as directory:
-        outputs = iter(run_script(script, Path(directory)).split(END))
+    outputs = iter(run_script(script, directory).split(END))
     for kind, text in blocks:
         if kind == "sh":
             output = next(outputs)
@@ -81,5 +80,7 @@ def check_page(page):
     print(f"ok  {page}: {commands} commands")
 
 
-for name in PAGES:
-    check_page(name)
+if __name__ == "__main__":
+    for name in PAGES:
+        with tempfile.TemporaryDirectory() as scratch:
+            check_page(name, Path(scratch))
