@@ -18,6 +18,7 @@ install(FILES ${generated}/circula.zsh DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/
 install(FILES ${generated}/circula.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d COMPONENT program)
 install(FILES ${CMAKE_BINARY_DIR}/web/files/verify.html ${CMAKE_BINARY_DIR}/web/files/circula.html
         DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
+install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(FILES scripts/packaging/circula.service DESTINATION lib/systemd/system COMPONENT program)
 set(notices scripts/packaging/copyright ${generated}/changelog.gz)
 install(FILES ${notices} DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT program)

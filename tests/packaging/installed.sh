@@ -9,7 +9,8 @@ share="$(dirname "$(realpath "$(command -v circula)")")/../share"
 circula verify --page --quiet -o verify.html
 circula page --app --quiet -o circula.html
 for page in verify.html circula.html; do cmp "$page" "$share/circula/$page"; done
-for file in man/man1/circula.1.gz doc/circula/{docs/quick-start.md,licences/{libcli11-dev,npm/preact}.txt}; do
+for file in man/man1/circula.1.gz doc/circula/{docs/quick-start.md,licences/{libcli11-dev,npm/preact}.txt} \
+  circula/monitoring/{alerts.yml,dashboard.json}; do
   [[ -s "$share/$file" ]]
 done
 

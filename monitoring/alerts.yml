@@ -1,0 +1,161 @@
+# Prometheus alert rules for Circula. See docs/operations/prometheus.md.
+groups:
+  - name: circula-chain
+    rules:
+      - alert: CirculaNodeDown
+        expr: up{job=~"circula.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus cannot scrape {{ $labels.instance }}
+          description: Check the node's service, its listen.operator setting and any tunnel to that port.
+
+      - alert: CirculaFinalityStalled
+        expr: circula_final_height < circula_executed_height offset 1m
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Executed blocks are not becoming final on {{ $labels.instance }}
+          description: Run `circula status` to find the unavailable voters.
+
+      # A restarted learner knows no leader until the next block, so an idle node must not alert.
+      - alert: CirculaNoLeader
+        expr: circula_has_leader == 0 and circula_pool_envelopes > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node at {{ $labels.instance }} has pending envelopes and no leader
+          description: It is isolated, or ordering has stopped. Run `circula status` to find the unavailable voters.
+
+      - alert: CirculaNoFaultTolerance
+        expr: min by (job) (circula_survivable_failures) <= 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The chain cannot tolerate another voter failure
+          description: Run `circula status`, and restore the unavailable voters.
+
+      - alert: CirculaNewEvidence
+        expr: circula_evidence_kept > min_over_time(circula_evidence_kept[1h])
+        labels: {severity: critical}
+        annotations:
+          summary: The node at {{ $labels.instance }} has stored evidence of misbehaviour
+          description: Run `circula evidence` against its operator port.
+
+  # Every node reports on all nodes, so these rules merge the reports into one alert.
+  - name: circula-findings
+    rules:
+      - alert: CirculaKeyRecovery
+        expr: max by (job, finding) (circula_finding{finding="key_recovery"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: An exchange has registered a recovery key for an institution
+          description: Run `circula status`, and ask the institution to confirm or cancel the key before it is valid.
+
+      - alert: CirculaVoterExcluded
+        expr: max by (job, finding, about) (circula_finding{finding="does_not_count"}) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Voter {{ $labels.about }} has not passed its state-loss check
+          description: Run `circula status`. Replace the voter if it lost state; otherwise start the other voters.
+
+      - alert: CirculaDiskFull
+        expr: max by (job, finding, about) (circula_finding{finding="disk_full"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.about }} has run out of disk space and accepts no blocks
+          description: Free space under its data_dir. Never delete chain/ or meta/.
+
+      - alert: CirculaNodeUnreachable
+        expr: max by (job, finding, about) (circula_finding{finding="unreachable"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.about }} is unreachable
+          description: Start the node, or correct its address.
+
+      - alert: CirculaNodeBehind
+        expr: max by (job, finding, about) (circula_finding{finding="behind"}) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.about }} is behind the chain
+          description: Check its log and disk.
+
+      - alert: CirculaChainDamaged
+        expr: max by (job, finding, about) (circula_finding{finding="chain_damaged"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.about }} has a damaged copy of the chain
+          description: Check its disk, and replace the node as the runbook describes.
+
+      - alert: CirculaCertificateExpired
+        expr: max by (job, finding, about) (circula_finding{finding="certificate_ended"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The HTTPS certificate of node {{ $labels.about }} has expired
+          description: Renew http.certificate.
+
+      - alert: CirculaStoreRebuilt
+        expr: max by (job, finding, about) (circula_finding{finding="store_rebuilt"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.about }} has rebuilt a damaged store
+          description: Check its disk. The log event storage_damaged has the details.
+
+      - alert: CirculaDiskLow
+        expr: max by (job, finding, about) (circula_finding{finding="disk_low"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.about }} is low on disk space
+          description: Free space under its data_dir.
+
+      - alert: CirculaDiskFullSoon
+        expr: max by (job, finding, about) (circula_finding{finding="disk_full_soon"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of node {{ $labels.about }} is expected to fill within 30 days
+          description: Add capacity.
+
+      - alert: CirculaCertificateExpiring
+        expr: max by (job, finding, about) (circula_finding{finding="certificate_ends"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The HTTPS certificate of node {{ $labels.about }} expires within 30 days
+          description: Renew http.certificate.
+
+      - alert: CirculaClockSkew
+        expr: max by (job, finding, about) (circula_finding{finding="clock_off"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of node {{ $labels.about }} differs from the voters' clocks
+          description: Check NTP on its host.
+
+      - alert: CirculaBinaryOutdated
+        expr: max by (job, finding, about) (circula_finding{finding="program_too_old"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.about }} lacks a rules version
+          description: Install the release that the other nodes run, and restart it.
+
+  - name: circula-witnesses
+    rules:
+      - alert: CirculaWitnessLagging
+        expr: circula_witness_log_size < ignoring (witness) group_left circula_log_size offset 10m
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Witness {{ $labels.witness }} is over 10 minutes behind {{ $labels.instance }}
+          description: Recent records have no witnessed receipt. Check the node's log, and contact the witness.
+
+      - alert: CirculaWitnessInconsistent
+        expr: increase(circula_witness_submissions_total{result="inconsistent"}[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Witness {{ $labels.witness }} reports a log that conflicts with {{ $labels.instance }}
+          description: Either the log has forked or the witness is faulty. Obtain the witness's checkpoint and compare.

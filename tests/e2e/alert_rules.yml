@@ -1,0 +1,72 @@
+# Input for `promtool test rules`, with one sample a minute. alert_rules.py generates the tests of the health findings.
+rule_files: [../../monitoring/alerts.yml]
+tests:
+  - name: a busy chain, an idle chain and brief interruptions raise no alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="circula", instance="busy"}', values: 1x9 0 1x20}
+      - {series: 'up{job="postgres", instance="db"}', values: 0x30}
+      - {series: 'circula_has_leader{job="circula", instance="busy"}', values: 1x9 0 1x20}
+      - {series: 'circula_pool_envelopes{job="circula", instance="busy"}', values: 4x30}
+      - {series: 'circula_survivable_failures{job="circula", instance="busy", of="finality"}', values: 1x9 0 1x20}
+      - {series: 'circula_finding{job="circula", instance="busy", finding="unreachable", about="2"}', values: 1 stale}
+      - {series: 'circula_executed_height{instance="busy"}', values: 5+100x30}
+      - {series: 'circula_final_height{instance="busy"}', values: 0+100x30}
+      - {series: 'circula_log_size{instance="busy"}', values: 500+1000x30}
+      - {series: 'circula_witness_log_size{instance="busy", witness="w"}', values: 0+1000x30}
+      - {series: 'circula_witness_submissions_total{instance="busy", witness="w", result="cosigned"}', values: 0+6x30}
+      - {series: 'circula_has_leader{instance="idle"}', values: 0x30}
+      - {series: 'circula_pool_envelopes{instance="idle"}', values: 0x30}
+      - {series: 'circula_executed_height{instance="idle"}', values: 7x30}
+      - {series: 'circula_final_height{instance="idle"}', values: 7x30}
+      - {series: 'circula_log_size{instance="idle"}', values: 20x30}
+      - {series: 'circula_witness_log_size{instance="idle", witness="w"}', values: 20x15 0 20x14}
+      - {series: 'circula_evidence_kept{instance="idle"}', values: 3x30}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[30m])', eval_time: 30m, exp_samples: []}
+
+  - name: voters fail
+    interval: 1m
+    input_series:
+      - {series: 'up{job="circula", instance="b"}', values: 1 0x5}
+      - {series: 'circula_has_leader{job="circula", instance="a"}', values: 1 0x5}
+      - {series: 'circula_pool_envelopes{job="circula", instance="a"}', values: 1x6}
+      - {series: 'circula_survivable_failures{job="circula", instance="a", of="ordering"}', values: 1x6}
+      - {series: 'circula_survivable_failures{job="circula", instance="a", of="finality"}', values: 1 0x5}
+      - {series: 'circula_executed_height{job="circula", instance="a"}', values: 7 8x5}
+      - {series: 'circula_final_height{job="circula", instance="a"}', values: 7x6}
+    promql_expr_test:
+      - expr: &firing count by (alertname, instance, witness) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="CirculaNodeDown", instance="b"}', value: 1}
+          - {labels: '{alertname="CirculaNoLeader", instance="a"}', value: 1}
+          - {labels: '{alertname="CirculaNoFaultTolerance"}', value: 1}
+          - {labels: '{alertname="CirculaFinalityStalled", instance="a"}', value: 1}
+
+  - name: evidence and a conflict with a witness alert for an hour
+    interval: 1m
+    input_series:
+      - {series: 'circula_evidence_kept{instance="a"}', values: 3 4x70}
+      - {series: 'circula_witness_submissions_total{instance="a", witness="w", result="inconsistent"}', values: 0 1x70}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 59m
+        exp_samples:
+          - {labels: '{alertname="CirculaNewEvidence", instance="a"}', value: 1}
+          - {labels: '{alertname="CirculaWitnessInconsistent", instance="a", witness="w"}', value: 1}
+      - {expr: *firing, eval_time: 62m, exp_samples: []}
+
+  - name: one of two witnesses stops, then catches up
+    interval: 1m
+    input_series:
+      - {series: 'circula_log_size{instance="a"}', values: 10 20x30}
+      - {series: 'circula_witness_log_size{instance="a", witness="current"}', values: 10 20x30}
+      - {series: 'circula_witness_log_size{instance="a", witness="stopped"}', values: 10x19 20x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 15m, exp_samples: []}
+      - expr: *firing
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="CirculaWitnessLagging", instance="a", witness="stopped"}', value: 1}
+      - {expr: *firing, eval_time: 20m, exp_samples: []}
