@@ -38,6 +38,7 @@
 #include "node/chain/past_fill.h"
 #include "node/chain/snapshot_join.h"
 #include "node/chain/snapshot_service.h"
+#include "node/daemon_metrics.h"
 #include "node/final_reads.h"
 #include "node/health/disk_forecast.h"
 #include "node/health/health_watch.h"
@@ -117,6 +118,12 @@ class Daemon final : public Backend {
     crypto::PublicKey key;
     std::uint64_t records = 0;
   };
+  // A client's envelope that is waiting for verification.
+  struct Arrival {
+    Digest envelope_id;
+    Instant time;
+    Charge charge;
+  };
 
   Daemon(const NodeConfig& config, std::string version, Beginning beginning, StorageDamage& damage);
 
@@ -167,6 +174,7 @@ class Daemon final : public Backend {
   // daemon_effects.cpp: the replica thread and what it hands out.
   void step();  // after each batch of events: ticks, effects
   void carry_out(ReplicaEffects effects);
+  void settle_admission(Admission admission);
   void log_leadership(const consensus::LeadershipChange& change);
   void end_if_stuck();
   void next_dry_run();
@@ -207,7 +215,7 @@ class Daemon final : public Backend {
   Submissions submissions_;
   LatestReads latest_reads_;
   FinalReads final_reads_;
-  std::map<std::uint64_t, Charge> charges_;  // of what is at the verifiers, by token
+  std::map<std::uint64_t, Arrival> arrivals_;  // by token
   std::uint64_t next_tick_ms_ = 0, last_housekeeping_ms_ = 0;
   std::optional<std::uint64_t> save_final_at_ms_;  // none: no final checkpoint waits for a promise
   DiskForecast disk_forecast_;
@@ -256,6 +264,7 @@ class Daemon final : public Backend {
 
   KeyRecoveryWatch key_recoveries_;  // polled by the history thread
   KeyQuota quota_;
+  DaemonMetrics metrics_;
   std::atomic<std::uint64_t> last_step_ms_{0};
   std::atomic<std::uint64_t> records_executed_{0}, log_size_{0}, state_keys_{0}, evidence_kept_{0};
   std::atomic<std::uint64_t> certificate_ends_ms_{0};

@@ -2,7 +2,6 @@
 #include <prometheus/counter.h>
 #include <prometheus/gauge.h>
 #include <prometheus/registry.h>
-#include <prometheus/text_serializer.h>
 
 #include <fmt/core.h>
 
@@ -113,23 +112,33 @@ std::string Daemon::metrics() const {
   const TransportCounters peers = transport_->counters();
   gauge("circula_peer_bytes_in", "Bytes received from peers.", static_cast<double>(peers.bytes_in));
   gauge("circula_peer_bytes_out", "Bytes sent to peers.", static_cast<double>(peers.bytes_out));
+  const std::uint64_t refusals = peers.refused_unknown_key + peers.refused_wrong_chain + peers.handshakes_failed;
   gauge("circula_peer_refusals", "Connections of strangers that were refused.",
-        static_cast<double>(peers.refused_unknown_key + peers.refused_wrong_chain + peers.handshakes_failed));
+        static_cast<double>(refusals));
+  const auto counter = [&](const char* name, const char* help, std::uint64_t value, const prometheus::Labels& labels = {}) {
+    counter_family(registry, name, help).Add(labels).Increment(static_cast<double>(value));
+  };
+  counter("circula_records_executed_total", "Executed records.", records_executed_);
+  counter("circula_peer_received_bytes_total", "Bytes received from peers.", peers.bytes_in);
+  counter("circula_peer_sent_bytes_total", "Bytes sent to peers.", peers.bytes_out);
+  counter("circula_peer_refusals_total", "Peer connections refused during the handshake.", refusals);
   auto& refused = prometheus::BuildGauge()
                       .Name("circula_rejections")
                       .Help("Envelopes refused at admission, by code.")
                       .Register(registry);
   {
     const Lock lock(published_);
-    for (const auto& [code, count] : rejected_by_code_)
+    for (const auto& [code, count] : rejected_by_code_) {
       refused.Add({{"code", code}}).Set(static_cast<double>(count));
+counter("circula_rejections_total", "Envelopes rejected at admission.", count, {{"code", code}});
+}
   }
   if (scrub_)
     gauge("circula_scrub_height", "Last block that the scrub has verified.",
           static_cast<double>(scrub_->height()));
   damage_.add_metrics(registry);
   add_health_metrics(now, health(), registry);
-  return prometheus::TextSerializer().Serialize(registry.Collect());
+  return metrics_text(registry) + metrics_text(metrics_.registry);
 }
 
 void Daemon::reject(const ledger::Error& why, const Digest& envelope_id, const std::string& key) {
@@ -155,6 +164,7 @@ ledger::Result<Daemon::Charge> Daemon::admit(const ledger::Envelope& envelope) {
 
 void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout,
                     std::function<void(EnvelopeStatus)> done) {
+  const Instant start = Instant::clock::now();
   EnvelopeStatus refused;
   refused.status = Status::kRefused;
   auto decoded = ledger::Envelope::decode(std::move(bytes), genesis_->chain_id());
@@ -188,8 +198,9 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
   done = [this, done = std::move(done)](const EnvelopeStatus& status) {
     answers_->post([done, status] { done(status); });
   };
+  const Arrival arrival{envelope->id(), start, *charge};
   replica_thread_->post(
-      [this, envelope, charge = *charge, wait, deadline_ms, refused, done = std::move(done)]() mutable {
+      [this, envelope, arrival, wait, deadline_ms, refused, done = std::move(done)]() mutable {
         // Executed since it was looked up above: nobody would tell a reader any more.
         if (replica_->was_executed(envelope->id())) {
           status_of(envelope->id(), std::move(done));
@@ -201,7 +212,7 @@ void Daemon::submit(Bytes bytes, WaitFor wait, std::chrono::milliseconds timeout
           done(std::move(refused));
           return;
         }
-        charges_.emplace(token, charge);
+        arrivals_.emplace(token, arrival);
         replica_->submit(token, envelope, wait == WaitFor::kFinal ? Hurry::kForFinality : Hurry::kNone);
       });
 }

@@ -144,22 +144,31 @@ void Daemon::carry_out(ReplicaEffects effects) {
     }
     post_checkpoints();
   }
-  for (Admission& admission : effects.admissions) {
-    const auto charge = charges_.extract(admission.token);
-    if (!admission.refusal) {
-      if (!charge.empty()) quota_.take(charge.mapped().key, charge.mapped().records, mono_ms());
-      submissions_.admitted(admission.token);
-    } else {
-      reject(*admission.refusal, {}, "");
-      submissions_.refused(admission.token, std::move(*admission.refusal));
-    }
+  for (Admission& admission : effects.admissions) settle_admission(std::move(admission));
+  for (const Digest& envelope : effects.expired) {
+    metrics_.submissions.expired(envelope);
+    submissions_.expired(envelope);
   }
-  for (const Digest& envelope : effects.expired) submissions_.expired(envelope);
   for (const consensus::ReadOutcome& read : effects.reads)
     latest_reads_.confirmed(read.context, read.index ? std::optional(read.index->value) : std::nullopt);
   for (const std::string& alarm : effects.alarms) log_event(LogLevel::kError, "alarm", {{"text", alarm}});
   for (const consensus::LeadershipChange& change : effects.leadership_changes) log_leadership(change);
   if (effects.finalised) publish_final(*effects.finalised);
+}
+
+void Daemon::settle_admission(Admission admission) {
+  const auto arrival = arrivals_.extract(admission.token);
+  if (admission.refusal) {
+    reject(*admission.refusal, {}, "");
+    submissions_.refused(admission.token, std::move(*admission.refusal));
+    return;
+  }
+  if (!arrival.empty()) {
+    const auto& [envelope_id, time, charge] = arrival.mapped();
+    quota_.take(charge.key, charge.records, mono_ms());
+    if (!replica_->was_executed(envelope_id)) metrics_.submissions.admitted(envelope_id, time);
+  }
+  submissions_.admitted(admission.token);
 }
 
 void Daemon::log_leadership(const consensus::LeadershipChange& change) {
@@ -168,6 +177,7 @@ void Daemon::log_leadership(const consensus::LeadershipChange& change) {
   if (change.end) {
     log_event(LogLevel::kInfo, "leadership_ends", {{"reason", leadership_end_name(*change.end)}});
   } else {
+    metrics_.elections_won.Increment();
     log_event(LogLevel::kInfo, "leadership_begins");
   }
 }
@@ -193,7 +203,9 @@ void Daemon::write_blocks(std::vector<BlockWrite> writes) {
           end_process(ledger::outcome_row(marked.error().code).exit_code, marked.error().detail);
       }
     }
+    const Instant sync_start = Instant::clock::now();
     if (auto written = store_->write(batch); !written) end_process(kExitDisk, written.error().detail);
+    metrics_.chain_syncs.Observe(seconds_since(sync_start));
     writing_ = 0;
     if (const std::uint64_t took_ms = mono_ms() - began_ms; took_ms >= kSlowSyncMs)
       log_event(LogLevel::kWarn, "slow_sync", {{"ms", took_ms}, {"writes", batch.size()}});
@@ -220,8 +232,10 @@ void Daemon::save_checkpoints() {
   if (promises.empty() && !final_checkpoint) return;
   const std::optional<BlockCheckpoint> last =
       promises.empty() ? std::nullopt : std::optional(promises.back());
+  const Instant sync_start = Instant::clock::now();
   if (auto saved = store_->save_checkpoints(last, final_checkpoint); !saved)
     end_process(kExitDisk, saved.error().detail);
+  metrics_.meta_syncs.Observe(seconds_since(sync_start));
   if (promises.empty()) return;
   replica_thread_->dispatch([this, promises] {
     for (const BlockCheckpoint& promise : promises) replica_->on_promised(promise);
@@ -241,14 +255,18 @@ void Daemon::execute(std::vector<BlockPtr> blocks) {
         log_event(LogLevel::kWarn, "slow_execution",
                   {{"ms", took_ms}, {"block", executed->height}, {"records", executed->outcomes.size()}});
       }
+      metrics_.blocks_executed.Increment();
       records_executed_ += executed->outcomes.size();
       log_size_ = executed->log_size;
       state_keys_ = ledger_->state_keys();
       auto shared = std::make_shared<ledger::ExecutedBlock>(std::move(*executed));  // for the copied capture
       replica_thread_->post([this, shared, next_due = *due] {
         replica_->on_executed(*shared, next_due);
+        const std::uint64_t final_height = final_checkpoint().height;
+        metrics_.submissions.ordered(*shared);
+        metrics_.submissions.final_up_to(final_height);
         submissions_.ordered(shared->height, shared->outcomes);
-        submissions_.final_up_to(final_checkpoint().height);
+        submissions_.final_up_to(final_height);
       });
       flush_if_due();
     }
@@ -314,6 +332,7 @@ void Daemon::publish_final(const FinalCheckpoint& checkpoint) {
     const Lock lock(published_);
     final_ = checkpoint;
   }
+  metrics_.submissions.final_up_to(checkpoint.height);
   submissions_.final_up_to(checkpoint.height);
   final_reads_.published(checkpoint);
 }

@@ -13,6 +13,7 @@
 #include "node/api/followed_names.h"
 #include "node/api/unused_view.h"
 #include "node/http/header_fields.h"
+#include "node/runtime/metrics.h"
 #include "node/views/disposals_view.h"
 #include "node/views/market_view.h"
 #include "node/views/titled_view.h"
@@ -184,6 +185,7 @@ Context::Context(Backend& node, ApiOptions its_options, SessionTable::Seams seam
     : backend(node),
       options(std::move(its_options)),
       sessions(node.genesis().chain_id(), std::move(seams)),
+      request_metrics(std::make_shared<prometheus::Registry>()),
       followed(followed_ledger(node), views_of(node, options.words, names), options.views_directory,
                options.on_views_damaged) {}
 
@@ -247,6 +249,7 @@ ledger::Result<RouteTable> Api::routes() const {
     all.insert(all.end(), std::make_move_iterator(routes.begin()), std::make_move_iterator(routes.end()));
   }
   all.push_back(openapi_route(context_, all));
+  for (Route& route : all) measure_requests(route, context_->request_metrics);
   return RouteTable::make(std::move(all));
 }
 

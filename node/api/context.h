@@ -10,6 +10,7 @@
 #include "crypto/policy.h"
 #include "node/api/api.h"
 #include "node/api/read_queues.h"
+#include "node/api/request_metrics.h"
 #include "node/http/route_table.h"
 #include "node/http/session.h"
 #include "node/views/follower.h"
@@ -28,6 +29,7 @@ struct Context {
   Backend& backend;
   ApiOptions options;
   SessionTable sessions;
+  std::shared_ptr<prometheus::Registry> request_metrics;
   std::atomic<unsigned> dry_runs{0};  // that the node has not answered yet
   FollowedNames* names = nullptr;     // one of the views that are followed
   views::Follower followed;

@@ -6,6 +6,7 @@
 #include "node/api/context.h"
 #include "node/api/health_view.h"
 #include "node/api/views.h"
+#include "node/runtime/metrics.h"
 
 namespace circula::node::api {
 namespace {
@@ -201,6 +202,11 @@ Answer alive(const Context& context) {
   return Response::text(200, "ok\n");
 }
 
+Answer show_metrics(const Context& context) {
+  std::string text = context.backend.metrics() + context.read_queues.metrics() + metrics_text(*context.request_metrics);
+  return Response{200, "text/plain; version=0.0.4; charset=utf-8", std::move(text), {}, nullptr};
+}
+
 Route probe(std::string pattern, Operation operation, Handler handler,
             std::vector<QueryParameter> query = {}) {
   Route route{Method::get, std::move(pattern), Visibility::public_, std::move(operation), std::move(handler)};
@@ -273,14 +279,7 @@ Routes status_routes(const ContextPtr& context) {
        "/metrics",
        Visibility::operator_,
        {"getMetrics", "Prometheus text", "text/plain"},
-       at_once(context,
-               [context](const Request&) -> Answer {
-                 return Response{200,
-                                 "text/plain; version=0.0.4; charset=utf-8",
-                                 context->backend.metrics() + context->read_queues.metrics(),
-                                 {},
-                                 nullptr};
-               })},
+       answer(show_metrics)},
   };
 }
 
