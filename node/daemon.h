@@ -74,6 +74,7 @@ class Daemon final : public Backend {
   // Hands leadership over, finishes what is under way, flushes.
   void stop();
   [[nodiscard]] std::uint16_t peer_port() const { return transport_->port(); }
+  [[nodiscard]] const crypto::SigningKey& log_key() const { return keys_->log; }
   // In place of the `peers` of the configuration.
   void use_addresses(std::vector<PeerConfig> peers);
   // When that of the HTTP API ends, in ms since 1970: the other nodes are told. 0: it has none.

@@ -112,10 +112,12 @@ std::string Daemon::metrics() const {
   const TransportCounters peers = transport_->counters();
   gauge("circula_peer_bytes_in", "Bytes received from peers.", static_cast<double>(peers.bytes_in));
   gauge("circula_peer_bytes_out", "Bytes sent to peers.", static_cast<double>(peers.bytes_out));
-  const std::uint64_t refusals = peers.refused_unknown_key + peers.refused_wrong_chain + peers.handshakes_failed;
+  const std::uint64_t refusals =
+      peers.refused_unknown_key + peers.refused_wrong_chain + peers.handshakes_failed;
   gauge("circula_peer_refusals", "Connections of strangers that were refused.",
         static_cast<double>(refusals));
-  const auto counter = [&](const char* name, const char* help, std::uint64_t value, const prometheus::Labels& labels = {}) {
+  const auto counter = [&](const char* name, const char* help, std::uint64_t value,
+                           const prometheus::Labels& labels = {}) {
     counter_family(registry, name, help).Add(labels).Increment(static_cast<double>(value));
   };
   counter("circula_records_executed_total", "Executed records.", records_executed_);
@@ -130,8 +132,8 @@ std::string Daemon::metrics() const {
     const Lock lock(published_);
     for (const auto& [code, count] : rejected_by_code_) {
       refused.Add({{"code", code}}).Set(static_cast<double>(count));
-counter("circula_rejections_total", "Envelopes rejected at admission.", count, {{"code", code}});
-}
+      counter("circula_rejections_total", "Envelopes rejected at admission.", count, {{"code", code}});
+    }
   }
   if (scrub_)
     gauge("circula_scrub_height", "Last block that the scrub has verified.",

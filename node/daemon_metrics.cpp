@@ -4,21 +4,27 @@ namespace circula::node {
 namespace {
 
 prometheus::Histogram& sync_series(prometheus::Registry& registry, const char* store) {
-  return duration_series(histogram_family(registry, "circula_sync_duration_seconds", "Duration of synced writes."), {{"store", store}});
+  return duration_series(
+      histogram_family(registry, "circula_sync_duration_seconds", "Duration of synced writes."),
+      {{"store", store}});
 }
 
 }  // namespace
 
 DaemonMetrics::DaemonMetrics()
     : blocks_executed(counter_family(registry, "circula_blocks_executed_total", "Executed blocks.").Add({})),
-      elections_won(counter_family(registry, "circula_elections_won_total", "Terms in which this node became the leader.").Add({})),
+      elections_won(counter_family(registry, "circula_elections_won_total",
+                                   "Terms in which this node became the leader.")
+                        .Add({})),
       chain_syncs(sync_series(registry, "chain")),
       meta_syncs(sync_series(registry, "meta")),
       submissions(registry) {}
 
 SubmissionTimer::SubmissionTimer(prometheus::Registry& registry)
-    : to_order_(duration_series(histogram_family(registry, "circula_time_to_order_seconds", "Time from submission to execution."))),
-      to_finality_(duration_series(histogram_family(registry, "circula_time_to_finality_seconds", "Time from submission to finality."))) {}
+    : to_order_(duration_series(
+          histogram_family(registry, "circula_time_to_order_seconds", "Time from submission to execution."))),
+      to_finality_(duration_series(histogram_family(registry, "circula_time_to_finality_seconds",
+                                                    "Time from submission to finality."))) {}
 
 void SubmissionTimer::admitted(const crypto::Digest& envelope_id, Instant arrival) {
   // Evict rather than skip, so that envelopes that are never ordered cannot occupy the table for good.

@@ -12,9 +12,11 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 
 #include "crypto/ed25519.h"
 #include "crypto/encoding.h"
+#include "ledger/proof/trust_policy.h"
 #include "node/api/api.h"
 #include "node/chain/node_check.h"
 #include "node/daemon.h"
@@ -25,6 +27,7 @@
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/whole_file.h"
+#include "node/witness/witness_service.h"
 
 namespace circula::node {
 namespace {
@@ -80,6 +83,20 @@ Result<std::unique_ptr<HttpServer>> serve_http(const NodeConfig& config, const c
   auto routes = interface.routes();
   if (!routes) return routes.error();
   return HttpServer::start(std::move(options), std::move(*routes));
+}
+
+std::unique_ptr<WitnessService> start_witnesses(const NodeConfig& config, const Daemon& daemon) {
+  if (config.witnesses.empty()) return nullptr;
+  const auto final_note = [&daemon]() -> std::string {
+    const FinalCheckpoint checkpoint = daemon.final_checkpoint();
+    if (daemon.lacks_before() != 0 || daemon.status().log_size < checkpoint.size) return {};
+    // A peer that forwards a checkpoint can append lines, even in a witness's name.
+    const auto note = ledger::strip_note(api::current_policy(daemon), checkpoint.note);
+    return note ? *note : std::string();
+  };
+  return std::make_unique<WitnessService>(config.witnesses,
+                                          WitnessService::Log{daemon.index(), daemon.log_key(), final_note},
+                                          config.data_dir / "witnessed.json");
 }
 
 int fail(const ledger::Error& problem) {
@@ -146,7 +163,9 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
       {skips_ahead, restarting(Restart::kToSkipAhead), restarting(Restart::kToRebuild)}, damage);
   if (!daemon) return told_to_stop() ? Result<Restart>(Restart::kNo) : daemon.error();
 
+  const auto witnesses = start_witnesses(config, **daemon);
   api::ApiOptions options;
+  options.witnesses = witnesses.get();
   options.words = program.words;
   options.version = program.version;
   options.genesis_file = read_whole(config.genesis).value_or("");
@@ -180,6 +199,7 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
                     [&](std::vector<PeerConfig> listed) { (*daemon)->use_addresses(std::move(listed)); }});
   log_event(LogLevel::kInfo, "node_stopping", {{"signal", signal_number}});
   (*server)->stop();
+  if (witnesses) witnesses->stop();
   (*daemon)->stop();
   return signal_number == kRestartSignal ? restart.load() : Restart::kNo;
 }
@@ -226,7 +246,11 @@ int run_node(const std::filesystem::path& config_file, const std::string& versio
   auto ended = serve(files, {version, pages, words}, signals, damage, false);
   while (ended && *ended != Restart::kNo)
     ended = serve(files, {version, pages, words}, signals, damage, *ended == Restart::kToSkipAhead);
-  return ended ? 0 : fail(ended.error());
+  const int exit_code = ended ? 0 : fail(ended.error());
+  if (config.witnesses.empty()) return exit_code;
+  // A request to a witness may still be running, and exit handlers would free OpenSSL's state under it.
+  close_event_log();
+  std::_Exit(exit_code);
 }
 
 }  // namespace circula::node

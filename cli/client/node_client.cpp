@@ -6,6 +6,7 @@
 #include <map>
 #include <thread>
 
+#include "cli/client/witness_policy.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/text.h"
@@ -70,6 +71,18 @@ Result<node::HttpReply> read_with_retries(const std::function<Result<node::HttpR
     if (!seconds || *seconds > kDelayMaxSeconds) return reply;
     std::this_thread::sleep_for(std::chrono::seconds(*seconds));
   }
+}
+
+// A request for a proof also asks for the outside witnesses that the trust policy requires.
+std::string with_required_witnesses(Shell& shell, const std::string& target) {
+  const std::string path = target.substr(0, target.find('?'));
+  const bool is_proof =
+      path.starts_with("/v1/proofs/") || (path.starts_with("/v1/records/") && path.ends_with("/receipt"));
+  if (!is_proof) return target;
+  const auto policy = shell.trust_policy();
+  const RequiredWitnesses required = policy ? required_witnesses(*policy) : RequiredWitnesses{};
+  if (required.keys.empty()) return target;
+  return target + (path == target ? "?" : "&") + witness_query(required);
 }
 
 }  // namespace
@@ -207,7 +220,8 @@ Result<node::HttpReply> NodeClient::ask(std::string_view method, const std::stri
 }
 
 Result<std::string> NodeClient::get_text(const std::string& target) {
-  CIRCULA_TRY(auto reply, read_with_retries([&] { return ask("GET", target, {}); }));
+  const std::string requested = with_required_witnesses(*shell_, target);
+  CIRCULA_TRY(auto reply, read_with_retries([&] { return ask("GET", requested, {}); }));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);
   if (problem.code == Code::E_NO_ROUTE && target.starts_with("/v1/reports/"))

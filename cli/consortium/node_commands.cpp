@@ -10,7 +10,9 @@
 #include "cli/shell/quoted_text.h"
 #include "cli/shell/shell.h"
 #include "cli/shell/web_files.h"
+#include "crypto/try.h"
 #include "node/chain/node_check.h"
+#include "node/chain/node_files.h"
 #include "node/run_node.h"
 
 namespace circula::cli {
@@ -94,6 +96,17 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
   return is_valid ? 0 : exit_code(checked.faults.front().code);
 }
 
+Result<int> show_log_key(Shell& shell, const Arguments& arguments) {
+  CIRCULA_TRY(const auto home, shell.home());
+  CIRCULA_TRY(const auto config, node::read_config(arguments.text("config", home.path("node/node.toml"))));
+  CIRCULA_TRY(const auto genesis, node::load_genesis(config.genesis));
+  CIRCULA_TRY(const auto keys, node::load_node_keys(config.keys_dir));
+  const crypto::VerifierKey key{genesis.message().origin(), crypto::SignatureType::kEd25519,
+                                keys.log.public_key()};
+  shell.answer("log_key", {{"origin", key.name}, {"key", key.format()}}, key.format() + "\n");
+  return 0;
+}
+
 constexpr Option kCheckOptions[] = {
     {"FILE", "", "Node configuration in TOML (default: node/node.toml in the home)"}};
 
@@ -101,6 +114,8 @@ const Command kNodeCommands[] = {
     {"config check", "Check a node's configuration and list all settings", kCheckOptions, check,
      "D/1/node.toml"},
     {"node run", "Run a node in the foreground", kRunOptions, run, "--config D/1/node.toml", kRunDetails},
+    {"node log-key", "Print the public key that an outside witness needs", kRunOptions, show_log_key,
+     "--config D/1/node.toml"},
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <algorithm>
 
+#include "cli/client/witness_policy.h"
 #include "cli/display/document_text.h"
 #include "cli/documents/asset_sheet.h"
 #include "cli/documents/audit_sheet.h"
@@ -77,11 +78,7 @@ Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside&
 }
 
 // When it was final, by the clocks of the voters.
-std::uint64_t final_ms(const crypto::AcceptedCheckpoint& checkpoint) {
-  std::uint64_t latest_s = 0;
-  for (const auto& cosigner : checkpoint.cosigners) latest_s = std::max(latest_s, cosigner.time_s);
-  return latest_s * 1000;
-}
+std::uint64_t final_ms(const crypto::AcceptedCheckpoint& checkpoint) { return final_at_s(checkpoint) * 1000; }
 
 Result<json::object> part_of(const ledger::ReceiptVerdict& verdict, const Beside& beside) {
   return part_values(record_sheet(verdict, beside), final_ms(*verdict.checkpoint),

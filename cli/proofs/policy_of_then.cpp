@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 
+#include "cli/client/witness_policy.h"
 #include "cli/shell/local_file.h"
 #include "crypto/encoding.h"
 #include "ledger/proof/trust_policy.h"
@@ -57,10 +58,12 @@ ChosenPolicy policy_of_then(ChosenPolicy newest, std::string_view signed_checkpo
                            ? ledger::unlisted_signatures(best.policy, signed_checkpoint)
                            : std::numeric_limits<std::size_t>::max();
   if (fewest == 0) return best;
+  const RequiredWitnesses witnesses = required_witnesses(best.policy);
   for (const auto& [until, path] : kept_beside(best.path)) {
     const auto text = read_text(path, crypto::Policy::kMaxBytes);
     auto policy = text ? crypto::Policy::parse(*text) : crypto::Result<crypto::Policy>(crypto::malformed(""));
     if (!policy) continue;
+    *policy = with_witnesses(std::move(*policy), witnesses);  // or a short fork could bypass them
     const std::size_t unlisted = ledger::unlisted_signatures(*policy, signed_checkpoint);
     if (unlisted >= fewest) continue;
     const auto accepted = accepted_by(*policy, signed_checkpoint);

@@ -6,6 +6,7 @@
 
 #include "cli/client/date_text.h"
 #include "cli/client/node_client.h"
+#include "cli/client/witness_policy.h"
 #include "cli/display/fields_text.h"
 #include "cli/display/sheet_text.h"
 #include "cli/display/terms.h"
@@ -50,13 +51,6 @@ std::string signers_text(const ledger::proto::Record& record, const ProofDetails
   std::vector<std::string> signers{owner_text(record.author(), details)};
   for (const std::string& key : record.signers()) signers.push_back(owner_text(key, details));
   return enumerated(signers);
-}
-
-// The latest time in the cosignatures: then it was final, by the clocks of the voters.
-std::uint64_t final_at_s(const crypto::AcceptedCheckpoint& checkpoint) {
-  std::uint64_t latest_s = 0;
-  for (const auto& cosigner : checkpoint.cosigners) latest_s = std::max(latest_s, cosigner.time_s);
-  return latest_s;
 }
 
 // "issue" and its fields of a body that is one of several operations; else the body itself.

@@ -18,6 +18,7 @@ constexpr std::pair<std::string_view, std::string_view> kGroupSummaries[] = {
     {"digest", "Compute and check the digests of files"},
     {"key", "Create, list and move signing keys"},
     {"context", "Select and configure homes"},
+    {"policy", "Update the voters and witnesses of a trust policy"},
     {"genesis", "Found a new chain"},
     {"decide", "Propose and vote on decisions of the consortium"},
     {"voter", "List, add, replace and remove nodes"},

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/client/date_text.h"
+#include "cli/client/witness_policy.h"
 #include "cli/display/document_text.h"
 #include "cli/display/terms.h"
 #include "cli/documents/asked_document.h"
@@ -76,6 +77,12 @@ std::string reason(const ledger::Verdict& verdict, const Finding& finding) {
   if (!finding.differs.empty()) return finding.differs;
   if (verdict.contradicts)
     return tr("this file was altered, or the node that produced it is dishonest. Keep it as evidence.");
+  if (verdict.fault == ledger::Code::E_TRUST &&
+      verdict.steps.back().text.ends_with(fmt::format(": {}", kWitnessGroup)))
+    return tr(
+        "the trust policy {} requires cosignatures of outside witnesses, which this file lacks.\nDownload "
+        "the proof again with that policy.",
+        finding.policy);
   if (verdict.fault == ledger::Code::E_TRUST)
     return tr(
         "the file's signatures do not satisfy the trust policy {}.\nThis is not evidence of misconduct: the "

@@ -189,7 +189,9 @@ Context::Context(Backend& node, ApiOptions its_options, SessionTable::Seams seam
       followed(followed_ledger(node), views_of(node, options.words, names), options.views_directory,
                options.on_views_damaged) {}
 
-ledger::proto::Configuration Context::voters() const {
+namespace {
+
+ledger::proto::Configuration current_voters(const Backend& backend) {
   ledger::proto::Configuration configuration;
   const auto subject = backend.subject(ledger::config_key("voters"));
   if (!subject || !*subject || !configuration.ParseFromString((*subject)->fields))
@@ -197,10 +199,17 @@ ledger::proto::Configuration Context::voters() const {
   return configuration;
 }
 
-crypto::Policy Context::policy() const {
+}  // namespace
+
+crypto::Policy current_policy(const Backend& backend) {
   const ledger::proto::Genesis& genesis = backend.genesis().message();
-  return ledger::make_policy(genesis.origin(), voters(), genesis.parameters().finality_extra());
+  return ledger::make_policy(genesis.origin(), current_voters(backend),
+                             genesis.parameters().finality_extra());
 }
+
+ledger::proto::Configuration Context::voters() const { return current_voters(backend); }
+
+crypto::Policy Context::policy() const { return current_policy(backend); }
 
 Api::Api(Backend& backend, ApiOptions options) {
   SessionTable::Seams seams{options.now_ms, options.random, [&backend](const crypto::PublicKey& key) {

@@ -22,8 +22,13 @@
 #include <string>
 #include <string_view>
 
+#include "crypto/policy.h"
 #include "node/api/backend.h"
 #include "node/http/route_table.h"
+
+namespace circula::node {
+class WitnessService;
+}
 
 namespace circula::node::api {
 
@@ -39,7 +44,11 @@ struct ApiOptions {
   std::uint64_t report_subjects_max = 3'000'000;  // scanned for one market report
   std::uint64_t report_entries_max = 10'000'000;  // scanned for one tax report
   std::string_view words = {};                    // sdk/documents/words.json, whose labels are searchable
+  WitnessService* witnesses = nullptr;            // if any are configured; outlives the Api
 };
+
+// The trust policy of the voters in the executed state.
+[[nodiscard]] crypto::Policy current_policy(const Backend& backend);
 
 class Api {
  public:

@@ -12,6 +12,7 @@
 #include "node/api/readable.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
+#include "node/api/witnessed_proofs.h"
 #include "node/openapi/schema.h"
 
 namespace circula::node::api {
@@ -28,15 +29,20 @@ ledger::Error until_new_voters_sign(const ledger::Error& why) {
 }
 
 Answer receipt_of(const Context& context, const Caller& caller, std::uint64_t index,
-                  const ledger::EnvelopePtr& body) {
+                  const ledger::EnvelopePtr& body, const std::string& note, const crypto::Policy& policy) {
   const Backend& backend = context.backend;
-  auto receipt = ledger::make_receipt(backend.index(), index, backend.genesis().chain_id(), *body,
-                                      backend.final_checkpoint().note, context.policy(),
-                                      [&caller](const ledger::SubjectKey& subject, crypto::ByteView effect) {
-                                        return may_see_effect(caller, subject, effect);
-                                      });
+  auto receipt =
+      ledger::make_receipt(backend.index(), index, backend.genesis().chain_id(), *body, note, policy,
+                           [&caller](const ledger::SubjectKey& subject, crypto::ByteView effect) {
+                             return may_see_effect(caller, subject, effect);
+                           });
   if (!receipt) return until_new_voters_sign(receipt.error());
   return Response::json(200, std::move(*receipt));
+}
+
+std::chrono::milliseconds time_left(std::chrono::steady_clock::time_point until) {
+  return std::max(std::chrono::ceil<std::chrono::milliseconds>(until - std::chrono::steady_clock::now()),
+                  std::chrono::milliseconds(0));
 }
 
 struct ReceiptWait {
@@ -51,8 +57,7 @@ struct ReceiptWait {
 // Until the record is final, and by signatures of those who vote now.
 void wait_for_receipt(const ReceiptWait& wait, std::uint64_t final_size) {
   Answer now = wait.answer(final_size);
-  const auto left =
-      std::chrono::ceil<std::chrono::milliseconds>(wait.until - std::chrono::steady_clock::now());
+  const auto left = time_left(wait.until);
   if (now || now.error().code != Code::E_FINALITY_STALLED || left.count() <= 0)
     return wait.respond(now ? std::move(*now) : Response::problem(now.error(), wait.request.trace));
   wait.context->backend.wait_for_entries(std::max(final_size, wait.index), left, [wait](std::uint64_t size) {
@@ -68,6 +73,8 @@ void receipt(const ContextPtr& context, const Request& request, const Respond& r
   };
   auto wait = timeout_parameter(request, "wait_ms", 0);
   if (!wait) return refuse(wait.error());
+  const auto witnesses = requested_witnesses(*context, request);
+  if (!witnesses) return refuse(witnesses.error());
   const Caller caller = Caller::of(backend, request.caller);
   auto found = readable_records(backend, request, caller);
   if (!found) return refuse(found.error());
@@ -76,10 +83,16 @@ void receipt(const ContextPtr& context, const Request& request, const Respond& r
                         "the envelope contains several records; request each receipt by record id", "id"));
   }
   const FoundRecord& record = found->records.front();
-  const auto answer = [context, caller, index = record.index,
-                       body = record.body](std::uint64_t size) -> Answer {
+  const auto build = [context, caller, index = record.index, body = record.body](
+                         const std::string& note, const crypto::Policy& policy) {
+    return receipt_of(*context, caller, index, body, note, policy);
+  };
+  if (const auto& quorum = *witnesses)
+    return respond_when_witnessed(context, {record.index + 1, *quorum, *wait, ReadQueue::kLookup, build},
+                                  request, respond);
+  const auto answer = [context, build, index = record.index](std::uint64_t size) -> Answer {
     if (size <= index) return error(Code::E_FINALITY_STALLED, "the record is ordered but not final yet");
-    return receipt_of(*context, caller, index, body);
+    return build(context->backend.final_checkpoint().note, context->policy());
   };
   wait_for_receipt(
       {context, answer, request, respond, record.index, std::chrono::steady_clock::now() + *wait},
@@ -123,12 +136,12 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
   return ledger::BundleQuestion(ledger::AskState{});
 }
 
-Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question) {
+Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question,
+                 const std::string& note, const crypto::Policy& policy) {
   const auto* past = std::get_if<ledger::AskHeight>(&question);
   if (past != nullptr && past->height > state.answer.height)
     return error(Code::E_UNAVAILABLE, fmt::format("block {} is not final on this node yet", past->height));
-  auto text = ledger::make_bundle(
-      {state.answer, context.backend.index(), state.checkpoint.note, context.policy()}, question);
+  auto text = ledger::make_bundle({state.answer, context.backend.index(), note, policy}, question);
   if (!text) return until_new_voters_sign(text.error());
   return Response::json(200, std::move(*text));
 }
@@ -143,17 +156,25 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   if (!question) return refuse(question.error());
   auto timeout = timeout_parameter(request, "timeout_ms", kTimeoutDefaultMs);
   if (!timeout) return refuse(timeout.error());
+  const auto witnesses = requested_witnesses(*context, request);
+  if (!witnesses) return refuse(witnesses.error());
   auto key = readable_key(backend, kind, request);
   if (!key) return refuse(key.error());
   const ReadQueue queue =
       std::holds_alternative<ledger::AskState>(*question) ? ReadQueue::kLookup : ReadQueue::kScan;
-  const auto build = [context, respond, refuse, question = *question](const ProvenState& state) {
-    Answer built = bundle_of(*context, state, question);
-    built ? respond(std::move(*built)) : refuse(built.error());
-  };
+  const auto until = std::chrono::steady_clock::now() + *timeout;
   backend.proven(*key, *timeout, [=](const ledger::Result<ProvenState>& state) {
     if (!state) return refuse(state.error());
-    context->read_queues.post(queue, request, respond, [build, state] { build(*state); });
+    const auto build = [context, state, question](const std::string& note, const crypto::Policy& policy) {
+      return bundle_of(*context, *state, *question, note, policy);
+    };
+    if (const auto& quorum = *witnesses)
+      return respond_when_witnessed(
+          context, {state->checkpoint.size, *quorum, time_left(until), queue, build}, request, respond);
+    context->read_queues.post(queue, request, respond, [=, note = state->checkpoint.note] {
+      Answer built = build(note, context->policy());
+      built ? respond(std::move(*built)) : refuse(built.error());
+    });
   });
 }
 
@@ -167,7 +188,7 @@ Routes proof_routes(const ContextPtr& context) {
        {"getReceipt", "The receipt of a record, a file to keep", "Receipt"},
        queued(context, ReadQueue::kLookup,
               [context](const Request& r, const Respond& respond) { receipt(context, r, respond); }),
-       {{"wait_ms", "how long to wait for finality, default 0", "Patience"}},
+       with_witness_parameters({{"wait_ms", "how long to wait for finality, default 0", "Patience"}}),
        {},
        {Code::E_NOT_PARTY, Code::E_NOT_FOUND, Code::E_FINALITY_STALLED}},
       {Method::get,
@@ -209,13 +230,14 @@ Routes proof_routes(const ContextPtr& context) {
                 [context, name](const Request& r, const Respond& respond) {
                   bundle(context, name, r, respond);
                 }),
-         {{"history", "1: with every leaf of its history", "YesOrNo"},
-          {"history_to", "every leaf up to and including this block", "Decimal"},
-          {"from", "begin of a period of posting time, with to"},
-          {"to", "end of the period, not in it"},
-          {"before", "what stood before a time"},
-          {"height", "what stood at a block, with it", "Decimal"},
-          {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}},
+         with_witness_parameters(
+             {{"history", "1: with every leaf of its history", "YesOrNo"},
+              {"history_to", "every leaf up to and including this block", "Decimal"},
+              {"from", "begin of a period of posting time, with to"},
+              {"to", "end of the period, not in it"},
+              {"before", "what stood before a time"},
+              {"height", "what stood at a block, with it", "Decimal"},
+              {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}}),
          {},
          errors});
   }

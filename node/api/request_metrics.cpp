@@ -12,7 +12,8 @@ namespace {
 class RouteMetrics {
  public:
   RouteMetrics(const Route& route, std::shared_ptr<prometheus::Registry> registry)
-      : registry_(std::move(registry)), labels_{{"method", std::string(to_string(route.method))}, {"route", route.pattern}} {}
+      : registry_(std::move(registry)),
+        labels_{{"method", std::string(to_string(route.method))}, {"route", route.pattern}} {}
 
   void observe(std::uint16_t status, double seconds) {
     const Lock lock(mutex_);
@@ -30,7 +31,8 @@ class RouteMetrics {
 
   [[nodiscard]] Series make_series(std::uint16_t status) const {
     auto& responses = counter_family(*registry_, "circula_http_requests_total", "API responses.");
-    auto& durations = histogram_family(*registry_, "circula_http_request_duration_seconds", "Time until an API response is ready.");
+    auto& durations = histogram_family(*registry_, "circula_http_request_duration_seconds",
+                                       "Time until an API response is ready.");
     prometheus::Labels with_status = labels_;
     with_status.emplace("status", std::to_string(status));
     return {responses.Add(with_status), duration_series(durations, labels_)};
@@ -47,10 +49,11 @@ class RouteMetrics {
 void measure_requests(Route& route, const std::shared_ptr<prometheus::Registry>& registry) {
   const auto metrics = std::make_shared<RouteMetrics>(route, registry);
   route.handler = [metrics, handler = std::move(route.handler)](Request request, Respond respond) {
-    Respond measured([metrics, respond = std::move(respond), start = Instant::clock::now()](Response response) {
-      metrics->observe(response.status, seconds_since(start));
-      respond(std::move(response));
-    });
+    Respond measured(
+        [metrics, respond = std::move(respond), start = Instant::clock::now()](Response response) {
+          metrics->observe(response.status, seconds_since(start));
+          respond(std::move(response));
+        });
     handler(std::move(request), std::move(measured));
   };
 }

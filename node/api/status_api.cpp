@@ -7,6 +7,7 @@
 #include "node/api/health_view.h"
 #include "node/api/views.h"
 #include "node/runtime/metrics.h"
+#include "node/witness/witness_service.h"
 
 namespace circula::node::api {
 namespace {
@@ -203,7 +204,9 @@ Answer alive(const Context& context) {
 }
 
 Answer show_metrics(const Context& context) {
-  std::string text = context.backend.metrics() + context.read_queues.metrics() + metrics_text(*context.request_metrics);
+  std::string text =
+      context.backend.metrics() + context.read_queues.metrics() + metrics_text(*context.request_metrics);
+  if (context.options.witnesses != nullptr) text += context.options.witnesses->metrics();
   return Response{200, "text/plain; version=0.0.4; charset=utf-8", std::move(text), {}, nullptr};
 }
 

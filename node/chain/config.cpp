@@ -47,6 +47,8 @@ constexpr ConfigKey kKeys[] = {
     {"http.origin", "string", "",
      "Public URL of the node behind a reverse proxy, such as `https://ledger.example.org`."},
     {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
+    {"witnesses", "list", "",
+     "Up to 8 outside witnesses that cosign final checkpoints, as tables with the keys `key` and `url`."},
     {"storage.reserve_bytes", "integer", "268435456",
      "Free disk space, in bytes, below which the node becomes read-only. Must not exceed "
      "storage.resume_bytes."},
@@ -87,6 +89,7 @@ class ConfigReader {
     read_hosts();
     read_origin();
     read_peers();
+    read_witnesses();
     config_.reserve_bytes = count_of("storage.reserve_bytes", config_.reserve_bytes);
     config_.resume_bytes = count_of("storage.resume_bytes", config_.resume_bytes);
     if (config_.resume_bytes < config_.reserve_bytes)
@@ -207,6 +210,29 @@ class ConfigReader {
         fault(fmt::format("node {} is listed twice", number), field + ".id");
       config_.peers.push_back({number, *parsed});
     }
+  }
+
+  void read_witnesses() {
+    if (!table_.contains("witnesses")) return;
+    const toml::array* list = table_["witnesses"].as_array();
+    if (list == nullptr || list->size() > kWitnessesMax)
+      return fault(fmt::format("witnesses must be a list of at most {} tables", kWitnessesMax), "witnesses");
+    for (std::size_t at = 0; at < list->size(); ++at)
+      read_witness(list->get(at)->as_table(), fmt::format("witnesses[{}]", at));
+  }
+
+  void read_witness(const toml::table* entry, const std::string& field) {
+    const auto key = entry == nullptr ? std::nullopt : (*entry)["key"].value_exact<std::string>();
+    const auto url = entry == nullptr ? std::nullopt : (*entry)["url"].value_exact<std::string>();
+    if (!key || !url || entry->size() != 2)
+      return fault("a witness must have exactly two strings: key and url", field);
+    auto witness = parse_witness(*key, *url);
+    if (!witness) return fault(witness.error().detail, field);
+    for (const WitnessConfig& other : config_.witnesses) {
+      if (other.key.name == witness->key.name || other.key.key == witness->key.key)
+        return fault(fmt::format("the witness {} is listed twice", other.key.name), field);
+    }
+    config_.witnesses.push_back(std::move(*witness));
   }
 
   void read_hosts() {

@@ -14,6 +14,7 @@
 #include "node/http/public_origin.h"
 #include "node/peers/host_port.h"
 #include "node/runtime/event_log.h"
+#include "node/witness/witness_config.h"
 
 namespace circula::node {
 
@@ -38,6 +39,7 @@ struct NodeConfig {
   std::vector<std::string> http_hosts;
   std::optional<PublicOrigin> http_origin;  // of the proxy in front, if there is one
   std::vector<PeerConfig> peers;
+  std::vector<WitnessConfig> witnesses;
   std::uint64_t snapshot_blocks_min = 1'000;
   std::uint64_t scrub_bytes_per_second = 1024ULL * 1024;
   std::uint64_t reserve_bytes = 256ULL * 1024 * 1024;

@@ -1,4 +1,4 @@
-import { type BundleFacts, cutoffOf } from "circula";
+import { type BundleFacts, cutoffOf, votingCosigners } from "circula";
 import { endInstant, isoMoment, moment } from "../time.ts";
 import { words } from "./words.ts";
 
@@ -19,11 +19,12 @@ export function provenIsoMoment(facts: BundleFacts): string {
 /** The proof's date and signers. */
 export function Moment({ facts }: { facts: BundleFacts }) {
   const say = words();
-  const { cosigners, checkpoint } = facts.checkpoint;
+  const { checkpoint } = facts.checkpoint;
   return (
     <>
       <p class="quiet">
-        {say.asOf(provenMoment(facts), checkpoint.origin)} · {say.signedBy(cosigners.length)}
+        {say.asOf(provenMoment(facts), checkpoint.origin)} ·{" "}
+        {say.signedBy(votingCosigners(facts.checkpoint).length)}
       </p>
       {cutoffOf(facts).unreached && <p>{say.unsettled}</p>}
     </>

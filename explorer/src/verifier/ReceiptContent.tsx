@@ -1,4 +1,4 @@
-import { outcomes, type ReceiptFacts, recordLabel, recordTypes } from "circula";
+import { outcomes, type ReceiptFacts, recordLabel, recordTypes, votingCosigners } from "circula";
 import { Id } from "../components/Id.tsx";
 import { Disclosure } from "../components/Layout.tsx";
 import { language } from "../language.ts";
@@ -32,7 +32,7 @@ export function ReceiptContent({ facts, beside }: Props) {
     >
       <p>{say.signers(who)}</p>
       <p class="quiet">
-        {say.signedAt(moment(record.created_at_ms))} · {say.signedBy(checkpoint.cosigners.length)}
+        {say.signedAt(moment(record.created_at_ms))} · {say.signedBy(votingCosigners(checkpoint).length)}
       </p>
       {body.type && body.fields && (
         <Fields type={body.type} fields={body.fields} names={beside.names} currency={currency} />

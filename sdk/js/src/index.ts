@@ -52,6 +52,7 @@ export {
   parsePolicy,
 } from "./crypto/policy.ts";
 export { headsFromTiles, type TreeHeads } from "./crypto/tiles.ts";
+export { votingCosigners } from "./crypto/witness_policy.ts";
 export type { ChangedPassage } from "./documents/changes.ts";
 export { type Block, type BlockHeader, decodeBlock, decodeFrame, isSignedBy } from "./finality/block.ts";
 export { type EvidenceFacts, type EvidenceVerdict, verifyEvidence } from "./finality/evidence.ts";

@@ -6,6 +6,7 @@ import { type OperationReport, operationReportFrom } from "../content/operation_
 import { statementOf } from "../content/statement.ts";
 import { bytesOf, toBase64 } from "../crypto/bytes.ts";
 import type { AcceptedCheckpoint } from "../crypto/policy.ts";
+import { votingCosigners } from "../crypto/witness_policy.ts";
 import type { BundleFacts } from "../proof/bundle_facts.ts";
 import type { CheckpointFacts } from "../proof/checkpoint_file.ts";
 import type { ReceiptFacts } from "../proof/receipt.ts";
@@ -142,9 +143,9 @@ function bundleSheet(facts: BundleFacts, beside: Beside, language: DocumentLangu
 }
 
 /** By the clocks of the voters. */
-function finalMs({ cosigners }: AcceptedCheckpoint): bigint {
+function finalMs(checkpoint: AcceptedCheckpoint): bigint {
   let latestS = 0n;
-  for (const { timeS } of cosigners) if (timeS > latestS) latestS = timeS;
+  for (const { timeS } of votingCosigners(checkpoint)) if (timeS > latestS) latestS = timeS;
   return latestS * 1000n;
 }
 

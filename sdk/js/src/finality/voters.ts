@@ -2,6 +2,7 @@
 // (docs/reference/proofs.md).
 import { fromBase64, fromDecimal } from "../crypto/bytes.ts";
 import { formatPolicy, parsePolicy } from "../crypto/policy.ts";
+import { withWitnessesOf } from "../crypto/witness_policy.ts";
 import { type Configuration, type Member, ProvenVoters } from "../generated/messages.ts";
 import { ProofFault } from "../proof/verdict.ts";
 import { decode } from "../wire/message.ts";
@@ -71,10 +72,13 @@ export interface RenewedPolicy {
 export function renewPolicy(founding: Founding, voters: Voters, before?: string): RenewedPolicy {
   const { configurations, logSize } = voters;
   const now = configurations.at(-1) ?? founding.configuration;
-  const text = `${asOf}${logSize}\n${policyFile(founding, now)}`;
-  if (before === undefined) return { text };
-  const rules = formatPolicy(parsePolicy(before));
-  const rulesOf = (configuration: Configuration) => formatPolicy(policyOf(founding, configuration));
+  const ofVoters = `${asOf}${logSize}\n${policyFile(founding, now)}`;
+  if (before === undefined) return { text: ofVoters };
+  const inUse = parsePolicy(before);
+  const rules = formatPolicy(inUse);
+  const rulesOf = (configuration: Configuration) =>
+    formatPolicy(withWitnessesOf(inUse, policyOf(founding, configuration)));
+  const text = ofVoters.replace(formatPolicy(policyOf(founding, now)), () => rulesOf(now));
   if (!configurations.some((one) => rulesOf(one) === rules) || logSizeOf(before) > logSize) {
     const behind = "the policy in use is none of those that lead to what the node proves";
     throw notShown(`${behind}: it is behind, or somebody wrote the policy by hand`);

@@ -2,6 +2,7 @@
 // other: voters that have left may still have their keys.
 import { Fault } from "../crypto/fault.ts";
 import { type Policy, parsePolicy } from "../crypto/policy.ts";
+import { withWitnessesOf } from "../crypto/witness_policy.ts";
 import { unlistedSignatures, verifyFinalNote } from "./final_note.ts";
 import { judge } from "./verdict.ts";
 
@@ -13,19 +14,22 @@ export interface EarlierPolicy {
 }
 
 /**
- * The earlier policy that accepts the checkpoint and lists most of its signers: more than `accepting`, if given.
+ * The earlier policy that accepts the checkpoint and lists most of its signers: more than `newest`, if that accepts it.
  * Documents print the time of the last cosignature, and must be reproduced exactly after a voter has left.
  */
 export function policyOfThen(
   earlier: readonly EarlierPolicy[],
   signedNote: string,
-  accepting?: Policy,
+  newest: Policy,
+  newestAccepts: boolean,
 ): { policy: Policy; logSize: bigint } | undefined {
   let best: { policy: Policy; logSize: bigint } | undefined;
-  let fewest = accepting ? unlistedSignatures(accepting, signedNote) : Infinity;
+  let fewest = newestAccepts ? unlistedSignatures(newest, signedNote) : Infinity;
   for (const { text, logSize } of earlier.toSorted((a, b) => (a.logSize < b.logSize ? -1 : 1))) {
     if (fewest === 0) break;
-    const policy = policyIn(text);
+    const parsed = policyIn(text);
+    // Otherwise a short fork could bypass the witnesses.
+    const policy = parsed && withWitnessesOf(newest, parsed);
     if (!policy || !isFinal(policy, signedNote, logSize)) continue;
     const unlisted = unlistedSignatures(policy, signedNote);
     if (unlisted >= fewest) continue;

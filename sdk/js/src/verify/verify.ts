@@ -120,7 +120,7 @@ function byAge<Facts>(
 ): Judgement<Facts> {
   const verdict = verifyBy(text, newest);
   if (earlier.length === 0 || (!verdict.facts && verdict.reason !== "policy")) return { verdict };
-  const then = policyOfThen(earlier, note(text), verdict.facts ? newest : undefined);
+  const then = policyOfThen(earlier, note(text), newest, verdict.facts !== undefined);
   return then ? { verdict: verifyBy(text, then.policy), policyUntil: then.logSize } : { verdict };
 }
 
