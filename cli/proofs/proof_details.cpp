@@ -1,6 +1,7 @@
 #include "cli/proofs/proof_details.h"
 
 #include <boost/json.hpp>
+#include <optional>
 #include <set>
 
 #include "cli/client/proven_answer.h"
@@ -101,7 +102,7 @@ class DetailsFetcher {
     Named next;
     for (const ledger::SubjectKey& subject : named.subjects()) {
       if (done_.size() == kSubjectsMax || !done_.insert(subject).second) continue;
-      const auto state = client_.get_text("/v1/proofs/" + subject);
+      const auto state = fetch_bundle(subject);
       const auto file =
           state ? ledger::read_bundle(*state) : ledger::Result<ledger::BundleFile>(state.error());
       // Of the two that an id may be, one is not there.
@@ -130,8 +131,7 @@ class DetailsFetcher {
     for (const boost::json::value& row : *rows) moments_ms.insert(number_at(object_in(row), "time_ms"));
     if (moments_ms.size() > kMomentsMax) return;
     for (const std::uint64_t time_ms : moments_ms) {
-      const auto proof = client_.get_text("/v1/proofs/" + bundle.subject +
-                                          proof_query(ledger::AskPeriod{time_ms, time_ms + 1}));
+      const auto proof = fetch_bundle(bundle.subject + proof_query(ledger::AskPeriod{time_ms, time_ms + 1}));
       if (proof) text_ += *proof;
     }
   }
@@ -139,7 +139,16 @@ class DetailsFetcher {
   [[nodiscard]] std::string take() { return std::move(text_); }
 
  private:
+  // Gives up after the first E_UNAVAILABLE: while a required witness is down, every request would wait for its timeout.
+  Result<std::string> fetch_bundle(const std::string& question) {
+    if (unavailable_) return *unavailable_;
+    auto bundle = client_.get_text("/v1/proofs/" + question);
+    if (!bundle && bundle.error().code == Code::E_UNAVAILABLE) unavailable_ = bundle.error();
+    return bundle;
+  }
+
   NodeClient& client_;
+  std::optional<Error> unavailable_;
   std::set<ledger::SubjectKey> done_;
   std::string text_;
 };

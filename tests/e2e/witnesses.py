@@ -172,8 +172,9 @@ def outage_and_restart(chain: Chain) -> None:
     chain.a.fault = lambda text: (503, "")
     chain.stop(SUBMITTER)
     chain.start(SUBMITTER)
-    chain.verify(chain.proof(earlier, chain.both), chain.both)
-    chain.verify(chain.proof(later, chain.either), chain.both, NOT_VERIFIED)
+    # The command verifies what it prints. With -o, it would also wait for details that no witness can cosign now.
+    assert chain.b.name in chain.member("proof", earlier, "--policy", chain.both)
+    assert chain.b.name not in chain.member("proof", later, "--policy", chain.either)
     eventually("both are unreachable", lambda: all(chain.count("unreachable", one) for one in (chain.a, chain.b)))
 
     # Without its file, the node has to learn each witness's size from a 409.
