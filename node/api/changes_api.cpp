@@ -8,6 +8,7 @@
 #include "node/api/fields.h"
 #include "node/api/parameters.h"
 #include "node/api/views.h"
+#include "node/api/witnessed_proofs.h"
 
 namespace circula::node::api {
 namespace {
@@ -26,14 +27,16 @@ struct ChangesQuery {
   std::uint64_t limit = 0;
   bool with_proof = false;
   std::chrono::milliseconds wait{};
+  std::optional<WitnessQuorum> witnesses;
 };
 
-ledger::Result<ChangesQuery> parse_changes_query(const Backend& backend, const Request& request) {
+ledger::Result<ChangesQuery> parse_changes_query(const Context& context, const Request& request) {
   ChangesQuery query;
-  CIRCULA_TRY(query.first, entry_after(backend, request.query_value("after").value_or("")));
+  CIRCULA_TRY(query.first, entry_after(context.backend, request.query_value("after").value_or("")));
   CIRCULA_TRY(query.limit, number_parameter(request, "limit", kLimitDefault, kChangesExaminedMax, 1));
   CIRCULA_TRY(query.with_proof, flag_parameter(request, "proof"));
   CIRCULA_TRY(query.wait, timeout_parameter(request, "wait_ms", 0));
+  CIRCULA_TRY(query.witnesses, requested_witnesses(context, request));
   return query;
 }
 
@@ -171,10 +174,11 @@ class ChangesPage {
   std::map<SubjectKey, bool> readable_;
 };
 
-Answer list_changes(const Backend& backend, const Request& request, const ChangesQuery& query) {
+Answer list_changes(const Backend& backend, const Request& request, const ChangesQuery& query,
+                    const FinalCheckpoint& checkpoint) {
   constexpr std::uint64_t kBatch = 1'000;  // as in each_effect()
-  const FinalCheckpoint checkpoint = backend.final_checkpoint();
-  if (backend.status().log_size < checkpoint.size)
+  CIRCULA_TRY(const auto executed, backend.index().height());
+  if (executed.value_or(0) < checkpoint.height)
     return error(Code::E_UNAVAILABLE,
                  "this node is catching up with the final log; retry, or use another node");
   const Caller caller = Caller::of(backend, request.caller);
@@ -192,18 +196,34 @@ Answer list_changes(const Backend& backend, const Request& request, const Change
   return page.finish(checkpoint);
 }
 
-void serve_changes(const ContextPtr& context, const Request& request, const Respond& respond) {
-  const auto query = parse_changes_query(context->backend, request);
-  if (!query) return respond(Response::problem(query.error(), request.trace));
-  const auto enqueue = [=](std::uint64_t /*final_size*/) {
-    context->read_queues.post(ReadQueue::kScan, request, respond, [=] {
-      Answer page = list_changes(context->backend, request, *query);
+void enqueue_changes(const ContextPtr& context, const ChangesQuery& query, const Request& request,
+                     const Respond& respond) {
+  const FinalCheckpoint checkpoint = context->backend.final_checkpoint();
+  if (!query.witnesses || query.first >= checkpoint.size) {
+    return context->read_queues.post(ReadQueue::kScan, request, respond, [=] {
+      Answer page = list_changes(context->backend, request, query, checkpoint);
       respond(page ? std::move(*page) : Response::problem(page.error(), request.trace));
     });
+  }
+  const auto build = [=](const std::string& note, const crypto::Policy& /*policy*/) {
+    const auto witnessed = crypto::Checkpoint::parse(crypto::Note::parse(note).value().text).value();
+    return list_changes(context->backend, request, query,
+                        {.size = witnessed.size, .root = witnessed.root, .note = note});
   };
-  const std::uint64_t final_size = context->backend.final_checkpoint().size;
-  if (query->wait.count() == 0 || query->first < final_size) return enqueue(final_size);
-  context->backend.wait_for_entries(query->first, query->wait, enqueue);
+  // One entry beyond a full page, so that `more` is false only at the end of the log.
+  const std::uint64_t required = std::min(checkpoint.size, query.first + kChangesExaminedMax + 1);
+  respond_when_witnessed(
+      context,
+      {required, *query.witnesses, std::chrono::milliseconds(kTimeoutDefaultMs), ReadQueue::kScan, build},
+      request, respond);
+}
+
+void serve_changes(const ContextPtr& context, const Request& request, const Respond& respond) {
+  const auto query = parse_changes_query(*context, request);
+  if (!query) return respond(Response::problem(query.error(), request.trace));
+  if (query->wait.count() == 0) return enqueue_changes(context, *query, request, respond);
+  context->backend.wait_for_entries(
+      query->first, query->wait, [=](std::uint64_t) { enqueue_changes(context, *query, request, respond); });
 }
 
 }  // namespace
@@ -215,10 +235,11 @@ Routes change_routes(const ContextPtr& context) {
        Visibility::public_,
        {"listChanges", "List the final changes that the caller may read, with their new values", "Changes"},
        later(context, std::bind_front(serve_changes, context), Reads::kFinal),
-       {{"after", "the cursor of the previous page, or latest; omit it to start at genesis"},
-        {"limit", "the number of changes after which a page ends: 1 to 10,000, default 100", "Decimal"},
-        {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
-        {"proof", "1: add the entries, a checkpoint and a consistency proof", "YesOrNo"}},
+       with_witness_parameters(
+           {{"after", "the cursor of the previous page, or latest; omit it to start at genesis"},
+            {"limit", "the number of changes after which a page ends: 1 to 10,000, default 100", "Decimal"},
+            {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
+            {"proof", "1: add the entries, a checkpoint and a consistency proof", "YesOrNo"}}),
        {},
        {Code::E_CONNECTIONS, Code::E_STATE},
        [](const Request& request) { return request.query_value("wait_ms").value_or("0") != "0"; }}};

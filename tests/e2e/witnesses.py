@@ -108,6 +108,7 @@ def witnessed_proofs(chain: Chain) -> None:
         chain.verify(witnessed, chain.plain)
         assert chain.a.name in witnessed.read_text() and chain.a.name not in ordinary.read_text()
         assert "outside witnesses" in chain.verify(ordinary, chain.either, NOT_VERIFIED)
+    assert record in chain.member("feed", "--once", "--format", "jsonl", "--policy", chain.both)
     document = chain.directory / "receipt.html"
     chain.member("verify", chain.proof(record, chain.both), "--policy", chain.both, "-o", document)
     chain.verify(document, chain.plain)
