@@ -25,7 +25,8 @@ class FeedRun {
   Result<void> run() {
     for (;;) {
       auto done = follow();
-      if (done || once_ || !has_started_ || !ledger::outcome_row(done.error().code).retryable) return done;
+      if (done || !has_started_ || !ledger::outcome_row(done.error().code).retryable) return done;
+      if (once_ && retry_ == kFeedRetryMax) return done;
       terminal_.complain(
           tr("warning: {}; retrying in {} s\n", translated(done.error().detail), retry_.count()));
       std::this_thread::sleep_for(retry_);
