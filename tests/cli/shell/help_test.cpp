@@ -76,12 +76,12 @@ TEST(Help, starts_every_summary_with_a_verb_and_omits_numbers) {
       "Cancel|Change|Check|Close|Compare|Compute|Confirm|Correct|Count|Create|Decide|Decline|Double|Download|"
       "Draft|"
       "Enact|End|Explain|Export|File|Found|Freeze|Give|Grant|Group|Import|Invite|Issue|Lift|List|Make|"
-      "Join|Leave|Measure|"
+      "Copy|Join|Leave|Measure|"
       "Merge|Move|Object|Pay|Place|Plan|Pledge|Prepare|Print|Produce|Propose|Publish|Re-execute|Record|"
       "Refund|"
       "Refuse|Register|Reinstate|Reject|Release|Repay|Replace|Reply|Report|Request|Reserve|Restart|Resume|"
       "Retire|Review|Revoke|Run|Search|Select|Sell|Set|Settle|Show|Sign|Start|Stop|Submit|Summarise|"
-      "Surrender|Suspend|Take|Transfer|Update|Upgrade|Value|Verify|Veto|Withdraw|Write)"
+      "Surrender|Suspend|Take|Transfer|Update|Upgrade|Use|Value|Verify|Veto|Withdraw|Write)"
       ",? [^0-9]*[^0-9.]");
   std::set<std::string> summaries;
   for (const Command& command : all_commands()) summaries.emplace(command.summary);
