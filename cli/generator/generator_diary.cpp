@@ -62,7 +62,7 @@ GeneratedDraft GeneratorDiary::draft(std::uint16_t type, const google::protobuf:
 }
 
 crypto::Digest GeneratorDiary::submit(GeneratedDraft record, ledger::Code outcome, std::string_view what) {
-  auto& [id, type, bytes, signers] = record;
+  auto [id, type, bytes, signers] = std::move(record);
   const auto named = by_public_key(signers);
   auto keys = keys_;
   keys.insert(named.begin(), named.end());
