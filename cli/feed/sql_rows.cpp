@@ -1,7 +1,6 @@
 #include "cli/feed/sql_rows.h"
 
 #include <boost/json.hpp>
-#include <unordered_map>
 
 #include "crypto/encoding.h"
 #include "ledger/families.h"
@@ -174,7 +173,7 @@ SqlTables sql_rows(const FeedPage& page) {
     const boost::json::object* change = nullptr;
     bool is_new = false;  // created in this page
   };
-  std::unordered_map<std::string, Latest> subjects;
+  std::map<std::string, Latest> subjects;  // in the order of the primary key
   SqlTables tables;
   for (const FeedRecord& record : page.records) add_record_row(tables, record);
   for (const boost::json::value& item : page.changes()) {
