@@ -10,7 +10,12 @@ from postgres import postgres
 from whole_market import Market
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
-UNUSED_IN_DEMO = {"organisations": ["industry"], "listings": ["valid_to"], "offers": ["valid_to"]}
+UNUSED_IN_DEMO = {
+    "organisations": ["industry"],
+    "listings": ["valid_to"],
+    "offers": ["valid_to"],
+    "overdue_duties": ["done_at"],
+}
 
 
 class Demo(Market):
