@@ -45,7 +45,8 @@ NodeDisk::NodeDisk(const ledger::Genesis& genesis, const DiskPlan& plan, std::ui
       copy_(0),
       reserve_(disk_, kDirectory, kReadOnlyBelow, kWritableFrom) {}
 
-ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open(ledger::StoreOptions options) const {
+ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open(ledger::StoreOptions options) {
+  options.on_read_failure = [this](const ledger::Error& failure) { read_failure_ = failure; };
   options.work_bytes = plan_.work_bytes;
   auto opened = SimStorage::open(std::move(options));
   if (!opened) return opened.error();

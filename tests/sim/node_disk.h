@@ -54,6 +54,9 @@ class NodeDisk {
     return answer;
   }
 
+  // The last read that failed since the previous call, even if the reader ignored the error.
+  [[nodiscard]] std::optional<ledger::Error> take_read_failure() { return std::exchange(read_failure_, {}); }
+
   // What time brings, once a tick: somebody fills the disk or makes room, a bit flips. True: the node may
   // write.
   [[nodiscard]] bool tick(std::uint64_t now_ms, bool faults_on);
@@ -77,7 +80,7 @@ class NodeDisk {
 
  private:
   void close();
-  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open(ledger::StoreOptions options) const;
+  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open(ledger::StoreOptions options);
 
   const ledger::Genesis& genesis_;
   DiskPlan plan_;
@@ -87,6 +90,7 @@ class NodeDisk {
   ledger::DiskReserve reserve_;
   bool faults_on_ = false;
   std::uint64_t full_until_ms_ = 0;
+  std::optional<ledger::Error> read_failure_;
   node::NodeStorage storage_;
 };
 

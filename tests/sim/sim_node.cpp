@@ -260,9 +260,15 @@ void SimNode::check_read(const consensus::ReadOutcome& read) {
                                          std::to_string(executed) + " was executed before");
 }
 
-node::EnvelopeVerdict SimNode::judge_executed(const ledger::Envelope& envelope) {
+// As the daemon, a node restarts rather than use a verdict that rests on a failed read.
+void SimNode::deliver_verdict(const ledger::Envelope& envelope, bool is_signed) {
+  if (!is_signed) return replica_->on_verified(envelope.body_hash(), node::EnvelopeVerdict::kForged);
   const auto judge = [&] { return node::judge_executed(*ledger_, envelope, replica_->executed_time_ms()); };
-  return files_ ? files_->use(judge) : judge();
+  if (!files_) return replica_->on_verified(envelope.body_hash(), judge());
+  (void)files_->take_read_failure();
+  const node::EnvelopeVerdict verdict = files_->use(judge);
+  if (const auto failure = files_->take_read_failure()) return end(*failure);
+  replica_->on_verified(envelope.body_hash(), verdict);
 }
 
 void SimNode::drain() {
@@ -350,10 +356,8 @@ void SimNode::carry_out(node::ReplicaEffects effects) {
   for (const ledger::EnvelopePtr& envelope : effects.verify) {
     const std::vector<bool> good = crypto::verify_batch(envelope->signature_jobs());
     const bool all = std::find(good.begin(), good.end(), false) == good.end();
-    world_.at(60 + world_.random().below(200), in_this_life([this, envelope, all] {
-                replica_->on_verified(envelope->body_hash(),
-                                      all ? judge_executed(*envelope) : node::EnvelopeVerdict::kForged);
-              }));
+    world_.at(60 + world_.random().below(200),
+              in_this_life([this, envelope, all] { deliver_verdict(*envelope, all); }));
   }
   for (const node::BlockPtr& block : effects.execute) {
     world_.at(20 + world_.random().below(500), in_this_life([this, block] {

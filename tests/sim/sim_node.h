@@ -73,7 +73,7 @@ class SimNode {
   [[nodiscard]] const crypto::SigningKey& key(std::string_view suffix) const;
   void carry_out(node::ReplicaEffects effects);
   void check_read(const consensus::ReadOutcome& read);
-  [[nodiscard]] node::EnvelopeVerdict judge_executed(const ledger::Envelope& envelope);
+  void deliver_verdict(const ledger::Envelope& envelope, bool is_signed);
   [[nodiscard]] ledger::Result<void> write(const std::vector<node::BlockWrite>& writes);
   void finish_writes();
   void place(const node::BlockWrite& write);
