@@ -122,7 +122,7 @@ describePages("a draft on a chain without an inbox", (pages) => {
   };
   const form = `#/sign-in/token?${new URLSearchParams({ next: `#/new/listing%20resume?resume.listing=${listing}` })}`;
   const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
-  const keyInput = (page: Page) => page.locator("input[accept='.pem']");
+  const keyInput = (page: Page) => page.locator("input[accept*='.pem']");
   const add = (page: Page, name: string, text: string) =>
     page.getByLabel("Add signed copies").setInputFiles({ name, mimeType: "", buffer: Buffer.from(text) });
 

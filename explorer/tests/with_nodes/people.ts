@@ -33,7 +33,7 @@ export async function connectApp(page: Page, url: string, policyFile: string): P
 
 /** Chooses unencrypted key files in the sign-in or unlock form, and submits it. */
 export async function submitKeys(page: Page, files: readonly string[]): Promise<void> {
-  const input = page.locator("input[accept='.pem']");
+  const input = page.locator("input[accept*='.pem']");
   await input.setInputFiles(files);
   await page.locator("form", { has: input }).locator("[type=submit]").click();
 }
