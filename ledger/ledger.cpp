@@ -66,18 +66,20 @@ void index_envelope(IndexWriter& rows, const LogIndex& index, const Envelope& bo
 }  // namespace
 
 Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& state, Storage& index,
-                                             const RuleBook& book, const SubjectTree::Progress& progress) {
-  return open(genesis, state, index, book, progress, true);
+                                             const RuleBook& book, const SubjectTree::Progress& progress,
+                                             std::size_t cache_bytes) {
+  return open_stores(genesis, state, index, book, {.progress = progress, .cached_bytes_max = cache_bytes},
+                     true);
 }
 
 Result<std::unique_ptr<Ledger>> Ledger::open_past(const Genesis& genesis, Storage& state, Storage& index,
-                                                  const RuleBook& book) {
-  return open(genesis, state, index, book, {}, false);
+                                                  const RuleBook& book, std::size_t cache_bytes) {
+  return open_stores(genesis, state, index, book, {.cached_bytes_max = cache_bytes}, false);
 }
 
-Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& state, Storage& index,
-                                             const RuleBook& book, const SubjectTree::Progress& progress,
-                                             bool keeps_height) {
+Result<std::unique_ptr<Ledger>> Ledger::open_stores(const Genesis& genesis, Storage& state, Storage& index,
+                                                    const RuleBook& book, StateStart start,
+                                                    bool keeps_height) {
   for (const proto::RecordVersion& active : genesis.message().active()) {
     if (is_genesis_switch(genesis.message(), active)) continue;
     if (book.find_record_type(active.type(), active.version()) == nullptr) {
@@ -87,8 +89,8 @@ Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& st
                       active.type(), active.version()));
     }
   }
-  const auto root_of = [&index](std::uint64_t height) { return state_root_in(index, height); };
-  auto opened = State::open(state, {.root_of = root_of, .progress = progress});
+  start.root_of = [&index](std::uint64_t height) { return state_root_in(index, height); };
+  auto opened = State::open(state, start);
   if (!opened) return opened.error();
   std::unique_ptr<Ledger> ledger(new Ledger(genesis, std::move(*opened), index, book, keeps_height));
   const bool is_new = !ledger->state_->position();

@@ -85,16 +85,15 @@ class Ledger {
   // Opens state/ and index/ and executes genesis if they are empty. E_STORAGE_CORRUPT when they do not
   // belong to this genesis or to each other: the caller removes both and replays the chain. E_FORMAT_VERSION
   // when their rules are not in the book. `progress` is told when it must read all subjects, and may stop that.
-  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open(const Genesis& genesis, Storage& state,
-                                                            Storage& index,
-                                                            const RuleBook& book = rule_book(),
-                                                            const SubjectTree::Progress& progress = {});
+  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open(
+      const Genesis& genesis, Storage& state, Storage& index, const RuleBook& book = rule_book(),
+      const SubjectTree::Progress& progress = {}, std::size_t cache_bytes = SubjectCache::kBytesMax);
 
   // A ledger that fills in what `index` lacks before a snapshot, while another one goes on with both: its own
   // state/ is empty at first and not needed afterwards.
-  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open_past(const Genesis& genesis, Storage& state,
-                                                                 Storage& index,
-                                                                 const RuleBook& book = rule_book());
+  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open_past(
+      const Genesis& genesis, Storage& state, Storage& index, const RuleBook& book = rule_book(),
+      std::size_t cache_bytes = SubjectCache::kBytesMax);
 
   [[nodiscard]] const Position& position() const { return *state_->position(); }
   [[nodiscard]] const LogIndex& index() const { return index_; }
@@ -148,10 +147,9 @@ class Ledger {
   Ledger(const Genesis& genesis, std::unique_ptr<State> state, Storage& index, const RuleBook& book,
          bool keeps_height)
       : genesis_(genesis), book_(book), state_(std::move(state)), index_(index, keeps_height) {}
-  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open(const Genesis& genesis, Storage& state,
-                                                            Storage& index, const RuleBook& book,
-                                                            const SubjectTree::Progress& progress,
-                                                            bool keeps_height);
+  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open_stores(const Genesis& genesis, Storage& state,
+                                                                   Storage& index, const RuleBook& book,
+                                                                   StateStart start, bool keeps_height);
   [[nodiscard]] Result<const Rules*> find_rules(const proto::Configuration& configuration) const;
   [[nodiscard]] Result<void> check_consistency() const;
   [[nodiscard]] Result<void> execute_genesis();

@@ -16,7 +16,6 @@
 #include "crypto/encoding.h"
 #include "crypto/note.h"
 #include "ledger/audit/audit_directory.h"
-#include "ledger/audit/audit_point.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_file.h"
 
@@ -107,6 +106,12 @@ Result<ledger::AuditReport> audit_running(Shell& shell, const Arguments& argumen
 
 Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& arguments) {
   ledger::AuditOptions options;
+  options.on_no_scratch = [&shell](const std::string& directory) {
+    shell.terminal().note(
+        tr("Cannot create temporary files in {}, so the audit keeps the whole state in memory. Set TMPDIR to "
+           "a writable directory.",
+           directory));
+  };
   if (arguments.has("checkpoint")) {
     auto text = read_text(arguments.text("checkpoint"));
     if (!text) return text.error();
@@ -119,18 +124,13 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
     options.known = *known;
   }
   if (!arguments.has("continue")) return options;
-  options.keeps_end = true;
-  const std::string path = arguments.text("continue");
+  const std::string& path = options.point_file = arguments.text("continue");
   if (!exists(path)) {
     // Found now, not after hours.
     if (auto writable = check_writable(path); !writable) return writable.error();
     shell.terminal().note(
         tr("{} does not exist yet. This audit starts from genesis and saves its position there.", path));
-    return options;
   }
-  auto point = ledger::read_audit_point(path);
-  if (!point) return point.error();
-  options.begin = std::move(*point);
   return options;
 }
 
@@ -153,11 +153,8 @@ Result<int> audit(Shell& shell, const Arguments& arguments) {
   const auto took =
       std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began).count();
   std::string text = audit_text(shell.terminal(), *report, static_cast<std::uint64_t>(took));
-  if (!report->end.empty()) {
-    const std::string path = arguments.text("continue");
-    if (auto kept = ledger::write_audit_point(path, report->end); !kept) return kept.error();
-    text += tr("  To resume from here next time, use --continue {}\n", path);
-  }
+  if (report->is_saved)
+    text += tr("  To resume from here next time, use --continue {}\n", options->point_file);
   const std::string json = ledger::audit_json(*report);
   if (wants_document(shell, arguments)) {
     if (report->checkpoint_size == 0)

@@ -12,25 +12,39 @@
 #include "ledger/audit/audit_ahead.h"
 #include "ledger/audit/audit_checkpoint.h"
 #include "ledger/audit/audit_memory.h"
-#include "ledger/audit/audit_rows.h"
+#include "ledger/audit/audit_point.h"
 #include "ledger/audit/audit_stored.h"
+#include "ledger/audit/saved_state.h"
 #include "ledger/format/block.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
 #include "ledger/format/recovery.h"
 #include "ledger/officers.h"
-#include "ledger/storage/memory_storage.h"
+#include "ledger/runs/scratch_store.h"
 
 namespace circula::ledger {
 namespace {
-
-constexpr std::size_t kPendingBytesMax = 16U * 1024 * 1024;  // of rows before they are flushed or let go
 
 class ChainAudit {
  public:
   ChainAudit(const AuditSource& source, const AuditOptions& options) : source_(source), options_(options) {}
 
   Result<AuditReport> run() {
+    auto report = audit();
+    // Findings are void as well: a rule takes a subject that it cannot read for a missing one.
+    for (const ScratchStore* store : {&state_, &table_rows_}) {
+      if (!store->failed()) continue;
+      const Error cause = store->failure();
+      return error(
+          cause.code,
+          fmt::format("the audit's temporary files failed; set TMPDIR to a working disk with free space: {}",
+                      cause.detail));
+    }
+    return report;
+  }
+
+ private:
+  Result<AuditReport> audit() try {
     if (auto begun = begin(); !begun) return begun.error();
     BlocksAhead ahead(source_.chain, report_.chain_id);
     while (!is_broken_) {
@@ -50,9 +64,10 @@ class ChainAudit {
     if (report_.blocks == 0 && report_.good() && report_.continued_from == 0)
       return error(Code::E_NOTHING, "the chain has no blocks");
     return finish();
+  } catch (const StorageFault& fault) {
+    return fault.error;
   }
 
- private:
   void find(std::string_view rule, std::string text) {
     const std::uint64_t height = ledger_ == nullptr ? 0 : ledger_->position().height + 1;
     report_.findings.add(rule, height, std::move(text));
@@ -70,21 +85,21 @@ class ChainAudit {
     configuration_ = configuration_before_ = genesis->configuration();
     rules_ = audit_rules();
     checkpoints_.emplace(source_.final_note, options_.known, report_);
-    if (!options_.begin.empty()) {
-      if (auto restored = restore(); !restored) return restored;
-    }
-    auto opened = Ledger::open(*genesis, state_, index_, *options_.rules);
-    if (!opened) return opened.error();
-    ledger_ = std::move(*opened);
     stored_.emplace(source_, report_);
-    if (stored_->index_height()) index_.compare_with(source_.index_rows, source_.index);
+    if (!options_.begin.empty()) {
+      CIRCULA_TRY(restore(options_.begin));
+    } else if (!options_.point_file.empty() && file_exists(system_disk(), options_.point_file)) {
+      CIRCULA_TRY(map_audit_point(options_.point_file, std::bind_front(&ChainAudit::restore, this)));
+    }
+    CIRCULA_TRY(ledger_, Ledger::open(*genesis, state_, stored_->index(), *options_.rules, {},
+                                      options_.limits.cache_bytes));
     return report_.continued_from == 0 ? look_at(nullptr) : go_on();
   }
 
   // Everything that the next audit needs; in the same order for both ways.
   void remember(AuditMemory& memory, proto::IndexedBlock& last) {
     memory(report_.continued_from, last, configuration_, configuration_before_, report_.checkpoint_size,
-           report_.earlier, index_);
+           report_.earlier, stored_->index());
     for (const auto& rule : rules_) {
       if (rule->memory_name().empty()) rule->remember(memory);
     }
@@ -93,8 +108,8 @@ class ChainAudit {
   // This layout is released. New rules extend it through remember_named().
   static constexpr std::uint64_t kMemoryVersion = 2;
 
-  Result<void> restore() {
-    AuditMemory memory(options_.begin);
+  Result<void> restore(ByteView point) {
+    AuditMemory memory(point, &tables_);
     std::uint64_t version = 0;
     Digest chain_id{};
     memory(version, chain_id);
@@ -107,27 +122,15 @@ class ChainAudit {
                                crypto::to_hex(chain_id.view()), crypto::to_hex(report_.chain_id.view())));
     proto::IndexedBlock last, first;
     remember(memory, last);
-    std::uint64_t rows = 0;
-    memory(rows);
-    WriteBatch batch;
-    Bytes guarantees;
-    for (; rows > 0 && memory.good(); --rows) {
-      Row row;
-      memory(row.key, row.value);
-      if (batch.size() == 1 && std::ranges::equal(batch[0].key, row.key)) {  // see keep_end()
-        guarantees.assign(batch[0].value->begin(), batch[0].value->end());
-        batch.clear();
-      }
-      batch.put(row.key, row.value);
-    }
-    if (!remember_named(rules_, memory) || !guarantees_.restore(guarantees))
+    CIRCULA_TRY(const ByteView guarantees, restore_state(memory, state_));
+    if (!remember_named(rules_, memory) || !guarantees_.restore(guarantees, tables_))
       return error(Code::E_FILE, "the earlier audit cannot be read");
     first.set_block_hash(std::string(report_.chain_id.text()));
     IndexWriter held;
     held.add_block(0, first);
     held.add_block(report_.continued_from, last);
-    index_.hold(held.rows());
-    return state_.write(batch);
+    stored_->index().hold(held.rows());
+    return {};
   }
 
   // The chain must still have the block at which the earlier audit ended.
@@ -150,45 +153,36 @@ class ChainAudit {
     return {};
   }
 
-  // REQUIRES: nothing was found that execution cannot go on from.
-  Result<void> keep_end() {
-    if (auto flushed = ledger_->flush(); !flushed) return flushed;
+  // REQUIRES: the ledger is flushed, and nothing was found that execution cannot go on from.
+  Result<void> save(const AuditMemory::Sink& sink) {
     const Position& here = ledger_->position();
     proto::IndexedBlock last;
     last.set_block_hash(std::string(here.block_hash.text()));
     last.set_state_root(std::string(ledger_->state_root().text()));
     last.set_root_after(std::string(here.log.root().text()));
-    AuditMemory memory;
+    AuditMemory memory(sink);
     std::uint64_t version = kMemoryVersion;
     Digest chain_id = report_.chain_id;
     memory(version, chain_id);
     const std::uint64_t began = std::exchange(report_.continued_from, here.height);
     AuditList before = report_.earlier;
-    for (const AuditFinding& finding : report_.findings.kept()) report_.earlier.add(finding);
-    report_.earlier.count = before.count + report_.findings.count();
+    report_.earlier.append(report_.findings.broken());
     remember(memory, last);
     report_.continued_from = began;
     report_.earlier = std::move(before);
-    // The guarantee checks have state on every chain, and 0.2.0 rejects trailing bytes. Their state is therefore an
-    // extra row, placed before the first one and under the same key: 0.2.0 overwrites it when it loads the rows.
-    Bytes guarantees = guarantees_.save();
-    std::uint64_t rows = guarantees.empty() ? 0 : 1;
-    const auto each = [&](const RowVisitor& visit) {
-      return state_.scan(KeyRange::all(), Direction::kForward, visit);
-    };
-    auto counted = each([&](ByteView, ByteView) { return ++rows > 0; });
-    if (!counted) return counted;
-    memory(rows);
-    auto written = each([&](ByteView key, ByteView value) {
-      Row row{{key.begin(), key.end()}, {value.begin(), value.end()}};
-      if (!guarantees.empty()) memory(row.key, guarantees);
-      guarantees.clear();
-      memory(row.key, row.value);
-      return true;
-    });
+    CIRCULA_TRY(save_state(memory, state_, guarantees_));
     remember_named(rules_, memory);
-    report_.end = memory.take();
-    return written;
+    memory.drain();
+    return {};
+  }
+
+  Result<void> keep_end() {
+    if (!options_.point_file.empty()) {
+      CIRCULA_TRY(stream_audit_point(options_.point_file, std::bind_front(&ChainAudit::save, this)));
+      report_.is_saved = true;
+    }
+    if (!options_.keeps_end) return {};
+    return save([this](ByteView piece) { crypto::put_bytes(report_.end, piece); });
   }
 
   // Whether the audit can go on with the next block.
@@ -291,21 +285,31 @@ class ChainAudit {
     for (std::uint64_t at = (*row)->first(); at < (*row)->size_after(); ++at) {
       if (auto looked = look_at_entry(at, block); !looked) return looked;
     }
-    stored_->block(*ledger_);
-    if (auto compared = compare_rows(); !compared) return compared;
-    return ledger_->pending_bytes() > kPendingBytesMax ? ledger_->flush() : Result<void>();
+    if (stored_->has_store_at(here.height)) {
+      CIRCULA_TRY(flush());
+      stored_->compare_stores(*ledger_, state_);
+    }
+    return ledger_->pending_bytes() > options_.limits.batch_bytes ? release_memory() : Result<void>();
   }
 
-  // Both instances stand at a height of their own; there every row is the one that was made again.
-  Result<void> compare_rows() {
-    const std::uint64_t height = ledger_->position().height;
-    const bool index_here = stored_->index_height() == height;
-    const bool state_here = stored_->state_height() == height;
-    if (!index_here && !state_here) return {};
-    if (auto flushed = ledger_->flush(); !flushed) return flushed;
-    if (index_here) index_.finish(height);
-    if (state_here) compare_state_rows(*source_.state, state_, ledger_->position(), report_.findings);
+  // Hands the executed rows to another thread, which compares and stores them, and spills large tables.
+  Result<void> release_memory() {
+    CIRCULA_TRY(wait_for_writer());
+    CIRCULA_TRY(ledger_->set_aside());
+    writing_ = std::async([this] { return ledger_->write_aside(); });
+    AuditMemory spill(tables_);
+    for (const auto& rule : rules_) rule->remember(spill);
+    guarantees_.save(spill);
+    if (state_.lacks_disk() && options_.on_no_scratch && !std::exchange(has_warned_, true))
+      options_.on_no_scratch(scratch_);
     return {};
+  }
+
+  Result<void> wait_for_writer() { return writing_.valid() ? writing_.get() : Result<void>(); }
+
+  Result<void> flush() {
+    CIRCULA_TRY(wait_for_writer());
+    return ledger_->flush();
   }
 
   Result<void> look_at_entry(std::uint64_t at, const Block* block) {
@@ -344,9 +348,9 @@ class ChainAudit {
   Result<AuditReport> finish() {
     const Position& here = ledger_->position();
     checkpoints_->finish(here);
-    stored_->finish(*ledger_);
-    CIRCULA_TRY(ledger_->flush());  // a rule may scan the stored state
+    CIRCULA_TRY(flush());  // a rule may scan the stored state
     for (const auto& rule : rules_) rule->finish(*ledger_, report_.findings);
+    stored_->finish(*ledger_);
     report_.height = here.height;
     report_.time_ms = here.time_ms;
     report_.log_size = here.log.size();
@@ -361,25 +365,30 @@ class ChainAudit {
     for (AuditFinding& violation : report_.guarantees.legacy.kept) make_readable(violation.text);
     const bool is_of_voters = std::ranges::none_of(report_.findings.kept(),
                                                    [](const AuditFinding& one) { return one.rule == "I37"; });
-    if (options_.keeps_end && !is_broken_ && is_of_voters) {
-      if (auto kept = keep_end(); !kept) return kept.error();
+    if (!is_broken_ && is_of_voters && !state_.failed()) {
+      CIRCULA_TRY(keep_end());
     }
     return std::move(report_);
   }
 
   const AuditSource& source_;
   const AuditOptions& options_;
+  const std::string scratch_ =
+      options_.scratch_directory.empty() ? scratch_directory() : options_.scratch_directory;
+  ScratchStore state_{scratch_, options_.limits.store_bytes};
+  ScratchStore table_rows_{scratch_, options_.limits.store_bytes};
+  TableStore tables_{table_rows_, options_.limits.table_rows};
   AuditRules rules_;
   GuaranteeAudit guarantees_;
   AuditReport report_;
-  MemoryStorage state_;
-  IndexRows index_{report_.findings};
-  std::unique_ptr<Ledger> ledger_;
   std::optional<StoredComparison> stored_;
+  std::unique_ptr<Ledger> ledger_;
   proto::Configuration configuration_;
   proto::Configuration configuration_before_;
   std::optional<CheckpointAudit> checkpoints_;
   bool is_broken_ = false;  // nothing can be executed any more
+  bool has_warned_ = false;
+  std::future<Result<void>> writing_;  // last, so that it ends before what it uses
 };
 
 }  // namespace

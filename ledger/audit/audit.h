@@ -16,9 +16,12 @@
 // An audit can go on from where an earlier one has ended: what it checks is the same, from there on.
 //
 // Invariants: 1. a difference is a finding, never an error; an error says that the audit could not be made;
-// 2. a block that cannot be read, decoded or chained ends the audit with its finding; 3. memory holds one
-// state, one history frontier a subject and one row a deal, whatever the length of the chain.
-// Threads: the caller's; others verify signatures meanwhile (audit_ahead.h).
+// 2. a block that cannot be read, decoded or chained ends the audit with its finding; 3. the report depends neither
+// on AuditLimits nor on the number of cores, except for the order of differences in index/.
+//
+// Memory: the state and the rules' tables are in scratch stores. The state tree, which has only hashes, is in memory.
+// Threads: the caller's executes and applies the rules. Others decode and verify later blocks (audit_ahead.h), and
+// compare the rows of earlier ones (audit_rows.h).
 #pragma once
 
 #include <functional>
@@ -63,6 +66,7 @@ struct AuditReport {
   std::uint64_t continued_from = 0;  // the height; 0: it began with genesis
   AuditList earlier;                 // findings until there
   Bytes end;                         // from where the next one can go on (audit_point.h); empty: from nowhere
+  bool is_saved = false;             // in AuditOptions::point_file
 
   [[nodiscard]] bool good() const { return findings.count() == 0; }
 };
@@ -74,7 +78,14 @@ struct AuditSource {
   // What a node stored besides; null when there is nothing to compare.
   Storage* state = nullptr;
   const LogIndex* index = nullptr;
-  const Reader* index_rows = nullptr;  // the same, as it is stored
+  const Reader* index_rows = nullptr;  // the same, as it is stored; required with `index`
+};
+
+struct AuditLimits {
+  std::size_t batch_bytes = 16 << 20;   // of executed rows, before they are stored and compared
+  std::size_t store_bytes = 8 << 20;    // in a scratch store, before it moves to disk
+  std::size_t cache_bytes = 128 << 20;  // of subjects
+  std::size_t table_rows = 100'000;     // in memory, for each AuditTable
 };
 
 struct AuditOptions {
@@ -85,6 +96,12 @@ struct AuditOptions {
   Bytes begin;             // `end` of an earlier report on this chain; empty: from genesis on
   bool keeps_end = false;  // fills `end` of the report, which takes as much memory as the state
   const RuleBook* rules = &rule_book();
+  // As `begin` and `keeps_end`, but streamed from and to this file (audit_point.h), which need not exist.
+  std::string point_file = {};
+  std::string scratch_directory = {};  // empty: the default of scratch_store.h
+  // Called once if no files can be created there. The audit then continues in memory.
+  std::function<void(const std::string& directory)> on_no_scratch = {};
+  AuditLimits limits = {};
 };
 
 // E_NOTHING when there is no block at all.

@@ -5,11 +5,10 @@
 // are in memory. Threads: one asks, and the chain is read on that one.
 #pragma once
 
-#include <algorithm>
 #include <deque>
 #include <future>
-#include <thread>
 
+#include "ledger/audit/audit_threads.h"
 #include "ledger/format/block.h"
 #include "ledger/format/membership.h"
 #include "ledger/proof/chain_source.h"
@@ -87,7 +86,7 @@ class BlocksAhead {
 
   ChainSource& chain_;
   const Digest chain_id_;
-  const std::size_t ahead_max_ = std::clamp(std::thread::hardware_concurrency(), 2U, 8U);
+  const std::size_t ahead_max_ = audit_threads();
   std::optional<Result<void>> end_;  // why nothing more is read
   std::deque<std::future<Portion>> ahead_;
   Portion ready_;

@@ -111,16 +111,14 @@ class AskedRoyalties final : public AuditRule {
   }
 
   [[nodiscard]] bool gives_enough(const std::string& product, const proto::AgreementTerms& terms) const {
-    const auto asked = asked_ppm_.find(product);
-    if (asked == asked_ppm_.end()) return true;
     const AgreementSteps& onward = terms.royalty_steps().empty() ? terms.steps() : terms.royalty_steps();
-    return std::ranges::all_of(asked->second, [&](const auto& one) {
+    return std::ranges::all_of(asked_ppm_.value_or_empty(product), [&](const auto& one) {
       return std::min(given_ppm(terms.steps(), one.first), given_ppm(onward, one.first)) >= one.second;
     });
   }
 
   RunningGrants running_;
-  std::map<std::string, std::map<std::string, std::uint32_t>>
+  AuditTable<std::string, std::map<std::string, std::uint32_t>>
       asked_ppm_;  // by product and what it is made of
 };
 

@@ -1,11 +1,10 @@
-#include <map>
 #include <set>
 
 #include "ledger/assets/certificate.pb.h"
 #include "ledger/assets/objection.h"
 #include "ledger/assets/title.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/decisions/matter.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/state/parameters.h"
@@ -111,7 +110,7 @@ class Certificates final : public AuditRule {
   std::uint64_t height_ = 0;
   proto::Parameters parameters_, next_parameters_;  // a block executes by those that it finds
   proto::TitleTerms terms_ = default_title_terms();
-  std::map<std::string, Certification> titles_;
+  AuditTable<std::string, Certification> titles_;
   std::set<std::pair<std::string, SubjectKey>> open_objections_;  // with the title first
 };
 

@@ -1,5 +1,5 @@
-// Policies and mandates are rebuilt from record bodies. Keys and deals can predate this rule's memory, so their fixed
-// fields and their histories come from the re-executed ledger.
+// Policies and mandates are rebuilt from record bodies, and contract totals from effects. Keys and deals can predate
+// this rule's memory, so their fixed fields come from the re-executed ledger.
 #include "ledger/audit/audit_controls.h"
 
 #include <fmt/core.h>
@@ -9,7 +9,7 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/title_request.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/controls/mandate.h"
 #include "ledger/controls/policy.h"
 #include "ledger/disputes/dispute.h"
@@ -25,6 +25,7 @@ namespace {
 class ControlsAudit final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
+    in_use_ = entry.ledger != nullptr && entry.ledger->rules().has(Feature::kMandates);
     const auto* result = std::get_if<RecordEntry>(&entry.entry);
     if (result == nullptr || result->outcome != 0 || entry.record == nullptr || entry.ledger == nullptr)
       return;
@@ -32,9 +33,14 @@ class ControlsAudit final : public AuditRule {
     if (!policies_.empty() || !record.on_behalf().empty()) check(entry, findings);
     if (record.type() == kRecordPolicy) follow_policy(entry);
     if (record.type() == kRecordDelegate) follow_mandate(entry);
+    each_effect(entry, {"contract/"}, [this](const SubjectKey& key, const Effect& effect) {
+      if (const auto total = total_set_by(effect)) totals_[key] = *total;
+    });
   }
   void finish(const Ledger&, AuditFindings&) override {}
-  void remember(AuditMemory& memory) override { memory(policies_, mandates_); }
+  void remember(AuditMemory& memory) override {
+    if (!memory.writes() || in_use_) memory(in_use_, policies_, mandates_, totals_);
+  }
   [[nodiscard]] std::string memory_name() const override { return "controls"; }
 
  private:
@@ -74,19 +80,17 @@ class ControlsAudit final : public AuditRule {
       return read_effect<proto::ContractReported>(effect).report().total_minor();
     return {};
   }
-  static Deal contract_deal(const AuditedEntry& entry, const SubjectKey& key, const Effect& effect) {
-    std::int64_t before = 0;
-    if (const auto rows = entry.ledger->index().history(key, 0, effect.seq)) {
-      for (const HistoryRow& row : *rows) {
-        if (const auto earlier = decode_effect(row.effect)) before = total_set_by(*earlier).value_or(before);
-      }
-    }
+  [[nodiscard]] Deal contract_deal(const AuditedEntry& entry, const SubjectKey& key,
+                                   const Effect& effect) const {
+    // An audit that resumed from a point under earlier rules lacks older contracts, and assumes no increase.
+    const bool is_unknown = effect.seq > 0 && !totals_.contains(key);
+    const std::int64_t before = is_unknown ? total_set_by(effect).value_or(0) : totals_.value_or_empty(key);
     const std::int64_t total = std::max(before, total_set_by(effect).value_or(0));
     const auto contract = stored<proto::ContractState>(entry, key);
     return {id_in_field(contract.product()), contract.currency(), total,
             effect.type == kEffectContractSigned ? 0 : total - before};
   }
-  static Deal deal_of(const AuditedEntry& entry) {
+  [[nodiscard]] Deal deal_of(const AuditedEntry& entry) const {
     Deal deal;
     each_effect(entry, {"asset/", "product/", "right/", "title/"},
                 [&](const SubjectKey& key, const Effect&) { deal.title = id_in_key(key); });
@@ -216,6 +220,8 @@ class ControlsAudit final : public AuditRule {
 
   std::map<std::string, std::map<std::int64_t, proto::PolicyTerms>> policies_;  // by organisation and start
   std::map<std::string, proto::MandateTerms> mandates_;                         // by id
+  AuditTable<SubjectKey, std::int64_t> totals_;  // by contract, before the current entry
+  bool in_use_ = false;  // under earlier rules nothing is saved, so that 0.2.0 can continue the audit
 };
 
 }  // namespace

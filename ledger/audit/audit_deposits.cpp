@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_roll.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/format/canonical.h"
 #include "ledger/money/account.h"
 #include "ledger/money/deposit.h"
@@ -100,12 +100,12 @@ class Deposits final : public AuditRule {
   }
 
   void finish(const Ledger& ledger, AuditFindings& findings) override {
-    for (const auto& [key, deposit] : deposits_) {
+    deposits_.each([&](const SubjectKey& key, const proto::DepositState& deposit) {
       const auto subject = ledger.subject(key);
       if (!subject || !*subject || (*subject)->fields != deposit.SerializeAsString())
         findings.add("I39", ledger.position().height,
                      fmt::format("the state of {} differs from its history", key));
-    }
+    });
   }
   void remember(AuditMemory& memory) override { memory(roll_, deposits_); }
 
@@ -116,7 +116,7 @@ class Deposits final : public AuditRule {
   }
 
   AuditRoll roll_;
-  std::map<SubjectKey, proto::DepositState> deposits_;
+  AuditTable<SubjectKey, proto::DepositState> deposits_;
 };
 
 }  // namespace

@@ -10,7 +10,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/trade/contract.h"
@@ -150,10 +150,9 @@ class FrozenTitles final : public AuditRule {
   // What stops the version of a product, or an asset; empty: nothing.
   [[nodiscard]] SubjectKey order_on_sale(const SoldVersion& sold, bool unwinds) const {
     SubjectKey order = order_on(sold.product, false, unwinds);
-    const auto made = made_of_.find(sold.product);
-    if (!order.empty() || made == made_of_.end() || sold.version > made->second.size()) return order;
-    for (const std::string& input :
-         sold.version == 0 ? made->second.back() : made->second[sold.version - 1]) {
+    const auto* made = made_of_.find(sold.product);
+    if (!order.empty() || made == nullptr || sold.version > made->size()) return order;
+    for (const std::string& input : sold.version == 0 ? made->back() : (*made)[sold.version - 1]) {
       order = order_on(input, true, unwinds);
       if (!order.empty()) break;
     }
@@ -163,8 +162,7 @@ class FrozenTitles final : public AuditRule {
   // On the title or on all to its data. Of an input only those that reach what is made of it.
   [[nodiscard]] SubjectKey order_on(const std::string& id, bool is_input = false,
                                     bool unwinds = false) const {
-    const auto found = data_.find(id);
-    const DataOfTitle data = found == data_.end() ? DataOfTitle() : found->second;
+    const DataOfTitle& data = data_.value_or_empty(id);
     for (const std::string& target : {id, data.own, data.grouped}) {
       const auto standing = orders_.find(target);
       if (standing == orders_.end()) continue;
@@ -177,9 +175,9 @@ class FrozenTitles final : public AuditRule {
   }
 
   std::map<std::string, std::map<SubjectKey, bool>> orders_;  // by title or data; whether with products
-  std::map<std::string, DataOfTitle> data_;                   // by asset
-  std::map<std::string, std::vector<std::vector<std::string>>> made_of_;  // by product and version
-  std::map<SubjectKey, SoldVersion> sold_;                                // by listing, order and contract
+  AuditTable<std::string, DataOfTitle> data_;                 // by asset
+  AuditTable<std::string, std::vector<std::vector<std::string>>> made_of_;  // by product and version
+  AuditTable<SubjectKey, SoldVersion> sold_;                                // by listing, order and contract
 };
 
 }  // namespace

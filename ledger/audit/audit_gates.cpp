@@ -102,7 +102,7 @@ class GatesRule final : public AuditRule {
   }
   void finish(const Ledger&, AuditFindings&) override {}
   void remember(AuditMemory& memory) override {
-    if (memory.reads() || facts_.in_use()) memory(facts_, exports_, grants_, holders_, listings_, deals_);
+    if (!memory.writes() || facts_.in_use()) memory(facts_, exports_, grants_, holders_, listings_, deals_);
   }
   [[nodiscard]] std::string memory_name() const override { return "gates"; }
 
@@ -183,7 +183,7 @@ class GatesRule final : public AuditRule {
   void check_offers(AuditedGates& gates) {
     const CheckedEntry& entry = gates.entry;
     const auto list = [&](const SubjectKey& key) {
-      const auto& [product, version] = value_or_empty(listings_, id_in_key(key));
+      const auto& [product, version] = listings_.value_or_empty(id_in_key(key));
       if (facts_.terms().compliance_required() && !product.empty())
         gates.require(fmt::format("attestation/{}/compliance/{}", product, version));
     };
@@ -197,7 +197,7 @@ class GatesRule final : public AuditRule {
                                             });
     entry.each<proto::OrderPlaced>(effect_number::kOrderPlaced, [&](const auto& key, const auto& placed) {
       AuditedProvision order{
-          value_or_empty(listings_, id_in_field(placed.place().listing())), {}, placed.buyer()};
+          listings_.value_or_empty(id_in_field(placed.place().listing())), {}, placed.buyer()};
       if (!placed.place().purpose().empty()) order.purposes = {placed.place().purpose()};
       deals_[key] = std::move(order);
     });
@@ -235,15 +235,15 @@ class GatesRule final : public AuditRule {
     });
     for (const SubjectKey& key :
          entry.subjects({effect_number::kDeliveryStarted, effect_number::kDeliveryCompleted}))
-      gates.deliver(value_or_empty(deals_, key));
+      gates.deliver(deals_.value_or_empty(key));
   }
 
   GateFacts facts_;
   ExportsCheck exports_;
   RunningGrants grants_;
-  std::map<SubjectKey, std::map<std::string, std::uint64_t>> holders_;
-  std::map<std::string, GateFacts::Version> listings_;
-  std::map<SubjectKey, AuditedProvision> deals_;  // orders until their acceptance, and contracts
+  AuditTable<SubjectKey, std::map<std::string, std::uint64_t>> holders_;
+  AuditTable<std::string, GateFacts::Version> listings_;
+  AuditTable<SubjectKey, AuditedProvision> deals_;  // orders until their acceptance, and contracts
 };
 
 }  // namespace

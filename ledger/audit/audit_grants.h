@@ -5,7 +5,7 @@
 #include <string>
 
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/trade/lending.pb.h"
 
 namespace circula::ledger {
@@ -22,15 +22,11 @@ class RunningGrants {
     if (all.empty()) titles_.erase(id_in_field(grant.subject()));
   }
   // Some of them may be over by now.
-  [[nodiscard]] const OfTitle& of(const std::string& title) const {
-    static const OfTitle none;
-    const auto found = titles_.find(title);
-    return found == titles_.end() ? none : found->second;
-  }
+  [[nodiscard]] const OfTitle& of(const std::string& title) const { return titles_.value_or_empty(title); }
   void remember(AuditMemory& memory) { memory(titles_); }
 
  private:
-  std::map<std::string, OfTitle> titles_;
+  AuditTable<std::string, OfTitle> titles_;
 };
 
 }  // namespace circula::ledger

@@ -24,15 +24,13 @@ void GuaranteeAudit::entry(const AuditedEntry& entry, std::uint32_t rules, Audit
   }
 }
 
-Bytes GuaranteeAudit::save() {
-  AuditMemory memory;
+void GuaranteeAudit::save(AuditMemory& memory) {
   std::uint64_t version = kGuaranteeMemoryVersion;
   if (report_.checked) memory(version, checker_, report_.legacy);
-  return memory.take();
 }
 
-bool GuaranteeAudit::restore(ByteView saved) {
-  AuditMemory memory(saved);
+bool GuaranteeAudit::restore(ByteView saved, TableStore& tables) {
+  AuditMemory memory(saved, &tables);
   std::uint64_t version = 0;
   if (!saved.empty()) memory(version);
   report_.checked = version == kGuaranteeMemoryVersion;

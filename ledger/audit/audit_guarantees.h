@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ledger/audit/guarantee_checker.h"
+#include "ledger/audit/table_store.h"
 
 namespace circula::ledger {
 
@@ -15,10 +16,10 @@ class GuaranteeAudit {
   void entry(const AuditedEntry& entry, std::uint32_t rules, AuditFindings& findings);
   [[nodiscard]] const GuaranteeReport& report() const { return report_; }
 
-  // Empty if the checks are off.
-  [[nodiscard]] Bytes save();
+  // Writes or spills the state of the checks, unless they are off.
+  void save(AuditMemory& memory);
   // Turns the checks off if the state is empty or has another layout. Returns false if it is damaged.
-  [[nodiscard]] bool restore(ByteView saved);
+  [[nodiscard]] bool restore(ByteView saved, TableStore& tables);
 
  private:
   GuaranteeChecker checker_;

@@ -3,8 +3,8 @@
 #include <fmt/core.h>
 
 #include "ledger/assets/rights.pb.h"
-#include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/audit_table.h"
 
 namespace circula::ledger {
 namespace {
@@ -28,7 +28,7 @@ class HoldersRule final : public AuditRule {
   }
 
   void finish(const Ledger& ledger, AuditFindings& findings) override {
-    for (const auto& [key, table] : tables_) {
+    tables_.each([&](const SubjectKey& key, const HolderTable& table) {
       const auto subject = ledger.subject(key);
       proto::RightState state;
       std::map<std::string, std::uint64_t> stored;
@@ -39,19 +39,22 @@ class HoldersRule final : public AuditRule {
         findings.add("I18", ledger.position().height,
                      fmt::format("the holders of {} differ from its history", key));
       }
-    }
+    });
   }
 
-  void remember(AuditMemory& memory) override {
-    std::map<SubjectKey, std::map<std::string, std::uint64_t>> holders;
-    for (const auto& [key, table] : tables_) holders[key] = table.ppm_by_oid();
-    memory(holders);
-    if (!memory.reads()) return;
-    for (auto& [key, ppm_by_oid] : holders) tables_.emplace(key, std::move(ppm_by_oid));
-  }
+  void remember(AuditMemory& memory) override { memory(tables_); }
 
  private:
-  std::map<SubjectKey, HolderTable> tables_;
+  struct SavedTable : HolderTable {
+    using HolderTable::HolderTable;
+    void remember(AuditMemory& memory) {
+      auto shares = ppm_by_oid();
+      memory(shares);
+      if (memory.reads()) *this = SavedTable(std::move(shares));
+    }
+  };
+
+  AuditTable<SubjectKey, SavedTable> tables_;
 };
 
 }  // namespace

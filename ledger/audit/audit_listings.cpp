@@ -1,12 +1,10 @@
 #include <algorithm>
-#include <map>
-#include <set>
 
 #include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/certificate.h"
 #include "ledger/assets/rights.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/market/listing.pb.h"
 
 namespace circula::ledger {
@@ -69,8 +67,7 @@ class Listings final : public AuditRule {
     const auto find = [&](const std::string& text) {
       findings.add("I26", entry.height, key + ": " + text, entry.index);
     };
-    if (const auto certificate = valid_to_s_.find(product);
-        certificate == valid_to_s_.end() || certificate->second <= seconds_of(entry))
+    if (valid_to_s_.value_or_empty(product) <= seconds_of(entry))
       find("the product was listed without a certificate in force");
     if (!operated_.contains(product)) find("the product was listed without the right to operate (O)");
     if (!has_agreement(offer, std::max(offer.from_s(), seconds_of(entry))))
@@ -78,20 +75,20 @@ class Listings final : public AuditRule {
   }
 
   [[nodiscard]] bool has_agreement(const proto::ListingOpen& offer, std::int64_t time_s) const {
-    const auto agreement = agreements_.find(id_in_field(offer.agreement()));
-    if (agreement == agreements_.end() || agreement->second.product() != offer.product()) return false;
+    const proto::AgreementState* agreement = agreements_.find(id_in_field(offer.agreement()));
+    if (agreement == nullptr || agreement->product() != offer.product()) return false;
     // The next version ends the one before, also when that one had no end.
     const proto::VersionPeriod* last = nullptr;
-    for (const proto::VersionPeriod& version : agreement->second.versions()) {
+    for (const proto::VersionPeriod& version : agreement->versions()) {
       if (version.from_s() <= time_s) last = &version;
     }
     return last != nullptr && (last->to_s() == 0 || time_s < last->to_s());
   }
 
-  std::map<std::string, std::int64_t> valid_to_s_;  // of certificates that were not revoked, by product
-  std::set<std::string> operated_;                  // what has a table of right O
-  std::map<std::string, proto::AgreementState> agreements_;
-  std::map<SubjectKey, proto::ListingOpen> live_;
+  AuditTable<std::string, std::int64_t> valid_to_s_;  // of certificates that were not revoked, by product
+  AuditSet<std::string> operated_;                    // what has a table of right O
+  AuditTable<std::string, proto::AgreementState> agreements_;
+  AuditTable<SubjectKey, proto::ListingOpen> live_;
 };
 
 }  // namespace

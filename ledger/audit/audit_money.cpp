@@ -3,8 +3,8 @@
 #include <array>
 #include <set>
 
-#include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/money/account.h"
 #include "ledger/money/funds.h"
 #include "ledger/money/position.h"
@@ -157,7 +157,7 @@ class Money final : public AuditRule {
                 AuditFindings& findings) {
     if (effect.type != kEffectMilestoneSettled) return;
     const auto settled = parsed<proto::MilestoneSettled>(effect.fields);
-    if (settled && !settled_.insert(key + "/" + std::to_string(settled->n())).second)
+    if (settled && !settled_.insert(key + "/" + std::to_string(settled->n())))
       findings.add("I10", entry.height, fmt::format("{} settles milestone {} twice", key, settled->n()),
                    entry.index);
   }
@@ -179,9 +179,9 @@ class Money final : public AuditRule {
 
   std::map<std::string, Venue> venues_;  // "<exchange>/<currency>"
   std::map<SubjectKey, std::int64_t> balances_;
-  std::map<SubjectKey, Hold> holds_;
-  std::map<SubjectKey, Transit> payouts_;
-  std::set<std::string> settled_;
+  AuditTable<SubjectKey, Hold> holds_;
+  AuditTable<SubjectKey, Transit> payouts_;
+  AuditSet<std::string> settled_;
   std::set<std::string> touched_;
 };
 

@@ -5,7 +5,7 @@
 
 #include "ledger/agreements/event_refund.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/market/price_cap.h"
 #include "ledger/market/tariff.h"
 #include "ledger/trade/settlement.h"
@@ -117,7 +117,7 @@ class OperationAudit final : public AuditRule {
       if (!operation.empty()) operation_of_event_[key] = operation;
     }
     if ((!settles && effect.type != kEffectEventRefunded) || !operation_of_event_.contains(key)) return;
-    const SubjectKey year = operation_year_key(operation_of_event_.at(key), year_key(seconds_of(entry)));
+    const SubjectKey year = operation_year_key(*operation_of_event_.find(key), year_key(seconds_of(entry)));
     const std::int64_t amount = settles ? read_effect<proto::EventSettled>(effect).gross_minor()
                                         : read_effect<proto::EventRefunded>(effect).amount_minor();
     std::int64_t& total = settles ? totals_[year].first : totals_[year].second;
@@ -139,7 +139,7 @@ class OperationAudit final : public AuditRule {
   std::map<std::string, proto::OperatedState> products_;
   std::map<std::string, std::string> product_of_listing_;
   std::map<SubjectKey, std::int64_t> highest_tier_;  // by tariff
-  std::map<SubjectKey, std::string> operation_of_event_;
+  AuditTable<SubjectKey, std::string> operation_of_event_;
   std::map<SubjectKey, std::pair<std::int64_t, std::int64_t>> totals_;  // settled and refunded, by year
 };
 

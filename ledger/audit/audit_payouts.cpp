@@ -1,9 +1,8 @@
 #include <fmt/core.h>
 #include <algorithm>
-#include <map>
 
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/money/account.h"
 #include "ledger/money/funds.h"
 
@@ -23,9 +22,8 @@ class PayoutResults final : public AuditRule {
         payouts_[key].amount_minor = read_effect<proto::PayoutOrdered>(effect).order().amount_minor();
         return;
       }
-      const auto found = payouts_.find(key);
-      if (found == payouts_.end()) return;
-      Progress& payout = found->second;
+      if (!payouts_.contains(key)) return;
+      Progress& payout = payouts_[key];
       const bool pays = read_effect<proto::PayoutEnded>(effect).status() == proto::PAYOUT_STATUS_PAID;
       const std::int64_t refunded_minor = payout.paid ? payout.amount_minor : 0;
       if (payout.returned || (pays && payout.paid) ||
@@ -57,7 +55,7 @@ class PayoutResults final : public AuditRule {
     return change_minor;
   }
 
-  std::map<SubjectKey, Progress> payouts_;
+  AuditTable<SubjectKey, Progress> payouts_;
 };
 
 }  // namespace

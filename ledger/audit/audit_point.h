@@ -16,4 +16,10 @@ namespace circula::ledger {
 [[nodiscard]] Result<Bytes> read_audit_point(const std::string& path);
 [[nodiscard]] Result<void> write_audit_point(const std::string& path, ByteView point);
 
+// The same without holding the content in memory.
+using PointReader = std::function<Result<void>(ByteView point)>;
+using PointWriter = std::function<Result<void>(const std::function<void(ByteView piece)>& append)>;
+[[nodiscard]] Result<void> map_audit_point(const std::string& path, const PointReader& read);
+[[nodiscard]] Result<void> stream_audit_point(const std::string& path, const PointWriter& write);
+
 }  // namespace circula::ledger

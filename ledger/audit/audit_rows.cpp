@@ -2,58 +2,100 @@
 
 #include <fmt/core.h>
 
-#include <algorithm>
 #include <string_view>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "ledger/audit/audit_memory.h"
-#include "ledger/members/chain_family.h"
-#include "ledger/state/log_index.h"
-#include "ledger/state/state_rows.h"
+#include "ledger/audit/audit_threads.h"
 
 namespace circula::ledger {
 namespace {
 
-// The tags of log_index.h. An envelope's row is written again when the envelope comes again, the height with
-// each block; every other row is written once.
-constexpr char kEnvelopeTag = 'v';
-constexpr char kHeightTag = 'p';
-constexpr std::string_view kWrittenOnce = "eBrhtTk";
-constexpr std::string_view kComparedHere = "rtTk";
+constexpr std::string_view kWrittenOnce = "eBrhtTk";  // tags of log_index.h
 
-char tag_of(ByteView key) { return key.empty() ? '\0' : static_cast<char>(key.front()); }
-bool holds(std::string_view tags, char tag) { return tags.find(tag) != std::string_view::npos; }
+bool is_written_once(char tag) { return kWrittenOnce.find(tag) != std::string_view::npos; }
 
-std::string row_name(std::string_view instance, ByteView key) {
-  return fmt::format("{}/: row {}", instance, crypto::to_hex(key));
+// The entry of an envelope's record at `position`, if it is where the envelope's row says.
+Result<std::optional<RecordEntry>> listed_entry(const LogIndex& index, const Digest& envelope_id,
+                                                const proto::IndexedEnvelope& row, std::uint64_t position) {
+  CIRCULA_TRY(const auto stored, index.entry(row.first_entry() + position));
+  if (!stored || stored->height() != row.height() || stored->body() != row.body()) return std::nullopt;
+  const auto decoded = decode_entry(crypto::as_bytes(stored->entry()));
+  const auto* entry = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
+  if (entry == nullptr || entry->envelope_id != envelope_id || entry->position != position)
+    return std::nullopt;
+  return *entry;
 }
 
-// Whether an envelope's row points at entries of that envelope, in the block and body that it names: the
-// entries themselves have been compared. Of several places of one envelope the first that decided counts.
-Result<bool> leads_to_its_entries(const LogIndex& index, const Digest& envelope_id,
-                                  const proto::IndexedEnvelope& row) {
-  bool decided = false;
+// The entries themselves have been compared, and those of an envelope are consecutive, so the last one vouches for the
+// others. If the envelope was ordered more than once, the row must name the place where it took effect.
+Result<bool> leads_to_its_entries(const LogIndex& index, const Row& stored) {
+  proto::IndexedEnvelope row;
+  if (stored.key.size() != 1 + Digest::kSize ||
+      !row.ParseFromArray(stored.value.data(), static_cast<int>(stored.value.size())) || row.records() == 0)
+    return false;
+  const auto envelope_id = Digest::from(ByteView(stored.key).subspan(1));
+  CIRCULA_TRY(const auto beyond, listed_entry(index, envelope_id, row, row.records()));
+  if (beyond) return false;
   bool decided_elsewhere = false;
-  for (std::uint64_t number = 0; number < row.records(); ++number) {
-    const std::uint64_t at = row.first_entry() + number;
-    auto stored = index.entry(at);
-    if (!stored) return stored.error();
-    if (!*stored || (*stored)->height() != row.height() || (*stored)->body() != row.body()) return false;
-    const auto decoded = decode_entry(crypto::as_bytes((*stored)->entry()));
-    const auto* entry = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
-    if (entry == nullptr || entry->envelope_id != envelope_id || entry->position != number) return false;
-    decided = decided || entry->effects > 0;
-    auto known = index.record(entry->record_id);
-    if (!known) return known.error();
-    decided_elsewhere = decided_elsewhere || (*known && **known != at);
+  for (std::uint64_t position = row.records(); position-- > 0;) {
+    CIRCULA_TRY(const auto entry, listed_entry(index, envelope_id, row, position));
+    if (!entry || entry->effects > 0) return entry.has_value();
+    CIRCULA_TRY(const auto known, index.record(entry->record_id));
+    decided_elsewhere = decided_elsewhere || (known && *known != row.first_entry() + position);
   }
-  const auto next = index.entry(row.first_entry() + row.records());
-  if (!next) return next.error();
-  if (!*next) return false;  // a block entry at the least follows
-  const auto decoded = decode_entry(crypto::as_bytes((*next)->entry()));
-  const auto* entry = decoded ? std::get_if<RecordEntry>(&*decoded) : nullptr;
-  const bool whole = entry == nullptr || entry->position == 0;
-  return row.records() > 0 && whole && (decided || !decided_elsewhere);
+  return !decided_elsewhere;
+}
+
+void check_envelopes(const LogIndex& index, const std::vector<Row>& rows, std::uint64_t height,
+                     RowDifferences& found) {
+  const auto check = [&](std::span<const Row> chunk) {
+    RowDifferences wrong;
+    for (const Row& row : chunk) {
+      if (const auto leads = leads_to_its_entries(index, row); !leads || !*leads)
+        wrong.add_row("index", row.key, "does not point to its envelope's entries", height);
+    }
+    return wrong;
+  };
+  for (const RowDifferences& wrong : map_chunks(rows, check)) found.append(wrong);
+}
+
+RowDifferences find_surplus_rows(const Reader* stored, const LogIndex* index,
+                                 std::map<char, std::uint64_t> written, std::uint64_t height) {
+  constexpr std::size_t kEnvelopesAtOnce = 32'768;
+  RowDifferences found;
+  std::map<char, std::uint64_t> counted;
+  Bytes rest;
+  do {
+    std::vector<Row> envelopes;
+    const auto visit = [&](ByteView key, ByteView value) {
+      const char tag = tag_of(key);
+      if (envelopes.size() == kEnvelopesAtOnce) {
+        rest.assign(key.begin(), key.end());
+      } else if (tag == kEnvelopeTag) {
+        envelopes.push_back({{key.begin(), key.end()}, {value.begin(), value.end()}});
+      } else if (is_written_once(tag)) {
+        ++counted[tag];
+      } else if (key.size() != 1 || tag != kHeightTag) {
+        found.add_row("index", key, "unknown kind of row", height);
+      }
+      return rest.empty();
+    };
+    if (const auto read = stored->scan({std::exchange(rest, {}), {}}, Direction::kForward, visit); !read) {
+      found.unreadable = read.error();
+      return found;
+    }
+    check_envelopes(*index, envelopes, height, found);
+  } while (!rest.empty());
+  for (const char tag : kWrittenOnce) {
+    if (counted[tag] == written[tag]) continue;
+    found.findings.add({.rule = "I05",
+                        .height = height,
+                        .text = fmt::format("index/ has {} rows of kind {}, but re-execution produces {}",
+                                            counted[tag], std::string(1, tag), written[tag])});
+  }
+  return found;
 }
 
 }  // namespace
@@ -69,131 +111,23 @@ Result<std::optional<Bytes>> IndexRows::get(ByteView key) const {
 
 void IndexRows::remember(AuditMemory& memory) { memory(written_); }
 
-void IndexRows::unreadable(const Error& fault) {
-  findings_.add("I05", 0, fmt::format("index/ cannot be read: {}", fault.detail));
-  stored_ = nullptr;
-}
-
 Result<void> IndexRows::write(const WriteBatch& batch) {
   for (std::size_t number = 0; number < batch.size(); ++number) {
-    const WriteBatch::Change change = batch[number];
-    if (!change.value) continue;
-    const char tag = tag_of(change.key);
-    if (holds(kWrittenOnce, tag)) ++written_[tag];
-    if (stored_ != nullptr && (holds(kComparedHere, tag) || tag == kEnvelopeTag))
-      compare(change.key, *change.value);
+    if (const char tag = tag_of(batch[number].key); is_written_once(tag)) ++written_[tag];
   }
+  if (stored_ != nullptr) found_.append(compare_index_rows(*stored_, batch));
+  if (found_.unreadable) stored_ = nullptr;
   return {};
 }
 
-void IndexRows::compare(ByteView key, ByteView value) {
-  auto stored = stored_->get(key);
-  if (!stored) return unreadable(stored.error());
-  if (!*stored) {
-    findings_.add("I05", 0, fmt::format("{}: missing from the store", row_name("index", key)));
-  } else if (tag_of(key) != kEnvelopeTag && crypto::as_text(**stored) != crypto::as_text(value)) {
-    findings_.add("I05", 0, fmt::format("{}: differs from re-execution", row_name("index", key)));
-  }
-}
-
-void IndexRows::check_envelope(const Row& row, std::uint64_t height) {
-  proto::IndexedEnvelope parsed;
-  const bool good = row.key.size() == 1 + Digest::kSize &&
-                    parsed.ParseFromArray(row.value.data(), static_cast<int>(row.value.size()));
-  auto leads = good ? leads_to_its_entries(*index_, Digest::from(ByteView(row.key).subspan(1)), parsed)
-                    : Result<bool>(false);
-  if (!leads || !*leads) {
-    findings_.add("I05", height,
-                  fmt::format("{}: does not point to its envelope's entries", row_name("index", row.key)));
-  }
-}
-
 void IndexRows::finish(std::uint64_t height) {
-  if (stored_ == nullptr) return;
-  std::map<char, std::uint64_t> found;
-  std::vector<Row> envelopes;  // of the part that is looked at next
-  Bytes after;
-  // In parts, because a look at an entry is another read of the same storage.
-  constexpr std::size_t kPartRows = 4096;
-  for (bool more = true; more;) {
-    envelopes.clear();
-    more = false;
-    std::size_t rows = 0;
-    auto scanned = stored_->scan({after, {}}, Direction::kForward, [&](ByteView key, ByteView value) {
-      if (rows++ == kPartRows) {
-        after.assign(key.begin(), key.end());
-        more = true;
-        return false;
-      }
-      const char tag = tag_of(key);
-      if (tag == kEnvelopeTag) {
-        envelopes.push_back({{key.begin(), key.end()}, {value.begin(), value.end()}});
-      } else if (holds(kWrittenOnce, tag)) {
-        ++found[tag];
-      } else if (key.size() != 1 || tag != kHeightTag) {
-        findings_.add("I05", height, fmt::format("{}: unknown kind of row", row_name("index", key)));
-      }
-      return true;
-    });
-    if (!scanned) return unreadable(scanned.error());
-    for (const Row& row : envelopes) check_envelope(row, height);
-  }
-  for (const char tag : kWrittenOnce) {
-    if (found[tag] != written_[tag]) {
-      findings_.add("I05", height,
-                    fmt::format("index/ has {} rows of kind {}, but re-execution produces {}", found[tag],
-                                std::string(1, tag), written_[tag]));
-    }
-  }
-  stored_ = nullptr;
+  if (stored_ != nullptr)
+    surplus_ = std::async(find_surplus_rows, std::exchange(stored_, nullptr), index_, written_, height);
 }
 
-void compare_state_rows(const Reader& stored, const Reader& computed, const Position& position,
-                        AuditFindings& findings) {
-  const auto find = [&](ByteView key, const char* what) {
-    findings.add("I05", position.height, row_name("state", key) + ": " + what);
-  };
-  const KeyRange expired{row_tag(kSpentRows), spent_row_key({expiry_hour(position.time_ms), {}})};
-  // A node writes the heads when it knows them all, and each of its starts compares them with the state root. How
-  // far it has dropped ids shows in the ids.
-  const auto is_own = [](ByteView key) {
-    return tag_of(key) == kHeadRows || (tag_of(key) == kDroppedRow && key.size() == 1);
-  };
-  const auto is_needed = [&](ByteView key) { return !is_own(key) && !expired.contains(key); };
-  Result<void> outcome;
-  const auto each = [&outcome](const Reader& rows, const auto& visit) {
-    const auto scanned = rows.scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
-      outcome = visit(key, value);
-      return outcome.has_value();
-    });
-    if (!scanned) outcome = scanned;
-  };
-
-  std::uint64_t missing = 0;
-  each(computed, [&](ByteView key, ByteView) {
-    if (is_needed(key)) ++missing;
-    return Result<void>();
-  });
-  each(stored, [&](ByteView key, ByteView value) -> Result<void> {
-    if (is_own(key)) return {};
-    const auto ours = computed.get(key);
-    if (!ours) return ours.error();
-    if (*ours && is_needed(key)) --missing;
-    if (!*ours) find(key, "not produced by re-execution");
-    if (*ours && !std::ranges::equal(**ours, value)) find(key, "differs from re-execution");
-    return {};
-  });
-  // Only to name them: each is a look at the disk.
-  if (outcome && missing > 0) {
-    each(computed, [&](ByteView key, ByteView) -> Result<void> {
-      const auto theirs = stored.get(key);
-      if (!theirs) return theirs.error();
-      if (!*theirs && is_needed(key)) find(key, "missing from the store");
-      return {};
-    });
-  }
-  if (!outcome)
-    findings.add("I05", position.height, fmt::format("state/ cannot be read: {}", outcome.error().detail));
+const RowDifferences& IndexRows::differences() {
+  if (surplus_.valid()) found_.append(surplus_.get());
+  return found_;
 }
 
 }  // namespace circula::ledger

@@ -1,27 +1,19 @@
-// The rows that a node has stored in state/ and index/, each compared with the one that re-execution makes:
-// also those that no root commits, such as where a record is found, which work falls due, and the heads of
-// subtrees that proofs are made of.
+// The index of the re-executed ledger. It compares the rows written to it with those in a node's index/, and then
+// forgets them. That includes rows that no root commits to, such as the position of a record. It also counts them, to
+// find rows that only the node has.
 //
-// Rows of index/ are looked at as the re-executed ledger flushes them, and then forgotten, so an audit holds
-// none of them. Entries, events and blocks are compared by audit_stored.h, in words; here they are counted,
-// so that a row too many is found as well.
-//
-// Threads: one.
+// Threads: get() from any; everything else from one at a time.
 #pragma once
 
+#include <future>
 #include <map>
 
-#include "ledger/audit/audit_rule.h"
-#include "ledger/state/log_index.h"
-#include "ledger/storage/storage.h"
+#include "ledger/audit/row_differences.h"
 
 namespace circula::ledger {
 
-// The index of the re-executed ledger: a storage that keeps nothing of what is written.
 class IndexRows final : public Storage {
  public:
-  explicit IndexRows(AuditFindings& findings) : findings_(findings) {}
-
   // From now on what is written is compared with these rows, which `index` reads as well; null: with nothing.
   void compare_with(const Reader* stored, const LogIndex* index) {
     stored_ = stored;
@@ -31,8 +23,10 @@ class IndexRows final : public Storage {
   void hold(const WriteBatch& rows) { held_.add(rows); }
   // How many rows there were, for an audit that goes on from here.
   void remember(AuditMemory& memory);
-  // What was written so far is all that the stored rows should be: are there others?
+  // Ends the comparison at the stored index's height, and searches it for surplus rows in the background.
   void finish(std::uint64_t height);
+  // Waits for that search.
+  [[nodiscard]] const RowDifferences& differences();
 
   Result<std::optional<Bytes>> get(ByteView key) const override;
   Result<void> scan(const KeyRange&, Direction, const RowVisitor&) const override { return {}; }
@@ -41,20 +35,12 @@ class IndexRows final : public Storage {
   [[nodiscard]] bool failed() const override { return false; }
 
  private:
-  void compare(ByteView key, ByteView value);
-  void check_envelope(const Row& row, std::uint64_t height);
-  void unreadable(const Error& fault);
-
-  AuditFindings& findings_;
   const Reader* stored_ = nullptr;
   const LogIndex* index_ = nullptr;
   std::map<char, std::uint64_t> written_;  // rows by tag, of those that are written once
   HeldRows held_;
+  RowDifferences found_;
+  std::future<RowDifferences> surplus_;
 };
-
-// Every row of state/ against the re-executed state at the same position, both whole. Ids that have expired may be
-// missing: blocks drop them little by little, and a node that began with a snapshot never had them.
-void compare_state_rows(const Reader& stored, const Reader& computed, const Position& position,
-                        AuditFindings& findings);
 
 }  // namespace circula::ledger

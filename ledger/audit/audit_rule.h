@@ -39,6 +39,10 @@ struct AuditList {
     ++count;
     if (kept.size() < kKeptMax) kept.push_back(std::move(finding));
   }
+  void append(const AuditList& later) {
+    for (const AuditFinding& finding : later.kept) add(finding);
+    count += later.count - later.kept.size();
+  }
   void remember(AuditMemory& memory);
 };
 
@@ -48,6 +52,7 @@ class AuditFindings {
            std::optional<std::uint64_t> entry = std::nullopt) {
     broken_.add({std::string(rule), height, entry, std::move(text)});
   }
+  void append(const AuditList& findings) { broken_.append(findings); }
   // What breaks no rule and is worth a regulator's look: a pattern, not a finding.
   void observe(std::string_view pattern, std::uint64_t height, std::string text, std::uint64_t entry) {
     observed_.add({std::string(pattern), height, entry, std::move(text)});
@@ -100,7 +105,8 @@ struct AuditedEntry {
   const SignedRecord* record;  // of a record entry
   ByteView salt_seed;          // of its effects (subject.h); empty for a block entry
   const std::vector<AppliedEffect>& effects;
-  // The re-executed ledger at the end of the entry's block, for facts that predate a rule's memory.
+  // The re-executed ledger at the end of the entry's block, for facts that predate a rule's memory. Its index() has
+  // only this block.
   const Ledger* ledger = nullptr;
 };
 
@@ -110,7 +116,8 @@ class AuditRule {
   virtual void entry(const AuditedEntry& entry, AuditFindings& findings) = 0;
   // After the last block; the ledger is the re-executed one.
   virtual void finish(const Ledger& ledger, AuditFindings& findings) = 0;
-  // What entry() has learned, for an audit that goes on from here.
+  // What entry() has learned, for an audit that goes on from here. Whatever grows with the number of titles or deals
+  // belongs in an AuditTable.
   virtual void remember(AuditMemory& memory) = 0;
   // The name under which a saved audit stores that memory. Empty for the rules of 0.2.0, which have fixed positions.
   [[nodiscard]] virtual std::string memory_name() const { return {}; }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -16,12 +15,12 @@
 #include "ledger/audit/audit_duties.h"
 #include "ledger/audit/audit_gates.h"
 #include "ledger/audit/audit_key_recoveries.h"
-#include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_operations.h"
 #include "ledger/audit/audit_pledges.h"
 #include "ledger/audit/audit_rule.h"
 #include "ledger/audit/audit_seizures.h"
 #include "ledger/audit/audit_sharing.h"
+#include "ledger/audit/audit_table.h"
 
 namespace circula::ledger {
 namespace {
@@ -37,12 +36,12 @@ class SpentOnce final : public AuditRule {
     while (!spent_.empty() && (spent_.begin()->first + 1) * kHourMs <= entry.time_ms)
       spent_.erase(spent_.begin());
     const std::uint64_t expires_ms = entry.record->fields.expires_at_ms();
-    const std::string id = crypto::to_hex(record->record_id.view());
+    const auto id = [record] { return crypto::to_hex(record->record_id.view()); };
     if (expires_ms <= entry.time_ms) {
-      findings.add("I02", entry.height, fmt::format("record {} took effect after it had expired", id),
+      findings.add("I02", entry.height, fmt::format("record {} took effect after it had expired", id()),
                    entry.index);
-    } else if (!spent_[expires_ms / kHourMs].insert(record->record_id).second) {
-      findings.add("I02", entry.height, fmt::format("record {} took effect twice", id), entry.index);
+    } else if (!spent_[expires_ms / kHourMs].insert(record->record_id)) {
+      findings.add("I02", entry.height, fmt::format("record {} took effect twice", id()), entry.index);
     }
   }
   void finish(const Ledger&, AuditFindings&) override {}
@@ -50,7 +49,7 @@ class SpentOnce final : public AuditRule {
 
  private:
   static constexpr std::uint64_t kHourMs = 3'600'000;
-  std::map<std::uint64_t, std::set<Digest>> spent_;  // by the hour of expiry
+  std::map<std::uint64_t, AuditSet<Digest>> spent_;  // by the hour of expiry
 };
 
 // I04 and I38: every history, rebuilt from the effects of the entries, is the one that the state commits; the
@@ -59,9 +58,9 @@ class RebuiltHistories final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
     std::vector<Digest> leaves;
+    const EffectLeaves salted(entry.salt_seed);
     for (const AppliedEffect& effect : entry.effects) {
-      leaves.push_back(effect_leaf(entry.salt_seed, static_cast<std::uint16_t>(leaves.size()), effect.subject,
-                                   effect.bytes));
+      leaves.push_back(salted.leaf(static_cast<std::uint16_t>(leaves.size()), effect.subject, effect.bytes));
       crypto::CompactRange& history = histories_[effect.subject];
       const auto decoded = decode_effect(effect.bytes);
       if (!decoded || decoded->seq != history.size()) {
@@ -80,27 +79,45 @@ class RebuiltHistories final : public AuditRule {
 
   void finish(const Ledger& ledger, AuditFindings& findings) override {
     const std::uint64_t height = ledger.position().height;
-    std::vector<crypto::StateRow> rows;
-    for (const auto& [key, history] : histories_) {
+    AuditTable<Digest, Digest> leaves;
+    histories_.each([&](const SubjectKey& key, const crypto::CompactRange& history) {
       const auto subject = ledger.subject(key);
       if (!subject || !*subject) {
         findings.add("I38", height, fmt::format("{} has a history but is missing from the state", key));
-        continue;
+        return;
       }
       if ((*subject)->count() != history.size() || (*subject)->history.root() != history.root()) {
         findings.add("I38", height, fmt::format("the state commits to a different history of {}", key));
       }
-      rows.push_back({crypto::sha256(key), crypto::sha256((*subject)->value())});
-    }
-    std::sort(rows.begin(), rows.end(),
-              [](const auto& left, const auto& right) { return left.key_hash < right.key_hash; });
-    if (crypto::StateTree(rows).root() != ledger.state_root()) {
+      leaves.insert(crypto::sha256(key), crypto::sha256((*subject)->value()));
+      leaves.spill(histories_.store());
+    });
+    if (state_root_of(leaves) != ledger.state_root()) {
       findings.add("I38", height, "the state root does not match the subjects that have a history");
     }
   }
   void remember(AuditMemory& memory) override { memory(histories_); }
 
  private:
+  // Builds one part of the tree at a time.
+  static Digest state_root_of(AuditTable<Digest, Digest>& leaves) {
+    using crypto::StateTree;
+    std::vector<crypto::StatePartHead> heads(StateTree::kParts);
+    std::size_t number = 0;
+    std::vector<crypto::StateRow> rows;
+    const auto close_part = [&] {
+      const crypto::StatePart part(std::exchange(rows, {}));
+      heads[number] = {static_cast<std::uint32_t>(part.size()), part.node().hash};
+    };
+    leaves.each([&](const Digest& key_hash, const Digest& value_hash) {
+      if (StateTree::part_of(key_hash) != number) close_part();
+      number = StateTree::part_of(key_hash);
+      rows.push_back({key_hash, value_hash});
+    });
+    close_part();
+    return StateTree(heads).root();
+  }
+
   static std::pair<std::size_t, Digest> committed(const Entry& entry) {
     return std::visit(
         [](const auto& one) -> std::pair<std::size_t, Digest> {
@@ -113,7 +130,7 @@ class RebuiltHistories final : public AuditRule {
         entry);
   }
 
-  std::map<SubjectKey, crypto::CompactRange> histories_;
+  AuditTable<SubjectKey, crypto::CompactRange> histories_;
 };
 
 }  // namespace
@@ -135,10 +152,14 @@ bool remember_named(const AuditRules& rules, AuditMemory& memory) {
   for (const auto& rule : rules) {
     std::string name = rule->memory_name();
     if (name.empty()) continue;
-    AuditMemory own;
-    rule->remember(own);
     // Empty containers and optionals, and zeros, are all encoded as zero bytes.
-    if (std::ranges::any_of(own.take(), [](std::uint8_t byte) { return byte != 0; })) memory(name, *rule);
+    bool is_empty = true;
+    AuditMemory own([&is_empty](ByteView piece) {
+      is_empty = is_empty && std::ranges::count(piece, 0) == std::ssize(piece);
+    });
+    rule->remember(own);
+    own.drain();
+    if (!is_empty) memory(name, *rule);
   }
   return true;
 }

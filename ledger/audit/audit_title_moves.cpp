@@ -7,7 +7,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 #include "ledger/decisions/matter.h"
 #include "ledger/format/membership.h"
 #include "ledger/members/chain_family.h"
@@ -122,9 +122,9 @@ class TitleMoves final : public AuditRule {
   // The one that has certified it, or whoever has taken over from that one. An exchange hands on what it has looked up with
   // its members.
   [[nodiscard]] bool registrar_has_signed(const AuditedEntry& entry, const std::string& title) const {
-    const auto found = registrars_.find(title);
-    if (found == registrars_.end()) return false;
-    const std::string registrar = successor_of(successors_, found->second, proto::ORG_KIND_REGISTRAR);
+    const std::string* found = registrars_.find(title);
+    if (found == nullptr) return false;
+    const std::string registrar = successor_of(successors_, *found, proto::ORG_KIND_REGISTRAR);
     return has_signed(entry, registrar) ||
            has_signed(entry, successor_of(successors_, registrar, proto::ORG_KIND_EXCHANGE));
   }
@@ -140,8 +140,8 @@ class TitleMoves final : public AuditRule {
 
   std::uint32_t rules_ = 1;
   proto::Successors successors_;
-  std::map<SubjectKey, std::string> executives_;   // whose an officer's or cdo's key is
-  std::map<std::string, std::string> registrars_;  // by title
+  std::map<SubjectKey, std::string> executives_;     // whose an officer's or cdo's key is
+  AuditTable<std::string, std::string> registrars_;  // by title
   std::map<SubjectKey, proto::TitleRequestState> waiting_;
 };
 

@@ -7,7 +7,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title.pb.h"
 #include "ledger/audit/audit_effects.h"
-#include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_table.h"
 
 namespace circula::ledger {
 namespace {
@@ -25,7 +25,7 @@ class TitleTables final : public AuditRule {
         entry, {"title/", "certificate/", "right/"}, [&](const SubjectKey& key, const Effect& effect) {
           if (key.starts_with("title/")) {
             const RightLetters rights = rights_in(read_effect<proto::TitleState>(effect));
-            if (rights_.try_emplace(id_in_key(key), rights).first->second != rights)
+            if (!rights_.insert(id_in_key(key), rights) && *rights_.find(id_in_key(key)) != rights)
               findings.add("I18", entry.height,
                            fmt::format("the rights of {} differ from the application", key), entry.index);
           } else if (effect.type == effect_number::kCertificateIssued) {
@@ -36,8 +36,8 @@ class TitleTables final : public AuditRule {
         });
     for (const std::string& id : certified) opened.try_emplace(id);
     for (const auto& [id, tables] : opened) {
-      const auto title = rights_.find(id);
-      const RightLetters rights = title == rights_.end() ? RightLetters{'H', 'U', 'O'} : title->second;
+      const RightLetters* title = rights_.find(id);
+      const RightLetters rights = title == nullptr ? RightLetters{'H', 'U', 'O'} : *title;
       if (!certified.contains(id)) {
         findings.add("I18", entry.height,
                      fmt::format("title/{} received holder tables without a certificate", id), entry.index);
@@ -60,7 +60,7 @@ class TitleTables final : public AuditRule {
   }
   static std::string text(const RightLetters& letters) { return {letters.begin(), letters.end()}; }
 
-  std::map<std::string, RightLetters> rights_;  // by title
+  AuditTable<std::string, RightLetters> rights_;  // by title
 };
 
 }  // namespace

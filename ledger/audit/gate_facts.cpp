@@ -92,8 +92,8 @@ bool GateFacts::is_abroad(const std::string& oid) const {
 }
 
 const proto::AttestationState* GateFacts::attestation(const SubjectKey& key, std::int64_t time_s) const {
-  const auto found = attestations_.find(key);
-  return found != attestations_.end() && time_s < found->second.to_s() ? &found->second : nullptr;
+  const proto::AttestationState* found = attestations_.find(key);
+  return found != nullptr && time_s < found->to_s() ? found : nullptr;
 }
 
 }  // namespace circula::ledger

@@ -33,8 +33,8 @@ class GateFacts {
 
   // False until the chain has rules 3.
   [[nodiscard]] bool in_use() const { return terms_.ByteSizeLong() != 0; }
-  [[nodiscard]] const Data& data(const Version& version) const { return value_or_empty(data_, version); }
-  [[nodiscard]] const Title& title(const std::string& id) const { return value_or_empty(titles_, id); }
+  [[nodiscard]] const Data& data(const Version& version) const { return data_.value_or_empty(version); }
+  [[nodiscard]] const Title& title(const std::string& id) const { return titles_.value_or_empty(id); }
   [[nodiscard]] bool is_important(const std::string& title) const;
   [[nodiscard]] bool is_abroad(const std::string& oid) const;
   [[nodiscard]] const proto::Terms& terms() const { return terms_; }
@@ -45,10 +45,10 @@ class GateFacts {
   void follow_titles(const CheckedEntry& entry);
   void add_version(const Version& version, const proto::ProductDescription& description);
 
-  std::map<Version, Data> data_;
-  std::map<std::string, Title> titles_;
+  AuditTable<Version, Data> data_;
+  AuditTable<std::string, Title> titles_;
   std::map<std::string, std::string> regions_;
-  std::map<SubjectKey, proto::AttestationState> attestations_;
+  AuditTable<SubjectKey, proto::AttestationState> attestations_;
   proto::Terms terms_;
 };
 

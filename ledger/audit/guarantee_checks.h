@@ -29,7 +29,7 @@ class RoyaltiesCheck {
   void remember(AuditMemory& memory) { memory(owed_ppm_); }
 
  private:
-  std::map<GuaranteeFacts::Version, std::map<std::string, std::uint32_t>> owed_ppm_;  // to licensed titles
+  AuditTable<GuaranteeFacts::Version, std::map<std::string, std::uint32_t>> owed_ppm_;  // to licensed titles
 };
 
 class FreezesCheck {
@@ -53,7 +53,7 @@ class FreezesCheck {
 
   std::map<std::string, std::map<SubjectKey, Order>> orders_;  // in force, by title, digest or organisation
   // Certified assets with sources, by digest and id; true if older rules certified them, and may not have listed them.
-  std::map<std::string, std::map<std::string, bool>> derived_;
+  AuditTable<std::string, std::map<std::string, bool>> derived_;
 };
 
 class ExclusivityCheck {
@@ -69,9 +69,9 @@ class ExclusivityCheck {
   void check_adoption(const std::string& id, const GuaranteeFacts& facts, const ViolationSink& sink) const;
 
   std::set<std::string> exclusive_titles_;  // that have ever had a sole or exclusive licence
-  std::set<Holding> users_;                 // past and present holders of a title's right U
+  AuditSet<Holding> users_;                 // past and present holders of a title's right U
   std::map<Holding, bool> late_users_;  // that first acquired right U after a licence; true under older rules
-  std::set<Holding> regional_buyers_;   // of a licence to derive from a product in some regions only
+  AuditSet<Holding> regional_buyers_;   // of a licence to derive from a product in some regions only
 };
 
 class MinimumIncomeCheck {
@@ -87,7 +87,7 @@ class MinimumIncomeCheck {
         paid;  // first and last period of each close with a top-up
     void remember(AuditMemory& memory) { memory(amounts_minor, period, paid); }
   };
-  std::map<std::string, Guaranteed> versions_;  // by "<agreement>/<version>"
+  AuditTable<std::string, Guaranteed> versions_;  // by "<agreement>/<version>"
 };
 
 class ControlCheck {

@@ -42,7 +42,7 @@ void ExclusivityCheck::follow(const CheckedEntry& entry, const GuaranteeFacts& f
   const auto acquire = [&](const SubjectKey& right, const auto& holders) {
     if (!right.ends_with("/U")) return;
     for (const proto::Holder& holder : holders) {
-      if (!users_.emplace(id_in_key(right), holder.oid()).second) continue;
+      if (!users_.insert({id_in_key(right), holder.oid()})) continue;
       for (const auto& [id, grant] : facts.grants(id_in_key(right))) {
         if (is_sole_or_exclusive(grant)) late_users_[{id, holder.oid()}] = entry.is_legacy();
       }
@@ -62,7 +62,7 @@ void ExclusivityCheck::follow(const CheckedEntry& entry, const GuaranteeFacts& f
   entry.each<proto::LicenceGranted>(effect_number::kLicenceGranted, [&](const auto&, const auto& granted) {
     const proto::LicenceState& licence = granted.licence();
     if (permits_derivation(licence.terms()) && !licence.terms().territory().empty())
-      regional_buyers_.emplace(id_in_field(licence.product()), licence.licensee());
+      regional_buyers_.insert({id_in_field(licence.product()), licence.licensee()});
   });
 }
 

@@ -95,7 +95,7 @@ void GuaranteeFacts::follow_titles(const CheckedEntry& entry) {
 }
 
 const GuaranteeFacts::Title& GuaranteeFacts::title(const std::string& id) const {
-  return value_or_empty(titles_, id);
+  return titles_.value_or_empty(id);
 }
 
 const std::vector<GuaranteeFacts::Version>& GuaranteeFacts::inputs(const Version& version) const {
@@ -110,7 +110,7 @@ bool GuaranteeFacts::are_twins(const std::string& one, const std::string& other)
 }
 
 const GuaranteeFacts::Deal& GuaranteeFacts::deal(const std::string& contract) const {
-  return value_or_empty(deals_, contract);
+  return deals_.value_or_empty(contract);
 }
 
 std::string GuaranteeFacts::bank(const std::string& venue, std::int64_t time_s) const {

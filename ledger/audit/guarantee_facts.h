@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -81,8 +80,8 @@ class GuaranteeFacts {
  private:
   void follow_titles(const CheckedEntry& entry);
 
-  std::map<std::string, Title> titles_;
-  std::map<std::string, Deal> deals_;
+  AuditTable<std::string, Title> titles_;
+  AuditTable<std::string, Deal> deals_;
   RunningGrants grants_;
   std::map<std::string, std::map<std::int64_t, std::string>> banks_;  // by venue and first second in office
   std::vector<Version> created_;

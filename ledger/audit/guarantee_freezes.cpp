@@ -132,7 +132,7 @@ void FreezesCheck::check_twins(const std::string& id, const GuaranteeFacts& fact
                          facts.title(id).key, facts.title(frozen).key, order),
              inherited);
   };
-  for (const auto& [other, is_legacy] : value_or_empty(derived_, facts.title(id).digest)) {
+  for (const auto& [other, is_legacy] : derived_.value_or_empty(facts.title(id).digest)) {
     if (other == id || orders_.contains(other)) continue;
     if (const SubjectKey order = order_on({other, 0}, facts); !order.empty()) report(other, order, is_legacy);
   }

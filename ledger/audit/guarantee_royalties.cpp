@@ -71,12 +71,12 @@ void RoyaltiesCheck::check(const CheckedEntry& entry, const GuaranteeFacts& fact
           const std::string id = id_in_field(input.subject());
           if (input.basis() == proto::INPUT_BASIS_LICENCE)
             owe(id, lowest_licensed_ppm(facts.grants(id), product.maker, entry.time_s()));
-          for (const auto& [title, ppm] : value_or_empty(owed_ppm_, {id, input.version()})) owe(title, ppm);
+          for (const auto& [title, ppm] : owed_ppm_.value_or_empty({id, input.version()})) owe(title, ppm);
         }
       });
   entry.each<proto::EventSettled>(kEffectEventSettled, [&](const auto&, const auto& sale) {
     const GuaranteeFacts::Deal& deal = facts.deal(id_in_field(sale.contract()));
-    for (const auto& [title, ppm] : value_or_empty(owed_ppm_, deal.sold)) {
+    for (const auto& [title, ppm] : owed_ppm_.value_or_empty(deal.sold)) {
       const auto due_minor = static_cast<std::int64_t>(Wide{sale.gross_minor()} * ppm / kWholePpm);
       const std::int64_t paid_minor = income_through_title(entry, title);
       if (paid_minor + rounding_allowance_minor(entry) >= due_minor) continue;

@@ -65,11 +65,19 @@ Result<crypto::Bytes> read_file(DiskCalls& disk, const std::string& path, std::s
 }
 
 Result<void> write_file_durably(DiskCalls& disk, const std::string& path, crypto::ByteView content) {
+  return replace_file_durably(disk, path, [&](int file) -> Result<void> {
+    if (write_all(disk, file, content.data(), content.size()) != 0)
+      return disk_error("cannot write {}", path);
+    return {};
+  });
+}
+
+Result<void> replace_file_durably(DiskCalls& disk, const std::string& path,
+                                  const std::function<Result<void>(int descriptor)>& fill) {
   const std::string fresh = path + ".new";
   Descriptor file(disk, disk.open(fresh, O_WRONLY | O_CREAT | O_TRUNC));
   if (!file.is_open()) return disk_error("cannot create {}", fresh);
-  if (write_all(disk, file.number(), content.data(), content.size()) != 0)
-    return disk_error("cannot write {}", fresh);
+  if (auto filled = fill(file.number()); !filled) return filled;
   if (disk.fsync(file.number()) != 0) return disk_error("cannot sync {}", fresh);
   if (file.close() != 0) return disk_error("cannot close {}", fresh);
   if (disk.rename(fresh, path) != 0) return disk_error("cannot rename {}", fresh);

@@ -6,6 +6,7 @@
 // Threads: no shared state; two writers of one path are the caller's mistake.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "crypto/bytes.h"
@@ -34,6 +35,9 @@ namespace circula::ledger {
 
 [[nodiscard]] Result<void> write_file_durably(DiskCalls& disk, const std::string& path,
                                               crypto::ByteView content);
+// The same for content that `fill` writes to a descriptor.
+[[nodiscard]] Result<void> replace_file_durably(DiskCalls& disk, const std::string& path,
+                                                const std::function<Result<void>(int descriptor)>& fill);
 
 // Writes all of it, however many calls that takes. On an error errno is set and -1 returned.
 [[nodiscard]] int write_all(DiskCalls& disk, int descriptor, const void* data, std::size_t size);

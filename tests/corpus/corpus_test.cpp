@@ -76,9 +76,9 @@ ledger::Bytes before_memory(const std::string& name, const ledger::Bytes& saved)
 // Each of them learns what the whole one does, and the second one needs nothing else.
 TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
   for (Chain chain : released_chains()) {
+    ledger::AuditOptions options;
     const auto audit = [&](ledger::Bytes begin) {
       ChainBlocks blocks(chain);
-      ledger::AuditOptions options;
       options.begin = std::move(begin);
       options.keeps_end = true;
       auto report = ledger::audit_chain({chain.genesis, blocks, ""}, options);
@@ -91,6 +91,7 @@ TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
       if (name.empty() || GetParam() >= 3) continue;
       EXPECT_EQ(before_memory(name, whole.end), whole.end) << "0.2.0 cannot read the memory of " << name;
     }
+    options.limits = {.batch_bytes = 16 << 10, .cache_bytes = 0, .table_rows = 0};  // must make no difference
     const auto blocks = chain.blocks;
     chain.blocks.resize(blocks.size() / 2);
     if (chain.blocks.empty()) continue;

@@ -4,6 +4,7 @@
 #include "ledger/agreements/income.h"
 #include "ledger/assets/freeze_scope.h"
 #include "ledger/assets/reg_order.pb.h"
+#include "ledger/audit/audit_memory.h"
 #include "ledger/decisions/resolution.h"
 #include "ledger/trade/exclusivity.h"
 #include "ledger/values/calendar.h"
@@ -429,14 +430,21 @@ TEST_F(BrokenGuarantees, fail_the_audit_for_money_that_no_bank_signed_and_nobody
 
 TEST(SavedGuarantees, are_off_without_their_state_and_reject_a_damaged_one) {
   GuaranteeAudit audit;
-  Bytes saved = audit.save();
-  EXPECT_TRUE(audit.restore(saved));
+  MemoryStorage rows;
+  TableStore tables(rows, 0);
+  const auto save = [&audit] {
+    AuditMemory memory;
+    audit.save(memory);
+    return memory.take();
+  };
+  Bytes saved = save();
+  EXPECT_TRUE(audit.restore(saved, tables));
   EXPECT_TRUE(audit.report().checked);
   saved.pop_back();
-  EXPECT_FALSE(audit.restore(saved));
-  EXPECT_TRUE(audit.restore({}));
+  EXPECT_FALSE(audit.restore(saved, tables));
+  EXPECT_TRUE(audit.restore({}, tables));
   EXPECT_FALSE(audit.report().checked);
-  EXPECT_TRUE(audit.save().empty());
+  EXPECT_TRUE(save().empty());
 }
 
 }  // namespace

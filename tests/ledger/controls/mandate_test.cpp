@@ -58,6 +58,15 @@ TEST_F(Mandates, charge_only_new_commitments_that_succeed) {
               HasSubstr("limit per deal"));
 }
 
+TEST_F(Mandates, are_charged_in_an_audit_only_for_the_increase_of_an_old_contract) {
+  terms.set_total_limit_minor(5'000'000);
+  const ShortId id = chain.made_by(contract(4'000'000));
+  grant();
+  chain.must(by_agent(order(4'000'000)));
+  chain.must(by_agent(amendment(id, 5'000'000), {"provider", "exchange"}));
+  EXPECT_EQ(used(), 5'000'000);
+}
+
 TEST_F(Mandates, let_an_agent_sell_and_deliver) {
   terms.set_principal(chain.oid("provider"));
   grant();
