@@ -3,10 +3,13 @@
 #include <fmt/core.h>
 
 #include <array>
+#include <set>
 #include <span>
+#include <sstream>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "node/api/access.h"
 #include "node/api/bank_movements.h"
 #include "node/api/context.h"
@@ -231,6 +234,8 @@ Answer history(const Context& context, const HistoryForm& form, std::string_view
   return json_answer(view);
 }
 
+constexpr int kListedIdsMax = 100;
+
 struct Listed {
   SubjectKey key;
   std::optional<Subject> subject;
@@ -250,6 +255,33 @@ ledger::Result<std::vector<Listed>> read_page(const Backend& backend, std::strin
     for (SubjectKey& key : *keys) page.push_back({std::move(key), std::nullopt});
   }
   return page;
+}
+
+// The subjects with the given comma-separated ids, omitting those that do not exist.
+ledger::Result<std::vector<Listed>> read_by_ids(const Backend& backend, const Request& request,
+                                                std::string_view prefix) {
+  const std::string_view kind = prefix.substr(0, prefix.find('/'));
+  if (prefix.size() != kind.size() + 1 || request.query.contains("after") || request.query.contains("limit"))
+    return error(Code::E_REQUEST,
+                 "with ids, prefix must be a kind alone, such as asset/, and after and limit must be omitted",
+                 "ids");
+  const std::string& ids = request.query.at("ids");
+  if (std::ranges::count(ids, ',') >= kListedIdsMax)
+    return error(Code::E_REQUEST, fmt::format("ids takes at most {} ids", kListedIdsMax), "ids");
+  std::set<SubjectKey> keys;
+  std::istringstream list(ids);
+  for (std::string id; std::getline(list, id, ',');) {
+    auto key = subject_key_in_path(backend, kind, id, {});
+    if (!key && key.error().code != Code::E_NOT_FOUND)
+      return error(key.error().code, key.error().detail, "ids");
+    if (key) keys.insert(std::move(*key));
+  }
+  std::vector<Listed> found;
+  for (const SubjectKey& key : keys) {
+    CIRCULA_TRY(auto subject, backend.subject(key));
+    if (subject) found.push_back({key, std::move(subject)});
+  }
+  return found;
 }
 
 // Of public kinds to anybody; of every kind, to regulators, auditors and who runs a node, what they may
@@ -283,9 +315,11 @@ Answer list(const Context& context, const Request& request, const std::string& p
       return error(Code::E_CURSOR, "after must be a subject key that begins with the prefix", "after");
     after = *key;
   }
-  auto page = read_page(backend, prefix.stored, after, *limit + 1, *with_fields);
+  const bool has_ids = !any_kind && request.query.contains("ids");
+  auto page = has_ids ? read_by_ids(backend, request, wanted)
+                      : read_page(backend, prefix.stored, after, *limit + 1, *with_fields);
   if (!page) return page.error();
-  const bool more = page->size() > *limit;
+  const bool more = !has_ids && page->size() > *limit;
   if (more) page->pop_back();
   json::array shown;
   for (const auto& [key, subject] : *page) {
@@ -293,7 +327,7 @@ Answer list(const Context& context, const Request& request, const std::string& p
     if (!prefix.shown.empty() && !display_id(backend, key).starts_with(prefix.shown)) continue;
     json::object view = subject_reference(backend, key);
     view["href"] = "/v1/subjects/" + key;
-    if (subject) put_fields(view, backend, key, *subject);
+    if (*with_fields) put_fields(view, backend, key, *subject);
     shown.push_back(std::move(view));
   }
   json::object answer{{"subjects", std::move(shown)}};
@@ -337,12 +371,14 @@ std::vector<QueryParameter> list_query(const std::string& kind) {
 
 Routes subject_routes(const ContextPtr& context) {
   Routes routes;
+  std::vector<QueryParameter> public_query = list_query("a public kind");
+  public_query.push_back({"ids", fmt::format("up to {} comma-separated ids to select", kListedIdsMax)});
   routes.push_back({Method::get,
                     "/v1/subjects",
                     Visibility::public_,
                     {"listSubjects", "Keys of public subjects, in order", "Subjects"},
                     public_list_handler(context),
-                    list_query("a public kind"),
+                    std::move(public_query),
                     {},
                     {Code::E_CURSOR}});
   routes.push_back({Method::get,

@@ -252,6 +252,19 @@ TEST_F(ApiSubjects, an_asset_is_found_by_its_name_and_a_unique_beginning_of_it) 
   const std::string other = name.substr(0, 8) + (name[8] == '0' ? "1" : "0");
   EXPECT_TRUE(get("/v1/subjects?prefix=asset/" + other).json().at("subjects").as_array().empty());
   EXPECT_EQ(get("/v1/subjects/asset/" + other).code(), "E_NOT_FOUND");
+
+  const std::string by_ids = "/v1/subjects?prefix=asset/&view=1&ids=";
+  EXPECT_EQ(get(by_ids + other + "," + name + "," + hex + "," + std::string(32, '0')).body,
+            get("/v1/subjects?prefix=asset/&view=1").body);
+  EXPECT_TRUE(get(by_ids + other).json().at("subjects").as_array().empty());
+  std::string most = name;
+  for (int count = 1; count < 100; ++count) most += "," + name;
+  EXPECT_EQ(get(by_ids + most).status, 200);
+  for (const std::string& target :
+       {by_ids + most + "," + name, by_ids + name + "&limit=1", by_ids + "!",
+        "/v1/subjects?prefix=asset/as&ids=" + name, "/v1/subjects?prefix=contract/&ids=" + hex})
+    EXPECT_EQ(get(target).code(), "E_REQUEST") << target;
+  EXPECT_EQ(get("/v1/state?prefix=contract/&ids=" + hex, "exchange").code(), "E_REQUEST");
 }
 
 TEST_F(ApiSubjects, what_may_be_an_asset_or_a_product_is_shown_as_what_it_is) {
