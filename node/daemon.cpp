@@ -78,7 +78,7 @@ Result<void> Daemon::open() {
                                            [this](const auto& place, const auto& present) {
                                              return begin_with_snapshot(place, present);
                                            },
-                                           skips_ahead_, told_to_stop});
+                                           skips_ahead_, told_to_stop, config_.subject_cache_bytes});
   if (!started) return started.error();
   rebuild_at_ms_ = 0;  // start_storage() has repaired any damage that it met
   if (skips_ahead_) may_skip_from_ms_ = mono_ms() + kSkipIntervalMs;

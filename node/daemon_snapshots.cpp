@@ -224,7 +224,8 @@ Result<void> Daemon::begin_past(std::uint64_t base) {
   if (auto marked = mark_rules(ledger::system_disk(), config_.data_dir.string(), ledger_->rules().number());
       !marked)
     return marked;
-  auto fill = PastFill::begin({*genesis_, *store_, *storage_.index, *past_state_});
+  auto fill =
+      PastFill::begin({*genesis_, *store_, *storage_.index, *past_state_, config_.subject_cache_bytes});
   if (!fill) return fill.error();
   past_.emplace(std::move(*fill));
   lacks_before_ = base;

@@ -171,6 +171,7 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
   options.genesis_file = read_whole(config.genesis).value_or("");
   options.now_ms = [] { return wall_ms(); };
   options.random = [](std::span<std::uint8_t> out) { crypto::random_bytes(out); };
+  options.has_views = config.has_views;
   options.views_directory = (config.data_dir / "views").string();
   options.on_views_damaged = [&damage](const ledger::Error& failure) {
     damage.report(ledger::Instance::kViews, failure);

@@ -517,6 +517,10 @@ CIRCULA_CODE(9014, E_EXPECTED_HOST, kNode, 421, false, 2,
              "The Host or Origin header does not match this node.",
              "Use the address that the node prints at startup.",
              "Wrong host", "主机名不符")
+CIRCULA_CODE(9015, E_NO_VIEWS, kNode, 501, false, 9,
+             "This node runs without views, so it offers no search, tasks, lists of related objects or market figures.",
+             "Use a node that serves readers, usually a learner. Ask the operator for its address.",
+             "Not offered by this node", "本节点不提供此查询")
 CIRCULA_CODE(9101, E_STORAGE_CORRUPT, kNode, 500, false, 20,
              "Stored data is missing, is malformed or fails its integrity check.",
              "Keep the directory unchanged, and see docs/operations/monitoring.md, \"Storage damage\".",

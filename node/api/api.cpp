@@ -163,18 +163,19 @@ views::FollowedLedger followed_ledger(const Backend& backend) {
 }
 
 // All that a node keeps for its readers.
-std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, std::string_view words,
+std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const ApiOptions& options,
                                                    FollowedNames*& names) {
   std::vector<std::unique_ptr<views::View>> all;
+  if (!options.has_views) return all;
   all.push_back(related_view(backend));
-  auto followed_names = std::make_unique<FollowedNames>(backend, words);
+  auto followed_names = std::make_unique<FollowedNames>(backend, options.words);
   names = followed_names.get();
   all.push_back(std::move(followed_names));
   all.push_back(std::make_unique<views::TitledView>());
   all.push_back(std::make_unique<views::MarketView>());
   all.push_back(std::make_unique<CoverageView>(backend));
   all.push_back(std::make_unique<UnusedView>(backend));
-  all.push_back(std::make_unique<BrowseView>(backend, words));
+  all.push_back(std::make_unique<BrowseView>(backend, options.words));
   all.push_back(std::make_unique<views::DisposalsView>());
   return all;
 }
@@ -186,7 +187,7 @@ Context::Context(Backend& node, ApiOptions its_options, SessionTable::Seams seam
       options(std::move(its_options)),
       sessions(node.genesis().chain_id(), std::move(seams)),
       request_metrics(std::make_shared<prometheus::Registry>()),
-      followed(followed_ledger(node), views_of(node, options.words, names), options.views_directory,
+      followed(followed_ledger(node), views_of(node, options, names), options.views_directory,
                options.on_views_damaged) {}
 
 namespace {

@@ -45,6 +45,7 @@ struct ApiOptions {
   std::uint64_t report_entries_max = 10'000'000;  // scanned for one tax report
   std::string_view words = {};                    // sdk/documents/words.json, whose labels are searchable
   WitnessService* witnesses = nullptr;            // if any are configured; outlives the Api
+  bool has_views = true;
 };
 
 // The trust policy of the voters in the executed state.

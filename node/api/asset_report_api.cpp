@@ -93,7 +93,7 @@ Routes asset_report_routes(const ContextPtr& context) {
            {{"holder", "the holder's oid (default: the caller's organisation)"},
             {"before", "end of the reporting period, exclusive: a month, a date or a time", "", true}},
            {},
-           {Code::E_NOT_PARTY, Code::E_LIMIT, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+           {Code::E_NOT_PARTY, Code::E_LIMIT, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -173,7 +173,7 @@ Routes browse_routes(const ContextPtr& context) {
            when_followed(context, std::bind_front(get_browsed, std::cref(context->backend))),
            std::move(parameters),
            {},
-           {Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+           {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -106,7 +106,7 @@ Routes coverage_routes(const ContextPtr& context) {
        when_followed(context, std::bind_front(get_coverage, backend)),
        {{"limit", "the number of standards per page", "Limit"}, {"cursor", "from the previous page"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}},
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}},
       {Method::get,
        "/v1/coverage/items",
        Visibility::public_,
@@ -117,7 +117,7 @@ Routes coverage_routes(const ContextPtr& context) {
         {"limit", "the page size", "Limit"},
         {"cursor", "from the previous page"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -28,23 +28,22 @@ struct CoveredItem {
   views::CoverageEnds ends = {};
 };
 
-CoveredItem covered_item(const SubjectKey& key, const ledger::Subject& subject) {
+CoveredItem covered_item(const views::Change& change) {
   namespace proto = ledger::proto;
-  CoveredItem item{key};
-  if (proto::AssetState asset; subject.kind == SubjectKind::kAsset && asset.ParseFromString(subject.fields) &&
-                               asset.status() == proto::ASSET_STATUS_CERTIFIED) {
+  CoveredItem item{change.key};
+  if (change.subject.kind == SubjectKind::kAsset) {
+    const auto& asset = change.fields<proto::AssetState>();
+    if (asset.status() != proto::ASSET_STATUS_CERTIFIED) return item;
     item.end = asset.valid_to_s();
     for (const std::string& code : asset.description().standards())
       item.ends[{code, CoverageFigure::kClaimed}] = item.end;
-  }
-  if (proto::ProductState product; subject.kind == SubjectKind::kProduct &&
-                                   product.ParseFromString(subject.fields) &&
-                                   product.status() == proto::ASSET_STATUS_CERTIFIED && !product.retired()) {
+  } else if (change.subject.kind == SubjectKind::kProduct) {
+    const auto& product = change.fields<proto::ProductState>();
+    if (product.status() != proto::ASSET_STATUS_CERTIFIED || product.retired()) return item;
     item.end = product.valid_to_s();
     item.version = product.versions();
-  }
-  if (proto::OrgState member; subject.kind == SubjectKind::kOrg && member.ParseFromString(subject.fields) &&
-                              member.status() != proto::ORG_STATUS_EXITED) {
+  } else if (const auto& member = change.fields<proto::OrgState>();
+             member.status() != proto::ORG_STATUS_EXITED) {
     const std::string province = member.profile().region().substr(0, 2);
     item.end = INT64_MAX;
     item.province = province;
@@ -63,7 +62,7 @@ Result<std::optional<CoveredItem>> attested_item(const Backend& backend, const l
                          : scope.version() == 0  ? ledger::asset_key(ledger::short_id(scope.subject()))
                                                  : ledger::product_key(ledger::short_id(scope.subject()));
   CIRCULA_TRY(const auto subject, backend.subject(key));
-  return subject ? std::optional(covered_item(key, *subject)) : std::nullopt;
+  return subject ? std::optional(covered_item({key, *subject, backend.index()})) : std::nullopt;
 }
 
 Result<void> add_attested_coverage(const Backend& backend, CoveredItem& item) {
@@ -97,7 +96,7 @@ Result<void> CoverageView::note(const views::Change& change, ledger::WriteBehind
   if (may_be_attested) {
     CIRCULA_TRY(item, attested_item(backend_, change.subject));
   } else if (std::ranges::count(change.key, '/') == 1) {
-    item = covered_item(change.key, change.subject);
+    item = covered_item(change);
     if (!change.is_new || !item->ends.empty()) {
       CIRCULA_TRY(may_be_attested, views::has_coverage(rows, change.key));
     }

@@ -206,7 +206,7 @@ Routes duty_routes(const ContextPtr& context) {
         {"limit", "the number of subjects to examine", "Limit"},
         {"cursor", "of the page before"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -60,51 +60,44 @@ std::string folded_number(std::string_view text) {
   return number;
 }
 
-ledger::Result<FoldedName> with_owner(const Backend& backend, const std::string& oid, FoldedName title) {
-  const auto owner = organisation_name(backend, oid);
-  if (!owner) return owner.error();
-  title.owner = folded_text(*owner);
-  return title;
-}
-
-ledger::Result<FoldedName> folded_name(const Backend& backend, const SubjectKey& key,
-                                       const ledger::Subject& subject) {
+// `owner` is the organisation's code, which the caller replaces with its name.
+FoldedName folded_name(const views::Change& change) {
   namespace proto = ledger::proto;
-  if (is_refused_application(subject)) return FoldedName{key, {}, {}, {}, true};  // matches no query
+  const SubjectKey& key = change.key;
+  const auto unless_refused = [&key](const auto& title, FoldedName name) {
+    return title.status() == proto::ASSET_STATUS_REFUSED ? FoldedName{key, {}, {}, {}, true}
+                                                         : std::move(name);
+  };
+  if (change.subject.kind == SubjectKind::kAsset) {
+    const auto& asset = change.fields<proto::AssetState>();
+    return unless_refused(
+        asset,
+        {key, folded_text(asset.description().title()), asset.applicant(), folded_number(asset.certificate()),
+         asset.status() != proto::ASSET_STATUS_CERTIFIED, folded_text(asset.description().summary())});
+  }
+  if (change.subject.kind == SubjectKind::kProduct) {
+    const auto& product = change.fields<proto::ProductState>();
+    return unless_refused(
+        product, {key, folded_text(product.title()), product.maker(), folded_number(product.certificate()),
+                  product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
+  }
+  if (change.subject.kind == SubjectKind::kCatalogue) {
+    const auto& entry = change.fields<proto::CatalogueState>();
+    return {key,
+            folded_text(entry.content().name()),
+            entry.provider(),
+            folded_number(entry.content().code()),
+            entry.status() != proto::CATALOGUE_STATUS_PUBLISHED,
+            folded_entry_details(entry.content())};
+  }
   const std::string_view id = std::string_view(key).substr(key.find('/') + 1);
-  if (proto::AssetState asset; subject.kind == SubjectKind::kAsset && asset.ParseFromString(subject.fields))
-    return with_owner(backend, asset.applicant(),
-                      {key,
-                       folded_text(asset.description().title()),
-                       {},
-                       folded_number(asset.certificate()),
-                       asset.status() != proto::ASSET_STATUS_CERTIFIED,
-                       folded_text(asset.description().summary())});
-  if (proto::ProductState product;
-      subject.kind == SubjectKind::kProduct && product.ParseFromString(subject.fields))
-    return with_owner(backend, product.maker(),
-                      {key,
-                       folded_text(product.title()),
-                       {},
-                       folded_number(product.certificate()),
-                       product.retired() || product.status() != proto::ASSET_STATUS_CERTIFIED});
-  if (proto::CatalogueState entry;
-      subject.kind == SubjectKind::kCatalogue && entry.ParseFromString(subject.fields))
-    return with_owner(backend, entry.provider(),
-                      {key,
-                       folded_text(entry.content().name()),
-                       {},
-                       folded_number(entry.content().code()),
-                       entry.status() != proto::CATALOGUE_STATUS_PUBLISHED,
-                       folded_entry_details(entry.content())});
-  if (proto::OrgState organisation;
-      subject.kind == SubjectKind::kOrg && organisation.ParseFromString(subject.fields))
-    return FoldedName{key,
-                      folded_text(organisation.profile().name()),
-                      {},
-                      folded_number(id),
-                      organisation.status() == proto::ORG_STATUS_EXITED};
-  return FoldedName{key, {}, {}, folded_number(id), false};
+  if (change.subject.kind != SubjectKind::kOrg) return {key, {}, {}, folded_number(id), false};
+  const auto& organisation = change.fields<proto::OrgState>();
+  return {key,
+          folded_text(organisation.profile().name()),
+          {},
+          folded_number(id),
+          organisation.status() == proto::ORG_STATUS_EXITED};
 }
 
 }  // namespace
@@ -143,7 +136,7 @@ ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::Wr
   }
   const bool is_version = std::ranges::count(change.key, '/') > 1;  // of a product, which has the name
   if (is_version) return {};
-  auto name = folded_name(backend_, change.key, change.subject);
+  auto name = name_of(change);
   if (!name) return name.error();
   if (change.subject.kind != SubjectKind::kOrg) {
     put(std::move(*name), rows);
@@ -151,9 +144,24 @@ ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::Wr
   }
   const auto stored = rows.get(name_row(change.key));
   if (!stored) return stored.error();
-  const bool is_renamed = *stored && decode_name(change.key, **stored).words != name->words;
+  // Titles may have been noted under the cached name before the organisation had a row.
+  const auto cached = owners_.extract(change.key.substr(change.key.find('/') + 1));
+  const bool is_renamed = (*stored && decode_name(change.key, **stored).words != name->words) ||
+                          (cached && cached.mapped() != name->words);
   put(std::move(*name), rows);
   return is_renamed ? note_titles_of(change.key, rows) : ledger::Result<void>();
+}
+
+ledger::Result<FoldedName> FollowedNames::name_of(const views::Change& change) {
+  FoldedName name = folded_name(change);
+  if (name.owner.empty()) return name;
+  auto owner = owners_.find(name.owner);
+  if (owner == owners_.end()) {
+    CIRCULA_TRY(const auto text, organisation_name(backend_, name.owner));
+    owner = owners_.emplace(name.owner, folded_text(text)).first;
+  }
+  name.owner = owner->second;
+  return name;
 }
 
 // Its titles are found by its new name.
@@ -170,7 +178,7 @@ ledger::Result<void> FollowedNames::note_titles_of(const SubjectKey& organisatio
         const auto subject = backend_.subject(place.key);
         if (!subject) return subject.error();
         if (!*subject || std::ranges::count(place.key, '/') != 1) continue;
-        auto name = folded_name(backend_, place.key, **subject);
+        auto name = name_of({place.key, **subject, backend_.index()});
         if (!name) return name.error();
         put(std::move(*name), rows);
       }

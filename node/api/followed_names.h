@@ -7,6 +7,8 @@
 // Thread rule: the views' thread.
 #pragma once
 
+#include <map>
+
 #include "node/api/backend.h"
 #include "node/api/listing_search.h"
 #include "node/api/name_index.h"
@@ -33,12 +35,14 @@ class FollowedNames final : public views::View {
   [[nodiscard]] ledger::Result<const NameIndex*> index(const ledger::WriteBehind& rows);
 
  private:
+  [[nodiscard]] ledger::Result<FoldedName> name_of(const views::Change& change);
   [[nodiscard]] ledger::Result<void> note_titles_of(const ledger::SubjectKey& organisation,
                                                     ledger::WriteBehind& rows);
   void put(FoldedName name, ledger::WriteBehind& rows);
 
   const Backend& backend_;
   ListingSearch listings_;
+  std::map<std::string, std::string> owners_;  // folded names, by organisation
   NameIndex names_;
   bool is_read_ = false;  // names_ has all rows
 };

@@ -194,7 +194,8 @@ Routes import_routes(const ContextPtr& context) {
            when_followed(context, answer),
            {},
            RequestBody{"ImportRows"},
-           {ledger::Code::E_LIMIT, ledger::Code::E_QUOTA, ledger::Code::E_UNAVAILABLE}}};
+           {ledger::Code::E_LIMIT, ledger::Code::E_QUOTA, ledger::Code::E_UNAVAILABLE,
+            ledger::Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

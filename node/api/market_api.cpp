@@ -91,7 +91,7 @@ Routes market_routes(const ContextPtr& context) {
          "Month"},
         {"to", "the last month; without it, the present one", "Month"}},
        {},
-       {Code::E_QUOTA, Code::E_UNAVAILABLE}},
+       {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}},
       {Method::get,
        "/v1/market/lines",
        Visibility::public_,
@@ -109,7 +109,7 @@ Routes market_routes(const ContextPtr& context) {
         {"limit", "how many", "Limit"},
         {"cursor", "of the page before"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -160,7 +160,7 @@ Routes related_routes(const ContextPtr& context) {
         {"limit", "how many", "Limit"},
         {"cursor", "of the page before"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -69,6 +69,7 @@ Result<node::proto::MarketCounts> catch_up_with_view(Context& context, ChangedSu
 Answer market_report(Context& context, const Request& request) {
   const Caller caller = Caller::of(context.backend, request.caller);
   if (!caller.reads_everything() && !caller.runs_node()) return Caller::not_party();
+  CIRCULA_TRY(context.followed.check_has_views());
   const auto is_wanted = [](const ledger::SubjectKey& key) {
     return MarketTotals::includes(key) || views::MarketView::counts(ledger::kind_of(key));
   };
@@ -156,7 +157,7 @@ Routes report_routes(const ContextPtr& context) {
        queued(context, ReadQueue::kReport, market),
        {},
        {},
-       {Code::E_LIMIT}},
+       {Code::E_LIMIT, Code::E_NO_VIEWS}},
       {Method::get,
        "/v1/reports/tax",
        Visibility::party,

@@ -349,7 +349,7 @@ Routes search_routes(const ContextPtr& context) {
         {"limit", "how many", "Limit"},
         {"cursor", "of the page before"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

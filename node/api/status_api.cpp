@@ -93,6 +93,7 @@ json::object status_view(const Context& context) {
                               {"waits_ms", number_text(status.pool_waits_ms)}};
   view["disk_free_bytes"] = number_text(status.disk_free_bytes);
   view["evidence"] = status.evidence;
+  view["views"] = context.options.has_views;
   view["read_only"] = status.read_only;
   view["in_doubt"] = status.in_doubt;
   if (!status.why_in_doubt.empty()) view["why_in_doubt"] = status.why_in_doubt;

@@ -240,7 +240,7 @@ Routes task_routes(const ContextPtr& context) {
         {"limit", "the number of open subjects to examine", "Limit"},
         {"cursor", "of the page before"}},
        {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

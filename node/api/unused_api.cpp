@@ -91,7 +91,7 @@ Routes unused_routes(const ContextPtr& context) {
            when_followed(context, std::bind_front(list_unused_totals, backend)),
            {{"limit", "the page size", "Limit"}, {"cursor", "from the previous page"}},
            {},
-           {Code::E_QUOTA, Code::E_UNAVAILABLE}},
+           {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}},
           {Method::get,
            "/v1/unused/items",
            Visibility::public_,
@@ -103,7 +103,7 @@ Routes unused_routes(const ContextPtr& context) {
             {"limit", "the page size", "Limit"},
             {"cursor", "from the previous page"}},
            {},
-           {Code::E_QUOTA, Code::E_UNAVAILABLE}}};
+           {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

@@ -24,13 +24,20 @@ Result<void> mark_asset_used(WriteBehind& rows, const std::string& id) {
   return id.empty() ? Result<void>() : views::mark_used(rows, ledger::asset_key(ledger::short_id(id)));
 }
 
-// The largest holder of the first right that the certificate includes.
-Result<std::string> largest_holder(const Backend& backend, const std::string& id) {
-  for (const char right : {'H', 'U', 'O'}) {
+constexpr std::string_view kRightOrder = "HUO";
+
+std::string largest_in(const ledger::proto::RightState& table) {
+  const auto largest = std::ranges::max_element(table.holders(), {}, &ledger::proto::Holder::ppm);
+  return largest == table.holders().end() ? std::string() : largest->oid();
+}
+
+// The largest holder of the first of `rights` that the certificate includes.
+Result<std::string> largest_holder(const Backend& backend, const std::string& id,
+                                   std::string_view rights = kRightOrder) {
+  for (const char right : rights) {
     CIRCULA_TRY(const auto table,
                 stored_fields<ledger::proto::RightState>(backend, ledger::right_key(id, right)));
-    if (table && !table->holders().empty())
-      return std::ranges::max_element(table->holders(), {}, &ledger::proto::Holder::ppm)->oid();
+    if (table && !table->holders().empty()) return largest_in(*table);
   }
   return std::string();
 }
@@ -49,9 +56,19 @@ Result<void> group_asset(const Backend& backend, const std::string& id,
   return views::set_unused_group(rows, ledger::asset_key(id), group);
 }
 
+// Reads one row for most transfers: of an earlier right, which makes this one irrelevant, or of the asset's group.
+Result<void> follow_holder(const Backend& backend, const std::string& id, const views::Change& change,
+                           WriteBehind& rows) {
+  CIRCULA_TRY(const auto earlier,
+              largest_holder(backend, id, kRightOrder.substr(0, kRightOrder.find(change.key.back()))));
+  if (!earlier.empty()) return {};
+  return views::set_unused_holder(rows, ledger::asset_key(id),
+                                  largest_in(change.fields<ledger::proto::RightState>()));
+}
+
 // The ledger records the use of an entry only if departments can request it.
 Result<void> group_entry(const views::Change& change, WriteBehind& rows) {
-  const auto entry = change.fields<ledger::proto::CatalogueState>();
+  const auto& entry = change.fields<ledger::proto::CatalogueState>();
   std::optional<views::UnusedGroup> group;
   if (entry.status() == ledger::proto::CATALOGUE_STATUS_PUBLISHED && ledger::is_shareable(entry.content()))
     group = {entry.provider(), "catalogue", {}};
@@ -66,13 +83,13 @@ Result<void> mark_used_by(const views::Change& change, WriteBehind& rows) {
   if (kind == SubjectKind::kAgreement && !is_version)
     return mark_asset_used(rows, change.fields<proto::AgreementState>().product());
   if (kind == SubjectKind::kProduct && is_version) {
-    const auto version = change.fields<proto::ProductVersionState>();
+    const auto& version = change.fields<proto::ProductVersionState>();
     for (const auto& input : version.description().inputs()) {
       CIRCULA_TRY(mark_asset_used(rows, input.subject()));
     }
   }
   if (kind != SubjectKind::kShare) return {};
-  const auto share = change.fields<proto::ShareState>();
+  const auto& share = change.fields<proto::ShareState>();
   if (share.granted_at_s() == 0) return {};
   return views::mark_used(rows, ledger::catalogue_key(ledger::short_id(share.catalogue())));
 }
@@ -93,8 +110,7 @@ Result<void> UnusedView::note(const views::Change& change, WriteBehind& rows) {
   if (kind == SubjectKind::kAsset) return group_asset(backend_, id, change.fields<AssetState>(), rows);
   if (kind != SubjectKind::kRight) return mark_used_by(change, rows);
   if (change.subject.count() == 1) return {};  // the certificate that opens a right also changes its asset
-  CIRCULA_TRY(const auto asset, stored_fields<AssetState>(backend_, ledger::asset_key(id)));
-  return asset ? group_asset(backend_, id, *asset, rows) : Result<void>();
+  return follow_holder(backend_, id, change, rows);
 }
 
 }  // namespace circula::node::api

@@ -29,6 +29,10 @@ constexpr ConfigKey kKeys[] = {
     {"signatures", "string", "single",
      "Signature verification method: `single` uses libsodium; `batches` uses Circula's own arithmetic, which "
      "is faster but has had no external review. Nodes of one chain may use different methods."},
+    {"views", "boolean", "true",
+     "Whether to maintain the indexes for search, tasks, related objects and market figures, which the web "
+     "UI needs. "
+     "Turn them off on a voter whose readers use a learner."},
     {"listen.peers", "string", "127.0.0.1:0",
      "Local IP address and port for connections from other nodes. `0.0.0.0` listens on all IPv4 addresses, "
      "and `[::]` on IPv6 as well. Port 0 selects a free port."},
@@ -59,6 +63,9 @@ constexpr ConfigKey kKeys[] = {
      "Free disk space, in bytes, at which a read-only node resumes writing."},
     {"storage.scrub_rate", "integer", "1048576",
      "Bytes per second at which old blocks are checked for damage; 0 disables the check."},
+    {"storage.subject_cache_bytes", "integer", "335544320",
+     "Memory, in bytes, for the subjects that execution has read recently; 0 disables the cache. The default "
+     "holds about a million."},
     {"log.level", "string", "info", "Minimum severity to log: `debug`, `info`, `warn` or `error`."},
     {"log.format", "string", "json",
      "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},
@@ -81,6 +88,7 @@ class ConfigReader {
     config_.keys_dir = (directory_ / value_of<std::string>("keys_dir", "keys") / "").parent_path();
     config_.invite = path_of("invite");
     config_.verifies_in_batches = one_of("signatures", {"single", "batches"}) == "batches";
+    config_.has_views = value_of("views", config_.has_views);
     config_.listen_peers = address_of("listen.peers");
     config_.listen_http = address_of("listen.http");
     config_.listen_operator = address_of("listen.operator");
@@ -97,6 +105,7 @@ class ConfigReader {
             "storage.resume_bytes");
     config_.snapshot_blocks_min = count_of("storage.snapshot_blocks", config_.snapshot_blocks_min);
     config_.scrub_bytes_per_second = count_of("storage.scrub_rate", config_.scrub_bytes_per_second);
+    config_.subject_cache_bytes = count_of("storage.subject_cache_bytes", config_.subject_cache_bytes);
     config_.log_level =
         log_level(one_of("log.level", {"info", "debug", "warn", "error"})).value_or(LogLevel::kInfo);
     config_.log_format =
@@ -148,7 +157,9 @@ class ConfigReader {
     const auto node = table_.at_path(key);
     if (!node) return fallback;
     if (const auto value = node.template value_exact<T>()) return *value;
-    fault(std::is_same_v<T, std::string> ? "expected a string in quotes" : "expected a number without quotes",
+    fault(std::is_same_v<T, std::string> ? "expected a string in quotes"
+          : std::is_same_v<T, bool>      ? "expected true or false, without quotes"
+                                         : "expected a number without quotes",
           key);
     return fallback;
   }

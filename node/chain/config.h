@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ledger/state/subject_cache.h"
 #include "ledger/values/outcome.h"
 #include "node/http/public_origin.h"
 #include "node/peers/host_port.h"
@@ -44,6 +45,8 @@ struct NodeConfig {
   std::uint64_t scrub_bytes_per_second = 1024ULL * 1024;
   std::uint64_t reserve_bytes = 256ULL * 1024 * 1024;
   std::uint64_t resume_bytes = 384ULL * 1024 * 1024;
+  std::uint64_t subject_cache_bytes = ledger::SubjectCache::kBytesMax;
+  bool has_views = true;
   bool verifies_in_batches = false;
   LogLevel log_level = LogLevel::kInfo;
   LogFormat log_format = LogFormat::kJson;
@@ -54,7 +57,7 @@ struct NodeConfig {
 // One row a key: the file's documentation and its check read the same table.
 struct ConfigKey {
   std::string_view name;  // dotted
-  std::string_view kind;  // "integer", "string", "list"
+  std::string_view kind;  // "integer", "boolean", "string", "list"
   std::string_view fallback;
   std::string_view meaning;
 };

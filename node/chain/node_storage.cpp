@@ -62,7 +62,8 @@ Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& op
     }
     return !options.told_to_stop || !options.told_to_stop();
   };
-  auto ledger = ledger::Ledger::open(genesis, **state, **index, ledger::rule_book(), goes_on);
+  auto ledger = ledger::Ledger::open(genesis, **state, **index, ledger::rule_book(), goes_on,
+                                     options.subject_cache_bytes);
   if (!ledger) return ledger.error();
   auto base = storage.store->base();
   if (!base) return base.error();

@@ -41,6 +41,7 @@ struct StorageOptions {
   bool skips_ahead = false;  // also a chain that is not empty: it is far behind
   // Asked between blocks when many are executed, while all subjects are read, and while rows are moved to runs.
   std::function<bool()> told_to_stop = {};
+  std::size_t subject_cache_bytes = ledger::SubjectCache::kBytesMax;
 };
 
 struct StartedStorage {

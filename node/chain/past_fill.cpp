@@ -80,7 +80,8 @@ Result<bool> PastFill::on_answer(const proto::SnapshotMessage& answer) {
 Result<bool> PastFill::execute_some() {
   assert(!wants_blocks());
   if (!ledger_) {
-    auto opened = ledger::Ledger::open_past(place_.genesis, place_.state, place_.index);
+    auto opened = ledger::Ledger::open_past(place_.genesis, place_.state, place_.index, ledger::rule_book(),
+                                            place_.subject_cache_bytes);
     if (!opened) return opened.error();
     ledger_ = std::move(*opened);
   }

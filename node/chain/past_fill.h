@@ -23,6 +23,7 @@ class PastFill {
     ChainStore& store;
     ledger::Storage& index;  // of the living ledger
     ledger::Storage& state;
+    std::size_t subject_cache_bytes = ledger::SubjectCache::kBytesMax;
   };
   [[nodiscard]] static ledger::Result<PastFill> begin(Place place);
 

@@ -49,6 +49,7 @@ Schema status_schema() {
            object({has("envelopes", decimal()), has("bytes", decimal()), has("waits_ms", decimal())})),
        has("disk_free_bytes", decimal()),
        has("evidence", number()),
+       has("views", flag()),
        has("read_only", flag()),
        has("in_doubt", flag()),
        may_have("why_in_doubt", text()),

@@ -37,9 +37,26 @@ bool depends_on_unicode_version(char32_t code_point) {
          utf8proc_category(static_cast<utf8proc_int32_t>(code_point)) == UTF8PROC_CATEGORY_CN;
 }
 
+// one_form() of text that has only ASCII and common Chinese characters, none of which decompose or combine.
+std::optional<std::string> form_of_plain_text(std::string_view text) {
+  std::string form;
+  for (std::size_t offset = 0; offset < text.size();) {
+    const auto point = crypto::decode_code_point(text, offset);
+    if (!point || (point->value > '~' && (point->value < 0x4E00 || point->value > 0x9FA5))) return {};
+    if (point->value >= 'a' && point->value <= 'z') {
+      form += static_cast<char>(point->value - 'a' + 'A');
+    } else if (point->value > ' ') {
+      form += text.substr(offset, point->length);
+    }
+    offset += point->length;
+  }
+  return form;
+}
+
 }  // namespace
 
 std::string one_form(std::string_view text) {
+  if (auto form = form_of_plain_text(text)) return std::move(*form);
   constexpr utf8proc_int32_t kMinus = 0x2212;
   // Taken apart, since some letters with accents have no upper case of their own.
   const std::string folded = compatible(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);

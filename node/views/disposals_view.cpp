@@ -1,11 +1,10 @@
 #include "node/views/disposals_view.h"
 
 #include <algorithm>
-#include <boost/json.hpp>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
-#include "ledger/message_view.h"
+#include "ledger/families.h"
 
 namespace circula::node::views {
 namespace {
@@ -17,14 +16,22 @@ ledger::Bytes disposals_prefix(std::string_view oid) {
   return row;
 }
 
-// Every effect that moves shares names the previous holder in `from`.
+// Every effect that moves shares names the previous holder in `from`. Empty for other effects.
+std::string previous_holder(ledger::ByteView bytes) {
+  const auto effect = ledger::decode_effect(bytes);
+  const ledger::EffectType* type = effect ? ledger::rule_book().find_effect_type(effect->type) : nullptr;
+  const auto* from = type == nullptr ? nullptr : type->fields()->FindFieldByName("from");
+  if (from == nullptr) return {};
+  const std::unique_ptr<google::protobuf::Message> fields(
+      google::protobuf::MessageFactory::generated_factory()->GetPrototype(type->fields())->New());
+  return fields->ParseFromString(effect->fields) ? fields->GetReflection()->GetString(*fields, from) : "";
+}
+
 void put_disposal(const ledger::SubjectKey& right, const ledger::HistoryRow& move,
                   ledger::WriteBehind& rows) {
-  const boost::json::value effect = ledger::effect_view(move.effect);
-  boost::json::error_code absent;
-  const boost::json::value* from = effect.find_pointer("/fields/from", absent);
-  if (from == nullptr || !from->is_string()) return;
-  ledger::Bytes row = disposals_prefix(from->get_string());
+  const std::string from = previous_holder(move.effect);
+  if (from.empty()) return;
+  ledger::Bytes row = disposals_prefix(from);
   crypto::put_u64be(row, move.log_index);
   crypto::put_bytes(row, right);
   rows.publish(row, {});

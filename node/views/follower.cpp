@@ -6,6 +6,7 @@
 #include <map>
 
 #include "crypto/encoding.h"
+#include "crypto/try.h"
 #include "node/runtime/event_log.h"
 
 namespace circula::node::views {
@@ -41,7 +42,7 @@ Follower::Follower(FollowedLedger ledger, std::vector<std::unique_ptr<View>> vie
       directory_(std::move(directory)),
       on_damage_(std::move(on_damage)),
       worker_(
-          "views", [this] { go_on(); }, kEvery) {}
+          "views", [this] { go_on(); }, views_.empty() ? std::chrono::milliseconds() : kEvery) {}
 
 Follower::~Follower() { stop(); }
 
@@ -53,7 +54,14 @@ void Follower::stop() {
   worker_.stop();
 }
 
+Result<void> Follower::check_has_views() const {
+  if (views_.empty())
+    return error(Code::E_NO_VIEWS, "this node runs without views; use a node that serves readers");
+  return {};
+}
+
 void Follower::ask(Answer answer) {
+  if (const auto has_views = check_has_views(); !has_views) return answer(has_views.error());
   if (worker_.depth() >= kAskedMax)
     return answer(error(Code::E_QUOTA,
                         fmt::format("{} queries are already waiting on this node; retry later", kAskedMax)));
@@ -62,7 +70,7 @@ void Follower::ask(Answer answer) {
 
 // What many changes left to read is read between the questions, which wait for one turn at the most.
 void Follower::go_on() {
-  if (stopping_) return;
+  if (stopping_ || views_.empty()) return;
   is_behind_ = false;
   (void)follow();
   if (is_behind_) worker_.post([] {});
@@ -182,11 +190,13 @@ Result<bool> Follower::take_cursor(ByteView stored) {
   return in.ok() && cursor_.next > 0 && std::ranges::equal(place, *expected);
 }
 
+bool Follower::is_followed(ledger::SubjectKind kind) const {
+  return std::ranges::any_of(views_, [kind](const auto& view) { return view->follows(kind); });
+}
+
 Result<void> Follower::list_some() {
   const ledger::SubjectKindRow& kind = ledger::subject_kinds()[cursor_.kind];
-  const bool is_followed =
-      std::ranges::any_of(views_, [&](const auto& view) { return view->follows(kind.kind); });
-  if (is_followed) {
+  if (is_followed(kind.kind)) {
     const auto keys = ledger_.index().subjects(std::string(kind.prefix) + "/", cursor_.after, kKeysAtOnce);
     if (!keys) return keys.error();
     for (const SubjectKey& key : *keys) {
@@ -224,19 +234,15 @@ Result<void> Follower::read_some(std::uint64_t end) {
 
 Result<void> Follower::note(const SubjectKey& key, bool is_new) {
   const auto kind = ledger::find_kind(key);
-  std::optional<ledger::Subject> subject;
+  if (!kind || !is_followed(*kind)) return {};
+  CIRCULA_TRY(const auto subject, ledger_.subject(key));
+  if (!subject) return {};
+  if (cursor_.kind < ledger::subject_kinds().size())
+    cursor_.listed_to = std::max(cursor_.listed_to, subject->newest_entry + 1);
+  const Change change{key, *subject, ledger_.index(), is_new};
   for (const auto& view : views_) {
-    if (!kind || !view->follows(*kind)) continue;
-    if (!subject) {
-      auto read = ledger_.subject(key);
-      if (!read) return read.error();
-      if (!*read) return {};
-      subject = std::move(**read);
-      if (cursor_.kind < ledger::subject_kinds().size())
-        cursor_.listed_to = std::max(cursor_.listed_to, subject->newest_entry + 1);
-    }
-    if (auto noted = view->note({key, *subject, ledger_.index(), is_new}, store_->rows()); !noted)
-      return noted;
+    if (!view->follows(*kind)) continue;
+    CIRCULA_TRY(view->note(change, store_->rows()));
   }
   return {};
 }

@@ -62,6 +62,9 @@ class Follower {
   using Answer = std::function<void(const ledger::Result<const ledger::WriteBehind*>& rows)>;
   void ask(Answer answer);
 
+  // E_NO_VIEWS, as from ask(), if it was given none. It then leaves its directory alone.
+  [[nodiscard]] ledger::Result<void> check_has_views() const;
+
   // Whether the store has failed and is about to be opened again or rebuilt.
   [[nodiscard]] bool has_failed() const { return has_failed_; }
 
@@ -85,6 +88,7 @@ class Follower {
   [[nodiscard]] ledger::Result<ledger::Bytes> place_before(std::uint64_t entry) const;
   [[nodiscard]] ledger::Result<bool> take_cursor(ledger::ByteView stored);
   [[nodiscard]] ledger::Result<void> save_cursor();
+  [[nodiscard]] bool is_followed(ledger::SubjectKind kind) const;
   [[nodiscard]] ledger::Result<void> list_some();
   [[nodiscard]] ledger::Result<void> read_some(std::uint64_t end);
   [[nodiscard]] ledger::Result<void> note(const ledger::SubjectKey& key, bool is_new);

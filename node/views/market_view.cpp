@@ -66,7 +66,7 @@ void add_span(proto::MarketSpans& spans, const std::string& figure, const std::s
 
 Result<void> count_organisation(const Change& change, WriteBehind& rows) {
   CIRCULA_TRY(const auto month, first_month(change));
-  const auto organisation = change.fields<ledger::proto::OrgState>();
+  const auto& organisation = change.fields<ledger::proto::OrgState>();
   proto::MarketSpans spans;
   for (const int kind : organisation.kinds())
     add_span(spans, named(kInstitutions, std::to_string(kind)), month);
@@ -74,7 +74,7 @@ Result<void> count_organisation(const Change& change, WriteBehind& rows) {
 }
 
 Result<void> count_listing(const Change& change, WriteBehind& rows) {
-  const auto state = change.fields<ledger::proto::ListingState>();
+  const auto& state = change.fields<ledger::proto::ListingState>();
   const bool is_live = state.status() == ledger::proto::LISTING_STATUS_LISTED ||
                        state.status() == ledger::proto::LISTING_STATUS_SUSPENDED;
   CIRCULA_TRY(const auto from, first_month(change));
@@ -133,7 +133,7 @@ Result<std::string> certified_since(const Change& change, const WriteBehind& row
 }
 
 Result<void> note_asset(const Change& change, WriteBehind& rows) {
-  const auto state = change.fields<ledger::proto::AssetState>();
+  const auto& state = change.fields<ledger::proto::AssetState>();
   CIRCULA_TRY(note_sources(change, state, rows));
   if (state.certificate().empty()) return {};
   CIRCULA_TRY(const auto from, certified_since(change, rows));
@@ -157,7 +157,7 @@ Result<void> note_product(const Change& change, WriteBehind& rows) {
     add_span(spans, std::string(kProducts), month);
     return count_as(rows, change.key, spans);
   }
-  const auto version = change.fields<ledger::proto::ProductVersionState>();
+  const auto& version = change.fields<ledger::proto::ProductVersionState>();
   for (const auto& input : version.description().inputs()) {
     CIRCULA_TRY(note_use(rows, input.subject(), month));
   }
@@ -195,7 +195,7 @@ Result<void> note_sale(const Change& change, WriteBehind& rows) {
   if (!has_parts(change.key, 1)) return {};
   CIRCULA_TRY(const auto counted, is_counted(rows, change.key));
   if (counted) return {};
-  const auto event = change.fields<ledger::proto::EventState>();
+  const auto& event = change.fields<ledger::proto::EventState>();
   CIRCULA_TRY(const auto name, first_month(change));
   CIRCULA_TRY(const auto sale, parts_of(change, event));
   return count_sale(rows, change.key, event.currency(), name, sale,

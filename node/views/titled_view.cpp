@@ -24,12 +24,12 @@ ledger::Bytes titled_rows(const Change& change, const ledger::ObjectId& id) {
     crypto::put_bytes(rows, id.view());
   };
   if (ledger::kind_of(change.key) == ledger::SubjectKind::kAsset) {
-    ledger::proto::AssetState asset;
-    if (!asset.ParseFromString(change.subject.fields)) return {};
+    const auto& asset = change.fields<ledger::proto::AssetState>();
     const bool has_ended = asset.status() >= ledger::proto::ASSET_STATUS_CANCELLED;
     add(imports::titled_key("asset", asset.applicant(), asset.description().title()), has_ended);
     add(imports::same_content_key(asset.applicant(), asset.description().content().digest()), has_ended);
-  } else if (ledger::proto::ProductState product; product.ParseFromString(change.subject.fields)) {
+  } else {
+    const auto& product = change.fields<ledger::proto::ProductState>();
     add(imports::titled_key("product", product.maker(), product.title()),
         product.retired() || product.status() >= ledger::proto::ASSET_STATUS_CANCELLED);
   }

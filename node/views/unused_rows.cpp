@@ -82,6 +82,13 @@ Result<void> set_unused_group(WriteBehind& rows, const SubjectKey& key,
   return change_usage(rows, key, before, {before.is_used, group ? group->text() : ""});
 }
 
+Result<void> set_unused_holder(WriteBehind& rows, const SubjectKey& key, const std::string& holder) {
+  CIRCULA_TRY(const auto before, usage_state(rows, key));
+  if (before.group.empty()) return {};
+  return change_usage(rows, key, before,
+                      {before.is_used, holder + before.group.substr(before.group.find('/'))});
+}
+
 Result<void> mark_used(WriteBehind& rows, const SubjectKey& key) {
   CIRCULA_TRY(const auto before, usage_state(rows, key));
   return change_usage(rows, key, before, {true, before.group});

@@ -28,6 +28,9 @@ struct UnusedGroup {
 // These two are idempotent and commute. A use is permanent.
 [[nodiscard]] ledger::Result<void> set_unused_group(ledger::WriteBehind& rows, const ledger::SubjectKey& key,
                                                     const std::optional<UnusedGroup>& group);
+// Does nothing if the item is in no group.
+[[nodiscard]] ledger::Result<void> set_unused_holder(ledger::WriteBehind& rows, const ledger::SubjectKey& key,
+                                                     const std::string& holder);
 [[nodiscard]] ledger::Result<void> mark_used(ledger::WriteBehind& rows, const ledger::SubjectKey& key);
 
 struct UnusedTotal {

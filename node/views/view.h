@@ -17,6 +17,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string_view>
 
 #include "ledger/format/subject.h"
@@ -32,15 +33,19 @@ struct Change {
   const ledger::Subject& subject;
   const ledger::LogIndex& index;
   bool is_new = false;  // certainly the first that any view is told of it: no row is there to take back
+  mutable std::unique_ptr<google::protobuf::Message> parsed = {};
 
   // Ledger time of its newest entry; reads two rows of index/.
   [[nodiscard]] ledger::Result<std::uint64_t> time_ms() const;
 
+  // Parsed once for all views. Valid until a call with another type.
   template <class Message>
-  [[nodiscard]] Message fields() const {
-    Message message;
-    message.ParseFromString(subject.fields);
-    return message;
+  [[nodiscard]] const Message& fields() const {
+    if (dynamic_cast<const Message*>(parsed.get()) == nullptr) {
+      parsed = std::make_unique<Message>();
+      parsed->ParseFromString(subject.fields);
+    }
+    return static_cast<const Message&>(*parsed);
   }
 };
 

@@ -16,11 +16,15 @@ std::string text(const json::value& object, std::string_view name) {
 
 ApiServer::ApiServer(const ledger::testing::TestChain::Options& founded) : chain(founded) {
   EXPECT_TRUE(crypto::init().has_value());
-  api = std::make_unique<api::Api>(
-      backend, api::ApiOptions{"1.2.3",
-                               {},
-                               [this] { return now_ms; },
-                               [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }});
+  serve(true);
+}
+
+void ApiServer::serve(bool has_views) {
+  if (server) server->stop();
+  api::ApiOptions settings{
+      "1.2.3", {}, [this] { return now_ms; }, [](std::span<std::uint8_t> out) { crypto::random_bytes(out); }};
+  settings.has_views = has_views;
+  api = std::make_unique<api::Api>(backend, std::move(settings));
   HttpOptions options;
   options.operator_listener = HttpListener{};
   options.authenticate = [this](std::string_view token) { return api->authenticate(token); };

@@ -30,6 +30,9 @@ class ApiServer : public ::testing::Test {
   explicit ApiServer(const ledger::testing::TestChain::Options& founded = {});
   ~ApiServer() override;
 
+  // Replaces the server, on another port.
+  void serve(bool has_views);
+
   struct Reply {
     std::uint16_t status = 0;
     std::map<std::string, std::string> headers;

@@ -4,6 +4,7 @@
 #include "cli/shell/typed_text.h"
 
 #include <gtest/gtest.h>
+#include <utf8proc.h>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -31,6 +32,16 @@ TEST(TypedReference, is_the_same_however_it_is_typed) {
   EXPECT_EQ(one_form("转账　１７号"), "转账17号");
   EXPECT_NE(one_form("T-17"), one_form("T-171"));
   EXPECT_NE(one_form("T-17"), one_form("T17"));
+}
+
+// A zero-width space is dropped, but rules out the shortcut for plain text.
+TEST(TypedReference, has_the_same_form_with_and_without_the_shortcut) {
+  for (utf8proc_int32_t point = 0; point < 0xA100; ++point) {
+    std::array<utf8proc_uint8_t, 4> bytes{};
+    const std::string text =
+        "a" + std::string(bytes.begin(), bytes.begin() + utf8proc_encode_char(point, bytes.data()));
+    ASSERT_EQ(one_form(text), one_form(text + "\u200b")) << point;
+  }
 }
 
 TEST(TypedReference, is_the_same_however_its_file_was_saved) {

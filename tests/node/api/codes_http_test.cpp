@@ -128,6 +128,12 @@ TEST_F(Codes, E_CURSOR) {
   expect_problem(get("/v1/history/org/" + chain.oid("buyer") + "?cursor=AAAA"), "cursor");
 }
 
+TEST_F(Codes, E_NO_VIEWS) {
+  serve(false);
+  expect_problem(get("/v1/search?q=bus"));
+  EXPECT_EQ(get("/v1/subjects/org/" + chain.oid("buyer")).status, 200);
+}
+
 TEST_F(Codes, E_EXPECTED_HOST) {
   expect_problem(get("/v1/status", "", {{"Origin", "http://another.example"}}));
 }

@@ -48,6 +48,15 @@ TEST_F(UnusedApi, follows_the_largest_holder) {
   EXPECT_EQ(items("provider", "&kind=asset&province=35"), "");
 }
 
+TEST_F(UnusedApi, ignores_the_right_to_use_if_there_is_a_right_to_hold) {
+  const auto asset = chain.product("provider", "Idle");
+  EXPECT_EQ(groups(), "provider asset 35 1 1;");
+  auto body = records::transfer_body(chain, asset, "provider", {{"buyer", 900'000}}, 900'000);
+  body.mutable_transfer()->set_right(ledger::proto::RIGHT_KIND_USE);
+  chain.must(chain.by_cdos(records::kRights, body, {"provider", "buyer", "registrar"}));
+  EXPECT_EQ(groups(), "provider asset 35 1 1;");
+}
+
 TEST_F(UnusedApi, reveals_only_whether_an_entry_was_ever_granted) {
   const auto granted = publish("A"), refused = publish("B");
   publish("C", ledger::proto::SHARING_ATTRIBUTE_NOT_SHARED);

@@ -22,6 +22,19 @@ TEST(NodeConfig, either_signature_verifier_can_be_selected) {
   EXPECT_FALSE(parse_config("node_id = 3\nsignatures = \"batch\"", "/"));
 }
 
+TEST(Config, has_views_and_a_subject_cache_unless_told_otherwise) {
+  const NodeConfig usual = parse_config("node_id = 3", "/").value();
+  EXPECT_TRUE(usual.has_views);
+  EXPECT_EQ(std::to_string(usual.subject_cache_bytes),
+            std::ranges::find(config_keys(), "storage.subject_cache_bytes", &ConfigKey::name)->fallback);
+  const NodeConfig lean =
+      parse_config("node_id = 3\nviews = false\nstorage.subject_cache_bytes = 7", "/").value();
+  EXPECT_FALSE(lean.has_views);
+  EXPECT_EQ(lean.subject_cache_bytes, 7U);
+  EXPECT_EQ(parse_config("node_id = 3\nviews = \"no\"", "/").error().detail,
+            "expected true or false, without quotes");
+}
+
 TEST(NodeConfig, an_unknown_key_is_refused_with_the_nearest_name) {
   const auto config = parse_config("node_id = 3\n[listen]\npeer = \"127.0.0.1:1\"", "/");
   ASSERT_FALSE(config);
