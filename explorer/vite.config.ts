@@ -25,6 +25,18 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     license: { fileName: "licences.md" },
     reportCompressedSize: false,
+    // By default, a page loads about a hundred small files, each of which costs milliseconds even from the cache.
+    rolldownOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: "shell", tags: ["$initial"] },
+            { name: "common", minShareCount: 40 },
+          ],
+          inlineChunks: { maxSize: 12_000, maxDuplicatedSize: 100_000 },
+        },
+      },
+    },
   },
   plugins: [firstLoad({ mostBytes: 150_000 })],
   server: {

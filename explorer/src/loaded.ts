@@ -1,6 +1,6 @@
 // What a page asks for, from the question to the answer or the problem.
 
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useCallback, useLayoutEffect, useState } from "preact/hooks";
 import { ApiProblem } from "./api.ts";
 import type { ProblemDetails } from "./api_types.ts";
 
@@ -33,9 +33,10 @@ export function useLoaded<Value>(
   const again = useCallback(() => setRound((count) => count + 1), []);
 
   // Another question has another answer.
-  useEffect(() => setState({}), dependencies);
+  useLayoutEffect(() => setState({}), dependencies);
 
-  useEffect(() => {
+  // An ordinary effect would wait for the next paint, at each step of a page that loads in several.
+  useLayoutEffect(() => {
     const stop = new AbortController();
     let next: ReturnType<typeof setTimeout> | undefined;
     const turn = async (isRefresh: boolean) => {

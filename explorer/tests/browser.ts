@@ -95,13 +95,31 @@ const defaults: Answers = {
   "/v1/subjects?prefix=recall/&view=1&limit=1000": { subjects: [] },
 };
 
+/** Answers GET /v1/subjects?ids= from the answers for single subjects. */
+function listedByIds(url: string, answers: Answers) {
+  const query = new URLSearchParams(url.split("?")[1]);
+  const subjects = query
+    .get("ids")
+    ?.split(",")
+    .flatMap((id) => {
+      const subject = query.get("prefix") + id;
+      const answer = answers[`/v1/subjects/${subject}`];
+      return answer && !(answer instanceof Refusal) ? { subject, id, ...answer } : [];
+    });
+  return subjects && { subjects };
+}
+
 async function servePages(folder: string): Promise<ServedPages> {
   let answers: Answers = {};
   const server = createServer(async (request, response) => {
     const { url = "/" } = request;
     const path = url.split("?")[0] as string;
     const known =
-      answers[url] ?? (url === path ? undefined : defaults[url]) ?? answers[path] ?? defaults[path];
+      answers[url] ??
+      listedByIds(url, answers) ??
+      (url === path ? undefined : defaults[url]) ??
+      answers[path] ??
+      defaults[path];
     const answer =
       (typeof known === "function" ? known(new URLSearchParams(url.split("?")[1])) : known) ??
       (path.startsWith("/v1/") ? problem(404, "E_NOT_FOUND") : undefined);

@@ -63,7 +63,7 @@ describePages("month's end", (pages) => {
   });
 
   test("says that nothing is left to do", async () => {
-    const all = (kind: string) => `/v1/related?to=org/919900000000000018&kind=${kind}&limit=1000`;
+    const all = (kind: string) => `/v1/related?to=org/919900000000000018&kind=${kind}&limit=200`;
     const none = { subjects: [] };
     const page = await open({}, { ...answers, [all("contract")]: none, [all("payout")]: none });
     await follow(page, "Open items");

@@ -33,6 +33,11 @@ export interface SignatureRequest {
 export const statusAt = (stored: string, { fields }: LedgerRecord, nowMs: bigint) =>
   stored === "open" && fields.expires_at_ms <= nowMs ? "expired" : stored;
 
+export type Approval = RelatedSubject<Shape<"ApprovalState">>;
+
+export const decodeRequests = (subjects: readonly Approval[], nowMs: number) =>
+  subjects.flatMap((subject) => decode(subject, BigInt(nowMs)) ?? []);
+
 /** Newest first. Empty before rules 3. */
 export async function listRequests(
   oid: string,
@@ -42,7 +47,7 @@ export async function listRequests(
   const subjects = await relatedTo<Shape<"ApprovalState">>(`org/${oid}`, ["approval"], signal, { open });
   if (subjects.length === 0) return [];
   const nowMs = await ledgerTime(signal);
-  return subjects.flatMap((subject) => decode(subject, BigInt(nowMs)) ?? []);
+  return decodeRequests(subjects, nowMs);
 }
 
 export async function pendingRequests(oid: string, signal: AbortSignal): Promise<SignatureRequest[]> {
@@ -56,11 +61,8 @@ export async function recentRequests(
   signal: AbortSignal,
 ): Promise<SignatureRequest[]> {
   const path = `/v1/related?to=org%2F${oid}&kind=approval&limit=100`;
-  const { subjects, next } = await ask<{ subjects: RelatedSubject<Shape<"ApprovalState">>[]; next?: string }>(
-    path,
-    { signal },
-  );
-  const newest = subjects.flatMap((subject) => decode(subject, BigInt(nowMs)) ?? []);
+  const { subjects, next } = await ask<{ subjects: Approval[]; next?: string }>(path, { signal });
+  const newest = decodeRequests(subjects, nowMs);
   const open = next ? await pendingRequests(oid, signal) : [];
   return [...newest, ...open.filter(({ id }) => !newest.some((request) => request.id === id))];
 }
@@ -75,10 +77,7 @@ export function bodyOf<Name extends RecordBodyName>(
 }
 
 /** Omits a draft that does not match its id. */
-function decode(
-  { id, fields, last }: RelatedSubject<Shape<"ApprovalState">>,
-  nowMs: bigint,
-): SignatureRequest | undefined {
+function decode({ id, fields, last }: Approval, nowMs: bigint): SignatureRequest | undefined {
   const { draft = "", requester = "", signers = [], status = "", reason = "" } = fields;
   try {
     const record = readRecord(fromHex(draft) ?? new Uint8Array());

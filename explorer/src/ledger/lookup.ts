@@ -1,20 +1,17 @@
 // Reads the public subjects of many objects with a bounded number of requests.
-import { ask } from "../api.ts";
-import type { RelatedSubject } from "../api_types.ts";
 import { titleSubject } from "./names.ts";
 import { publicSubjects } from "./public_subjects.ts";
 import { relatedTo } from "./related.ts";
+import { subjectsWithIds } from "./subjects_with_ids.ts";
 
 /** Above this number of objects, all subjects of the kind are listed and filtered. */
 const lookupsMax = 50;
 
+/** In the order of `ids`. */
 export async function subjectsById<Fields>(kind: string, ids: Iterable<string>, signal: AbortSignal) {
-  const wanted = new Set(ids);
-  if (wanted.size > lookupsMax)
-    return (await publicSubjects<Fields>(`${kind}/`, signal)).filter(({ id }) => wanted.has(id));
-  return Promise.all(
-    Array.from(wanted, (id) => ask<RelatedSubject<Fields>>(`/v1/subjects/${kind}/${id}`, { signal })),
-  );
+  const wanted = [...new Set(ids)];
+  const found = new Map((await subjectsWithIds<Fields>(kind, wanted, signal)).map((one) => [one.id, one]));
+  return wanted.flatMap((id) => found.get(id) ?? []);
 }
 
 /** The listings or agreements of the given assets and products. */

@@ -3,8 +3,9 @@
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api.ts";
 import type { Subject } from "../api_types.ts";
+import { subjectsWithIds } from "./subjects_with_ids.ts";
 
-interface NamedFields {
+export interface NamedFields {
   readonly profile?: { readonly name: string };
   readonly title?: string;
   readonly content?: { readonly name?: string };
@@ -31,19 +32,41 @@ export function useName(subject: string): string | undefined {
 export function nameOf(subject: string): Promise<string | undefined> {
   const before = asked.get(subject);
   if (before) return before;
-  const name = ask<Subject<NamedFields>>(`/v1/subjects/${subject}`).then(
-    ({ fields }) =>
-      fields.profile?.name ??
-      fields.title ??
-      fields.description?.title ??
-      (fields.content?.name || fields.proposed?.name),
-    () => {
-      asked.delete(subject); // it may be had the next time
-      return undefined;
-    },
-  );
+  const name = fieldsOf(subject).then(nameIn, () => {
+    asked.delete(subject); // it may be had the next time
+    return undefined;
+  });
   asked.set(subject, name);
   return name;
+}
+
+export const nameIn = (fields: NamedFields) =>
+  fields.profile?.name ??
+  fields.title ??
+  fields.description?.title ??
+  (fields.content?.name || fields.proposed?.name);
+
+/** By kind, until the next microtask. */
+const batches = new Map<string, { ids: string[]; found: Promise<Map<string, NamedFields>> }>();
+
+/** Lookups made together, such as by the rows of a table, share requests. What a batch lacks is asked for alone. */
+async function fieldsOf(subject: string): Promise<NamedFields> {
+  const kind = subject.slice(0, subject.indexOf("/"));
+  const id = subject.slice(kind.length + 1);
+  const batch = batches.get(kind) ?? newBatch(kind);
+  batch.ids.push(id);
+  return (await batch.found).get(id) ?? (await ask<Subject<NamedFields>>(`/v1/subjects/${subject}`)).fields;
+}
+
+function newBatch(kind: string) {
+  const ids: string[] = [];
+  const found = Promise.resolve().then(async () => {
+    batches.delete(kind);
+    const subjects = ids.length > 1 ? await subjectsWithIds<NamedFields>(kind, ids).catch(() => []) : [];
+    return new Map(subjects.map(({ id, fields }) => [id, fields]));
+  });
+  batches.set(kind, { ids, found });
+  return { ids, found };
 }
 
 /** The key of the subject that an id such as "as-7k2m…" or "pd-7k2m…" names. */

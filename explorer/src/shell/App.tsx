@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type PageProps, useAddress } from "../address.ts";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
@@ -21,7 +21,8 @@ export function App() {
   const [reloads, setReloads] = useState(0);
   const main = useRef<HTMLElement>(null);
   const route = address.page === "" || address.page === "overview" ? homeOf(who) : address.page;
-  const page = usePage(route);
+  // The home page depends on the reader.
+  const page = usePage(isKnown || route === address.page ? route : undefined);
   // For a visitor, "#/" and "#/catalogue" are one page, which must not reload when a filter is set.
   const place = [isKnown && !who ? route : address.page, ...address.path].join("/");
 
@@ -71,9 +72,10 @@ type PageState =
   | { state: "loading" | "missing" | "failed" }
   | { state: "ready"; name: string; Page: ComponentType<PageProps> };
 
-function usePage(name: string): PageState {
+function usePage(name: string | undefined): PageState {
   const [page, setPage] = useState<PageState>({ state: "loading" });
-  useEffect(() => {
+  useLayoutEffect(() => {
+    if (name === undefined) return;
     let isWanted = true;
     const show = (next: PageState) => isWanted && setPage(next);
     const load = Object.hasOwn(pages, name) ? pages[name] : undefined;

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { ask, hasCode } from "../api.ts";
 import type { Who } from "../api_types.ts";
 import { lockKeys, unlockedKeys } from "../identity/keys.ts";
@@ -8,7 +8,7 @@ import { expireSession, useSession } from "../session.ts";
 export function useWho(page: string): { who: Who | undefined; isKnown: boolean } {
   const { token, signIns } = useSession();
   const [answer, setAnswer] = useState<{ signIns: number; who?: Who }>();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!token) return setAnswer(undefined);
     let isCurrent = true;
     ask<Who>("/v1/whoami").then(

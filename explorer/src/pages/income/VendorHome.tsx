@@ -22,7 +22,7 @@ import { words } from "./words.ts";
 export default membersOnly(({ who }) => {
   const say = words();
   const payee = { oid: who.oid, currency: "CNY", query: {} };
-  const loaded = useLoaded((signal) => loadIncome(payee, undefined, signal), []);
+  const loaded = useLoaded((signal) => loadIncome(payee, undefined, signal, { withNames: false }), []);
   const { proof, proven } = loaded.value ?? {};
   const isNew = proven?.version === "0";
   const actions = [

@@ -45,11 +45,12 @@ export async function loadIncome(
   payee: Payee,
   period: string | undefined,
   signal: AbortSignal,
+  { withNames = true } = {},
 ): Promise<Statement> {
   const nowMs = await ledgerTime(signal);
-  const statement = await loadPeriod(payee, period ?? monthOf(nowMs), nowMs, signal);
+  const statement = await loadPeriod(payee, period ?? monthOf(nowMs), nowMs, signal, withNames);
   if (period || statement.proven?.income?.lines.length !== 0) return statement;
-  return loadPeriod(payee, monthAfter(statement.period, -1), nowMs, signal);
+  return loadPeriod(payee, monthAfter(statement.period, -1), nowMs, signal, withNames);
 }
 
 async function loadPeriod(
@@ -57,14 +58,19 @@ async function loadPeriod(
   period: string,
   nowMs: number,
   signal: AbortSignal,
+  withNames: boolean,
 ): Promise<Statement> {
   const subject = incomeSubject(payee);
   const checked = await periodProof(subject, period, signal);
-  const lines = await dated(checked.proven?.income?.lines ?? [], subject, period, signal);
-  const names = await askNames(
-    lines.flatMap(({ party, exchange }) => [exchange, party]),
-    lines.map(({ product }) => product),
-  );
+  const proven = checked.proven?.income?.lines ?? [];
+  const named = withNames ? proven : [];
+  const [lines, names] = await Promise.all([
+    dated(proven, subject, period, signal),
+    askNames(
+      named.flatMap(({ party, exchange }) => [exchange, party]),
+      named.map(({ product }) => product),
+    ),
+  ]);
   return { ...payee, ...checked, period, isOpen: nowMs < momentsOf(period).toMs, lines, nowMs, names };
 }
 

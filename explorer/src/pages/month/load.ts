@@ -68,7 +68,7 @@ interface Asked {
 
 export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Books> {
   const { exchange, currency } = asked;
-  const [nowMs, pending] = await Promise.all([ledgerTime(signal), openContracts(exchange, signal)]);
+  const nowMs = await ledgerTime(signal);
   const month = asked.month ?? closingMonth(nowMs);
   const dayAfter = boundsOf(month).to;
   const monthEndMs = Date.parse(`${dayAfter}T00:00:00+08:00`);
@@ -76,7 +76,8 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
   const endMs = isOver ? monthEndMs : nowMs + 1;
   const related = <Fields>(kind: string) =>
     openAndRecent<Fields>(exchange, kind, isOver ? endMs : undefined, signal);
-  const [allAccounts, contracts, holds, payouts] = await Promise.all([
+  const [pending, allAccounts, contracts, holds, payouts] = await Promise.all([
+    openContracts(exchange, signal),
     allPages<Account>(`/v1/related?to=org/${exchange}&kind=account&limit=1000`, signal),
     related<Contract>("contract"),
     related<Hold["fields"]>("hold"),
@@ -170,10 +171,11 @@ async function openAndRecent<Fields>(
   signal: AbortSignal,
 ) {
   type Found = RelatedSubject<Fields>;
-  const all = `/v1/related?to=org/${exchange}&kind=${kind}&limit=1000`;
+  const all = `/v1/related?to=org/${exchange}&kind=${kind}`;
   const lists = await Promise.all([
-    allPages<Found>(`${all}&open=1`, signal),
-    endMs ? allPages<Found>(all, signal, ({ last }) => Number(last.time_ms) < endMs) : [],
+    allPages<Found>(`${all}&limit=1000&open=1`, signal),
+    // Short pages, since the rest of the last one is read for nothing.
+    endMs ? allPages<Found>(`${all}&limit=200`, signal, ({ last }) => Number(last.time_ms) < endMs) : [],
   ]);
   return [...new Map(lists.flat().map((one) => [one.subject, one])).values()];
 }

@@ -21,6 +21,7 @@ export default membersOnly(function BuyerHome({ who }) {
     (signal) => Promise.all([loadOrders(who.oid, signal), loadLicences(who.oid, signal)]),
     [who.oid],
   );
+  const recent = loaded.value && { ...loaded.value[0], ...loaded.value[1] };
   const say = words();
   const orders = to("orders", { tab: "purchases" });
   const licences = to("licences", { tab: "held" });
@@ -36,35 +37,37 @@ export default membersOnly(function BuyerHome({ who }) {
       />
       <Answer of={loaded} isPart>
         {([{ purchases }, { held }]) => (
-          <>
-            <Figures>
-              <Figure
-                label={say.inProgress}
-                value={count(purchases.filter(({ status }) => isInProgress(status)).length)}
-                href={orders}
-              />
-              <Figure
-                label={say.activeLicences}
-                value={count(held.filter(({ status }) => status === "active").length)}
-                href={licences}
-              />
-            </Figures>
-            <ToDo who={who} />
-            <Balances who={who} />
-            <OrderTable
-              caption={say.recentOrders}
-              rows={purchases.slice(0, recentRows)}
-              reader={who.oid}
-              actions={<Button href={orders}>{say.allOrders}</Button>}
+          <Figures>
+            <Figure
+              label={say.inProgress}
+              value={count(purchases.filter(({ status }) => isInProgress(status)).length)}
+              href={orders}
             />
-            <LicenceTable
-              caption={say.recentLicences}
-              rows={held.slice(0, recentRows)}
-              actions={<Button href={licences}>{say.allLicences}</Button>}
+            <Figure
+              label={say.activeLicences}
+              value={count(held.filter(({ status }) => status === "active").length)}
+              href={licences}
             />
-          </>
+          </Figures>
         )}
       </Answer>
+      <ToDo who={who} />
+      <Balances who={who} />
+      {recent && (
+        <>
+          <OrderTable
+            caption={say.recentOrders}
+            rows={recent.purchases.slice(0, recentRows)}
+            reader={who.oid}
+            actions={<Button href={orders}>{say.allOrders}</Button>}
+          />
+          <LicenceTable
+            caption={say.recentLicences}
+            rows={recent.held.slice(0, recentRows)}
+            actions={<Button href={licences}>{say.allLicences}</Button>}
+          />
+        </>
+      )}
     </>
   );
 });

@@ -1,17 +1,13 @@
 // Finds the tasks whose record is already collecting signatures.
 import { isJsonObject, type Json, toView } from "circula";
-import { pendingRequests, type SignatureRequest } from "../../draft/requests.ts";
+import { type Approval, decodeRequests, type SignatureRequest } from "../../draft/requests.ts";
 import { forms } from "../../forms/catalogue.ts";
 import { isSame } from "../../proof/same.ts";
 import { responsesTo } from "./form/responses.ts";
 import type { Queue, Task } from "./task.ts";
 
-export async function withApprovals(
-  { tasks, nowMs }: Queue,
-  oid: string,
-  signal: AbortSignal,
-): Promise<Queue> {
-  const pending = await pendingRequests(oid, signal);
+export function withApprovals({ tasks, nowMs }: Queue, approvals: readonly Approval[]): Queue {
+  const pending = decodeRequests(approvals, nowMs).filter(({ status }) => status === "open");
   const records = new Map(pending.map(({ id, record }) => [id, record]));
   const requests = pending.map(viewOf);
   const approvalOf = (task: Task) => {
