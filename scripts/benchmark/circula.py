@@ -3,18 +3,19 @@ import json
 import os
 import subprocess
 import time
+from pathlib import Path
 
 BUILT = os.path.abspath(os.environ.get("CIRCULA_BIN", "build/release/bin"))
 CIRCULA = f"{BUILT}/circula"
 COLUMNS = ("records", "executing_us", "flushing_us", "background_us", "all_us", "longest_ms", "written", "memory_mib")
 
 
-def grow(place, records):
+def grow(place, records, *options):
     """Makes the ledger, unless it has been made there; what a record took as it grew, a row for each line of circula-grow."""
     growth = f"{place}/growth.txt"
     if not os.path.exists(growth):
         lines = []
-        with subprocess.Popen([f"{BUILT}/circula-grow", place, str(records)], stdout=subprocess.PIPE, text=True) as making:
+        with subprocess.Popen([f"{BUILT}/circula-grow", place, str(records), *options], stdout=subprocess.PIPE, text=True) as making:
             for line in making.stdout:
                 print(f"    {line}", end="", flush=True)
                 lines.append(line)
@@ -31,8 +32,10 @@ def size_of(folder):
 
 
 class Circula:
-    def __init__(self, place):
+    def __init__(self, place, views=True):
+        """`views`: whether the voters have them."""
         self.place = place
+        self.views = views
 
     def _run(self, *words):
         # Contexts of whoever calls this stay as they are.
@@ -41,9 +44,22 @@ class Circula:
                               stdout=subprocess.PIPE, check=True)
         return json.loads(done.stdout)
 
+    def _nodes(self):
+        return json.loads(Path(self.place, "cluster.json").read_text(encoding="utf-8"))["nodes"]
+
+    def _configure(self):
+        off = "views = false\n"
+        for folder in self.folders():
+            config = Path(folder, "node.toml")
+            config.write_text(("" if self.views else off) + config.read_text(encoding="utf-8").removeprefix(off), encoding="utf-8")
+
     def __enter__(self):
         try:
-            self._run("up", "--voters", "3", "--learners", "0")
+            if not os.path.exists(f"{self.place}/cluster.json"):
+                self._run("up", "--voters", "3", "--learners", "0")
+                self._run("down")
+            self._configure()
+            self._run("up")
         except BaseException:
             self.__exit__()
             raise
@@ -61,11 +77,10 @@ class Circula:
         return time.monotonic() - began
 
     def url(self):
-        with open(f"{self.place}/cluster.json", encoding="utf-8") as file:
-            return f"http://127.0.0.1:{json.load(file)['nodes'][0]['http_port']}"
+        return f"http://127.0.0.1:{self._nodes()[0]['http_port']}"
 
     def folders(self):
-        return [f"{self.place}/{node}" for node in (1, 2, 3)]
+        return [f"{self.place}/{node['id']}" for node in self._nodes() if node["voter"]]
 
     def pids(self):
         pids = []

@@ -1,7 +1,7 @@
-"""The table of docs/operations/performance.md, out of the answers of all rounds."""
+"""The tables of docs/operations/performance.md, out of the answers of all rounds."""
 import statistics
 
-SYSTEMS = ("etcd", "new", "grown")
+SYSTEMS = ("etcd", "new", "default", "grown")
 
 
 def number(value):
@@ -26,16 +26,14 @@ def figures(way):
 
 def row(name, series):
     """`series`: for each system its values, one a round; etcd may have none."""
-    cells = [name, *(number(statistics.median(series[system])) if system in series else "" for system in SYSTEMS),
-             ratio_with_range(series["new"], series["etcd"]) if "etcd" in series else "", ratio_with_range(series["grown"], series["new"])]
+    cells = [name, *(number(statistics.median(series[system])) if system in series else "" for system in SYSTEMS)]
     return f"| {' | '.join(cells)} |\n"
 
 
 def table(ways, rounds, records, etcd_version):
     """`rounds`: for each a dictionary from (system, way) to an answer, from (system, "memory") to bytes, and from
     (ledger, "trade") to records a second."""
-    heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", f"{records:,} records",
-             "New / etcd", "Large / new"]
+    heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", "New, with views", f"{records:,} records"]
     text = f"| {' | '.join(heads)} |\n{'|---' * len(heads)}|\n"
     for way in ways:
         for name, read in figures(way):
@@ -44,3 +42,20 @@ def table(ways, rounds, records, etcd_version):
                 {ledger: [answers[ledger, "trade"] for answers in rounds] for ledger in SYSTEMS[1:]})
     memory = {system: [answers[system, "memory"] / 2**20 for answers in rounds] for system in SYSTEMS}
     return text + row("Memory per node, MiB", memory)
+
+
+def ratios(ways, rounds, trade_with_views, audits, records):
+    """`ways`: of separate records, and of batches. `trade_with_views`: pairs of rates, on the large and on a new ledger.
+    `audits`: the runs of this commit, then those of 0.2.0 if there are any."""
+    def against_etcd(way):
+        rates = {system: [answers[system, way]["records_per_second"] for answers in rounds] for system in SYSTEMS}
+        return [ratio_with_range(rates[system], rates["etcd"]) for system in ("new", "default")]
+
+    trade = [(answers["grown", "trade"], answers["new", "trade"]) for answers in rounds]
+    rows = [("Separately signed records / etcd's puts", *against_etcd(ways[0])),
+            ("Envelopes of 100 / etcd's transactions of 100", *against_etcd(ways[1])),
+            (f"Trading at {records:,} records / on a new ledger", *(ratio_with_range(*zip(*pairs)) for pairs in (trade, trade_with_views)))]
+    if len(audits) == 2:
+        rates = ([run.records_per_second for run in runs] for runs in audits)
+        rows.append(("Audit / the audit of 0.2.0", ratio_with_range(*rates), "the same"))
+    return "| Throughput ratio | Voters without views | Default |\n|---|---|---|\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)

@@ -6,6 +6,9 @@
 // the last ones how many there were a second, the median and the longest wait in milliseconds, and how many waits
 // were longer than 50 and 200 ms. It trades in the certified assets that are there, too, so these must
 // be of the mix. Fails when a record is refused.
+//
+// circula-feed DIR RATE --demo: sends RATE transfers a second, in envelopes of 10, to a demo that `circula-grow --demo`
+// has enlarged, until it is killed.
 #include <algorithm>
 #include <boost/json.hpp>
 #include <charconv>
@@ -80,20 +83,24 @@ Milliseconds order(node::HttpClient& node, const ledger::Bytes& envelope) {
   }
 }
 
+boost::json::value fetch(node::HttpClient& node, const std::string& target) {
+  const auto reply = node.get(target);
+  if (!reply || reply->status != kOk) throw std::runtime_error(reply ? reply->body : reply.error().detail);
+  return boost::json::parse(reply->body);
+}
+
+ledger::ShortId asset_of(const boost::json::value& right) {
+  const std::string_view key = right.at("subject").as_string();
+  return crypto::fixed_from_hex<ledger::ShortId>(key.substr(key.find('/') + 1, 2 * ledger::ShortId::kSize))
+      .value();
+}
+
 // Each has one right to operate.
 void add_assets_of(node::HttpClient& node, TradeMix& mix) {
-  constexpr std::string_view kBefore = "right/";
-  constexpr std::string_view kBehind = "/O";
   for (boost::json::value next = "/v1/subjects?prefix=right/&limit=1000"; next.is_string();) {
-    const auto reply = node.get(next.get_string());
-    if (!reply) throw std::runtime_error(reply.error().detail);
-    if (reply->status != kOk) throw std::runtime_error("the assets were not listed: " + reply->body);
-    const boost::json::value page = boost::json::parse(reply->body);
+    const boost::json::value page = fetch(node, next.get_string().c_str());
     for (const boost::json::value& right : page.at("subjects").as_array()) {
-      const std::string_view key = right.at("subject").as_string();
-      if (!key.ends_with(kBehind)) continue;
-      const auto id = crypto::from_hex(key.substr(kBefore.size(), 2 * ledger::ShortId::kSize));
-      mix.trade_in(ledger::ShortId::from(id.value()));
+      if (right.at("subject").as_string().ends_with("/O")) mix.trade_in(asset_of(right));
     }
     next = page.as_object().contains("next") ? page.at("next") : nullptr;
   }
@@ -118,6 +125,25 @@ void feed(const std::string& directory, std::uint64_t records) {
   }
 }
 
+[[noreturn]] void feed_demo(const std::string& directory, std::uint64_t rate) {
+  constexpr std::size_t kTransfers = 10;
+  const cli::Cluster cluster = cli::read_cluster(directory).value();
+  auto voter = node::HttpClient::make({.url = cluster.nodes.front().url()}).value();
+  auto learner = node::HttpClient::make({.url = cluster.nodes.back().url()}).value();
+  const ClusterTraders traders(cluster);
+  TradeMix mix(traders.market(), node::wall_ms());
+  mix.make_only(TradeMix::Step::kTransfer);
+  // The rights that changed last are those of the mix.
+  const auto rights =
+      fetch(learner, "/v1/related?kind=right&limit=1000&to=org/" + traders.market().buyer.oid);
+  for (const boost::json::value& right : rights.at("subjects").as_array()) mix.trade_in(asset_of(right));
+  std::uint64_t time_ms = std::stoull(fetch(voter, "/v1/clock").at("ledger_time_ms").as_string().c_str());
+  for (auto due = Clock::now();; due += std::chrono::microseconds(1'000'000 * kTransfers / rate)) {
+    std::this_thread::sleep_until(due);
+    order(voter, mix.envelope(kTransfers, ++time_ms, TradeMix::Signatures::kGood));
+  }
+}
+
 // 0: it is none.
 std::uint64_t number_of(std::string_view word) {
   std::uint64_t number = 0;
@@ -128,14 +154,15 @@ std::uint64_t number_of(std::string_view word) {
 }  // namespace circula::bench
 
 int main(int count, char** words) {
-  const std::uint64_t records = count == 3 ? circula::bench::number_of(words[2]) : 0;
+  const bool is_demo = count == 4 && std::string_view(words[3]) == "--demo";
+  const std::uint64_t records = count == 3 || is_demo ? circula::bench::number_of(words[2]) : 0;
   if (records == 0) {
-    std::fputs("usage: circula-feed DIR RECORDS, after circula up --dir DIR\n", stderr);
+    std::fputs("usage: circula-feed DIR RECORDS | DIR RATE --demo, after circula up --dir DIR\n", stderr);
     return 2;
   }
   try {
     (void)circula::crypto::init();
-    circula::bench::feed(words[1], records);
+    is_demo ? circula::bench::feed_demo(words[1], records) : circula::bench::feed(words[1], records);
   } catch (const std::exception& problem) {
     std::fprintf(stderr, "circula-feed: %s\n", problem.what());
     return 1;

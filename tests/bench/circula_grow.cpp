@@ -1,4 +1,4 @@
-// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1] [--deposits]: a ledger as large as you like.
+// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|--rules-2] [--deposits] [--demo]
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
@@ -8,6 +8,8 @@
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
 // --rules-1 founds the chain with the released rules, whose state/ and index/ are LevelDB.
+// --rules-2 founds a chain that 0.2.0 can audit.
+// --demo appends the records to the stopped demo in DIR, which advances its clock by the notice period.
 // --deposits makes all records deposits into the account of "buyer" at "exchange-a": for a long statement.
 #include <sys/resource.h>
 
@@ -33,7 +35,8 @@ struct Plan {
   std::string directory;
   std::uint64_t records = 1'000'000;
   bool state_only = false;
-  bool has_rules_1 = false;
+  std::uint64_t rules = ledger::kNewestRules;
+  bool extends_demo = false;
   bool deposits = false;
 };
 
@@ -79,13 +82,31 @@ void grow(GrownChain& chain, TradeMix& mix, const Plan& plan) {
   }
 }
 
-// What node 1 has, the others have as well.
-void copy_stores(const cli::Cluster& cluster) {
-  const fs::path first = cluster.node_directory(cluster.nodes.front());
-  for (std::size_t at = 1; at < cluster.nodes.size(); ++at) {
-    for (const char* store : {"chain", "meta", "state", "index"})
-      fs::copy(first / store, fs::path(cluster.node_directory(cluster.nodes[at])) / store,
-               fs::copy_options::recursive);
+// The demo has the waiting periods of production, so all assets go through their notice together.
+void extend_demo(GrownChain& chain, TradeMix& mix, std::uint64_t records) {
+  constexpr std::uint64_t kNoticeMs = 14ULL * 24 * 3'600'000;
+  std::uint64_t time_ms = chain.ledger().time_ms();
+  const auto add = [&](TradeMix::Step step, std::uint64_t count) {
+    mix.make_only(step);
+    for (std::uint64_t made = 0; made < count; made += kRecordsABlock, ++time_ms) {
+      const std::size_t now = std::min<std::uint64_t>(kRecordsABlock, count - made);
+      chain.add({mix.envelope(now, time_ms, TradeMix::Signatures::kGood)}, time_ms);
+    }
+  };
+  const std::uint64_t assets = records / TradeMix::kRecordsAnAsset;
+  if (assets == 0) throw std::logic_error("--demo needs at least 60 records");
+  add(TradeMix::Step::kApplication, 2 * assets);
+  time_ms += kNoticeMs;
+  add(TradeMix::Step::kCertificate, assets);
+  add(TradeMix::Step::kTransfer, records - 3 * assets);
+}
+
+// Once a node has run, meta/ is bound to its key.
+void copy_stores(const fs::path& from, const fs::path& to, const Plan& plan) {
+  for (const std::string_view store : {"chain", "meta", "state", "index"}) {
+    if (plan.extends_demo && store == "meta") continue;
+    fs::remove_all(to / store);
+    fs::copy(from / store, to / store, fs::copy_options::recursive);
   }
 }
 
@@ -95,13 +116,16 @@ void run(const Plan& plan) {
   cli::ClusterPlan voters;
   voters.voters = 3;
   voters.learners = 0;
-  if (plan.has_rules_1) voters.rules = 1;
-  const cli::Cluster cluster = cli::found_cluster(directory, voters, silent).value();
+  voters.rules = plan.rules;
+  const cli::Cluster cluster =
+      (plan.extends_demo ? cli::read_cluster(directory) : cli::found_cluster(directory, voters, silent))
+          .value();
   const ledger::Genesis genesis = node::load_genesis(directory + "/genesis.json").value();
   std::vector<node::NodeKeys> nodes;
   std::vector<const crypto::SigningKey*> cosigners;
-  for (const cli::ClusterNode& node : cluster.nodes)
-    nodes.push_back(node::load_node_keys(cluster.home(node.member) + "/node/keys").value());
+  for (const cli::ClusterNode& node : cluster.nodes) {
+    if (node.voter) nodes.push_back(node::load_node_keys(cluster.home(node.member) + "/node/keys").value());
+  }
   for (const node::NodeKeys& keys : nodes) cosigners.push_back(&keys.cosigning);
 
   const ClusterTraders traders(cluster);
@@ -110,11 +134,16 @@ void run(const Plan& plan) {
   {
     GrownChain chain(genesis, nodes.front(), cluster.node_directory(cluster.nodes.front()),
                      plan.state_only ? GrownChain::Blocks::kDropped : GrownChain::Blocks::kKept);
-    grow(chain, mix, plan);
+    plan.extends_demo ? extend_demo(chain, mix, plan.records) : grow(chain, mix, plan);
     if (plan.state_only) return;
     chain.finish(cosigners);
   }
-  copy_stores(cluster);
+  for (const cli::ClusterNode& node : std::span(cluster.nodes).subspan(1)) {
+    copy_stores(cluster.node_directory(cluster.nodes.front()), cluster.node_directory(node), plan);
+    if (plan.extends_demo)
+      GrownChain(genesis, nodes.front(), cluster.node_directory(node), GrownChain::Blocks::kKept)
+          .finish(cosigners);
+  }
 }
 
 bool read_plan(int count, char** words, Plan& plan) {
@@ -122,8 +151,10 @@ bool read_plan(int count, char** words, Plan& plan) {
     const std::string_view word = words[at];
     if (word == "--state-only") {
       plan.state_only = true;
-    } else if (word == "--rules-1") {
-      plan.has_rules_1 = true;
+    } else if (word == "--rules-1" || word == "--rules-2") {
+      plan.rules = word == "--rules-1" ? 1 : 2;
+    } else if (word == "--demo") {
+      plan.extends_demo = true;
     } else if (word == "--deposits") {
       plan.deposits = true;
     } else if (plan.directory.empty() && !word.starts_with('-')) {
@@ -142,7 +173,10 @@ bool read_plan(int count, char** words, Plan& plan) {
 int main(int count, char** words) {
   circula::bench::Plan plan;
   if (!circula::bench::read_plan(count, words, plan)) {
-    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1] [--deposits]\n", stderr);
+    std::fputs(
+        "usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|--rules-2] [--deposits] "
+        "[--demo]\n",
+        stderr);
     return 2;
   }
   try {

@@ -12,7 +12,6 @@
 namespace circula::bench {
 namespace {
 
-constexpr std::uint64_t kTerm = 1;
 constexpr std::uint64_t kFlushMs = 1'000;  // as a node does
 
 double processor_us(clockid_t clock) {
@@ -53,6 +52,7 @@ GrownChain::GrownChain(const ledger::Genesis& genesis, const node::NodeKeys& key
   };
   storage_ =
       std::move(node::start_storage(genesis, {directory, ledger::system_disk(), open}).value().storage);
+  term_ = ledger().position().term + 1;
 }
 
 ledger::BlockPtr GrownChain::order(std::vector<ledger::Bytes> envelopes, std::uint64_t time_ms) const {
@@ -65,7 +65,7 @@ ledger::BlockPtr GrownChain::order(std::vector<ledger::Bytes> envelopes, std::ui
   }
   ledger::BlockHeader header;
   header.height = parent.height + 1;
-  header.term = kTerm;
+  header.term = term_;
   header.parent = parent.block_hash;
   header.time_ms = ledger::block_time_ms(genesis_.message().clock(), parent.time_ms, time_ms, block->bodies);
   header.proposer = 1;
@@ -119,7 +119,7 @@ void GrownChain::finish(const std::vector<const crypto::SigningKey*>& cosigners)
     note.signatures.push_back(crypto::cosign_note(note.text, ledger::cosigner_name(origin, id),
                                                   *cosigners[at], tip.time_ms / 1000));
   }
-  require(storage_.store->save_hard_state({{kTerm}, consensus::kNobody}));
+  require(storage_.store->save_hard_state({{tip.term}, consensus::kNobody}));
   require(storage_.store->save_checkpoints(
       node::BlockCheckpoint{tip.height, tip.log.size(), tip.log.root()},
       node::FinalCheckpoint{tip.height, tip.log.size(), tip.log.root(), note.format()}));

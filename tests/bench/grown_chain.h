@@ -50,6 +50,7 @@ class GrownChain {
   std::vector<const ledger::DiskStorage*> stores_;
   node::NodeStorage storage_;
   std::vector<ledger::BlockPtr> unwritten_;
+  std::uint64_t term_ = 0;
   std::uint64_t flushed_at_ms_ = 0;
   double executing_us_ = 0, flushing_us_ = 0, longest_us_ = 0;
   double all_threads_us_, this_thread_us_;  // when it began

@@ -15,7 +15,6 @@ namespace {
 
 namespace proto = ledger::proto;
 
-constexpr std::uint64_t kRecordsAnAsset = 60;
 constexpr std::uint64_t kLifetimeMs = 600'000;
 constexpr std::uint64_t kMovesForOneOfTheBusiest = 9;
 constexpr std::uint64_t kValidForMs = 365ULL * 24 * 3'600'000;
@@ -74,6 +73,8 @@ ledger::Bytes TradeMix::envelope(std::size_t records, std::uint64_t time_ms, Sig
 
 TradeMix::Record TradeMix::next(std::uint64_t time_ms) {
   if (account_) return deposited(time_ms);
+  if (only_ == Step::kApplication) return count_++ % 2 == 0 ? registered(time_ms) : published(time_ms);
+  if (only_) return only_ == Step::kCertificate ? certified(time_ms) : moved(time_ms);
   switch (count_++ % kRecordsAnAsset) {
     case 0:
       return registered(time_ms);
@@ -91,7 +92,7 @@ TradeMix::Record TradeMix::registered(std::uint64_t time_ms) {
   proto::AssetDescription& description = *body.mutable_description();
   description.set_asset_class(proto::ASSET_CLASS_ENTERPRISE);
   description.set_form(proto::ASSET_FORM_DATASET);
-  description.set_title("Bus positions no. " + std::to_string(count_ / kRecordsAnAsset + 1));
+  description.set_title("Bus positions no. " + std::to_string(++registered_));
   description.set_region("3501");
   description.set_industry("G54");
   description.set_grade(2);
@@ -103,24 +104,26 @@ TradeMix::Record TradeMix::registered(std::uint64_t time_ms) {
   description.add_sources()->set_how(proto::SOURCE_KIND_COLLECTED);
   for (const proto::RightKind right : kRights) description.add_rights_claimed(right);
   Record record = signed_by({market_.seller.key}, time_ms, 6, ledger::serialise_canonical(body));
-  newest_ = ledger::ShortId::from(crypto::leaf_hash(record.bytes).view().first(ledger::ShortId::kSize));
+  pending_.push_back(
+      ledger::ShortId::from(crypto::leaf_hash(record.bytes).view().first(ledger::ShortId::kSize)));
   return record;
 }
 
 TradeMix::Record TradeMix::published(std::uint64_t time_ms) {
   proto::Certify body;
-  body.mutable_notice()->set_subject(text_of(newest_));
+  body.mutable_notice()->set_subject(text_of(pending_.back()));
   return signed_by({market_.registrar.key}, time_ms, 8, ledger::serialise_canonical(body));
 }
 
 TradeMix::Record TradeMix::certified(std::uint64_t time_ms) {
   proto::Certify body;
   proto::CertifyIssue& issue = *body.mutable_issue();
-  issue.set_subject(text_of(newest_));
+  issue.set_subject(text_of(pending_.back()));
   issue.set_valid_to_s(static_cast<std::int64_t>((time_ms + kValidForMs) / 1000));
   for (auto* table : {issue.mutable_holding(), issue.mutable_use(), issue.mutable_operation()})
     open_table(*table, market_.seller, market_.buyer);
-  assets_.push_back({newest_, 0});
+  assets_.push_back({pending_.back(), 0});
+  pending_.pop_back();
   return signed_by({market_.registrar.key, market_.seller.key}, time_ms, 8,
                    ledger::serialise_canonical(body));
 }

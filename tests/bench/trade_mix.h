@@ -24,6 +24,8 @@ struct Trader {
 
 class TradeMix {
  public:
+  static constexpr std::uint64_t kRecordsAnAsset = 60;
+
   struct Market {
     crypto::Digest chain_id{};
     Trader seller, buyer, registrar;
@@ -39,6 +41,10 @@ class TradeMix {
     Trader bank;
   };
   void deposit_into(Account account) { account_ = std::move(account); }
+
+  // From now on all records belong to this step. An application takes two: the registration and the notice.
+  enum class Step : std::uint8_t { kApplication, kCertificate, kTransfer };
+  void make_only(Step step) { only_ = step; }
 
   // The next records in one envelope. Where nobody will check them, signatures are left blank: they take most
   // of the time.
@@ -70,7 +76,9 @@ class TradeMix {
   std::optional<Account> account_;
   cli::Draw draw_;
   std::uint64_t count_ = 0;
-  ledger::ShortId newest_{};  // registered, not certified yet
+  std::uint64_t registered_ = 0;
+  std::optional<Step> only_;
+  std::vector<ledger::ShortId> pending_;  // registered, not certified yet
   std::vector<Asset> assets_;
 };
 
