@@ -42,6 +42,8 @@ Replica::Replica(const ledger::Genesis& genesis, Options options, Restored resto
       pool_(options_.pool),
       standing_(options_.self, restored.incarnation, std::move(restored.standing)),
       evidence_(genesis_, members_),
+      sent_reads_(restored.incarnation.life),
+      received_reads_(restored.incarnation.life),
       lacks_past_(restored.lacks_past) {
   members_->authorise(std::move(restored.authorised));
   warn_of_unapproved_rules();
@@ -82,6 +84,7 @@ void Replica::tick(std::uint64_t mono_ms, std::uint64_t wall_ms) {
   if (raft_) raft_->tick();
   if (raft_ ? raft_->in_doubt() : !standing_.is_settled()) judge_standing();
   pump();
+  expire_reads();
   request_envelopes();
   advance_held();
   ask_for_stuck_block();
@@ -197,6 +200,12 @@ void Replica::on_peer_message(NodeNumber from, ByteView frame) {
       break;
     case proto::PeerMessage::kAgreedRules:
       on_agreed_rules(from, message.agreed_rules());
+      break;
+    case proto::PeerMessage::kLatestRequest:
+      on_latest_request(from, message.latest_request());
+      break;
+    case proto::PeerMessage::kLatestResponse:
+      on_latest_response(from, message.latest_response());
       break;
     case proto::PeerMessage::KIND_NOT_SET:
       break;
@@ -314,12 +323,6 @@ void Replica::set_read_only(bool read_only) {
   if (read_only_) (void)hand_over();
 }
 
-bool Replica::ask_for_latest(std::uint64_t token) {
-  if (!raft_ || raft_->read_index(token) != consensus::ReadResult::kPending) return false;
-  pump();
-  return true;
-}
-
 // A node that must not go on says why, and for half a second nothing else: what it has found out may be known
 // to nobody but it.
 ReplicaEffects Replica::last_words() {
@@ -361,7 +364,7 @@ void Replica::carry_out(consensus::Effects effects) {
   if (effects.save) effects_.save = effects.save;
   for (const consensus::AppendEffect& append : effects.appends) write_blocks(append);
   for (const consensus::Outgoing& outgoing : effects.messages) send_consensus(outgoing);
-  effects_.reads.insert(effects_.reads.end(), effects.reads.begin(), effects.reads.end());
+  for (const consensus::ReadOutcome& read : effects.reads) finish_read(read);
   for (std::string& alarm : effects.alarms) effects_.alarms.push_back(std::move(alarm));
   effects_.leadership_changes.insert(effects_.leadership_changes.end(), effects.leadership_changes.begin(),
                                      effects.leadership_changes.end());

@@ -50,6 +50,7 @@
 #include "node/replica/pace.h"
 #include "node/replica/peers.h"
 #include "node/replica/pool.h"
+#include "node/replica/relayed_reads.h"
 #include "node/replica/replica_effects.h"
 #include "node/replica/replica_options.h"
 #include "node/replica/standing.h"
@@ -89,7 +90,7 @@ class Replica {
   // What it tells the others of its disk and its certificate; the rest it knows itself.
   void set_condition(const Condition& condition) { own_condition_ = condition; }
   // Asks a quorum how high a read has to see to miss nothing that was acknowledged before; the answer is
-  // among the effects. False when there is nobody to ask, or this node is a learner.
+  // among the effects. False when there is nobody to ask. REQUIRES: token < 2^63.
   [[nodiscard]] bool ask_for_latest(std::uint64_t token);
   // Hands leadership over before a shutdown; true while it is under way.
   [[nodiscard]] bool hand_over();
@@ -150,6 +151,15 @@ class Replica {
   void ask_for_pace();
   void on_pace_question(NodeNumber from, const proto::PaceQuestion& question);
   void on_pace_answer(NodeNumber from, const proto::PaceAnswer& answer);
+
+  // replica_reads.cpp: linearizable reads.
+  [[nodiscard]] NodeNumber newest_proposer() const;
+  [[nodiscard]] NodeNumber voter_for_reads() const;
+  void on_latest_request(NodeNumber from, const proto::LatestRequest& request);
+  void finish_read(const consensus::ReadOutcome& outcome);
+  void send_latest(const RelayedReads::Read& read, std::uint64_t height);
+  void on_latest_response(NodeNumber from, const proto::LatestResponse& response);
+  void expire_reads();
 
   // replica_programs.cpp: which program each node runs.
   [[nodiscard]] proto::PeerMessage about() const;
@@ -332,6 +342,7 @@ class Replica {
   CensorshipWatch censorship_;
   EvidenceBook evidence_;
   Dissent dissent_;
+  RelayedReads sent_reads_, received_reads_;
 
   std::uint64_t now_ms_ = 0;
   WallClock wall_;

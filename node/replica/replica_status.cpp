@@ -41,10 +41,7 @@ NodeStatus Replica::status() const {
     status.role = members_->handover_after(finality_.newest().height) ? "leaving" : "left";
   }
   // A learner hears no leader: it names the proposer of the newest block that it holds.
-  const BlockLog::Window& blocks = log_.in_memory();
-  status.leader = raft_            ? leader()
-                  : blocks.empty() ? NodeNumber{0}
-                                   : blocks.rbegin()->second->frame.header.proposer;
+  status.leader = raft_ ? leader() : newest_proposer();
   status.term = raft_ ? raft_->term().value : log_.tip().term;
   status.rules = options_.rules;
   status.rules_in_force = ledger::rules_of(members_->before(log_.executed_height() + 1));

@@ -1,5 +1,9 @@
 #!/usr/bin/env python3
 """A node without views or a subject cache orders and proves records, and its views catch up when they return."""
+import json
+import tempfile
+from pathlib import Path
+
 from api_client import Client
 from one_node import eventually, is_ready, one_node, run
 
@@ -33,3 +37,22 @@ with one_node() as node:
         assert client.json("/v1/status")["views"] is True
         eventually("search finds the new name", lambda: b"Zebra" in client.ask("GET", "/v1/search?q=zebra").body)
     assert not node.said("views_rebuilt")
+
+# The production layout. An import needs both views and a linearizable read.
+with tempfile.TemporaryDirectory() as name:
+    net = Path(name, "net")
+    try:
+        run("up", "--dir", net, "--voters", 1, "--learners", 1, CIRCULA_HOME=name)
+        run("down", "--dir", net)
+        (net / "1/node.toml").write_text("views = false\n" + (net / "1/node.toml").read_text())
+        run("up", "--dir", net, CIRCULA_HOME=name)
+        learner = Client(json.loads((net / "cluster.json").read_text())["nodes"][1]["http_port"])
+        latest = {"Ledger-Min-Seq": "latest"}
+        eventually("the learner reads", lambda: learner.ask("GET", "/v1/tasks", headers=latest).status == 200)
+        command = "import", "assets", Path(name, "assets.csv"), "--yes", "--quiet", "--home", net / "homes/provider"
+        run(*command, "--template")
+        Path(name, "roads.csv").write_text("segment,speed")
+        assert "E_NO_VIEWS" in run(*command, expected=9)
+        assert [json.loads(run(*command, "--json", "--url", learner.origin))["sent"] for _ in range(2)] == [1, 0]
+    finally:
+        run("down", "--dir", net)

@@ -253,6 +253,7 @@ void SimNode::ask_for_latest(std::uint64_t token, std::uint64_t executed) {
 void SimNode::check_read(const consensus::ReadOutcome& read) {
   const std::uint64_t executed = reads_.at(read.context);
   sometimes<"a read is confirmed">(read.index.has_value());
+  sometimes<"a learner's read is confirmed">(read.index && replica_->raft() == nullptr);
   sometimes<"a read is not confirmed">(!read.index);
   if (read.index && read.index->value < executed)
     throw Violation("reads-see-all", "node " + std::to_string(id_) + " reads at block " +

@@ -29,7 +29,7 @@ class ReplicaPrograms : public ::testing::Test {
 TEST_F(ReplicaPrograms, are_told_when_a_channel_comes_up_and_again_in_case_that_was_lost) {
   const auto is_own = [](const proto::PeerMessage& message) {
     return message.about().program() == "0.2.0" && message.about().rules() == 2 &&
-           message.about().messages() == 2;
+           message.about().messages() == 3;
   };
   node.replica->on_peer_up(3);
   EXPECT_EQ(H::count(node.take(), 3, is_own), 1U);
