@@ -10,23 +10,43 @@ const cutShort = new WeakSet<AbortSignal>();
 export const noteCutShort = (signal: AbortSignal) => void cutShort.add(signal);
 export const wasCutShort = (signal: AbortSignal) => cutShort.has(signal);
 
+/** The signals of loads that read only the first page of each list. */
+const previews = new WeakSet<AbortSignal>();
+
+export const isPreview = (signal: AbortSignal) => previews.has(signal);
+
+type Load<Value> = (signal: AbortSignal) => Promise<Value>;
+
+/** Loads first pages only. If any list has more, passes that result to `show` and loads everything. */
+async function loadWithPreview<Value>(load: Load<Value>, signal: AbortSignal, show: (value: Value) => void) {
+  const preview = new AbortController();
+  previews.add(preview.signal);
+  signal.addEventListener("abort", () => preview.abort());
+  const value = await load(preview.signal);
+  if (signal.aborted || !wasCutShort(preview.signal)) return value;
+  show(value);
+  return load(signal);
+}
+
 export interface Loaded<Value> {
   /** Stays while it is asked for again, and when that fails. */
   readonly value?: Value | undefined;
   readonly problem?: ProblemDetails | undefined;
   /** Something was too long to be read to its end, so that sums of it are not whole. */
   readonly isCutShort?: boolean;
+  /** `value` contains only the first rows. */
+  readonly isPreview?: boolean;
   readonly again: () => void;
 }
 
 /**
  * `const title = useLoaded((signal) => ask<Title>(path, { signal }), [path])`. Loads again when a dependency changes,
- * and with `everyMs` as long as somebody looks.
+ * and with `everyMs` as long as somebody looks. `hasPreview` shows the first rows of long lists while the rest loads.
  */
 export function useLoaded<Value>(
-  load: (signal: AbortSignal) => Promise<Value>,
+  load: Load<Value>,
   dependencies: readonly unknown[],
-  { everyMs }: { everyMs?: number } = {},
+  { everyMs, hasPreview }: { everyMs?: number; hasPreview?: boolean } = {},
 ): Loaded<Value> {
   const [state, setState] = useState<Omit<Loaded<Value>, "again">>({});
   const [round, setRound] = useState(0);
@@ -39,10 +59,13 @@ export function useLoaded<Value>(
   useLayoutEffect(() => {
     const stop = new AbortController();
     let next: ReturnType<typeof setTimeout> | undefined;
+    const showPreview = (value: Value) => setState({ value, isPreview: true });
     const turn = async (isRefresh: boolean) => {
       if (!(isRefresh && document.hidden)) {
         try {
-          const value = await load(stop.signal);
+          const value = await (hasPreview
+            ? loadWithPreview(load, stop.signal, showPreview)
+            : load(stop.signal));
           if (!stop.signal.aborted) setState({ value, isCutShort: wasCutShort(stop.signal) });
         } catch (fault) {
           if (stop.signal.aborted) return;

@@ -14,11 +14,16 @@ interface Props<Value> {
 
 /** Renders loaded data, a loading indicator or the error. */
 export function Answer<Value>({ of, children, isPart }: Props<Value>) {
-  const { value, problem, again, isCutShort } = of;
+  const { value, problem, again, isCutShort, isPreview } = of;
   return (
     <>
       {problem && <Problem problem={problem} again={again} isWholePage={value === undefined && !isPart} />}
       {isCutShort && <Banner tone="warning" title={words().cutShort} />}
+      {isPreview && (
+        <div data-preview>
+          <Banner tone="info" title={words().preview} />
+        </div>
+      )}
       {value === undefined ? !problem && <Loading /> : children(value)}
     </>
   );

@@ -20,7 +20,7 @@ interface Props<Row> {
   /** A footer with one cell per column. It covers all rows, so it is hidden while they are filtered. */
   readonly total?: readonly ComponentChildren[];
   /** Adds a CSV download of all rows, with this file name and no extension. */
-  readonly file?: string;
+  readonly file?: string | undefined;
   /** Replace the first headings of the CSV file. */
   readonly headings?: readonly string[] | undefined;
   /** The content of the CSV file, if it has other columns than the table. */

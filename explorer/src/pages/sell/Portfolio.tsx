@@ -23,6 +23,7 @@ export default membersOnly(function Portfolio({ who, page }) {
   const portfolio = useLoaded(
     (signal) => loadPortfolio(who.oid, isData ? "asset" : "product", signal),
     [isData],
+    { hasPreview: true },
   );
   const say = words();
   const list = isData ? say.data : say.products;
@@ -45,7 +46,7 @@ export default membersOnly(function Portfolio({ who, page }) {
           <Table<Progress>
             caption={list.caption}
             rows={rows}
-            file={`my-${page}`}
+            file={portfolio.isPreview ? undefined : `my-${page}`}
             empty={<EmptyState title={list.empty}>{list.emptyHint}</EmptyState>}
             columns={[
               nameColumn(say.name, "sell", ({ title }) => title),
@@ -58,7 +59,13 @@ export default membersOnly(function Portfolio({ who, page }) {
               },
               {
                 title: say.nextStep,
-                show: (row) => <Step progress={row} seller={seller} hasRight={usable.has(row.title.id)} />,
+                // The step depends on rights, tasks and agreements that a preview may lack.
+                show: (row) =>
+                  portfolio.isPreview ? (
+                    "…"
+                  ) : (
+                    <Step progress={row} seller={seller} hasRight={usable.has(row.title.id)} />
+                  ),
               },
             ]}
           />

@@ -26,7 +26,7 @@ type Row = KnownTitle & { readonly applicant: string | undefined };
 
 /** The public register of assets and products. */
 export default function Titles({ query }: PageProps) {
-  const register = useLoaded(loadTitles, []);
+  const register = useLoaded(loadTitles, [], { hasPreview: true });
   const say = words();
   const filters = { type: query.get("type") ?? "", status: query.get("status") ?? "" };
   const select = (name: keyof typeof filters, options: [string, string][]) => (
@@ -61,7 +61,7 @@ export default function Titles({ query }: PageProps) {
               columns={columns()}
               rows={rows.filter(matches)}
               empty={say.noTitles}
-              file="title-register"
+              file={register.isPreview ? undefined : "title-register"}
             />
             <p class="quiet">{say.limit}</p>
           </>
