@@ -33,6 +33,7 @@ const answers = {
   "/v1/subjects/org/919900000000000018": subject("org/919900000000000018", {
     profile: { name: "Coast Exchange" },
   }),
+  "/v1/related?to=org%2F919900000000000018&kind=approval&limit=1000&open=1": { subjects: [] },
   "/v1/status": status,
   "/v1/nodes": nodes,
 };
