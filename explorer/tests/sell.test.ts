@@ -122,12 +122,10 @@ describePages("selling", (pages) => {
         "/v1/related": (query: URLSearchParams) => ({
           subjects: query.get("kind") === "right" ? rights : [],
         }),
-        "/v1/subjects": (query: URLSearchParams) => ({
-          subjects:
-            query.get("prefix") === "product/"
-              ? ids.map((id) => ({ id, fields: certified }))
-              : [{ fields: { product: "pd-2", versions: [{ from_s: "1" }] } }],
-        }),
+        [`/v1/subjects?prefix=product/&view=1&ids=${ids.slice(1)}`]: {
+          subjects: ids.map((id) => ({ id, fields: certified })),
+        },
+        "/v1/subjects": { subjects: [{ fields: { product: "pd-2", versions: [{ from_s: "1" }] } }] },
       },
       {},
       "#/products",
