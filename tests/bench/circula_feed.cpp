@@ -133,9 +133,8 @@ void feed(const std::string& directory, std::uint64_t records) {
   const ClusterTraders traders(cluster);
   TradeMix mix(traders.market(), node::wall_ms());
   mix.make_only(TradeMix::Step::kTransfer);
-  // The rights that changed last are those of the mix.
-  const auto rights =
-      fetch(learner, "/v1/related?kind=right&limit=1000&to=org/" + traders.market().buyer.oid);
+  // The rights that changed last are those of the mix, which has at least 100 assets.
+  const auto rights = fetch(learner, "/v1/related?kind=right&limit=300&to=org/" + traders.market().buyer.oid);
   for (const boost::json::value& right : rights.at("subjects").as_array()) mix.trade_in(asset_of(right));
   std::uint64_t time_ms = std::stoull(fetch(voter, "/v1/clock").at("ledger_time_ms").as_string().c_str());
   for (auto due = Clock::now();; due += std::chrono::microseconds(1'000'000 * kTransfers / rate)) {

@@ -94,7 +94,7 @@ void extend_demo(GrownChain& chain, TradeMix& mix, std::uint64_t records) {
     }
   };
   const std::uint64_t assets = records / TradeMix::kRecordsAnAsset;
-  if (assets == 0) throw std::logic_error("--demo needs at least 60 records");
+  if (assets < 100) throw std::logic_error("--demo needs at least 6,000 records");
   add(TradeMix::Step::kApplication, 2 * assets);
   time_ms += kNoticeMs;
   add(TradeMix::Step::kCertificate, assets);
