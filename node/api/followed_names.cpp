@@ -65,8 +65,8 @@ FoldedName folded_name(const views::Change& change) {
   namespace proto = ledger::proto;
   const SubjectKey& key = change.key;
   const auto unless_refused = [&key](const auto& title, FoldedName name) {
-    return title.status() == proto::ASSET_STATUS_REFUSED ? FoldedName{key, {}, {}, {}, true}
-                                                         : std::move(name);
+    if (title.status() == proto::ASSET_STATUS_REFUSED) name = {key, {}, {}, {}, true};
+    return name;
   };
   if (change.subject.kind == SubjectKind::kAsset) {
     const auto& asset = change.fields<proto::AssetState>();
