@@ -55,8 +55,7 @@ void Follower::stop() {
 }
 
 Result<void> Follower::check_has_views() const {
-  if (views_.empty())
-    return error(Code::E_NO_VIEWS, "this node runs without views; use a node that serves readers");
+  if (views_.empty()) return error(Code::E_NO_VIEWS, "this node runs without views");
   return {};
 }
 
