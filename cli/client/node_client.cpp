@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "cli/client/witness_policy.h"
+#include "cli/shell/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/values/text.h"
@@ -16,6 +17,7 @@
 namespace circula::cli {
 namespace {
 
+constexpr std::uint16_t kUnauthorised = 401;
 constexpr std::uint16_t kTooManyRequests = 429;
 constexpr std::uint16_t kStorageError = 500;
 constexpr std::uint16_t kUnavailable = 503;  // also with a full disk
@@ -60,13 +62,30 @@ bool another_node_may_serve(std::string_view method, std::uint16_t status) {
          (method == "GET" && (status == kTooManyRequests || status == kStorageError));
 }
 
-// Repeats a read after 429, as Retry-After specifies. A longer delay than a user would wait for is an error.
+bool another_node_may_serve(const Error& failure) {
+  return failure.code == Code::E_CONNECT || failure.code == Code::E_TIMEOUT ||
+         another_node_may_serve("GET", ledger::outcome_row(failure.code).http_status);
+}
+
+// Nodes report this as E_UNAVAILABLE, so only the text distinguishes it.
+bool is_building_views(const node::HttpReply& reply) {
+  return reply.status == kUnavailable && reply.body.find("still building its views") != std::string::npos;
+}
+
+// How often a read with this result is worth trying.
+int attempts_for(const Result<node::HttpReply>& reply) {
+  constexpr int kWhileQueueIsFull = 10;
+  constexpr int kWhileBuildingViews = 120;
+  if (reply && is_building_views(*reply)) return kWhileBuildingViews;
+  return reply && reply->status == kTooManyRequests ? kWhileQueueIsFull : 1;
+}
+
+// Repeats a read as Retry-After specifies. A longer delay than a user would wait for is an error.
 Result<node::HttpReply> read_with_retries(const std::function<Result<node::HttpReply>()>& read) {
-  constexpr int kAttemptsMax = 10;
   constexpr std::uint64_t kDelayMaxSeconds = 5;
   for (int attempt = 1;; ++attempt) {
     auto reply = read();
-    if (!reply || reply->status != kTooManyRequests || attempt == kAttemptsMax) return reply;
+    if (attempt >= attempts_for(reply)) return reply;
     const auto seconds = crypto::u64_from_decimal(reply->headers["retry-after"]);
     if (!seconds || *seconds > kDelayMaxSeconds) return reply;
     std::this_thread::sleep_for(std::chrono::seconds(*seconds));
@@ -113,6 +132,7 @@ Result<NodeClient> NodeClient::make_for(Shell& shell, const std::string& url) {
   NodeClient client(shell, std::move(home));
   client.urls_ = split_urls(url);
   if (client.urls_.empty()) return error(Code::E_USAGE, "no node URL was specified");
+  client.tokens_.resize(client.urls_.size());
   return client;
 }
 
@@ -123,38 +143,80 @@ Result<void> NodeClient::connect() {
   options.timeout = std::chrono::milliseconds(70'000);  // above the longest wait that the API allows
   CIRCULA_TRY(auto made, node::HttpClient::make(std::move(options)));
   http_.emplace(std::move(made));
-  token_.clear();
   return {};
 }
 
-Result<node::HttpReply> NodeClient::ask_once(std::string_view method, const std::string& target,
-                                             std::string_view body, Freshness freshness) {
-  Result<node::HttpReply> last = error(Code::E_CONNECT, "");
-  for (std::size_t tried = 0; tried < urls_.size(); ++tried) {
-    CIRCULA_TRY(connect());
-    node::HttpHeaders headers;
-    if (!token_.empty()) headers["Authorization"] = "Bearer " + token_;
-    if (freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
-    auto reply =
-        method == "GET"
-            ? http_->get(target, headers)
-            : http_->post(target, body.starts_with('{') ? "application/json" : "application/octet-stream",
-                          body, headers);
-    const bool may_help =
-        reply ? !another_node_may_serve(method, reply->status)
-              : reply.error().code != Code::E_CONNECT && reply.error().code != Code::E_TIMEOUT;
-    if (may_help || (reply && urls_.size() == 1)) return reply;
-    last = std::move(reply);
-    http_.reset();
-    current_ = (current_ + 1) % urls_.size();
+Result<node::HttpReply> NodeClient::send(const Request& request) {
+  CIRCULA_TRY(connect());
+  node::HttpHeaders headers;
+  if (!tokens_[current_].empty()) headers["Authorization"] = "Bearer " + tokens_[current_];
+  if (request.freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
+  if (request.method == "GET") return http_->get(request.target, headers);
+  return http_->post(request.target,
+                     request.body.starts_with('{') ? "application/json" : "application/octet-stream",
+                     request.body, headers);
+}
+
+Result<node::HttpReply> NodeClient::send_signed_in(const Request& request) {
+  const bool lacks_session = reads_signed_in_ && request.method == "GET" && tokens_[current_].empty();
+  if (!lacks_session) {
+    auto reply = send(request);
+    if (!reply || reply->status != kUnauthorised) return reply;
   }
-  if (last || last.error().code != Code::E_CONNECT) return last;
-  if (last.error().detail.find("certificate verify failed") != std::string::npos)
-    return error(Code::E_CONNECT, last.error().detail, "certificate");
-  return error(Code::E_CONNECT, last.error().detail + own_node_hint(*shell_, home_, urls_.front()));
+  CIRCULA_TRY(sign_in());
+  return send(request);
+}
+
+void NodeClient::next_node() {
+  http_.reset();
+  current_ = (current_ + 1) % urls_.size();
+}
+
+Error NodeClient::with_hint(const Error& failure) const {
+  if (failure.code != Code::E_CONNECT) return failure;
+  if (failure.detail.find("certificate verify failed") != std::string::npos)
+    return error(Code::E_CONNECT, failure.detail, "certificate");
+  return error(Code::E_CONNECT, failure.detail + own_node_hint(*shell_, home_, urls_.front()));
+}
+
+Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
+  Result<node::HttpReply> failure = error(Code::E_CONNECT, "");
+  for (std::size_t tried = 0; tried < urls_.size(); ++tried, next_node()) {
+    auto reply = send_signed_in(request);
+    if (reply ? !another_node_may_serve(request.method, reply->status)
+              : !another_node_may_serve(reply.error()))
+      return reply;
+    if (attempts_for(reply) >= attempts_for(failure)) failure = std::move(reply);
+  }
+  if (!failure) return with_hint(failure.error());
+  return failure;
+}
+
+Result<node::HttpReply> NodeClient::ask(const Request& request) {
+  if (request.method != "GET") return ask_each_node(request);
+  bool has_explained = false;
+  return read_with_retries([&] {
+    auto reply = ask_each_node(request);
+    if (reply && is_building_views(*reply) && !std::exchange(has_explained, true))
+      shell_->terminal().note(tr("Waiting for the node to update its views"));
+    return reply;
+  });
 }
 
 Result<void> NodeClient::open_session() {
+  Result<void> opened = sign_in();
+  for (std::size_t tried = 1; tried < urls_.size() && !opened && another_node_may_serve(opened.error());
+       ++tried) {
+    next_node();
+    opened = sign_in();
+  }
+  if (!opened) return with_hint(opened.error());
+  reads_signed_in_ = true;
+  return {};
+}
+
+Result<void> NodeClient::sign_in() {
+  tokens_[current_].clear();
   const std::vector<std::string> usages(std::begin(kRecordUsages), std::end(kRecordUsages));
   auto keys = keys_for(home_, usages);
   if (!keys) return error(Code::E_SESSION, keys.error().detail);
@@ -172,7 +234,7 @@ Result<void> NodeClient::open_session() {
 }
 
 Result<void> NodeClient::open_session_with(const StoredKey& stored) {
-  CIRCULA_TRY(auto reply, ask_once("GET", "/v1/session/challenge", {}));
+  CIRCULA_TRY(auto reply, send({"GET", "/v1/session/challenge"}));
   if (reply.status != 200) return error_of_problem(reply.status, reply.body);
   CIRCULA_TRY(auto challenge, object_of("/v1/session/challenge", reply.body));
   auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
@@ -199,29 +261,16 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
                                   {"expires_ms", std::to_string(expires_ms)},
                                   {"origin", origin},
                                   {"signature", crypto::to_hex(signature.view())}};
-  CIRCULA_TRY(auto opened, ask_once("POST", "/v1/session", boost::json::serialize(claim)));
+  CIRCULA_TRY(auto opened, send({"POST", "/v1/session", boost::json::serialize(claim)}));
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
   CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));
-  token_ = text_at(session, "token");
+  tokens_[current_] = text_at(session, "token");
   return {};
-}
-
-Result<node::HttpReply> NodeClient::ask(std::string_view method, const std::string& target,
-                                        std::string_view body, Freshness freshness) {
-  constexpr std::uint16_t kUnauthorised = 401;
-  auto reply = ask_once(method, target, body, freshness);
-  // Each node has sessions of its own, and the one that gave the last may not be able to help.
-  for (std::size_t tried = 0; tried < urls_.size() && reply && reply->status == kUnauthorised; ++tried) {
-    token_.clear();
-    CIRCULA_TRY(open_session());
-    reply = ask_once(method, target, body, freshness);
-  }
-  return reply;
 }
 
 Result<std::string> NodeClient::get_text(const std::string& target) {
   const std::string requested = with_required_witnesses(*shell_, target);
-  CIRCULA_TRY(auto reply, read_with_retries([&] { return ask("GET", requested, {}); }));
+  CIRCULA_TRY(auto reply, ask({"GET", requested}));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);
   if (problem.code == Code::E_NO_ROUTE && target.starts_with("/v1/reports/"))
@@ -237,7 +286,7 @@ Result<boost::json::object> NodeClient::get(const std::string& target) {
 
 Result<boost::json::object> NodeClient::post_bytes(const std::string& target, crypto::ByteView body,
                                                    Freshness freshness) {
-  CIRCULA_TRY(auto reply, ask("POST", target, crypto::as_text(body), freshness));
+  CIRCULA_TRY(auto reply, ask({"POST", target, crypto::as_text(body), freshness}));
   if (reply.status < 200 || reply.status > 299) return error_of_problem(reply.status, reply.body);
   return object_of(target, reply.body);
 }

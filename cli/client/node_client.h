@@ -50,11 +50,19 @@ class NodeClient {
 
  private:
   NodeClient(Shell& shell, Home home) : shell_(&shell), home_(std::move(home)) {}
-  [[nodiscard]] Result<node::HttpReply> ask(std::string_view method, const std::string& target,
-                                            std::string_view body, Freshness freshness = Freshness::kAny);
-  [[nodiscard]] Result<node::HttpReply> ask_once(std::string_view method, const std::string& target,
-                                                 std::string_view body,
-                                                 Freshness freshness = Freshness::kAny);
+  struct Request {
+    std::string_view method, target, body = {};
+    Freshness freshness = Freshness::kAny;
+  };
+  // Asks any node, and waits if the only one that could serve it is busy.
+  [[nodiscard]] Result<node::HttpReply> ask(const Request& request);
+  [[nodiscard]] Result<node::HttpReply> ask_each_node(const Request& request);
+  void next_node();
+  [[nodiscard]] Error with_hint(const Error& failure) const;
+  // These use only the current node.
+  [[nodiscard]] Result<node::HttpReply> send_signed_in(const Request& request);
+  [[nodiscard]] Result<node::HttpReply> send(const Request& request);
+  [[nodiscard]] Result<void> sign_in();
   [[nodiscard]] Result<void> connect();
   [[nodiscard]] Result<void> open_session_with(const StoredKey& stored);
 
@@ -63,7 +71,8 @@ class NodeClient {
   std::vector<std::string> urls_;
   std::size_t current_ = 0;
   std::optional<node::HttpClient> http_;
-  std::string token_;
+  std::vector<std::string> tokens_;  // one for each URL, because a session is valid on one node
+  bool reads_signed_in_ = false;     // after open_session()
 };
 
 // The error that a problem document tells of.

@@ -2,7 +2,6 @@
 #include <fmt/core.h>
 #include <algorithm>
 #include <boost/json.hpp>
-#include <thread>
 
 #include "cli/client/names.h"
 #include "cli/client/proven_answer.h"
@@ -196,15 +195,7 @@ Result<int> proof(Shell& shell, const Arguments& arguments) {
 Result<int> market(Shell& shell, const Arguments&) {
   CIRCULA_TRY(auto reading, begin(shell));
   Names names(reading.client, reading.home, NamesFrom::kLedgerToo);
-  // After an upgrade from 0.1.0, the node first has to build its views.
-  constexpr int kRetriesMax = 60;
-  auto response = reading.client.get("/v1/reports/market");
-  for (int retry = 0; retry < kRetriesMax && !response; ++retry) {
-    if (response.error().detail.find("still building its views") == std::string::npos) break;
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-    response = reading.client.get("/v1/reports/market");
-  }
-  CIRCULA_TRY(const auto report, std::move(response));
+  CIRCULA_TRY(const auto report, reading.client.get("/v1/reports/market"));
   shell.answer("market", market_json(names, report), market_text(names, report));
   return 0;
 }

@@ -37,19 +37,23 @@ class Client : public ::testing::Test {
                         if (crypto::as_text(request.body).find(known_key_) == std::string::npos)
                           return respond(
                               Response::problem(error(Code::E_KEY_UNKNOWN, "no such key"), request.trace));
+                        ++sessions_;
                         respond(Response::json(201, R"({"token":"t"})"));
                       }});
     routes.push_back(
         {node::Method::get, "/v1/clock", Visibility::public_, "",
          [this](const Request& request, const Respond& respond) {
+           was_signed_in_ = request.headers.contains("authorization");
+           if (checks_session_first_ && !was_signed_in_)
+             return respond(Response::problem(error(Code::E_SESSION, ""), request.trace));
            if (++asked_ <= rejections_) {
-             Response rejected = Response::problem(error(rejection_, ""), request.trace);
+             Response rejected = Response::problem(error(rejection_, reason_), request.trace);
              rejected.headers = {{"Retry-After", "0"}};
              return respond(std::move(rejected));
            }
            if ((refuses_first_ && asked_ == 1) || (refuses_second_ && asked_ == 2))
              return respond(Response::problem(error(Code::E_UNAVAILABLE, "not now"), request.trace));
-           if (!known_key_.empty() && !request.headers.contains("authorization"))
+           if (!known_key_.empty() && !is_public_ && !was_signed_in_)
              return respond(Response::problem(error(Code::E_SESSION, "who asks?"), request.trace));
            respond(Response::json(200, R"({"ledger_time_ms":"7"})"));
          }});
@@ -70,6 +74,9 @@ class Client : public ::testing::Test {
     }
     auto client = NodeClient::make_for(shell, urls);
     EXPECT_TRUE(client);
+    if (is_public_) {
+      EXPECT_TRUE(client->open_session());
+    }
     return client->get("/v1/clock");
   }
 
@@ -83,6 +90,11 @@ class Client : public ::testing::Test {
   bool refuses_second_ = false;
   std::atomic<int> rejections_ = 0;
   std::atomic<Code> rejection_ = Code::E_QUOTA;
+  std::string reason_;
+  bool checks_session_first_ = false;
+  bool is_public_ = false;  // the route asks for no session, so the command opens one itself
+  std::atomic<bool> was_signed_in_ = false;
+  std::atomic<int> sessions_ = 0;
   std::atomic<int> asked_ = 0;
   std::unique_ptr<node::HttpServer> server_;
 };
@@ -114,6 +126,40 @@ TEST_F(Client, tries_a_read_10_times_while_the_queue_is_full) {
   asked_ = 0;
   rejections_ = 10;
   EXPECT_EQ(ask(server_->origin()).error().code, Code::E_QUOTA);
+}
+
+TEST_F(Client, reports_the_cause_when_every_node_is_busy) {
+  known_key_ = "some";
+  checks_session_first_ = true;
+  rejections_ = 100;
+  rejection_ = Code::E_UNAVAILABLE;
+  EXPECT_EQ(ask(server_->origin() + "," + server_->origin()).error().code, Code::E_UNAVAILABLE);
+}
+
+TEST_F(Client, waits_for_views_with_one_session_on_each_node) {
+  known_key_ = "some";
+  checks_session_first_ = true;
+  rejections_ = 30;
+  rejection_ = Code::E_UNAVAILABLE;
+  reason_ = "this node is still building its views; retry later";
+  EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
+  EXPECT_EQ(sessions_, 2);
+  EXPECT_TRUE(err_.str().ends_with("Waiting for the node to update its views\n")) << err_.str();
+}
+
+TEST_F(Client, stops_waiting_for_views) {
+  rejections_ = 1000;
+  rejection_ = Code::E_UNAVAILABLE;
+  reason_ = "this node is still building its views; retry later";
+  EXPECT_EQ(ask(server_->origin()).error().detail, reason_);
+  EXPECT_EQ(asked_, 120);
+}
+
+TEST_F(Client, stays_signed_in_on_the_next_node) {
+  known_key_ = "some";
+  is_public_ = refuses_first_ = true;
+  EXPECT_TRUE(ask(server_->origin() + "," + server_->origin()));
+  EXPECT_TRUE(was_signed_in_);
 }
 
 TEST_F(Client, reads_from_the_next_node_after_a_storage_error) {
