@@ -14,6 +14,7 @@
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_point.h"
 #include "ledger/audit/audit_stored.h"
+#include "ledger/audit/rule_stage.h"
 #include "ledger/audit/saved_state.h"
 #include "ledger/format/block.h"
 #include "ledger/format/canonical.h"
@@ -61,6 +62,8 @@ class ChainAudit {
       if (is_broken_) break;
       if (options_.progress) options_.progress(ledger_->position().height);
     }
+    CIRCULA_TRY(flush());
+    rule_stage_->finish(report_);
     if (report_.blocks == 0 && report_.good() && report_.continued_from == 0)
       return error(Code::E_NOTHING, "the chain has no blocks");
     return finish();
@@ -93,7 +96,8 @@ class ChainAudit {
     }
     CIRCULA_TRY(ledger_, Ledger::open(*genesis, state_, stored_->index(), *options_.rules, {},
                                       options_.limits.cache_bytes));
-    return report_.continued_from == 0 ? look_at(nullptr) : go_on();
+    rule_stage_.emplace(*ledger_, state_, rules_, guarantees_);
+    return report_.continued_from == 0 ? enqueue({}) : go_on();
   }
 
   // Everything that the next audit needs; in the same order for both ways.
@@ -211,10 +215,11 @@ class ChainAudit {
     }
     if (auto executed = ledger_->execute(*decoded); !executed) return executed.error();
     ++report_.blocks;
-    if (auto looked = look_at(&*decoded); !looked) return looked.error();
+    report_.findings.explain(found, ledger_->position().time_ms, {});
+    CIRCULA_TRY(enqueue(decoded->bodies));
     const bool recovers = decoded->frame.header.kind == BlockKind::kRecovery;
     checkpoints_->block(*ledger_, recovers ? configuration_ : members->now);
-    report_.findings.explain(found, ledger_->position().time_ms, {});
+    report_.findings.explain(0, ledger_->position().time_ms, {});
     return true;
   }
 
@@ -276,79 +281,50 @@ class ChainAudit {
     configuration_before_ = std::exchange(configuration_, std::move(next));
   }
 
-  // The entries of the block that was just executed; null: genesis.
-  Result<void> look_at(const Block* block) {
-    const Position& here = ledger_->position();
-    auto row = ledger_->index().block(here.height);
-    if (!row) return row.error();
-    if (!*row) return error(Code::E_STORAGE_CORRUPT, "re-execution produced no row for the block");
-    for (std::uint64_t at = (*row)->first(); at < (*row)->size_after(); ++at) {
-      if (auto looked = look_at_entry(at, block); !looked) return looked;
-    }
-    if (stored_->has_store_at(here.height)) {
+  // Adds the block that was just executed to the batch.
+  Result<void> enqueue(const std::vector<EnvelopePtr>& bodies) {
+    const std::uint64_t height = ledger_->position().height;
+    batch_.push_back({height, &ledger_->rules(), bodies, std::exchange(report_.findings, {})});
+    for (const EnvelopePtr& body : bodies) body_bytes_ += body->bytes().size();
+    if (stored_->has_store_at(height)) {
       CIRCULA_TRY(flush());
       stored_->compare_stores(*ledger_, state_);
     }
-    return ledger_->pending_bytes() > options_.limits.batch_bytes ? release_memory() : Result<void>();
+    return body_bytes_ + ledger_->pending_bytes() > options_.limits.batch_bytes ? hand_over()
+                                                                                : Result<void>();
   }
 
-  // Hands the executed rows to another thread, which compares and stores them, and spills large tables.
-  Result<void> release_memory() {
-    CIRCULA_TRY(wait_for_writer());
+  Result<void> hand_over() {
+    CIRCULA_TRY(wait_for_batch());
     CIRCULA_TRY(ledger_->set_aside());
-    writing_ = std::async([this] { return ledger_->write_aside(); });
-    AuditMemory spill(tables_);
-    for (const auto& rule : rules_) rule->remember(spill);
-    guarantees_.save(spill);
+    body_bytes_ = 0;
+    checking_ = std::async(&ChainAudit::check_and_store, this, std::exchange(batch_, {}));
     if (state_.lacks_disk() && options_.on_no_scratch && !std::exchange(has_warned_, true))
       options_.on_no_scratch(scratch_);
     return {};
   }
 
-  Result<void> wait_for_writer() { return writing_.valid() ? writing_.get() : Result<void>(); }
+  // Runs on another thread, which owns the rules and their tables until wait_for_batch().
+  Result<void> check_and_store(std::vector<BlockToCheck> batch) {
+    CIRCULA_TRY(rule_stage_->check(batch));
+    batch.clear();
+    AuditMemory spill(tables_);
+    for (const auto& rule : rules_) rule->remember(spill);
+    guarantees_.save(spill);
+    return ledger_->write_aside();
+  }
+
+  Result<void> wait_for_batch() { return checking_.valid() ? checking_.get() : Result<void>(); }
 
   Result<void> flush() {
-    CIRCULA_TRY(wait_for_writer());
-    return ledger_->flush();
+    CIRCULA_TRY(hand_over());
+    return wait_for_batch();
   }
 
-  Result<void> look_at_entry(std::uint64_t at, const Block* block) {
-    auto row = ledger_->index().entry(at);
-    if (!row) return row.error();
-    auto decoded = *row ? decode_entry(crypto::as_bytes((*row)->entry()))
-                        : Result<Entry>(error(Code::E_STORAGE_CORRUPT, "re-execution produced no entry"));
-    if (!decoded) return decoded.error();
-    std::vector<AppliedEffect> effects;
-    for (const proto::IndexedEffect& effect : (*row)->effects()) {
-      const ByteView bytes = crypto::as_bytes(effect.effect());
-      effects.push_back({effect.subject(), Bytes(bytes.begin(), bytes.end())});
-    }
-    const SignedRecord* record = nullptr;
-    ByteView salt_seed = crypto::as_bytes((*row)->salt_seed());
-    if (const auto* entry = std::get_if<RecordEntry>(&*decoded); entry != nullptr && block != nullptr) {
-      record = &block->bodies.at((*row)->body())->records().at(entry->position);
-      salt_seed = record->bytes;
-      ++report_.records;
-    } else if (std::holds_alternative<GenesisEntry>(*decoded)) {
-      salt_seed = ledger_->genesis().bytes();
-    }
-    ++report_.entries;
-    report_.effects += effects.size();
-    const Position& here = ledger_->position();
-    const AuditedEntry audited{at,     here.height, here.time_ms, *decoded,
-                               record, salt_seed,   effects,      ledger_.get()};
-    const std::size_t found = report_.findings.kept().size();
-    for (const auto& rule : rules_) rule->entry(audited, report_.findings);
-    guarantees_.entry(audited, ledger_->rules().number(), report_.findings);
-    if (report_.findings.kept().size() > found)
-      report_.findings.explain(found, here.time_ms, about_entry(audited, *ledger_));
-    return {};
-  }
-
+  // REQUIRES: the ledger is flushed, because a rule may scan the stored state.
   Result<AuditReport> finish() {
     const Position& here = ledger_->position();
     checkpoints_->finish(here);
-    CIRCULA_TRY(flush());  // a rule may scan the stored state
     for (const auto& rule : rules_) rule->finish(*ledger_, report_.findings);
     stored_->finish(*ledger_);
     report_.height = here.height;
@@ -388,7 +364,10 @@ class ChainAudit {
   std::optional<CheckpointAudit> checkpoints_;
   bool is_broken_ = false;  // nothing can be executed any more
   bool has_warned_ = false;
-  std::future<Result<void>> writing_;  // last, so that it ends before what it uses
+  std::optional<RuleStage> rule_stage_;
+  std::vector<BlockToCheck> batch_;
+  std::size_t body_bytes_ = 0;          // in batch_
+  std::future<Result<void>> checking_;  // last, so that it ends before what it uses
 };
 
 }  // namespace

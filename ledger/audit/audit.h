@@ -20,8 +20,8 @@
 // on AuditLimits nor on the number of cores, except for the order of differences in index/.
 //
 // Memory: the state and the rules' tables are in scratch stores. The state tree, which has only hashes, is in memory.
-// Threads: the caller's executes and applies the rules. Others decode and verify later blocks (audit_ahead.h), and
-// compare the rows of earlier ones (audit_rows.h).
+// Threads: the caller's executes. Others decode and verify later blocks (audit_ahead.h), apply the rules to earlier ones
+// (rule_stage.h), and compare their rows (audit_rows.h).
 #pragma once
 
 #include <functional>
@@ -82,7 +82,7 @@ struct AuditSource {
 };
 
 struct AuditLimits {
-  std::size_t batch_bytes = 16 << 20;   // of executed rows, before they are stored and compared
+  std::size_t batch_bytes = 16 << 20;   // of executed envelopes and rows, before they are checked and stored
   std::size_t store_bytes = 8 << 20;    // in a scratch store, before it moves to disk
   std::size_t cache_bytes = 128 << 20;  // of subjects
   std::size_t table_rows = 100'000;     // in memory, for each AuditTable

@@ -58,8 +58,8 @@ std::string currency_of(const std::vector<AppliedEffect>& effects) {
   return {};
 }
 
-std::string signed_by(const proto::Record& record, const Ledger& ledger) {
-  const auto key = ledger.subject(key_key(PublicKey::from(crypto::as_bytes(record.author()))));
+std::string signed_by(const proto::Record& record, const SubjectReader& read) {
+  const auto key = read(key_key(PublicKey::from(crypto::as_bytes(record.author()))));
   proto::KeyState state;
   if (!key || !*key || !state.ParseFromString((*key)->fields)) return {};
   return state.oid();
@@ -80,7 +80,7 @@ void each_word(std::string_view text, Visit&& visit) {
 
 }  // namespace
 
-std::string about_entry(const AuditedEntry& entry, const Ledger& ledger) {
+std::string about_entry(const AuditedEntry& entry, const AuditedState& state) {
   if (entry.record == nullptr) {
     return entry.effects.empty()
                ? std::string()
@@ -97,7 +97,7 @@ std::string about_entry(const AuditedEntry& entry, const Ledger& ledger) {
   for (const std::string& object : named.objects) text += ", " + object;
   for (const std::int64_t amount : named.amounts_minor) text += ", " + amount_text(amount, named.currency);
   for (const std::string& organisation : named.organisations) text += ", " + organisation;
-  if (const std::string author = signed_by(record, ledger); !author.empty())
+  if (const std::string author = signed_by(record, state.subject); !author.empty())
     return fmt::format("{}, signed by {}", text, author);
   return text;
 }

@@ -10,7 +10,7 @@
 namespace circula::ledger {
 
 // "23 SETTLE, ct-…, 10,000.00 CNY, signed by 9131…"; of due work what it is about.
-[[nodiscard]] std::string about_entry(const AuditedEntry& entry, const Ledger& ledger);
+[[nodiscard]] std::string about_entry(const AuditedEntry& entry, const AuditedState& state);
 
 // With ids as people have them: "hold/ct-…/1" in place of the subject's key.
 [[nodiscard]] std::string with_readable_ids(std::string_view text);

@@ -34,7 +34,7 @@ class AssessorAudit final : public AuditRule {
   template <class Fields>
   static Fields state_before(const AuditedEntry& entry, const SubjectKey& key) {
     Fields fields;
-    const auto subject = entry.ledger->subject(key);
+    const auto subject = entry.state->subject(key);
     if (subject && *subject && (*subject)->newest_entry < entry.index)
       (void)fields.ParseFromString((*subject)->fields);
     return fields;

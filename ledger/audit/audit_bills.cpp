@@ -63,7 +63,7 @@ class BillAudit final : public AuditRule {
   template <class Fields>
   static Fields stored(const AuditedEntry& entry, const SubjectKey& key) {
     Fields fields;
-    if (const auto subject = entry.ledger->subject(key); subject && *subject)
+    if (const auto subject = entry.state->subject(key); subject && *subject)
       (void)fields.ParseFromString((*subject)->fields);
     return fields;
   }

@@ -25,9 +25,9 @@ namespace {
 class ControlsAudit final : public AuditRule {
  public:
   void entry(const AuditedEntry& entry, AuditFindings& findings) override {
-    in_use_ = entry.ledger != nullptr && entry.ledger->rules().has(Feature::kMandates);
+    in_use_ = entry.state != nullptr && entry.state->rules.has(Feature::kMandates);
     const auto* result = std::get_if<RecordEntry>(&entry.entry);
-    if (result == nullptr || result->outcome != 0 || entry.record == nullptr || entry.ledger == nullptr)
+    if (result == nullptr || result->outcome != 0 || entry.record == nullptr || entry.state == nullptr)
       return;
     const proto::Record& record = entry.record->fields;
     if (!policies_.empty() || !record.on_behalf().empty()) check(entry, findings);
@@ -59,7 +59,7 @@ class ControlsAudit final : public AuditRule {
   // Empty if the subject is missing, or has changed after the log index `until`.
   template <class Fields>
   static Fields stored(const AuditedEntry& entry, const SubjectKey& key, std::uint64_t until = UINT64_MAX) {
-    const auto subject = entry.ledger->subject(key);
+    const auto subject = entry.state->subject(key);
     return subject && *subject && (*subject)->newest_entry <= until ? parsed<Fields>((*subject)->fields)
                                                                     : Fields();
   }

@@ -55,7 +55,7 @@ class DisputeAudit final : public AuditRule {
   template <class Fields>
   static Fields stored(const AuditedEntry& entry, const SubjectKey& key, std::uint64_t until = UINT64_MAX) {
     Fields fields;
-    const auto subject = entry.ledger->subject(key);
+    const auto subject = entry.state->subject(key);
     if (subject && *subject && (*subject)->newest_entry <= until)
       (void)fields.ParseFromString((*subject)->fields);
     return fields;

@@ -127,7 +127,7 @@ class OperationAudit final : public AuditRule {
 
   [[nodiscard]] bool has_expected_totals(const AuditedEntry& entry, const SubjectKey& key) {
     proto::OperationYearState state;
-    if (const auto subject = entry.ledger->subject(key); subject && *subject) {
+    if (const auto subject = entry.state->subject(key); subject && *subject) {
       if ((*subject)->newest_entry > entry.index) return true;
       (void)state.ParseFromString((*subject)->fields);
     }

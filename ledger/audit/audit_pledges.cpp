@@ -83,7 +83,7 @@ class PledgeAudit final : public AuditRule {
     for (const auto& [id, pledge] : titles_.at(title).open)
       pledged[{right_key(title, right_letter(pledge.right())), pledge.holder()}] += pledge.ppm();
     for (const auto& [holding, ppm] : pledged) {
-      const auto subject = entry.ledger->subject(holding.first);
+      const auto subject = entry.state->subject(holding.first);
       proto::RightState table;
       if (subject && *subject) {
         if ((*subject)->newest_entry > entry.index) continue;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "ledger/audit/audited_state.h"
 #include "ledger/format/entry.h"
 #include "ledger/ledger.h"
 
@@ -53,6 +54,10 @@ class AuditFindings {
     broken_.add({std::string(rule), height, entry, std::move(text)});
   }
   void append(const AuditList& findings) { broken_.append(findings); }
+  void append(const AuditFindings& later) {
+    broken_.append(later.broken_);
+    observed_.append(later.observed_);
+  }
   // What breaks no rule and is worth a regulator's look: a pattern, not a finding.
   void observe(std::string_view pattern, std::uint64_t height, std::string text, std::uint64_t entry) {
     observed_.add({std::string(pattern), height, entry, std::move(text)});
@@ -105,9 +110,8 @@ struct AuditedEntry {
   const SignedRecord* record;  // of a record entry
   ByteView salt_seed;          // of its effects (subject.h); empty for a block entry
   const std::vector<AppliedEffect>& effects;
-  // The re-executed ledger at the end of the entry's block, for facts that predate a rule's memory. Its index() has
-  // only this block.
-  const Ledger* ledger = nullptr;
+  // As of the end of the entry's block, for facts that predate a rule's memory.
+  const AuditedState* state = nullptr;
 };
 
 class AuditRule {

@@ -52,7 +52,7 @@ class SeizureAudit final : public AuditRule {
   template <class Fields>
   struct Stored {
     Stored(const AuditedEntry& entry, const SubjectKey& key) {
-      const auto subject = entry.ledger->subject(key);
+      const auto subject = entry.state->subject(key);
       if (subject && *subject && fields.ParseFromString((*subject)->fields))
         changed_later = (*subject)->newest_entry > entry.index;
     }
@@ -64,7 +64,7 @@ class SeizureAudit final : public AuditRule {
     const Stored<proto::OrgState> upper(entry, org_key(oid)), lower(entry, org_key(issuer));
     const Stored<proto::AddedCodes> added(entry, config_key("codes"));
     if (upper.changed_later || lower.changed_later || added.changed_later) return true;
-    const CodeBook codes(entry.ledger->rules().number(), added.fields);
+    const CodeBook codes(entry.state->rules.number(), added.fields);
     const auto contains = [&](const proto::OrgState& regulator, const proto::OrgProfile& place) {
       return regulator.status() != proto::ORG_STATUS_EXITED &&
              supervises(codes, regulator, place.region(), place.industry());

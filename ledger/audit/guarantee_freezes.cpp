@@ -25,7 +25,7 @@ std::string frozen_target(const proto::RegFreeze& freeze) {
 // False also if the issuer changed later in the block, because its scope at the entry is then unknown.
 bool is_national_order(const AuditedEntry& entry, const SubjectKey& key) {
   const auto read = [&](const SubjectKey& name, auto& fields) {
-    const auto subject = entry.ledger->subject(name);
+    const auto subject = entry.state->subject(name);
     return subject && *subject && (*subject)->newest_entry < entry.index &&
            fields.ParseFromString((*subject)->fields);
   };

@@ -17,7 +17,7 @@ namespace {
 template <class Fields>
 Fields state_after_block(const CheckedEntry& entry, const SubjectKey& key) {
   Fields fields;
-  const auto subject = entry.audited().ledger->subject(key);
+  const auto subject = entry.audited().state->subject(key);
   if (subject && *subject) (void)fields.ParseFromString((*subject)->fields);
   return fields;
 }
@@ -36,7 +36,7 @@ std::set<std::string> pledge_signers(const CheckedEntry& entry) {
 
 // An organisation that changes later in the block may have been a regulator.
 bool may_be_regulator(const CheckedEntry& entry, const std::string& oid) {
-  const auto subject = entry.audited().ledger->subject(org_key(oid));
+  const auto subject = entry.audited().state->subject(org_key(oid));
   return (subject && *subject && (*subject)->newest_entry > entry.audited().index) ||
          has_kind(state_after_block<proto::OrgState>(entry, org_key(oid)), proto::ORG_KIND_REGULATOR);
 }

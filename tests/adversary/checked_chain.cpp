@@ -67,8 +67,9 @@ std::vector<SubjectKey> CheckedChain::check_entries(std::uint64_t first, const S
     const SignedRecord* own = std::holds_alternative<RecordEntry>(entry) ? record : nullptr;
     ByteView salt_seed = own != nullptr ? own->bytes : crypto::as_bytes(row.salt_seed());
     if (index == 0) salt_seed = genesis().bytes();
-    const AuditedEntry audited{index,     row.height(), ledger().time_ms(), entry, own,
-                               salt_seed, effects,      &ledger()};
+    const AuditedState state(ledger());
+    const AuditedEntry audited{index,   row.height(), ledger().time_ms(), entry, own, salt_seed,
+                               effects, &state};
     std::vector<Violation> violations = checker_.entry(audited, ledger().rules().number());
     AuditFindings findings;
     for (const auto& rule : audit_) rule->entry(audited, findings);

@@ -410,7 +410,8 @@ TEST_F(Attestations, audit_detects_unaccredited_and_related_assessors) {
     const std::vector<AppliedEffect> effects{
         {attested_key(state.kind(), state.scope()), encode(Effect{type, 0, canonical_text(state)})}};
     AuditFindings findings;
-    rule->entry({UINT64_MAX, 0, chain.time_ms(), entry, nullptr, {}, effects, &chain.ledger()}, findings);
+    const AuditedState at_end(chain.ledger());
+    rule->entry({UINT64_MAX, 0, chain.time_ms(), entry, nullptr, {}, effects, &at_end}, findings);
     return findings.kept().empty() ? "" : findings.kept().front().text;
   };
   using ::testing::HasSubstr;
