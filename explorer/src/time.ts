@@ -67,9 +67,15 @@ export function period(fromMs: bigint, toMs: bigint): string {
 
 const offsetMs = 8 * 3_600_000;
 
+/** Creating a format takes far longer than using it. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
 function said(ms: Milliseconds, parts: Intl.DateTimeFormatOptions): string {
   const date = new Date(Number(ms));
   if (Number.isNaN(date.getTime())) return "—";
-  const text = new Intl.DateTimeFormat(locale(), { ...parts, timeZone: "Asia/Shanghai" }).format(date);
-  return text.replaceAll(" ", "\u00a0");
+  const key = JSON.stringify([locale(), parts]);
+  const format =
+    formats.get(key) ?? new Intl.DateTimeFormat(locale(), { ...parts, timeZone: "Asia/Shanghai" });
+  formats.set(key, format);
+  return format.format(date).replaceAll(" ", "\u00a0");
 }

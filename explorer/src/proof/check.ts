@@ -16,6 +16,12 @@ export const checkProof = (file: string, ...beside: readonly string[]) =>
 export const checkInclusion = (file: string, entry: string) =>
   withPolicy((policy) => inWorker("entry", file, policy, entry));
 
+/** Starts the verifier while a page loads its data. If that fails, the first proof reports it. */
+export function prepareProofs(): void {
+  const policy = pinnedPolicy();
+  if (policy) void inWorker("prepare", policy).catch(() => undefined);
+}
+
 async function withPolicy(check: (policy: string) => Promise<Checked>): Promise<Checked> {
   const policy = await trustedPolicy();
   const checked = await check(policy);
@@ -71,8 +77,12 @@ function inWorker<Name extends keyof Jobs>(
       else reject(new Error(data.fault));
     };
     asked.addEventListener("message", listen);
+    const fail = () => {
+      if (worker === asked) worker = undefined;
+      reject(new Error("the worker did not start"));
+    };
     // A node with a newer version has no longer the one that this page would load.
-    asked.addEventListener("error", () => reject(new Error("the worker did not start")), { once: true });
+    asked.addEventListener("error", fail, { once: true });
     asked.postMessage(job);
   });
 }

@@ -20,7 +20,7 @@ import { OpenTable } from "../case/OpenTable.tsx";
 import { isOwn, openCases } from "../case/open.ts";
 import { OrderTable } from "../regulatory-orders/OrderTable.tsx";
 import { isActive, loadOrders } from "../regulatory-orders/orders.ts";
-import { OverdueNotice } from "../security/OverdueNotice.tsx";
+import { OverdueNotice, useOverdueDuties } from "../security/OverdueNotice.tsx";
 import { Audit } from "./Audit.tsx";
 import { ExtractSearch } from "./ExtractSearch.tsx";
 import { words } from "./words.ts";
@@ -39,6 +39,7 @@ export default membersOnly(({ who }) => {
       ]),
     [who.oid],
   );
+  const duties = useOverdueDuties();
   const say = words();
   return (
     <Answer of={loaded}>
@@ -58,7 +59,7 @@ export default membersOnly(({ who }) => {
             {keys.map((key) => (
               <Recovery key={key.id} of={key} who={who} />
             ))}
-            <OverdueNotice />
+            <OverdueNotice of={duties} />
             <Figures>
               <Figure label={say.openCases} value={count(cases.length)} href={to("case")} />
               <Figure label={say.overdue} value={count(overdue)} href={to("case")}>

@@ -3,14 +3,16 @@ import { count } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
-import { loadDuties } from "../../ledger/security/duties.ts";
-import { useLoaded } from "../../loaded.ts";
+import { type Duty, loadDuties } from "../../ledger/security/duties.ts";
+import { type Loaded, useLoaded } from "../../loaded.ts";
 import { words } from "./words.ts";
 
-export function OverdueNotice() {
+export const useOverdueDuties = () => useLoaded((signal) => loadDuties(["overdue"], signal), []);
+
+export function OverdueNotice({ of }: { of: Loaded<Duty[]> }) {
   const say = words();
   return (
-    <Answer of={useLoaded((signal) => loadDuties(["overdue"], signal), [])} isPart>
+    <Answer of={of} isPart>
       {({ length }) =>
         length > 0 && (
           <Banner

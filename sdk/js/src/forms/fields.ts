@@ -21,7 +21,15 @@ export type FieldDefinition = Readonly<
   ValueKind & { path: string; label: Bilingual; repeated: boolean; oneof: string | undefined }
 >;
 
+const definitions = new WeakMap<MessageType<object>, readonly FieldDefinition[]>();
+
 export function fieldsOf(type: MessageType<object>): FieldDefinition[] {
+  const fields = definitions.get(type) ?? defineFields(type);
+  definitions.set(type, fields);
+  return [...fields];
+}
+
+function defineFields(type: MessageType<object>): FieldDefinition[] {
   return type.fields.map((field) => {
     const value = valueKind(type, field);
     const name = field.name.replace(value.kind === "time" ? /_m?s$/ : /_(minor|micros|ppm)$/, "");
