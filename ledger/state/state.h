@@ -116,8 +116,8 @@ class State {
       : storage_(storage),
         rows_(storage),
         spent_(start.spent_in_memory_max),
-        tree_(storage, rows_),
-        cache_(start.cached_bytes_max) {}
+        cache_(start.cached_bytes_max),
+        tree_(storage, rows_, &cache_) {}
   [[nodiscard]] Result<void> load(const StateStart& start);
   [[nodiscard]] Result<void> read_some_ids();
   [[nodiscard]] SubjectPtr kept(const SubjectKey& key) const;
@@ -131,8 +131,8 @@ class State {
   WriteBehind rows_;
   SpentFilter spent_;
   std::optional<KeyRange> unread_ids_;  // rows of spent ids that the filter lacks
-  SubjectTree tree_;
   SubjectCache cache_;
+  SubjectTree tree_;
   std::optional<Position> position_;
   std::optional<NodeSecret> secret_;
   std::atomic<std::uint64_t> time_ms_{0};

@@ -39,4 +39,11 @@ void SubjectCache::renew(const SubjectKey& key, ByteView row) {
   if (find(key)) put(key, row);
 }
 
+void SubjectCache::offer(Bytes row) {
+  const std::size_t room = room_of(row);
+  if (bytes_ + room > bytes_max_) return;
+  const std::size_t hash = SeededHash()(key_in_subject_row(row));
+  if (tables_[hash % kTables].try_emplace(hash, std::move(row)).second) bytes_ += room;
+}
+
 }  // namespace circula::ledger

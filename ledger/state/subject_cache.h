@@ -1,10 +1,10 @@
-// The rows of subjects that execution has read: finding one in a large state/ takes a third of the time that executing
-// a record does. Subjects that were only written take no room here.
+// The rows of subjects that were read from state/, by execution or while loading the state tree. Finding one in a large
+// state/ takes a third of the time that executing a record does. Subjects that were only written take no room here.
 //
 // The rows lie in many small tables, so that none takes long to grow. When there is no more room these are emptied in
 // turn, and whoever is busy is there again with the next record. So no order of use is kept.
 //
-// Invariants: 1. what find() answers is the last row that put() or renew() was given for this very key; 2. bytes() is
+// Invariants: 1. what find() answers is the last row that was stored for this very key; 2. bytes() is
 // never above the bound. Threads: the execution thread's.
 #pragma once
 
@@ -19,7 +19,7 @@ namespace circula::ledger {
 
 class SubjectCache {
  public:
-  static constexpr std::size_t kBytesMax = std::size_t{320} << 20;  // a million subjects of titles
+  static constexpr std::size_t kBytesMax = std::size_t{768} << 20;
 
   explicit SubjectCache(std::size_t bytes_max) : bytes_max_(bytes_max) {}
 
@@ -29,6 +29,8 @@ class SubjectCache {
   void put(const SubjectKey& key, ByteView row);
   // The same, if the subject is here.
   void renew(const SubjectKey& key, ByteView row);
+  // Adds the row if its subject is not here, and if that evicts nothing.
+  void offer(Bytes row);
 
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 

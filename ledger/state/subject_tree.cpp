@@ -57,7 +57,7 @@ Result<void> scan_subjects(const WriteBehind& rows, const KeyRange& range, Visit
   Result<void> outcome;
   auto scanned = rows.scan(range, Direction::kForward, [&](ByteView key, ByteView value) {
     const auto row = hashed(key, value);
-    outcome = row ? visit(*row) : Result<void>(row.error());
+    outcome = row ? visit(*row, value) : Result<void>(row.error());
     return outcome.has_value();
   });
   return scanned ? outcome : scanned;
@@ -95,8 +95,8 @@ Result<void> SubjectTree::read_all(const Progress& progress) {
   nodes_ = StateTree();
   changed_.set();  // also those that should have no row
   std::vector<crypto::HashedStateChange> read;
-  auto scanned =
-      scan_subjects(rows_, KeyRange::prefix(row_tag(kSubjectRows)), [&](const StateRow& row) -> Result<void> {
+  auto scanned = scan_subjects(
+      rows_, KeyRange::prefix(row_tag(kSubjectRows)), [&](const StateRow& row, ByteView) -> Result<void> {
         read.push_back({row.key_hash, row.value_hash});
         if (read.size() < kRowsAtOnce) return {};
         nodes_.apply(read);
@@ -114,11 +114,13 @@ Result<void> SubjectTree::need(std::size_t part) {
   const std::size_t together = std::bit_floor(std::clamp<std::uint64_t>(as_many, 1, StateTree::kParts));
   const std::size_t begin = part / together * together;
   std::vector<StateRow> rows;
-  auto scanned =
-      scan_subjects(rows_, subjects_of(begin, begin + together), [&](const StateRow& row) -> Result<void> {
-        rows.push_back(row);
-        return {};
-      });
+  std::vector<Bytes> to_cache;
+  auto scanned = scan_subjects(rows_, subjects_of(begin, begin + together),
+                               [&](const StateRow& row, ByteView stored) -> Result<void> {
+                                 rows.push_back(row);
+                                 if (cache_ != nullptr) to_cache.emplace_back(stored.begin(), stored.end());
+                                 return {};
+                               });
   if (!scanned) return scanned;
   auto row = rows.cbegin();
   for (std::size_t at = begin; at < begin + together; ++at) {
@@ -127,6 +129,7 @@ Result<void> SubjectTree::need(std::size_t part) {
     if (nodes_.lacks(at) && !nodes_.fill(at, {row, end})) return misfit(at);
     row = end;
   }
+  for (Bytes& stored : to_cache) cache_->offer(std::move(stored));
   return {};
 }
 

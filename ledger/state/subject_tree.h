@@ -19,6 +19,7 @@
 #include <optional>
 
 #include "crypto/state_tree.h"
+#include "ledger/state/subject_cache.h"
 #include "ledger/storage/storage.h"
 #include "ledger/storage/write_behind.h"
 
@@ -26,7 +27,9 @@ namespace circula::ledger {
 
 class SubjectTree {
  public:
-  SubjectTree(Storage& storage, const WriteBehind& rows) : storage_(storage), rows_(rows) {}
+  // `cache` is offered the rows of each part that has been read and matches its head.
+  SubjectTree(Storage& storage, const WriteBehind& rows, SubjectCache* cache = nullptr)
+      : storage_(storage), rows_(rows), cache_(cache) {}
 
   // Told how many subjects have been read; false stops.
   using Progress = std::function<bool(std::uint64_t subjects)>;
@@ -55,6 +58,7 @@ class SubjectTree {
 
   Storage& storage_;
   const WriteBehind& rows_;
+  SubjectCache* cache_;
   crypto::StateTree nodes_;
   std::bitset<kGroups> changed_;  // groups whose row is another now
   std::size_t whole_below_ = 0;   // no part before this one lacks its rows

@@ -63,9 +63,9 @@ constexpr ConfigKey kKeys[] = {
      "Free disk space, in bytes, at which a read-only node resumes writing."},
     {"storage.scrub_rate", "integer", "1048576",
      "Bytes per second at which old blocks are checked for damage; 0 disables the check."},
-    {"storage.subject_cache_bytes", "integer", "335544320",
-     "Memory, in bytes, for the subjects that execution has read recently; 0 disables the cache. The default "
-     "holds about a million."},
+    {"storage.subject_cache_bytes", "integer", "805306368",
+     "Maximum memory, in bytes, for cached subjects; 0 disables the cache. The default holds over a "
+     "million."},
     {"log.level", "string", "info", "Minimum severity to log: `debug`, `info`, `warn` or `error`."},
     {"log.format", "string", "json",
      "Log format: `json` writes one JSON object per line; `text` is for reading in a terminal."},

@@ -44,11 +44,13 @@ TEST(SubjectCache, counts_a_row_once_however_often_it_changes) {
 class CachedState : public ::testing::Test {
  protected:
   void open(std::size_t cached_bytes_max) {
-    state_ = State::open(counted_, {.cached_bytes_max = cached_bytes_max}).value();
+    const auto root_of = [this](std::uint64_t) { return std::optional(state_->tree().root()); };
+    state_ = State::open(counted_, {.root_of = root_of, .cached_bytes_max = cached_bytes_max}).value();
   }
   // One block, which is on the disk afterwards.
   void change(const std::vector<std::size_t>& numbers) {
     StateChanges changes;
+    changes.secret = NodeSecret();  // as from rules 2 on, which store the heads of the tree
     ++height_;
     for (const std::size_t number : numbers) {
       fields_[number] = std::string(height_ % 50, 'a') + std::to_string(height_);
@@ -80,6 +82,30 @@ TEST_F(CachedState, reads_a_subject_once_also_when_it_changes) {
   EXPECT_FALSE(expect_the_published(1));
   change({1});
   EXPECT_FALSE(expect_the_published(1));
+}
+
+TEST_F(CachedState, is_filled_by_reading_ahead_after_a_restart) {
+  open(0);
+  change({1, 2});
+  for (const std::size_t room : {0, 10'000}) {
+    open(room);
+    while (state_->read_ahead().value()) continue;
+    change({2});
+    EXPECT_EQ(expect_the_published(1), room == 0);
+    EXPECT_EQ(expect_the_published(2), room == 0);
+  }
+}
+
+TEST_F(CachedState, does_not_keep_a_row_that_contradicts_the_state_root) {
+  open(0);
+  change({1});
+  WriteBatch forgery;
+  forgery.put(subject_row_key(crypto::sha256(key_of(1))),
+              encode_subject_row(key_of(1), {SubjectKind::kAsset, {}, "forged", 1}));
+  ASSERT_TRUE(storage_.write(forgery));
+  open(SubjectCache::kBytesMax);
+  EXPECT_FALSE(state_->read_ahead());
+  EXPECT_FALSE(state_->find(key_of(1)));
 }
 
 TEST_F(CachedState, does_not_keep_a_damaged_row) {
