@@ -43,7 +43,8 @@ TEST_F(Deals, answer_with_the_error_of_a_read_that_fails) {
   chain_.rewind();
   for (int good_reads = 0;; ++good_reads) {
     FailingReads state(chain_.state());
-    const auto ledger = Ledger::open(chain_.genesis(), state, chain_.index()).value();
+    const auto ledger =
+        Ledger::open(chain_.genesis(), state, chain_.index(), rule_book(), {}, /*cache_bytes=*/0).value();
     state.good_reads = good_reads;
     const auto executed = ledger->execute(settlement);
     if (!executed) {
