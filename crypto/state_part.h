@@ -42,6 +42,7 @@ class StatePart {
   void apply(std::span<const HashedStateChange* const> changes);
 
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
+  [[nodiscard]] std::span<const StateRow> rows() const { return rows_; }
   [[nodiscard]] StateNode node() const { return nodes_.empty() ? empty_state_node() : nodes_[1]; }
   [[nodiscard]] const StateRow* find(const Digest& key_hash) const;
   // Adds the siblings on the way to the key, and the other leaf that stands in its place.

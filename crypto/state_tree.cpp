@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "crypto/hash.h"
 
@@ -45,6 +46,24 @@ bool StateTree::fill(std::size_t part, std::span<const StateRow> rows) {
   return true;
 }
 
+StatePart StateTree::evict(std::size_t part) {
+  assert(!lacks(part));
+  lacking_[part] = head(part).rows;
+  return std::exchange(parts_[part], {});
+}
+
+void StateTree::set_heads(const std::map<std::size_t, StatePartHead>& heads) {
+  std::vector<std::size_t> touched;
+  for (const auto& [part, head] : heads) {
+    assert(lacks(part));
+    rows_ = rows_ - lacking_[part] + head.rows;
+    lacking_[part] = head.rows;
+    touched.push_back(kParts + part);
+    nodes_[touched.back()] = head.node();
+  }
+  rehash_above(std::move(touched));
+}
+
 void StateTree::apply(std::span<const StateChange> changes) {
   std::vector<HashedStateChange> hashed;
   hashed.reserve(changes.size());
@@ -78,6 +97,10 @@ void StateTree::apply(std::span<const HashedStateChange> changes) {
     nodes_[touched.back()] = part.node();
     change = end;
   }
+  rehash_above(std::move(touched));
+}
+
+void StateTree::rehash_above(std::vector<std::size_t> touched) {
   for (unsigned level = kLevels; level-- > 0;) {
     for (std::size_t& at : touched) at >>= 1;
     touched.erase(std::unique(touched.begin(), touched.end()), touched.end());

@@ -14,6 +14,7 @@
 // part when something in it is asked for or changed.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -47,6 +48,10 @@ class StateTree {
   [[nodiscard]] std::size_t part_to_prove(const Digest& key_hash) const;
   // False, and nothing has changed, when these are not its rows. REQUIRES: lacks(part); ascending by key hash.
   [[nodiscard]] bool fill(std::size_t part, std::span<const StateRow> rows);
+  // The inverse of fill(): the tree keeps only the head of the part. REQUIRES: !lacks(part).
+  StatePart evict(std::size_t part);
+  // Updates evicted parts whose rows the caller has changed.
+  void set_heads(const std::map<std::size_t, StatePartHead>& heads);
 
   void apply(std::span<const StateChange> changes);
   void apply(std::span<const HashedStateChange> changes);
@@ -62,6 +67,8 @@ class StateTree {
   [[nodiscard]] bool contains_hash(const Digest& key_hash) const;
 
  private:
+  // `touched` has the node numbers of the changed parts, in ascending order.
+  void rehash_above(std::vector<std::size_t> touched);
   // The node at which the way to a key leaves the top levels.
   [[nodiscard]] std::size_t end_of_way(const Digest& key_hash) const;
   [[nodiscard]] std::size_t part_below(std::size_t node) const;

@@ -67,9 +67,9 @@ void index_envelope(IndexWriter& rows, const LogIndex& index, const Envelope& bo
 
 Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& state, Storage& index,
                                              const RuleBook& book, const SubjectTree::Progress& progress,
-                                             std::size_t cache_bytes) {
-  return open_stores(genesis, state, index, book, {.progress = progress, .cached_bytes_max = cache_bytes},
-                     true);
+                                             std::size_t cache_bytes, const TreeSpill& spill) {
+  return open_stores(genesis, state, index, book,
+                     {.progress = progress, .cached_bytes_max = cache_bytes, .spill = spill}, true);
 }
 
 Result<std::unique_ptr<Ledger>> Ledger::open_past(const Genesis& genesis, Storage& state, Storage& index,

@@ -85,9 +85,12 @@ class Ledger {
   // Opens state/ and index/ and executes genesis if they are empty. E_STORAGE_CORRUPT when they do not
   // belong to this genesis or to each other: the caller removes both and replays the chain. E_FORMAT_VERSION
   // when their rules are not in the book. `progress` is told when it must read all subjects, and may stop that.
-  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open(
-      const Genesis& genesis, Storage& state, Storage& index, const RuleBook& book = rule_book(),
-      const SubjectTree::Progress& progress = {}, std::size_t cache_bytes = SubjectCache::kBytesMax);
+  [[nodiscard]] static Result<std::unique_ptr<Ledger>> open(const Genesis& genesis, Storage& state,
+                                                            Storage& index,
+                                                            const RuleBook& book = rule_book(),
+                                                            const SubjectTree::Progress& progress = {},
+                                                            std::size_t cache_bytes = SubjectCache::kBytesMax,
+                                                            const TreeSpill& spill = {});
 
   // A ledger that fills in what `index` lacks before a snapshot, while another one goes on with both: its own
   // state/ is empty at first and not needed afterwards.

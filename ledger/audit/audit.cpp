@@ -33,7 +33,7 @@ class ChainAudit {
   Result<AuditReport> run() {
     auto report = audit();
     // Findings are void as well: a rule takes a subject that it cannot read for a missing one.
-    for (const ScratchStore* store : {&state_, &table_rows_}) {
+    for (const ScratchStore* store : {&state_, &tree_rows_, &table_rows_}) {
       if (!store->failed()) continue;
       const Error cause = store->failure();
       return error(
@@ -88,14 +88,15 @@ class ChainAudit {
     configuration_ = configuration_before_ = genesis->configuration();
     rules_ = audit_rules();
     checkpoints_.emplace(source_.final_note, options_.known, report_);
-    stored_.emplace(source_, report_);
+    const TreeSpill spill{&tree_rows_, options_.limits.part_rows, options_.limits.batch_bytes};
+    stored_.emplace(source_, report_, spill);
     if (!options_.begin.empty()) {
       CIRCULA_TRY(restore(options_.begin));
     } else if (!options_.point_file.empty() && file_exists(system_disk(), options_.point_file)) {
       CIRCULA_TRY(map_audit_point(options_.point_file, std::bind_front(&ChainAudit::restore, this)));
     }
     CIRCULA_TRY(ledger_, Ledger::open(*genesis, state_, stored_->index(), *options_.rules, {},
-                                      options_.limits.cache_bytes));
+                                      options_.limits.cache_bytes, spill));
     rule_stage_.emplace(*ledger_, state_, rules_, guarantees_);
     return report_.continued_from == 0 ? enqueue({}) : go_on();
   }
@@ -352,6 +353,7 @@ class ChainAudit {
   const std::string scratch_ =
       options_.scratch_directory.empty() ? scratch_directory() : options_.scratch_directory;
   ScratchStore state_{scratch_, options_.limits.store_bytes};
+  ScratchStore tree_rows_{scratch_, options_.limits.store_bytes};
   ScratchStore table_rows_{scratch_, options_.limits.store_bytes};
   TableStore tables_{table_rows_, options_.limits.table_rows};
   AuditRules rules_;

@@ -19,7 +19,7 @@
 // 2. a block that cannot be read, decoded or chained ends the audit with its finding; 3. the report depends neither
 // on AuditLimits nor on the number of cores, except for the order of differences in index/.
 //
-// Memory: the state and the rules' tables are in scratch stores. The state tree, which has only hashes, is in memory.
+// Memory: beyond AuditLimits, the state, its tree and the rules' tables are in scratch stores.
 // Threads: the caller's executes. Others decode and verify later blocks (audit_ahead.h), apply the rules to earlier ones
 // (rule_stage.h), and compare their rows (audit_rows.h).
 #pragma once
@@ -86,6 +86,7 @@ struct AuditLimits {
   std::size_t store_bytes = 8 << 20;    // in a scratch store, before it moves to disk
   std::size_t cache_bytes = 128 << 20;  // of subjects
   std::size_t table_rows = 100'000;     // in memory, for each AuditTable
+  std::size_t part_rows = 64;           // in memory, for each part of the state tree
 };
 
 struct AuditOptions {

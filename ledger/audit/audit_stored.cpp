@@ -14,7 +14,7 @@ std::string unreadable_state(const Error& fault) {
 
 }  // namespace
 
-StoredComparison::StoredComparison(const AuditSource& source, AuditReport& report)
+StoredComparison::StoredComparison(const AuditSource& source, AuditReport& report, const TreeSpill& spill)
     : source_(source), report_(report) {
   if (source.index != nullptr) {
     const auto height = source.index->height();
@@ -23,7 +23,8 @@ StoredComparison::StoredComparison(const AuditSource& source, AuditReport& repor
     if (index_height_) index_.compare_with(source.index_rows, source.index);
   }
   if (source.state == nullptr) return;
-  auto state = State::open(*source.state);
+  // Opening writes nothing to the spill store, so the audit's ledger can use it afterwards.
+  auto state = State::open(*source.state, {.spill = spill});
   if (!state) {
     report_.findings.add("I05", 0, unreadable_state(state.error()));
   } else if ((*state)->position()) {

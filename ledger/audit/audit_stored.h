@@ -10,7 +10,7 @@ namespace circula::ledger {
 
 class StoredComparison {
  public:
-  StoredComparison(const AuditSource& source, AuditReport& report);
+  StoredComparison(const AuditSource& source, AuditReport& report, const TreeSpill& spill = {});
 
   // The index for the re-executed ledger.
   [[nodiscard]] IndexRows& index() { return index_; }

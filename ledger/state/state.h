@@ -73,6 +73,7 @@ struct StateStart {
   SubjectTree::Progress progress = {};
   std::size_t spent_in_memory_max = SpentFilter::kIdsMax;
   std::size_t cached_bytes_max = SubjectCache::kBytesMax;
+  TreeSpill spill = {};
 };
 
 class State {
@@ -117,7 +118,7 @@ class State {
         rows_(storage),
         spent_(start.spent_in_memory_max),
         cache_(start.cached_bytes_max),
-        tree_(storage, rows_, &cache_) {}
+        tree_(storage, rows_, &cache_, start.spill) {}
   [[nodiscard]] Result<void> load(const StateStart& start);
   [[nodiscard]] Result<void> read_some_ids();
   [[nodiscard]] SubjectPtr kept(const SubjectKey& key) const;

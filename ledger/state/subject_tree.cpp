@@ -6,6 +6,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/try.h"
 #include "ledger/state/state_rows.h"
 
 namespace circula::ledger {
@@ -65,6 +66,12 @@ Result<void> scan_subjects(const WriteBehind& rows, const KeyRange& range, Visit
 
 }  // namespace
 
+SubjectTree::SubjectTree(Storage& storage, const WriteBehind& rows, SubjectCache* cache,
+                         const TreeSpill& spill)
+    : storage_(storage), rows_(rows), cache_(cache), part_rows_max_(spill.part_rows) {
+  if (spill.store != nullptr) spilled_.emplace(*spill.store, spill.buffer_bytes);
+}
+
 Result<void> SubjectTree::load(const std::optional<Digest>& root, const Progress& progress) {
   if (root) {
     if (auto loaded = load_heads(); !loaded) return loaded;
@@ -95,12 +102,15 @@ Result<void> SubjectTree::read_all(const Progress& progress) {
   nodes_ = StateTree();
   changed_.set();  // also those that should have no row
   std::vector<crypto::HashedStateChange> read;
+  std::size_t evicted = 0;
   auto scanned = scan_subjects(
       rows_, KeyRange::prefix(row_tag(kSubjectRows)), [&](const StateRow& row, ByteView) -> Result<void> {
         read.push_back({row.key_hash, row.value_hash});
         if (read.size() < kRowsAtOnce) return {};
         nodes_.apply(read);
         read.clear();
+        // A bounded tree keeps only the heads of complete parts. need() rereads the rows.
+        while (spilled_ && evicted < StateTree::part_of(row.key_hash)) nodes_.evict(evicted++);
         if (!progress || progress(nodes_.size())) return {};
         return error(Code::E_UNAVAILABLE, "interrupted while loading the subjects in state/");
       });
@@ -109,7 +119,7 @@ Result<void> SubjectTree::read_all(const Progress& progress) {
 }
 
 Result<void> SubjectTree::need(std::size_t part) {
-  if (part < whole_below_ || !nodes_.lacks(part)) return {};
+  if (part < whole_below_ || !is_unread(part)) return {};
   const std::uint64_t as_many = kRowsPerSeek * StateTree::kParts / nodes_.size();
   const std::size_t together = std::bit_floor(std::clamp<std::uint64_t>(as_many, 1, StateTree::kParts));
   const std::size_t begin = part / together * together;
@@ -126,7 +136,8 @@ Result<void> SubjectTree::need(std::size_t part) {
   for (std::size_t at = begin; at < begin + together; ++at) {
     const auto end = std::find_if(
         row, rows.cend(), [at](const StateRow& next) { return StateTree::part_of(next.key_hash) != at; });
-    if (nodes_.lacks(at) && !nodes_.fill(at, {row, end})) return misfit(at);
+    if (is_unread(at) && !nodes_.fill(at, {row, end})) return misfit(at);
+    CIRCULA_TRY(spill_if_large(at));
     row = end;
   }
   for (Bytes& stored : to_cache) cache_->offer(std::move(stored));
@@ -147,7 +158,7 @@ Result<bool> SubjectTree::read_ahead() {
   bool has_read = false;
   for (std::size_t rows = 0; whole_below_ < StateTree::kParts && (!has_read || rows < kRowsAhead);
        ++whole_below_) {
-    has_read = has_read || nodes_.lacks(whole_below_);
+    has_read = has_read || is_unread(whole_below_);
     if (auto there = need(whole_below_); !there) return there.error();
     rows += nodes_.head(whole_below_).rows;
   }
@@ -155,7 +166,9 @@ Result<bool> SubjectTree::read_ahead() {
 }
 
 Result<bool> SubjectTree::contains(const Digest& key_hash) {
-  if (auto there = need(StateTree::part_of(key_hash)); !there) return there.error();
+  const std::size_t part = StateTree::part_of(key_hash);
+  if (auto there = need(part); !there) return there.error();
+  if (is_spilled(part)) return spilled_->contains(key_hash);
   return nodes_.contains_hash(key_hash);
 }
 
@@ -170,8 +183,33 @@ Result<void> SubjectTree::apply(std::span<const crypto::HashedStateChange> chang
     if (auto there = need(part); !there) return there;
     changed_.set(part / kPartsPerGroup);
   }
+  if (spilled_) return apply_with_spill(changes);
   nodes_.apply(changes);
   return {};
+}
+
+Result<void> SubjectTree::apply_with_spill(std::span<const crypto::HashedStateChange> changes) {
+  std::vector<crypto::HashedStateChange> in_memory;
+  std::map<std::size_t, StatePartHead> heads;
+  for (const crypto::HashedStateChange& change : changes) {
+    assert(change.value_hash);
+    if (const std::size_t part = StateTree::part_of(change.key_hash); is_spilled(part)) {
+      CIRCULA_TRY(heads[part], spilled_->put({change.key_hash, *change.value_hash}));
+    } else {
+      in_memory.push_back(change);
+    }
+  }
+  nodes_.set_heads(heads);
+  nodes_.apply(in_memory);
+  for (const crypto::HashedStateChange& change : in_memory) {
+    CIRCULA_TRY(spill_if_large(StateTree::part_of(change.key_hash)));
+  }
+  return {};
+}
+
+Result<void> SubjectTree::spill_if_large(std::size_t part) {
+  if (!spilled_ || nodes_.lacks(part) || nodes_.head(part).rows <= part_rows_max_) return {};
+  return spilled_->add(part, nodes_.evict(part).rows());
 }
 
 WriteBatch SubjectTree::take_heads() {

@@ -19,17 +19,25 @@
 #include <optional>
 
 #include "crypto/state_tree.h"
+#include "ledger/state/spilled_parts.h"
 #include "ledger/state/subject_cache.h"
 #include "ledger/storage/storage.h"
 #include "ledger/storage/write_behind.h"
 
 namespace circula::ledger {
 
+// Bounds the memory of a tree (spilled_parts.h). Such a tree cannot prove or remove subjects.
+struct TreeSpill {
+  Storage* store = nullptr;   // null: the whole tree stays in memory
+  std::size_t part_rows = 0;  // a part with more rows moves to `store`
+  std::size_t buffer_bytes = 0;
+};
+
 class SubjectTree {
  public:
   // `cache` is offered the rows of each part that has been read and matches its head.
-  SubjectTree(Storage& storage, const WriteBehind& rows, SubjectCache* cache = nullptr)
-      : storage_(storage), rows_(rows), cache_(cache) {}
+  SubjectTree(Storage& storage, const WriteBehind& rows, SubjectCache* cache = nullptr,
+              const TreeSpill& spill = {});
 
   // Told how many subjects have been read; false stops.
   using Progress = std::function<bool(std::uint64_t subjects)>;
@@ -55,13 +63,19 @@ class SubjectTree {
   [[nodiscard]] Result<void> read_all(const Progress& progress);
   [[nodiscard]] Result<void> need(std::size_t part);
   [[nodiscard]] Error misfit(std::size_t part);
+  [[nodiscard]] bool is_spilled(std::size_t part) const { return spilled_ && spilled_->has(part); }
+  [[nodiscard]] bool is_unread(std::size_t part) const { return nodes_.lacks(part) && !is_spilled(part); }
+  [[nodiscard]] Result<void> spill_if_large(std::size_t part);
+  [[nodiscard]] Result<void> apply_with_spill(std::span<const crypto::HashedStateChange> changes);
 
   Storage& storage_;
   const WriteBehind& rows_;
   SubjectCache* cache_;
+  std::size_t part_rows_max_;
+  std::optional<SpilledParts> spilled_;
   crypto::StateTree nodes_;
   std::bitset<kGroups> changed_;  // groups whose row is another now
-  std::size_t whole_below_ = 0;   // no part before this one lacks its rows
+  std::size_t whole_below_ = 0;   // no part before this one is unread
   bool fits_ = true;
 };
 

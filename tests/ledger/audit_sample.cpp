@@ -40,7 +40,7 @@ Result<AuditReport> audit_of(TestChain& chain) {
   AuditOptions options;
   options.rules = &chain.book();
   // As on a long chain, no rule finds earlier blocks or its own facts in memory.
-  options.limits.batch_bytes = options.limits.table_rows = 0;
+  options.limits.batch_bytes = options.limits.table_rows = options.limits.part_rows = 0;
   return audit_chain({genesis, listed, chain.final_note(), &state, &index, &rows}, options);
 }
 

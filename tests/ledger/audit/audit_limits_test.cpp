@@ -16,7 +16,7 @@ namespace {
 class AuditOnDisk : public ::testing::Test {
  protected:
   AuditOnDisk() {
-    options_.limits = {0, 0, 0, 0};
+    options_.limits = {0, 0, 0, 0, 0};
     options_.scratch_directory = scratch_ / "temporary";
     std::filesystem::create_directory(options_.scratch_directory);
   }

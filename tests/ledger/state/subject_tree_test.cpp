@@ -32,7 +32,8 @@ class SubjectTreeTest : public ::testing::Test {
     state_ = State::open(counted_, {.root_of =
                                         [this](std::uint64_t height) {
                                           return Result<std::optional<Digest>>(roots_.at(height));
-                                        }})
+                                        },
+                                    .spill = spill_})
                  .value();
   }
   void flush() {
@@ -73,6 +74,7 @@ class SubjectTreeTest : public ::testing::Test {
     EXPECT_EQ(state_->tree().size(), all.size());
     for (std::size_t number = 0; number < 2 * kSubjects; number += 61) {
       EXPECT_EQ(state_->find(org_at(number)).value() != nullptr, number < kSubjects);
+      if (spill_.store != nullptr) continue;
       EXPECT_EQ(state_->prove(org_at(number)).value(), all.prove(org_at(number)));
     }
   }
@@ -83,6 +85,13 @@ class SubjectTreeTest : public ::testing::Test {
       if (!has_read) return has_read.error();
       if (!*has_read) return {};
     }
+  }
+
+  [[nodiscard]] std::size_t rows_in_memory() const {
+    std::size_t rows = 0;
+    for (std::size_t part = 0; part < crypto::StateTree::kParts; ++part)
+      rows += state_->tree().lacks(part) ? 0 : state_->tree().head(part).rows;
+    return rows;
   }
 
   MemoryStorage::Rows heads() {
@@ -103,7 +112,8 @@ class SubjectTreeTest : public ::testing::Test {
 
   static constexpr std::size_t kSubjects = 3'000;  // read in several steps
 
-  MemoryStorage storage_;
+  MemoryStorage storage_, spill_store_;
+  TreeSpill spill_;
   CountedReads counted_{storage_};
   std::unique_ptr<State> state_;
   std::vector<Digest> roots_;  // by height
@@ -219,6 +229,36 @@ TEST_F(SubjectTreeTest, stops_reading_when_it_is_told_to) {
   ASSERT_FALSE(stopped);
   EXPECT_EQ(stopped.error().code, Code::E_UNAVAILABLE);
   EXPECT_EQ(told, 65'536U);
+}
+
+TEST_F(SubjectTreeTest, has_the_same_roots_and_stored_heads_when_it_spills) {
+  spill_ = {&spill_store_, 1, 1'000};
+  open();
+  change(100, 900);
+  expect_the_tree_of_all();
+  change(2 * kSubjects, 30'000);
+  change(29'000, 31'000);
+  ASSERT_TRUE(read_all_ahead());
+  expect_the_tree_of_all();
+  EXPECT_GT(rows_in_memory(), 0U);
+  EXPECT_LE(rows_in_memory(), crypto::StateTree::kParts);
+
+  flush();
+  spill_ = {};
+  open();
+  EXPECT_EQ(counted_.subjects, 0U);
+  expect_the_tree_of_all();
+}
+
+TEST_F(SubjectTreeTest, computes_a_bounded_root_without_keeping_or_spilling_the_rows) {
+  change(2 * kSubjects, 70'000);
+  flush();
+  spill_ = {&spill_store_, 0, 0};
+  state_ = State::open(storage_, {.spill = spill_}).value();
+  EXPECT_LT(rows_in_memory(), 2'000U);
+  EXPECT_FALSE(spill_store_.first(KeyRange::all()).value());
+  expect_the_tree_of_all();
+  change(0, 10);
 }
 
 // A program that has no other rules says in an audit that such a row is one too many.
