@@ -1,4 +1,4 @@
-// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|--rules-2] [--deposits] [--demo]
+// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|--rules-2] [--deposits] [--deals] [--demo]
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
@@ -11,6 +11,7 @@
 // --rules-2 founds a chain that 0.2.0 can audit.
 // --demo appends the records to the stopped demo in DIR, which advances its clock by the notice period.
 // --deposits makes all records deposits into the account of "buyer" at "exchange-a": for a long statement.
+// --deals spreads reported deals over the next 360 days, and writes only the first node's directory: for audits.
 #include <sys/resource.h>
 
 #include <charconv>
@@ -29,7 +30,8 @@ namespace fs = std::filesystem;
 
 constexpr std::uint64_t kReportEvery = 50'000;
 constexpr std::size_t kRecordsAnEnvelope = 10;
-constexpr std::size_t kRecordsABlock = 100;  // divides kReportEvery
+constexpr std::size_t kRecordsABlock = 100;                      // divides kReportEvery
+constexpr std::uint64_t kDealsSpanMs = 360ULL * 24 * 3'600'000;  // shorter than a certificate's term
 
 struct Plan {
   std::string directory;
@@ -38,6 +40,7 @@ struct Plan {
   std::uint64_t rules = ledger::kNewestRules;
   bool extends_demo = false;
   bool deposits = false;
+  bool deals = false;
 };
 
 // A line for each kReportEvery records.
@@ -70,7 +73,7 @@ void grow(GrownChain& chain, TradeMix& mix, const Plan& plan) {
   const std::size_t an_envelope = plan.state_only ? 1 : kRecordsAnEnvelope;
   std::uint64_t made = 0;
   while (made < plan.records) {
-    const std::uint64_t time_ms = node::wall_ms();
+    const std::uint64_t time_ms = node::wall_ms() + (plan.deals ? kDealsSpanMs / plan.records * made : 0);
     std::vector<ledger::Bytes> envelopes;
     for (std::size_t at = 0; at < kRecordsABlock / an_envelope && made < plan.records; ++at) {
       const std::size_t records = std::min<std::uint64_t>(an_envelope, plan.records - made);
@@ -131,6 +134,7 @@ void run(const Plan& plan) {
   const ClusterTraders traders(cluster);
   TradeMix mix(traders.market());
   if (plan.deposits) mix.deposit_into(traders.account());
+  if (plan.deals) mix.report_deals(traders.deal_parties());
   {
     GrownChain chain(genesis, nodes.front(), cluster.node_directory(cluster.nodes.front()),
                      plan.state_only ? GrownChain::Blocks::kDropped : GrownChain::Blocks::kKept);
@@ -138,6 +142,7 @@ void run(const Plan& plan) {
     if (plan.state_only) return;
     chain.finish(cosigners);
   }
+  if (plan.deals) return;
   for (const cli::ClusterNode& node : std::span(cluster.nodes).subspan(1)) {
     copy_stores(cluster.node_directory(cluster.nodes.front()), cluster.node_directory(node), plan);
     if (plan.extends_demo)
@@ -157,6 +162,8 @@ bool read_plan(int count, char** words, Plan& plan) {
       plan.extends_demo = true;
     } else if (word == "--deposits") {
       plan.deposits = true;
+    } else if (word == "--deals") {
+      plan.deals = true;
     } else if (plan.directory.empty() && !word.starts_with('-')) {
       plan.directory = word;
     } else {
@@ -175,7 +182,7 @@ int main(int count, char** words) {
   if (!circula::bench::read_plan(count, words, plan)) {
     std::fputs(
         "usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|--rules-2] [--deposits] "
-        "[--demo]\n",
+        "[--deals] [--demo]\n",
         stderr);
     return 2;
   }

@@ -19,7 +19,10 @@ ClusterTraders::ClusterTraders(const cli::Cluster& cluster)
       seller_(key_of(cluster, "provider", "cdo")),
       buyer_(key_of(cluster, "vendor-b", "cdo")),
       registrar_(key_of(cluster, "registrar", "cdo")),
-      bank_(key_of(cluster, "bank", "finance")) {}
+      bank_(key_of(cluster, "bank", "finance")),
+      customer_(key_of(cluster, "buyer", "officer")),
+      customer_finance_(key_of(cluster, "buyer", "finance")),
+      seller_finance_(key_of(cluster, "provider", "finance")) {}
 
 TradeMix::Market ClusterTraders::market() const {
   return {crypto::Digest::from(crypto::from_hex(cluster_.chain_id).value()),
@@ -30,6 +33,10 @@ TradeMix::Market ClusterTraders::market() const {
 
 TradeMix::Account ClusterTraders::account() const {
   return {oid_of("buyer"), oid_of("exchange-a"), {oid_of("bank"), &bank_}};
+}
+
+TradeMix::DealParties ClusterTraders::deal_parties() const {
+  return {{oid_of("buyer"), &customer_}, &customer_finance_, &seller_finance_};
 }
 
 std::string ClusterTraders::oid_of(const std::string& name) const {

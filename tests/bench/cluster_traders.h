@@ -13,12 +13,13 @@ class ClusterTraders {
 
   [[nodiscard]] TradeMix::Market market() const;
   [[nodiscard]] TradeMix::Account account() const;  // of "buyer" at "exchange-a"
+  [[nodiscard]] TradeMix::DealParties deal_parties() const;
 
  private:
   [[nodiscard]] std::string oid_of(const std::string& name) const;
 
   const cli::Cluster cluster_;
-  const crypto::SigningKey seller_, buyer_, registrar_, bank_;
+  const crypto::SigningKey seller_, buyer_, registrar_, bank_, customer_, customer_finance_, seller_finance_;
 };
 
 }  // namespace circula::bench

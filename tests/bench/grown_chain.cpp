@@ -8,6 +8,7 @@
 
 #include "crypto/checkpoint.h"
 #include "ledger/proof/trust_policy.h"
+#include "node/runtime/clock.h"
 
 namespace circula::bench {
 namespace {
@@ -88,10 +89,10 @@ void GrownChain::add(std::vector<ledger::Bytes> envelopes, std::uint64_t time_ms
   const double before_us = executing_us_;
   execute(block);
   if (blocks_ == Blocks::kKept) unwritten_.push_back(block);
-  if (time_ms >= flushed_at_ms_ + kFlushMs ||
+  if (node::wall_ms() >= flushed_at_ms_ + kFlushMs ||
       storage_.ledger->pending_bytes() >= ledger::Ledger::kFlushBytes) {
+    flushed_at_ms_ = node::wall_ms();
     flush();
-    flushed_at_ms_ = time_ms;
   }
   longest_us_ = std::max(longest_us_, executing_us_ - before_us);
 }

@@ -50,3 +50,9 @@ with tempfile.TemporaryDirectory() as place:
         statement = subprocess.run([circula.CIRCULA, "statement", "--account", "--exchange", "@exchange-a", "--json"],
                                    env={"CIRCULA_HOME": f"{place}/grown/homes/buyer"}, stdout=subprocess.PIPE, check=True)
     assert json.loads(statement.stdout)["count"] == 200, statement.stdout
+
+with tempfile.TemporaryDirectory() as place:
+    circula.grow(f"{place}/grown", 400, "--deals")
+    sampled = subprocess.run([sys.executable, "tests/bench/audit_memory.py", f"{place}/grown/1"],
+                             env={"CIRCULA_BINARY": circula.CIRCULA}, stdout=subprocess.PIPE, text=True, check=True)
+    assert sampled.stdout.startswith("400 records"), sampled.stdout

@@ -4,11 +4,14 @@
 
 #include "crypto/encoding.h"
 #include "crypto/merkle.h"
+#include "ledger/agreements/agreement.pb.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/certificate.pb.h"
 #include "ledger/assets/rights.pb.h"
 #include "ledger/format/canonical.h"
 #include "ledger/money/funds.pb.h"
+#include "ledger/trade/contract.pb.h"
+#include "ledger/trade/settlement.pb.h"
 
 namespace circula::bench {
 namespace {
@@ -21,10 +24,16 @@ constexpr std::uint64_t kValidForMs = 365ULL * 24 * 3'600'000;
 constexpr std::uint32_t kSellerPpm = 700'000;
 constexpr std::uint32_t kMovedPpm = 1'000;
 constexpr std::int64_t kDepositMinor = 100;
+constexpr std::int64_t kDealMinor = 123'457;
+constexpr std::uint64_t kRecordsAnAgreement = 200;
 constexpr proto::RightKind kRights[] = {proto::RIGHT_KIND_HOLDING, proto::RIGHT_KIND_USE,
                                         proto::RIGHT_KIND_OPERATION};
 
 std::string text_of(const ledger::ShortId& id) { return std::string(id.text()); }
+
+ledger::ShortId id_created_by(const ledger::Bytes& record) {
+  return ledger::ShortId::from(crypto::leaf_hash(record).view().first(ledger::ShortId::kSize));
+}
 
 void add_holder(google::protobuf::RepeatedPtrField<proto::Holder>& table, const Trader& trader,
                 std::uint32_t ppm) {
@@ -75,7 +84,8 @@ TradeMix::Record TradeMix::next(std::uint64_t time_ms) {
   if (account_) return deposited(time_ms);
   if (only_ == Step::kApplication) return count_++ % 2 == 0 ? registered(time_ms) : published(time_ms);
   if (only_) return only_ == Step::kCertificate ? certified(time_ms) : moved(time_ms);
-  switch (count_++ % kRecordsAnAsset) {
+  const std::uint64_t step = count_++ % (parties_ ? kRecordsAnAgreement : kRecordsAnAsset);
+  switch (step) {
     case 0:
       return registered(time_ms);
     case 1:
@@ -83,7 +93,9 @@ TradeMix::Record TradeMix::next(std::uint64_t time_ms) {
     case 2:
       return certified(time_ms);
     default:
-      return moved(time_ms);
+      if (!parties_) return moved(time_ms);
+      if (step == 3) return agreed(time_ms);
+      return step % 2 == 0 ? contracted(time_ms) : settled(time_ms);
   }
 }
 
@@ -104,8 +116,7 @@ TradeMix::Record TradeMix::registered(std::uint64_t time_ms) {
   description.add_sources()->set_how(proto::SOURCE_KIND_COLLECTED);
   for (const proto::RightKind right : kRights) description.add_rights_claimed(right);
   Record record = signed_by({market_.seller.key}, time_ms, 6, ledger::serialise_canonical(body));
-  pending_.push_back(
-      ledger::ShortId::from(crypto::leaf_hash(record.bytes).view().first(ledger::ShortId::kSize)));
+  pending_.push_back(id_created_by(record.bytes));
   return record;
 }
 
@@ -157,6 +168,64 @@ TradeMix::Record TradeMix::deposited(std::uint64_t time_ms) {
   body.mutable_bank_reference()->set_digest(drawn_bytes(crypto::Digest::kSize));
   body.set_value_date_s(static_cast<std::int64_t>(time_ms / 1000));
   return signed_by({account_->bank.key}, time_ms, 18, ledger::serialise_canonical(body));
+}
+
+// The holders of the newest asset share its income.
+TradeMix::Record TradeMix::agreed(std::uint64_t time_ms) {
+  proto::Agreement body;
+  proto::AgreementRegister& version = *body.mutable_register_();
+  version.set_version(1);
+  version.set_product(text_of(assets_.back().id));
+  version.set_currency("CNY");
+  version.mutable_terms()->set_rounding(proto::ROUNDING_LARGEST_REMAINDER);
+  proto::SplitStep& split = *version.mutable_terms()->add_steps()->mutable_split();
+  google::protobuf::RepeatedPtrField<proto::Holder> holders;
+  open_table(holders, market_.seller, market_.buyer);
+  for (const proto::Holder& holder : holders) {
+    proto::SplitPayee& payee = *split.add_payees();
+    payee.set_party(holder.oid());
+    payee.set_share_ppm(holder.ppm());
+  }
+  Record record =
+      signed_by({market_.seller.key, market_.buyer.key}, time_ms, 26, ledger::serialise_canonical(body));
+  assets_.back().agreement = id_created_by(record.bytes);
+  return record;
+}
+
+TradeMix::Record TradeMix::contracted(std::uint64_t time_ms) {
+  const Asset& asset = assets_[draw_.below(assets_.size())];
+  proto::Contract body;
+  proto::ContractReport& report = *body.mutable_report();
+  report.set_seller(market_.seller.oid);
+  report.set_buyer(parties_->customer.oid);
+  report.set_product(text_of(asset.id));
+  report.set_signed_at_s(static_cast<std::int64_t>(time_ms / 1000));
+  report.set_currency("CNY");
+  report.set_total_minor(kDealMinor);
+  proto::Milestone& milestone = *report.add_milestones();
+  milestone.set_n(1);
+  milestone.set_amount_minor(kDealMinor);
+  milestone.set_trigger(proto::MILESTONE_TRIGGER_DELIVERY);
+  report.set_agreement(text_of(asset.agreement));
+  report.set_agreement_version(1);
+  report.mutable_text()->set_suite(1);
+  report.mutable_text()->set_digest(drawn_bytes(crypto::Digest::kSize));
+  Record record = signed_by({market_.seller.key, market_.buyer.key, parties_->customer.key}, time_ms, 17,
+                            ledger::serialise_canonical(body));
+  unsettled_ = id_created_by(record.bytes);
+  return record;
+}
+
+TradeMix::Record TradeMix::settled(std::uint64_t time_ms) {
+  proto::Settle body;
+  body.set_contract(text_of(unsettled_));
+  body.set_milestone(1);
+  body.set_amount_minor(kDealMinor);
+  body.set_accepted_at_s(static_cast<std::int64_t>(time_ms / 1000));
+  body.mutable_invoice()->set_suite(1);
+  body.mutable_invoice()->set_digest(drawn_bytes(crypto::Digest::kSize));
+  return signed_by({parties_->seller_finance, parties_->customer_finance}, time_ms, 23,
+                   ledger::serialise_canonical(body));
 }
 
 // The first key is the author's.

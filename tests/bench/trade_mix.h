@@ -42,6 +42,14 @@ class TradeMix {
   };
   void deposit_into(Account account) { account_ = std::move(account); }
 
+  // From now on, 4 of every 200 records create an asset with an agreement, and the rest report and settle 98 deals.
+  struct DealParties {
+    Trader customer;
+    const crypto::SigningKey* customer_finance = nullptr;
+    const crypto::SigningKey* seller_finance = nullptr;
+  };
+  void report_deals(DealParties parties) { parties_ = std::move(parties); }
+
   // From now on all records belong to this step. An application takes two: the registration and the notice.
   enum class Step : std::uint8_t { kApplication, kCertificate, kTransfer };
   void make_only(Step step) { only_ = step; }
@@ -56,6 +64,7 @@ class TradeMix {
   struct Asset {
     ledger::ShortId id{};
     std::uint8_t lent = 0;
+    ledger::ShortId agreement{};
   };
   using Signers = std::vector<const crypto::SigningKey*>;
   struct Record {
@@ -68,12 +77,17 @@ class TradeMix {
   [[nodiscard]] Record certified(std::uint64_t time_ms);
   [[nodiscard]] Record moved(std::uint64_t time_ms);
   [[nodiscard]] Record deposited(std::uint64_t time_ms);
+  [[nodiscard]] Record agreed(std::uint64_t time_ms);
+  [[nodiscard]] Record contracted(std::uint64_t time_ms);
+  [[nodiscard]] Record settled(std::uint64_t time_ms);
   [[nodiscard]] Record signed_by(Signers keys, std::uint64_t time_ms, std::uint32_t type,
                                  const ledger::Bytes& body);
   [[nodiscard]] std::string drawn_bytes(std::size_t count);
 
   Market market_;
   std::optional<Account> account_;
+  std::optional<DealParties> parties_;
+  ledger::ShortId unsettled_{};  // the latest contract
   cli::Draw draw_;
   std::uint64_t count_ = 0;
   std::uint64_t registered_ = 0;
