@@ -15,9 +15,9 @@ export const contentPolicy =
 
 const { PATH: searchPath = "", CIRCULA_WAIT_MS: waitSetting } = process.env;
 
-export const chromiumPath = searchPath
-  .split(":")
-  .map((folder) => join(folder, "chromium"))
+/** The headless shell has the same engine as the full browser, and opens pages faster. */
+export const chromiumPath = ["chromium-headless-shell", "chromium"]
+  .flatMap((name) => searchPath.split(":").map((folder) => join(folder, name)))
   .find((path) => {
     try {
       accessSync(path, constants.X_OK);
