@@ -70,3 +70,13 @@ function(circula_compile_fast target)
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og;-g0>)
   endif()
 endfunction()
+
+# circula_link_first(TARGET LIBRARY...): the linker keeps the first copy of each inline function. Unless the libraries
+# come first, they would run the test's unoptimised copies, which are very slow under a sanitizer.
+function(circula_link_first target)
+  if(CIRCULA_SANITIZE)
+    foreach(library ${ARGN})
+      target_link_options(${target} PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:${library}>,--no-whole-archive")
+    endforeach()
+  endif()
+endfunction()

@@ -1,6 +1,7 @@
 circula_proto(ledger_sample_proto proto/sample.proto)
 circula_test(ledger_test ROOMS QUICK ALSO ${CMAKE_SOURCE_DIR}/tests/listed_tests.cpp
              LINK circula_ledger circula_ledger_sample_proto)
+circula_link_first(ledger_test circula_ledger circula_crypto)
 
 # Test chains have rules 1 by default. All tests run again under each later version, as ledger_test.rules_N.*; the
 # sanitizer step takes the newest.
