@@ -12,6 +12,11 @@ CTEST_SKIPPED = """<testcase name="camt" status="notrun"><skipped message="SKIP_
 xmllint is not installed
 </system-out></testcase>"""
 VITEST_SKIPPED = '<testcase name="sends a record"><skipped/></testcase>'
+GTEST_PASSED = "[ RUN      ] A.good\n[       OK ] A.good (1 ms)\n"
+
+
+def shard(output, verdict=""):
+    return f'<testcase name="a_shard.1">{verdict}<system-out>{output}</system-out></testcase>'
 
 
 def report(**steps):
@@ -46,6 +51,29 @@ class Report(unittest.TestCase):
     def test_fails_for_a_runner_that_fails_outside_its_cases(self):
         expected = ["FAILED: vitest: exit status 1", "1 passed, 1 failed, 0 skipped"]
         self.assertEqual(report(vitest=(1, PASSED)), (1, expected))
+
+    def test_counts_each_case_of_a_shard(self):
+        output = (
+            f"{GTEST_PASSED}[ RUN      ] A.bad/0\n[  FAILED  ] A.bad/0, where GetParam() = 3 (2 ms)\n"
+            "[ RUN      ] A.camt\na.cpp:7: Skipped\nno xmllint\n[  SKIPPED ] A.camt (0 ms)\n"
+            f"{GTEST_PASSED}[  SKIPPED ] A.camt\n[  FAILED  ] A.bad/0\n"
+        )
+        expected = [
+            "skipped: ctest: a_shard.1: A.camt (no xmllint)",
+            "FAILED: ctest: a_shard.1: A.bad/0",
+            "2 passed, 1 failed, 1 skipped",
+        ]
+        self.assertEqual(report(ctest=(8, shard(output, "<failure/>"))), (1, expected))
+
+    def test_names_the_case_that_crashed_a_shard(self):
+        crashed = shard(f"{GTEST_PASSED}[ RUN      ] A.crash\n", "<failure/>")
+        expected = ["FAILED: ctest: a_shard.1: A.crash", "1 passed, 1 failed, 0 skipped"]
+        self.assertEqual(report(ctest=(8, crashed)), (1, expected))
+
+    def test_fails_for_a_shard_that_leaks_or_runs_nothing(self):
+        expected = ["FAILED: ctest: a_shard.1", "1 passed, 1 failed, 0 skipped"]
+        self.assertEqual(report(ctest=(8, shard(GTEST_PASSED, "<failure/>"))), (1, expected))
+        self.assertEqual(report(ctest=(0, PASSED, shard(""))), (1, expected))
 
     def test_fails_when_nothing_ran(self):
         self.assertEqual(report(counts=77)[0], 1)

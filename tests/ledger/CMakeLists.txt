@@ -19,3 +19,27 @@ foreach(rules RANGE 2 ${newest_rules})
                        DISCOVERY_TIMEOUT 60
                        PROPERTIES TIMEOUT 300 COST 300 LABELS ${label} ENVIRONMENT CIRCULA_RULES=${rules})
 endforeach()
+
+# Many ledger tests take less time than starting their process. `ctest -C Sharded` also offers them in groups that
+# share a process, which scripts/test runs instead. scripts/soak runs what the filters leave out.
+set(shards 32)
+math(EXPR last_shard "${shards} - 1")
+set(searches "*.all_sequences_*:*.each_broken_rule_*")
+foreach(rules RANGE 1 ${newest_rules})
+  set(label quick)
+  set(filter "*")
+  if(rules LESS newest_rules)
+    # The corpora pin earlier rules, and the Safeguards tests choose their own.
+    set(filter "-${searches}:Safeguards/*")
+  elseif(CIRCULA_SANITIZE)
+    # The long searches repeat code that the short random sequences reach too.
+    set(filter "-${searches}:Guessing.*")
+    set(label sanitized)
+  endif()
+  foreach(shard RANGE ${last_shard})
+    set(name ledger_shard.rules_${rules}.${shard})
+    add_test(NAME ${name} CONFIGURATIONS Sharded COMMAND ledger_test --gtest_filter=${filter} --gtest_color=no)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 900 COST 600 LABELS ${label}
+      ENVIRONMENT "CIRCULA_RULES=${rules};GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=${shard}")
+  endforeach()
+endforeach()
