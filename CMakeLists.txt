@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(circula VERSION 0.3.0 LANGUAGES C CXX ASM
+project(circula VERSION 0.4.0 LANGUAGES C CXX ASM
         DESCRIPTION "A permissioned ledger for the circulation of data")
 
 set(CMAKE_CXX_STANDARD 20)
