@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Founds a production chain with 0.1.0 and takes it to rules 3 under load, as docs/operations/upgrades.md describes.
 
-Two voters and a learner miss the upgrade with released binaries. The argument is the shifted_clock library, which
-bridges the activation lead.
+Two voters and a learner miss the upgrade with released binaries, and one voter follows it with 0.3.0. The argument is
+the shifted_clock library, which bridges the activation lead.
 """
 import contextlib
 import os
@@ -150,7 +150,7 @@ def return_late(chain: ProductionChain, writers: list[Writer], node: int, first:
     chain.expect_outdated(node)
 
 
-def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
+def upgrade_under_load(chain: ProductionChain, first: str, second: str, third: str) -> None:
     for node in OWNERS:
         chain.start(node, first)
     eventually("the chain runs on 0.1.0", lambda: all(map(chain.is_whole, OWNERS)))
@@ -160,9 +160,10 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
         chain.install(CONNECTED, second)
         for node in PUNCTUAL:
             records_go_on(writers)
-            chain.install(node, circula, signal.SIGKILL if node % 2 else signal.SIGTERM)
+            program = third if node == PUNCTUAL[-1] else circula
+            chain.install(node, program, signal.SIGKILL if node % 2 else signal.SIGTERM)
         schedule(chain)
-        for program in (second, first, circula):  # rollback is possible while the plan is pending
+        for program in (third, second, first, circula):  # rollback is possible while the plan is pending
             chain.install(1, program)
         activate(chain, writers, first, second)
         for node in (ABSENT, LEARNER):
@@ -180,12 +181,13 @@ def upgrade_under_load(chain: ProductionChain, first: str, second: str) -> None:
 
 def main() -> None:
     with upgrade.scratch_directory() as scratch:
-        first, second = (upgrade.unpack(each, scratch) for each in (upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE))
+        releases = upgrade.RULES_1_RELEASE, upgrade.RULES_2_RELEASE, upgrade.RULES_3_RELEASE
+        first, second, third = (upgrade.unpack(release, scratch) for release in releases)
         (scratch / "clock").write_bytes(bytes(8))
         os.environ.update(LD_PRELOAD=sys.argv[1], SHIFTED_CLOCK=str(scratch / "clock"))
         chain = ProductionChain(scratch, first)
         try:
-            upgrade_under_load(chain, first, second)
+            upgrade_under_load(chain, first, second, third)
             chain.expect_rules_of_blocks([1, 3])
         except Exception:
             for node in chain.nodes:

@@ -1,9 +1,14 @@
 #!/usr/bin/env python3
 """Upgrades released chains to this binary and its rules, following docs/operations/upgrades.md.
 
-It covers five voters, then each release's sample market, all under load and faults. The test is skipped unless
-the releases are beside the source directory. It stops only the processes that it started.
+Both parts run under load and faults; without an argument, both run.
+
+    newest  a rolling upgrade of the newest release's sample market, then a rollback of two nodes
+    older   five voters, then the sample market of each older release, including the upgrade of their rules
+
+The test is skipped unless the releases are beside the source directory. It stops only the processes that it started.
 """
+import argparse
 import contextlib
 import http.client
 import json
@@ -21,6 +26,7 @@ from pathlib import Path
 
 RELEASED = Path(__file__).resolve().parents[3] / "shared/released"
 RULES_1_RELEASE, RULES_2_RELEASE = RELEASED / "2e88c48", RELEASED / "42b35b3"
+RULES_3_RELEASE = RELEASED / "550f5a5"
 PATIENCE = 120  # seconds; no verdict depends on how fast the machine is
 circula = os.environ["CIRCULA_BINARY"]
 
@@ -51,6 +57,7 @@ class Cluster:
         self.directory = directory
         nodes = json.loads((directory / "cluster.json").read_text())["nodes"]
         self.ports = {node["id"]: node["http_port"] for node in nodes}
+        self.learners = [node["id"] for node in nodes if not node["voter"]]
 
     def home(self, member):
         return self.directory / "homes" / member
@@ -93,6 +100,14 @@ class Cluster:
         status = self.ask(node, "/v1/status")
         return (other and status and status["ready"] and not status["in_doubt"]
                 and int(status["checkpoint"]["height"]) >= int(other["checkpoint"]["height"]))
+
+    def restart(self, node, program):
+        """Starts a stopped node with `program`, and waits until it has caught up."""
+        run("up", "--dir", self.directory, program=program)
+        version = answer("version", program=program)["version"]
+        eventually(f"node {node} has caught up with {version}", lambda: self.is_whole(node))
+        status = self.ask(node, "/v1/status")
+        assert status["version"] == version, status
 
     def leader(self):
         return self.ask(min(self.ports), "/v1/status")["leader"]
@@ -205,9 +220,18 @@ def upgrade_one_by_one(cluster, writers):
                 time.sleep(3)
         else:
             cluster.stop(node, how)
-        run("up", "--dir", cluster.directory)
-        eventually(f"node {node} is whole with the new program", lambda: cluster.is_whole(node))
+        cluster.restart(node, circula)
         records_go_on(writers)
+
+
+def roll_back(cluster, writers, released):
+    """The released binary takes over from a killed leader and a stopped learner. Returns the leader's id."""
+    leader = cluster.leader()
+    for node, how in ((leader, signal.SIGKILL), (cluster.learners[0], signal.SIGTERM)):
+        cluster.stop(node, how)
+        cluster.restart(node, released)
+        records_go_on(writers)
+    return leader
 
 
 def go_over_without_leader(cluster):
@@ -316,11 +340,15 @@ def unpack(release, scratch):
     return str(binary)
 
 
-def upgrade_market(release, rules, scratch):
+def unpack_market(release, scratch):
     directory = scratch / release.name
     with tarfile.open(release / "cluster.tar.xz") as archive:
         archive.extractall(directory)
-    released = unpack(release, scratch)
+    return directory
+
+
+def upgrade_market(release, rules, scratch):
+    directory, released = unpack_market(release, scratch), unpack(release, scratch)
     with running(directory, program=released) as cluster:
         writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
         with writing(writers):
@@ -354,11 +382,36 @@ def scratch_directory():
         shutil.rmtree(scratch)
 
 
+def upgrade_newest(scratch):
+    """This chain already has the newest rules, so only the binary changes, and a rollback remains possible."""
+    directory, released = unpack_market(RULES_3_RELEASE, scratch), unpack(RULES_3_RELEASE, scratch)
+    with running(directory, program=released) as cluster:
+        writers = [Writer(cluster, "provider", released), Writer(cluster, "buyer", circula)]
+        with writing(writers):
+            records_go_on(writers)
+            upgrade_one_by_one(cluster, writers)
+            rolled_back = roll_back(cluster, writers, released)
+        check_acknowledged(cluster, writers)
+    upgraded = min(set(cluster.ports) - {rolled_back, *cluster.learners})
+    cluster.audit(upgraded, rolled_back)
+
+
+def upgrade_older(scratch):
+    upgrade_under_load(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
+    upgrade_market(RULES_1_RELEASE, 1, scratch)
+    upgrade_market(RULES_2_RELEASE, 2, scratch)
+
+
 def main():
+    parts = {"newest": upgrade_newest, "older": upgrade_older}
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("part", nargs="?", choices=parts)
+    chosen = parser.parse_args().part
     with scratch_directory() as scratch:
-        upgrade_under_load(scratch / "voters", unpack(RULES_1_RELEASE, scratch))
-        upgrade_market(RULES_1_RELEASE, 1, scratch)
-        upgrade_market(RULES_2_RELEASE, 2, scratch)
+        for part in [chosen] if chosen else parts:
+            started = time.monotonic()
+            parts[part](scratch)
+            print(f"ok    {part}: {time.monotonic() - started:.0f} s", flush=True)
 
 
 if __name__ == "__main__":
