@@ -2,15 +2,20 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { sdkAlias } from "./explorer/sdk_alias.ts";
 
-/** Without recorded timings, Vitest starts with the largest files. The two slowest files are small. */
+/** Without recorded timings, Vitest starts with the largest files. The slowest files are small. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isSlow = ({ moduleId }: TestSpecification) => Number(/\/(demo|journey)\.test\.ts$/.test(moduleId));
+    const isSlow = ({ moduleId }: TestSpecification) =>
+      Number(/\/(crawl|demo|journey)\.test\.ts$/.test(moduleId));
     return (await super.sort(files)).sort((a, b) => isSlow(b) - isSlow(a));
   }
 }
 
 const packageTest = "sdk/js/tests/package/readme.test.ts";
+const withNodes = "explorer/tests/with_nodes";
+/** The only web UI tests with real nodes that CI runs. */
+const nodeTestsInCi = [`${withNodes}/crawl.test.ts`, `${withNodes}/journey.test.ts`];
+const globalSetup = "explorer/tests/built_pages.ts";
 
 export default defineConfig({
   resolve: { alias: [sdkAlias] },
@@ -32,8 +37,21 @@ export default defineConfig({
         extends: true,
         test: {
           name: "explorer",
-          include: ["explorer/tests/**/*.test.ts"],
-          globalSetup: "explorer/tests/built_pages.ts",
+          include: [
+            "explorer/tests/*.test.ts",
+            "explorer/tests/!(with_nodes)/**/*.test.ts",
+            ...nodeTestsInCi,
+          ],
+          globalSetup,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: "browsers",
+          include: [`${withNodes}/**/*.test.ts`],
+          exclude: nodeTestsInCi,
+          globalSetup,
         },
       },
     ],

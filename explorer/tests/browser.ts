@@ -8,12 +8,13 @@ import type { AddressInfo } from "node:net";
 import { extname, join, normalize } from "node:path";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, inject } from "vitest";
+import { failWhenIdle } from "./idle.ts";
 
 export const contentPolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
   "worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
-const { PATH: searchPath = "", CIRCULA_WAIT_MS: waitSetting } = process.env;
+const { PATH: searchPath = "" } = process.env;
 
 /** The headless shell has the same engine as the full browser, and opens pages faster. */
 export const chromiumPath = ["chromium-headless-shell", "chromium"]
@@ -59,8 +60,8 @@ export interface Pages {
 /** Nothing takes as long as this, except on a machine that builds something beside it. */
 export const slowMachineMs = 300_000;
 
-/** The limit for one browser action. Lower it while writing tests, so that a wrong locator fails quickly. */
-export const waitMs = Number(waitSetting ?? slowMachineMs / 2);
+/** The limit for one wait while the browser is working. If it is idle, the wait fails sooner; see idle.ts. */
+export const waitMs = slowMachineMs / 2;
 
 const types: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -173,9 +174,9 @@ async function servePages(folder: string): Promise<ServedPages> {
   };
 }
 
-export function startBrowser(): Promise<Browser> {
+export async function startBrowser(): Promise<Browser> {
   if (!chromiumPath) throw new Error("No chromium on PATH. Install it with: scripts/setup test-all");
-  return chromium.launch({
+  const browser = await chromium.launch({
     executablePath: chromiumPath,
     args: [
       "--disable-background-networking",
@@ -187,6 +188,8 @@ export function startBrowser(): Promise<Browser> {
       "--no-proxy-server",
     ],
   });
+  failWhenIdle(browser, waitMs);
+  return browser;
 }
 
 /** Open pages keep polling their node, which slows down later tests. */

@@ -1,5 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
+import { waitMs } from "./browser.ts";
 
 /** Opens each of these figures, and finds it again as the total of the table behind it. */
 async function openEach(page: Page, figures: Locator, table: string): Promise<string[]> {
@@ -14,7 +15,7 @@ async function openEach(page: Page, figures: Locator, table: string): Promise<st
       .last()
       .getByRole("cell");
     // The table has no total until its rows have loaded.
-    await expect.poll(() => total.last().innerText(), { timeout: 30_000 }).toBe(figure);
+    await expect.poll(() => total.last().innerText(), { timeout: waitMs }).toBe(figure);
     found.push(figure);
     await page.goBack();
     await figures.first().waitFor();

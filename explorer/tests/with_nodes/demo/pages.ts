@@ -3,6 +3,8 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { readAddress } from "../../../src/address.ts";
+import type { Who } from "../../../src/api_types.ts";
+import { homeOf } from "../../../src/navigation.ts";
 import { pages as routes } from "../../../src/shell/pages.ts";
 import { barriers, waitMs } from "../../browser.ts";
 import { csvHeadingsOn, releasedHeadings } from "../../csv_downloads.ts";
@@ -53,6 +55,12 @@ function watchLoading(page: Page): () => Promise<void> {
   };
 }
 
+/** The shell checks the session whenever the route changes. */
+async function whoIsSignedIn(page: Page): Promise<Who> {
+  const [response] = await Promise.all([page.waitForResponse("**/v1/whoami"), openPage(page, "#/nodes")]);
+  return response.json();
+}
+
 function layoutFaults(page: Page): Promise<unknown[]> {
   return page.evaluate(() => {
     const shown = (selector: string) =>
@@ -72,11 +80,14 @@ function layoutFaults(page: Page): Promise<unknown[]> {
   });
 }
 
-export default function tests(): void {
-  describe.each([
-    { locale: "en-GB", colorScheme: "light", sizes: [phone, desktop] },
-    { locale: "zh-CN", colorScheme: "dark", sizes: [desktop, phone] },
-  ] as const)("$locale, $colorScheme", ({ locale, colorScheme, sizes }) => {
+const variants = {
+  "en-GB": { colorScheme: "light", sizes: [phone, desktop] },
+  "zh-CN": { colorScheme: "dark", sizes: [desktop, phone] },
+} as const;
+
+export function crawl(locale: keyof typeof variants): void {
+  const { colorScheme, sizes } = variants[locale];
+  describe(`${locale}, ${colorScheme}`, () => {
     const downloads: Awaited<ReturnType<typeof csvHeadingsOn>> = [];
     const visited = new Map<string, string>();
 
@@ -87,6 +98,7 @@ export default function tests(): void {
         const page =
           member === "visitor" ? await open(origin, locale) : await signIn(member, locale, "nodes");
         await page.emulateMedia({ colorScheme });
+        const home = homeOf(member === "visitor" ? undefined : await whoIsSignedIn(page));
         const loaded = watchLoading(page);
         const queue = ["#/", "#/find/bus", "#/design"];
         for (const address of queue) {
@@ -97,7 +109,8 @@ export default function tests(): void {
           // A later role opens the pages that require a session.
           if (/Sign-in required|请先登录/.test(await page.locator("main h1").first().innerText())) continue;
           if (type === "overview-visitor") await picture(page, "catalogue");
-          visited.set(type, readAddress(address).page);
+          const route = readAddress(address).page || "overview";
+          visited.set(type, route === "overview" ? home : route);
           for (const size of sizes) {
             await page.setViewportSize(size);
             await expect.poll(() => layoutFaults(page), { message: address, timeout: waitMs }).toEqual([]);
@@ -127,11 +140,14 @@ export default function tests(): void {
 
     test("links lead to every route", () => {
       const reached = new Set(visited.values());
-      expect(Object.keys(routes).filter((route) => !reached.has(route) && !route.endsWith("-home"))).toEqual(
-        [],
-      );
+      expect(Object.keys(routes).filter((route) => !reached.has(route))).toEqual([]);
     });
   });
+}
+
+export default function tests(): void {
+  // crawl.test.ts has the English crawl.
+  crawl("zh-CN");
 
   test("each part of the market's value equals the sum of its sales", async () => {
     const page = await signIn("auditor", "en-GB", "market");
