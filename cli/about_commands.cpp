@@ -7,6 +7,7 @@
 #include "cli/shell/language.h"
 #include "cli/shell/local_file.h"
 #include "cli/shell/manual.h"
+#include "cli/shell/optimisation.h"
 #include "cli/shell/shell.h"
 #include "ledger/families.h"
 #include "ledger/format/genesis.h"
@@ -95,8 +96,10 @@ Result<int> version(Shell& shell, const Arguments& arguments) {
                {{"version", CIRCULA_VERSION},
                 {"format", ledger::kFormatVersion},
                 {"rules", ledger::kNewestRules},
+                {"optimised", is_optimised()},
                 {"records", std::move(types)}},
                arguments.has("short") ? line : line + tr("Record types\n") + listed);
+  if (!is_optimised() && !arguments.has("short")) shell.terminal().note(unoptimised_notice());
   return 0;
 }
 

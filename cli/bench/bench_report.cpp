@@ -11,6 +11,7 @@
 
 #include "cli/shell/columns.h"
 #include "cli/shell/language.h"
+#include "cli/shell/optimisation.h"
 
 #ifndef CIRCULA_COMMIT
 #define CIRCULA_COMMIT ""
@@ -135,6 +136,7 @@ std::string report_text(const BenchReport& report) {
                   fixed(static_cast<double>(machine.memory_bytes) / (1ULL << 30), 1), machine.load_average));
   text += line(tr("version"),
                "circula " + machine.version + (machine.commit.empty() ? "" : " " + machine.commit));
+  if (!is_optimised()) text += line("", unoptimised_notice());
   text += line(tr("cluster"), tr("{} voters, {} nodes queried, sync mode {}", report.voters, report.nodes,
                                  report.durability));
   text += line(tr("workload"), translated(report.workload) + "; " + plan_text(report.plan));
@@ -176,6 +178,7 @@ json::object report_json(const BenchReport& report) {
                      {"load_average", machine.load_average}}},
                    {"version", machine.version},
                    {"commit", machine.commit},
+                   {"optimised", is_optimised()},
                    {"durability", report.durability},
                    {"voters", report.voters},
                    {"nodes", report.nodes},

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include <boost/json.hpp>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -7,6 +8,7 @@
 #include "cli/shell/columns.h"
 #include "cli/shell/command_index.h"
 #include "cli/shell/command_line.h"
+#include "cli/shell/optimisation.h"
 #include "ledger/values/organisation_code.h"
 #include "tests/cli/command_run.h"
 
@@ -96,6 +98,12 @@ TEST(Version, is_one_line_as_an_option_and_the_same_json_either_way) {
   EXPECT_EQ(std::ranges::count(line, '\n'), 1);
   EXPECT_TRUE(run({"version"}).out.starts_with(line + "Record types\n"));
   EXPECT_EQ(run({"--version", "--json"}).out, run({"version", "--json"}).out);
+}
+
+TEST(Version, warns_of_an_unoptimised_build_on_stderr) {
+  EXPECT_EQ(boost::json::parse(run({"version", "--json"}).out).at("optimised"), is_optimised());
+  EXPECT_EQ(run({"version"}).err, is_optimised() ? "" : unoptimised_notice() + "\n");
+  EXPECT_EQ(run({"--version"}).err, "");
 }
 
 TEST(Help, has_the_kinds_of_records_under_headings) {

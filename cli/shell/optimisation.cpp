@@ -1,0 +1,20 @@
+#include "cli/shell/optimisation.h"
+
+#include "cli/shell/language.h"
+
+namespace circula::cli {
+
+bool is_optimised() {
+#ifdef __OPTIMIZE__
+  return true;
+#else
+  return false;
+#endif
+}
+
+std::string unoptimised_notice() {
+  return tr(
+      "This build is not optimised. For production and benchmarks, run `scripts/build optimised circula`.");
+}
+
+}  // namespace circula::cli
