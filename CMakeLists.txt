@@ -1,4 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
+
+option(CIRCULA_QUICK "Compile quickly: leave node, cli and the tests unoptimised, and prefer Clang 16" OFF)
+if(CIRCULA_QUICK AND NOT DEFINED ENV{CXX})
+  find_program(CIRCULA_CLANG clang++-16)
+  if(CIRCULA_CLANG)
+    set(CMAKE_CXX_COMPILER ${CIRCULA_CLANG} CACHE FILEPATH "C++ compiler")
+  endif()
+endif()
+
 project(circula VERSION 0.4.0 LANGUAGES C CXX ASM
         DESCRIPTION "A permissioned ledger for the circulation of data")
 

@@ -1,17 +1,20 @@
-# Labels, by which scripts/test and scripts/soak choose. gtest_discover_tests() can give a test only one.
-#   quick        runs in scripts/test
-#   sanitized    runs in the sanitizer step of scripts/test all
-#   soak         takes minutes, or judges speed: runs in scripts/soak
-#   unsanitized  too slow under a sanitizer, or incompatible with one
-#   e2e          starts nodes as processes
-add_custom_target(quick_tests)      # builds the tests with the label quick
-add_custom_target(sanitized_tests)  # builds the tests with the label sanitized
+# A test's label starts with the part of scripts/test that runs it: quick, ci, older-rules, processes, integrations or
+# faults. A test without a label belongs to `processes`. Two other labels exist:
+#   sanitized  replaces the label, in a sanitizer build, of the tests in the part `sanitizers`
+#   soak       takes minutes, or judges speed: runs in scripts/soak
+# The suffix ",unsanitized" marks a test that is too slow under a sanitizer, or incompatible with one. It is not a
+# second label, because gtest_discover_tests() can give a test only one.
 
 # Where things are on this machine: in one file, so that the others compile to the same everywhere.
 add_library(circula_test_paths OBJECT paths.cpp)
 target_link_libraries(circula_test_paths PRIVATE circula_flags)
 set_source_files_properties(paths.cpp PROPERTIES COMPILE_DEFINITIONS
   "CIRCULA_VECTORS=\"${CMAKE_SOURCE_DIR}/../shared/vectors\";CIRCULA_SOURCE=\"${CMAKE_SOURCE_DIR}\";CIRCULA_BIN=\"${CMAKE_BINARY_DIR}/bin\"")
+
+# A test, so it is linked as an object into each program that outcome_tests.inc names.
+add_library(circula_listed_tests OBJECT listed_tests.cpp)
+target_link_libraries(circula_listed_tests PRIVATE circula_ledger GTest::gtest)
+circula_compile_fast(circula_listed_tests)
 
 add_subdirectory(crypto)
 add_subdirectory(ledger)

@@ -5,7 +5,7 @@ import subprocess
 import time
 from pathlib import Path
 
-BUILT = os.path.abspath(os.environ.get("CIRCULA_BIN", "build/release/bin"))
+BUILT = os.path.abspath(os.environ.get("CIRCULA_BIN", "build/optimised/bin"))
 CIRCULA = f"{BUILT}/circula"
 COLUMNS = ("records", "executing_us", "flushing_us", "background_us", "all_us", "longest_ms", "written", "memory_mib")
 

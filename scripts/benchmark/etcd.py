@@ -83,7 +83,7 @@ class Etcd:
     def load(self, way, seconds):
         """As `circula bench --json` answers."""
         before = sum(map(processes.cpu_seconds, self.pids()))
-        done = subprocess.run(["build/release/bin/circula-etcd-load", ",".join(self.endpoints), str(way.clients),
+        done = subprocess.run(["build/optimised/bin/circula-etcd-load", ",".join(self.endpoints), str(way.clients),
                                str(way.batch), str(seconds)], stdout=subprocess.PIPE, check=True)
         answer = json.loads(done.stdout)
         spent = sum(map(processes.cpu_seconds, self.pids())) - before

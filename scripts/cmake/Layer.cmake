@@ -57,11 +57,11 @@ function(circula_together target)
   target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-# circula_layer(NAME [RARELY_HOT] [LINK targets...] [ALONE files...]): the static library circula_NAME from every .cpp of the
+# circula_layer(NAME [LINK targets...] [ALONE files...]): the static library circula_NAME from every .cpp of the
 # current folder and its rooms. LINK is the whole list of what the layer may see. ALONE: names of files that are
-# not compiled with the others. RARELY_HOT: see circula_precompile().
+# not compiled with the others.
 function(circula_layer name)
-  cmake_parse_arguments(LAYER "RARELY_HOT" "" "LINK;ALONE" ${ARGN})
+  cmake_parse_arguments(LAYER "" "" "LINK;ALONE" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   if(NOT sources)
     add_library(circula_${name} INTERFACE)
@@ -70,11 +70,6 @@ function(circula_layer name)
   endif()
   add_library(circula_${name} STATIC ${sources})
   target_link_libraries(circula_${name} PUBLIC circula_flags ${LAYER_LINK})
-  if(LAYER_RARELY_HOT)
-    circula_precompile(circula_${name} RARELY_HOT)
-  else()
-    circula_precompile(circula_${name})
-  endif()
   foreach(alone ${LAYER_ALONE})
     list(FILTER sources EXCLUDE REGEX "/${alone}\\.cpp$")
   endforeach()
@@ -112,45 +107,58 @@ function(circula_proto name)
   add_library(circula_${name} STATIC ${generated} ${together})
   target_link_libraries(circula_${name} PUBLIC protobuf::libprotobuf)
   target_include_directories(circula_${name} SYSTEM PUBLIC ${out})
-  circula_precompile(circula_${name})
-  add_dependencies(circula_generated circula_${name})
+  add_custom_target(circula_${name}_sources DEPENDS ${generated})
+  add_dependencies(circula_${name} circula_${name}_sources)
+  add_dependencies(circula_generated circula_${name}_sources)
 endfunction()
 
-# circula_test(NAME [ROOMS] [QUICK] [SANITIZED] [FILES files...] [ALSO files...] [LINK targets...] [LABEL label]
-#              [TIMEOUT s] [FILTER cases]):
-# one GoogleTest executable from FILES, or from every .cpp of the current folder (with ROOMS, also of its subfolders),
-# plus ALSO. Each case that matches FILTER becomes a CTest test. QUICK puts them into scripts/test, and SANITIZED into
-# the sanitizer step of scripts/test all.
+# circula_fixtures(NAME FILES files... LINK targets...): the static library NAME, of code that test programs share.
+function(circula_fixtures name)
+  cmake_parse_arguments(FIXTURES "" "" "FILES;LINK" ${ARGN})
+  add_library(${name} STATIC ${FIXTURES_FILES})
+  target_link_libraries(${name} PUBLIC circula_flags circula_test_paths GTest::gtest GTest::gmock ${FIXTURES_LINK})
+  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE OFF)
+  target_compile_options(${name} PRIVATE -fPIE)  # as the precompiled headers of tests
+  circula_precompile(${name} TEST)
+  circula_together(${name} ${FIXTURES_FILES})
+endfunction()
+
+# circula_part(LABEL targets...): `scripts/test` builds these targets before it runs the tests with this label.
+function(circula_part label)
+  if(NOT TARGET ${label}_tests)
+    add_custom_target(${label}_tests)
+  endif()
+  add_dependencies(${label}_tests ${ARGN})
+endfunction()
+
+# circula_test(NAME LABEL label [ROOMS] [SANITIZED] [FILES files...] [EXCEPT files...] [LINK targets...] [TIMEOUT s]
+#              [FILTER cases]):
+# one GoogleTest executable from FILES, or from every .cpp of the current folder (with ROOMS, also of its subfolders)
+# but EXCEPT. Each case that matches FILTER becomes a CTest test with LABEL; tests/CMakeLists.txt lists the labels.
+# SANITIZED also puts them into the part `sanitizers`.
 function(circula_test name)
-  cmake_parse_arguments(TEST "ROOMS;QUICK;SANITIZED" "LABEL;TIMEOUT;FILTER" "FILES;ALSO;LINK" ${ARGN})
+  cmake_parse_arguments(TEST "ROOMS;SANITIZED" "LABEL;TIMEOUT;FILTER" "FILES;EXCEPT;LINK" ${ARGN})
   set(glob GLOB)
   if(TEST_ROOMS)
     set(glob GLOB_RECURSE)
   endif()
-  file(${glob} sources CONFIGURE_DEPENDS *.cpp)
-  if(TEST_FILES)
-    set(sources ${TEST_FILES})
-  endif()
+  set(sources ${TEST_FILES})
   if(NOT sources)
-    return()
+    file(${glob} sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
+    list(REMOVE_ITEM sources ${TEST_EXCEPT} "")
   endif()
-  list(APPEND sources ${TEST_ALSO})
   if(NOT TEST_TIMEOUT)
     set(TEST_TIMEOUT 300)  # more than a test waits for anything (tests/patience.h)
   endif()
   add_executable(${name} ${sources})
   target_link_libraries(${name} PRIVATE ${TEST_LINK} circula_test_paths circula_flags
                         GTest::gtest GTest::gmock GTest::gtest_main)
-  circula_precompile(${name})
-  circula_compile_fast(${name})
-  circula_together(${name} ${sources})
   if(TEST_SANITIZED AND CIRCULA_SANITIZE)
     set(TEST_LABEL sanitized)
-    add_dependencies(sanitized_tests ${name})
-  elseif(TEST_QUICK)
-    set(TEST_LABEL quick)
-    add_dependencies(quick_tests ${name})
   endif()
+  circula_precompile(${name} TEST)
+  circula_together(${name} ${sources})
+  circula_part(${TEST_LABEL} ${name})
   gtest_discover_tests(${name} TEST_PREFIX "${name}." TEST_FILTER "${TEST_FILTER}" DISCOVERY_TIMEOUT 60
                        PROPERTIES TIMEOUT ${TEST_TIMEOUT} COST ${TEST_TIMEOUT} LABELS "${TEST_LABEL}")
 endfunction()

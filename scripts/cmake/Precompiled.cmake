@@ -1,15 +1,16 @@
-# Headers of others, which change only with Debian, are read once instead of in every file: a third of a
-# compiler's time went into that. Our own are not among them, and every file still includes what it uses: the
-# preset `debug` builds without this and says when one does not.
-option(CIRCULA_PRECOMPILED "Precompile the headers of the standard library and of dependencies" ON)
+# The headers that nearly every file of ledger, node, cli and the tests includes are parsed once. Every file still
+# includes what it uses: the preset `debug` builds without this, and reports a missing include.
+option(CIRCULA_PRECOMPILED "Precompile the most common headers" ON)
 
+# A change to any of these recompiles almost everything, so no header of a single rule family belongs here.
 set(circula_headers
-    <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <filesystem> <fstream> <functional> <map> <memory>
-    <mutex> <optional> <set> <span> <sstream> <string> <string_view> <thread> <variant> <vector>
-    <boost/json.hpp> <boost/system/result.hpp>
-    <google/protobuf/generated_message_reflection.h> <google/protobuf/generated_message_util.h>
-    <google/protobuf/io/coded_stream.h> <google/protobuf/message.h> <google/protobuf/repeated_field.h>
-    <google/protobuf/unknown_field_set.h>)
+    <algorithm> <array> <atomic> <chrono> <condition_variable> <cstdint> <deque> <filesystem> <fstream> <functional>
+    <future> <map> <memory> <mutex> <optional> <random> <set> <span> <sstream> <string> <string_view> <thread>
+    <variant> <vector> <boost/json.hpp> <fmt/core.h>
+    <crypto/encoding.h> <crypto/try.h> <ledger/ledger.h> <ledger/state/execution.h> <ledger/state/registry.h>)
+file(GLOB_RECURSE circula_messages CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ledger/*.proto)
+list(TRANSFORM circula_messages REPLACE "(.+)\\.proto" "<\\1.pb.h>")
+list(APPEND circula_headers ${circula_messages})
 
 # GCC 12's false alarms about std::string, which it keeps to itself only while it reads the header as text.
 set(circula_precompiled_options
@@ -20,22 +21,22 @@ set(circula_boost_definitions
     $<TARGET_PROPERTY:Boost::json,INTERFACE_COMPILE_DEFINITIONS>
     $<TARGET_PROPERTY:Boost::container,INTERFACE_COMPILE_DEFINITIONS>)
 
-# A precompiled header is another file each time it is made, and Clang writes its directory into it: the compiler
-# cache would serve no other clone. It takes the hash beside the file instead, which is one of all that the headers
-# hold; and it makes paths relative only in the options that it knows.
+# A precompiled header differs each time it is built, and contains absolute paths. So that the compiler cache serves
+# every clone, it hashes the .sum file beside it instead: a hash of the preprocessed headers, with relative paths.
 function(circula_headers_hash name)
-  set(text "")
-  foreach(header ${ARGN})
-    string(APPEND text "#include ${header}\n")
-  endforeach()
+  list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE lines)
+  list(JOIN lines "" text)
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/${name}.h CONTENT "${text}")
-  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -E -P -x c++ ${CMAKE_BINARY_DIR}/${name}.h
-                  OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
-  string(SHA256 hash "${text}")
-  foreach(suffix pch gch)  # Clang's, GCC's
-    file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/CMakeFiles/${name}.dir/cmake_pch.hxx.${suffix}.sum CONTENT ${hash})
-  endforeach()
+  file(RELATIVE_PATH root ${CMAKE_BINARY_DIR} ${CMAKE_SOURCE_DIR})
+  set(sum CMakeFiles/${name}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum)
+  add_custom_command(OUTPUT ${sum} DEPFILE ${name}.d DEPENDS ${CMAKE_BINARY_DIR}/${name}.h circula_ledger_proto_sources
+                     COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -I ${root} -I proto -E -dD -MD -MF ${name}.d -MT ${sum}
+                             -x c++ ${name}.h -o ${name}.ii
+                     COMMAND ${CMAKE_COMMAND} -E sha256sum ${name}.ii > ${sum}
+                     COMMENT "Hashing ${name}" VERBATIM)
+  target_sources(${name} PRIVATE ${CMAKE_BINARY_DIR}/${sum})
 endfunction()
+# The compiler cache makes paths relative only in the options that it knows.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -include-pch <PCH_FILE>)
 endif()
@@ -45,10 +46,11 @@ endif()
 function(circula_headers name code)
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/${name}.cpp CONTENT "")
   add_library(${name} OBJECT ${CMAKE_BINARY_DIR}/${name}.cpp)
-  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE OFF)
-  target_compile_options(${name} PRIVATE ${code})
+  # Never from the cache, where another clone's copy would refer to that clone's headers.
+  set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE OFF CXX_COMPILER_LAUNCHER "")
+  target_compile_options(${name} PRIVATE ${code} ${circula_precompiled_options})
   target_compile_definitions(${name} PRIVATE ${circula_boost_definitions})
-  target_link_libraries(${name} PRIVATE circula_flags protobuf::libprotobuf)
+  target_link_libraries(${name} PRIVATE circula_flags circula_ledger_proto)
   target_precompile_headers(${name} PRIVATE ${ARGN})
   add_dependencies(circula_generated ${name})
   if(CIRCULA_CCACHE)
@@ -56,34 +58,33 @@ function(circula_headers name code)
   endif()
 endfunction()
 
-# circula_precompile(TARGET [RARELY_HOT]): for a library, or for a test. Tests spend little time in a RARELY_HOT library,
-# so the address sanitizer's build leaves it unoptimised, which more than halves its compile time.
+# circula_precompile(TARGET [RARELY_HOT | TEST]): for a library that may include the ledger's headers, or for test code.
+# Tests spend little time in a RARELY_HOT library, so CIRCULA_QUICK leaves it unoptimised.
 function(circula_precompile target)
-  cmake_parse_arguments(CODE "RARELY_HOT" "" "" ${ARGN})
-  if(NOT CIRCULA_PRECOMPILED)
-    return()
-  endif()
-  get_target_property(type ${target} TYPE)
+  cmake_parse_arguments(CODE "RARELY_HOT;TEST" "" "" ${ARGN})
   set(headers circula_headers)
-  if(type STREQUAL EXECUTABLE)
+  if(CODE_TEST)
     set(headers circula_test_headers)
-  elseif(CODE_RARELY_HOT AND TARGET circula_unoptimised_headers)
+    circula_compile_fast(${target})
+  elseif(CODE_RARELY_HOT AND CIRCULA_QUICK)
     set(headers circula_unoptimised_headers)
     circula_compile_fast(${target})
   endif()
-  target_precompile_headers(${target} REUSE_FROM ${headers})
-  target_compile_options(${target} PRIVATE ${circula_precompiled_options})
-  target_compile_definitions(${target} PRIVATE ${circula_boost_definitions})
+  if(CIRCULA_PRECOMPILED)
+    target_precompile_headers(${target} REUSE_FROM ${headers})
+    target_compile_options(${target} PRIVATE ${circula_precompiled_options})
+    target_compile_definitions(${target} PRIVATE ${circula_boost_definitions})
+  endif()
 endfunction()
 
 if(CIRCULA_PRECOMPILED)
   circula_headers(circula_headers -fPIC ${circula_headers})
-  if(CIRCULA_SANITIZE MATCHES "address")
+  if(CIRCULA_QUICK)
     circula_headers(circula_unoptimised_headers -fPIC ${circula_headers})
     circula_compile_fast(circula_unoptimised_headers)
   endif()
   if(CIRCULA_TESTS)
-    circula_headers(circula_test_headers -fPIE ${circula_headers} <gtest/gtest.h>)
+    circula_headers(circula_test_headers -fPIE ${circula_headers} <gmock/gmock.h> <gtest/gtest.h>)
     target_link_libraries(circula_test_headers PRIVATE GTest::gtest)
     circula_compile_fast(circula_test_headers)
   endif()

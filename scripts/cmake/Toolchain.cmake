@@ -61,22 +61,20 @@ else()
   add_compile_definitions($<$<NOT:$<CONFIG:Debug>>:_FORTIFY_SOURCE=2>)
 endif()
 
-# circula_compile_fast(TARGET): for tests. They spend their time in the layers, so optimising their own code costs more
-# than it saves: these options halve its compile time.
+# circula_compile_fast(TARGET): for code in which the tests spend little time, so that optimising it costs more than it
+# saves. These options halve its compile time.
 function(circula_compile_fast target)
-  if(CIRCULA_SANITIZE)
-    target_compile_options(${target} PRIVATE -O0)
+  if(CIRCULA_QUICK OR CIRCULA_SANITIZE)
+    target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
   else()
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og;-g0>)
   endif()
 endfunction()
 
-# circula_link_first(TARGET LIBRARY...): the linker keeps the first copy of each inline function. Unless the libraries
-# come first, they would run the test's unoptimised copies, which are very slow under a sanitizer.
-function(circula_link_first target)
-  if(CIRCULA_SANITIZE)
-    foreach(library ${ARGN})
-      target_link_options(${target} PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:${library}>,--no-whole-archive")
-    endforeach()
+# circula_link_first(LIBRARY): the linker keeps the first copy of each inline function. Unless an optimised library
+# comes first in every program, it runs the copies from unoptimised code.
+function(circula_link_first library)
+  if(CIRCULA_QUICK OR CIRCULA_SANITIZE)
+    target_link_options(${library} INTERFACE "LINKER:--whole-archive,$<TARGET_FILE:${library}>,--no-whole-archive")
   endif()
 endfunction()

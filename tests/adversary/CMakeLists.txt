@@ -1,3 +1,1 @@
-circula_test(adversary_test QUICK TIMEOUT 3600 LINK circula_ledger
-             ALSO ../ledger/asset_records.cpp ../ledger/identity_records.cpp ../ledger/test_chain.cpp
-                  ../ledger/deal_records.cpp ../ledger/trade_chain.cpp)
+circula_test(adversary_test LABEL quick TIMEOUT 3600 LINK circula_ledger_fixtures)

@@ -1,5 +1,6 @@
 add_library(circula_bench_chain STATIC cluster_traders.cpp grown_chain.cpp trade_mix.cpp)
 target_link_libraries(circula_bench_chain PUBLIC circula_flags circula_cli)
+circula_precompile(circula_bench_chain RARELY_HOT)
 
 add_executable(circula-grow circula_grow.cpp)
 target_link_libraries(circula-grow PRIVATE circula_bench_chain)
@@ -11,14 +12,12 @@ endif()
 add_executable(circula-feed circula_feed.cpp)
 target_link_libraries(circula-feed PRIVATE circula_bench_chain)
 
-set(shared ledger/test_chain node/fake_backend)
-list(TRANSFORM shared REPLACE "(.+)" "${CMAKE_SOURCE_DIR}/tests/\\1.cpp")
-add_executable(circula-hot-paths circula_hot_paths.cpp ${shared})
-target_link_libraries(circula-hot-paths PRIVATE circula_bench_chain)
+add_executable(circula-hot-paths circula_hot_paths.cpp)
+target_link_libraries(circula-hot-paths PRIVATE circula_bench_chain circula_node_fixtures)
 
 add_test(NAME bench.figures COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/benchmark_test.py)
 add_test(NAME bench.grown_ledger COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/grown_ledger_test.py)
-set_tests_properties(bench.figures bench.grown_ledger PROPERTIES LABELS unsanitized TIMEOUT 300
+set_tests_properties(bench.figures bench.grown_ledger PROPERTIES LABELS processes,unsanitized TIMEOUT 300
   ENVIRONMENT "CIRCULA_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONDONTWRITEBYTECODE=1")
 
 # For scripts/bench alone, and its packages are only there where that was wanted (scripts/setup bench).

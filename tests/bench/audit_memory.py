@@ -1,6 +1,6 @@
 """Samples the memory and temporary files of an audit: python3 tests/bench/audit_memory.py NODE_DIR.
 
-Requires `scripts/build release circula`. `circula-grow --deals` generates a suitable ledger.
+Requires `scripts/build optimised circula`. `circula-grow --deals` generates a suitable ledger.
 """
 import contextlib
 import json
@@ -11,7 +11,7 @@ import sys
 import time
 from pathlib import Path
 
-BINARY = os.environ.get("CIRCULA_BINARY", Path(__file__).resolve().parents[2] / "build/release/bin/circula")
+BINARY = os.environ.get("CIRCULA_BINARY", Path(__file__).resolve().parents[2] / "build/optimised/bin/circula")
 STEPS = 10
 
 

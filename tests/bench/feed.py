@@ -1,7 +1,7 @@
 """Times `circula feed` into an empty PostgreSQL database: python3 tests/bench/feed.py [RECORDS | DIR].
 
 It grows a ledger of RECORDS (default: a million), or uses the cluster in DIR, such as a kept demo. The nodes, the feed
-and the database share this machine. Requires `scripts/build release circula circula-grow`.
+and the database share this machine. Requires `scripts/build optimised circula circula-grow`.
 """
 import os
 import re
@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-os.environ.setdefault("CIRCULA_BINARY", str(ROOT / "build/release/bin/circula"))
+os.environ.setdefault("CIRCULA_BINARY", str(ROOT / "build/optimised/bin/circula"))
 sys.path[:0] = [str(ROOT / "tests/e2e"), str(ROOT / "scripts/benchmark")]
 from one_node import circula, run  # noqa: E402
 from postgres import postgres  # noqa: E402

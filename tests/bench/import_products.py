@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Times `circula import products` from a workbook to live listings, on a local rehearsal chain with 3 voters.
 
-Each product has its own source asset, which is imported first and timed separately. Needs a release build and an idle
+Each product has its own source asset, which is imported first and timed separately. Needs the optimised build and an idle
 machine.
 """
 import argparse
@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests/e2e"))
 from workbook import write_workbook  # noqa: E402
 
-CIRCULA = Path(os.environ.get("CIRCULA_BIN", ROOT / "build/release/bin")) / "circula"
+CIRCULA = Path(os.environ.get("CIRCULA_BIN", ROOT / "build/optimised/bin")) / "circula"
 
 
 def write_files(directory, count):

@@ -1,6 +1,6 @@
 """Times a month end on three voters: python3 tests/bench/metered_month.py [CONTRACTS].
 
-Requires `scripts/build release circula`. Creating the contracts and the log is not timed.
+Requires `scripts/build optimised circula`. Creating the contracts and the log is not timed.
 """
 import base64
 import hashlib
@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-os.environ.setdefault("CIRCULA_BINARY", str(ROOT / "build/release/bin/circula"))
+os.environ.setdefault("CIRCULA_BINARY", str(ROOT / "build/optimised/bin/circula"))
 sys.path.insert(0, str(ROOT / "tests/e2e"))
 from api_client import Client, KeyFile  # noqa: E402
 from metered_market import metered_market  # noqa: E402

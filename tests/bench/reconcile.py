@@ -1,6 +1,6 @@
 """Times `circula reconcile` against three running nodes: python3 tests/bench/reconcile.py [LINES].
 
-Requires `scripts/build release circula circula-grow`.
+Requires `scripts/build optimised circula circula-grow`.
 """
 import csv
 import json

@@ -1,10 +1,11 @@
 add_subdirectory(signature_cases)
-circula_test(crypto_test QUICK SANITIZED LINK circula_signature_cases Boost::json TIMEOUT 1800)  # a soak verifies 17 million signatures
+# A soak verifies 17 million signatures.
+circula_test(crypto_test LABEL quick SANITIZED LINK circula_signature_cases Boost::json TIMEOUT 1800)
 
 # Once more with a libsodium that verifies by another rule than the ledger's.
 add_library(forgiving_sodium MODULE preload/forgiving_sodium.cpp)
 target_link_libraries(forgiving_sodium PRIVATE PkgConfig::sodium)
 add_dependencies(crypto_test forgiving_sodium)
 add_test(NAME crypto_test.forgiving_sodium COMMAND crypto_test --gtest_filter=Ed25519*)
-set_tests_properties(crypto_test.forgiving_sodium PROPERTIES LABELS unsanitized
+set_tests_properties(crypto_test.forgiving_sodium PROPERTIES LABELS quick,unsanitized
   ENVIRONMENT "LD_PRELOAD=$<TARGET_FILE:forgiving_sodium>;CIRCULA_FORGIVING_SODIUM=1")

@@ -35,11 +35,13 @@ check 'what apt was told' '-qq update, install --no-install-recommends ccache li
 
 stand_in dpkg-query 'exit 1'
 lists() { setup debian 12 0 "$1" --no-install >/dev/null; grep -cE "$2" said.log || true; }
-check 'scripts/test needs no Clang, browser or LibreOffice' 0 "$(lists test 'clang|chromium|libreoffice')"
+check 'scripts/test needs no linter, browser or LibreOffice' 0 "$(lists test 'clang-tidy|chromium|libreoffice')"
 check 'scripts/test all does' 1 "$(lists test-all 'libreoffice.*clang.*chromium')"
 check 'scripts/package --check gets debootstrap' 1 "$(lists package-check debootstrap)"
 check 'Debian 12 gets the newer Boost' 1 "$(lists build libboost-url1.81-dev)"
+check 'Debian 12 gets Clang for the quick build' 1 "$(lists build clang-16)"
 check 'Debian 13' 0 "$(setup debian 13 0 test)"
 check 'Debian 13 gets its default Boost' 1 "$(grep -c libboost-url-dev apt.log)"
+check 'Debian 13 has no Clang 16' 0 "$(grep -c clang-16 apt.log || true)"
 check 'Debian 13 lacks the linters' 9 "$(setup debian 13 0 test-all)"
 finish

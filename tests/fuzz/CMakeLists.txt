@@ -17,10 +17,10 @@ foreach(source ${fuzz_sources})
   # A fixed seed and number of inputs, so that the result does not depend on the machine's speed.
   add_test(NAME ${target}.brief COMMAND ${target} -seed=1 -runs=20000)
   set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
-  if(target MATCHES "^(table|xml|log)_fuzz$")  # CI does not build the command line with sanitizers
+  if(target MATCHES "^(table|xml|log)_fuzz$")  # the part `sanitizers` does not build the command line
     target_link_libraries(${target} PRIVATE circula_cli)
   else()
-    add_dependencies(sanitized_tests ${target})
+    circula_part(sanitized ${target})
     set_tests_properties(${target}.brief PROPERTIES LABELS sanitized)
   endif()
 endforeach()

@@ -1,1 +1,1 @@
-circula_test(generator_test QUICK LINK circula_cli Boost::json)
+circula_test(generator_test LABEL quick LINK circula_cli Boost::json)

@@ -1,19 +1,26 @@
 circula_proto(ledger_sample_proto proto/sample.proto)
-circula_test(ledger_test ROOMS QUICK ALSO ${CMAKE_SOURCE_DIR}/tests/listed_tests.cpp
-             LINK circula_ledger circula_ledger_sample_proto)
-circula_link_first(ledger_test circula_ledger circula_crypto)
 
-# Test chains have rules 1 by default. All tests run again under each later version, as ledger_test.rules_N.*; the
-# sanitizer step takes the newest.
+set(fixtures asset_records audit_sample chain_terms deal_records decided_chain edited_text golden golden_message
+             identity_records proposals test_chain trade_chain trade_records)
+list(TRANSFORM fixtures APPEND .cpp)
+circula_fixtures(circula_ledger_fixtures FILES ${fixtures} LINK circula_ledger)
+
+# Test chains have rules 1 by default. All tests run again under each later version, as ledger_test.rules_N.*.
+circula_test(ledger_test LABEL older-rules ROOMS EXCEPT ${fixtures}
+             LINK circula_ledger_fixtures circula_listed_tests circula_ledger_sample_proto)
 set(genesis_header ${CMAKE_SOURCE_DIR}/ledger/format/genesis.h)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${genesis_header})
 file(STRINGS ${genesis_header} newest_rules REGEX "kNewestRules = [0-9]+")
 string(REGEX REPLACE ".*kNewestRules = ([0-9]+).*" "\\1" newest_rules "${newest_rules}")
+set(newest_label quick)
+if(CIRCULA_SANITIZE)
+  set(newest_label sanitized)
+endif()
+circula_part(${newest_label} ledger_test)
 foreach(rules RANGE 2 ${newest_rules})
-  set(label quick)
-  if(CIRCULA_SANITIZE AND rules EQUAL newest_rules)
-    set(label sanitized)
-    add_dependencies(sanitized_tests ledger_test)
+  set(label older-rules)
+  if(rules EQUAL newest_rules)
+    set(label ${newest_label})
   endif()
   gtest_discover_tests(ledger_test TEST_PREFIX "ledger_test.rules_${rules}." TEST_LIST ledger_rules_${rules}
                        DISCOVERY_TIMEOUT 60
@@ -26,15 +33,15 @@ set(shards 32)
 math(EXPR last_shard "${shards} - 1")
 set(searches "*.all_sequences_*:*.each_broken_rule_*")
 foreach(rules RANGE 1 ${newest_rules})
-  set(label quick)
+  set(label ${newest_label})
   set(filter "*")
   if(rules LESS newest_rules)
     # The corpora pin earlier rules, and the Safeguards tests choose their own.
     set(filter "-${searches}:Safeguards/*")
+    set(label older-rules)
   elseif(CIRCULA_SANITIZE)
     # The long searches repeat code that the short random sequences reach too.
     set(filter "-${searches}:Guessing.*")
-    set(label sanitized)
   endif()
   foreach(shard RANGE ${last_shard})
     set(name ledger_shard.rules_${rules}.${shard})
