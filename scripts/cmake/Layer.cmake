@@ -131,13 +131,13 @@ function(circula_part label)
   add_dependencies(${label}_tests ${ARGN})
 endfunction()
 
-# circula_test(NAME LABEL label [ROOMS] [SANITIZED] [FILES files...] [EXCEPT files...] [LINK targets...] [TIMEOUT s]
-#              [FILTER cases]):
+# circula_test(NAME LABEL label [ROOMS] [SANITIZED] [HOT] [FILES files...] [EXCEPT files...] [LINK targets...]
+#              [TIMEOUT s] [FILTER cases]):
 # one GoogleTest executable from FILES, or from every .cpp of the current folder (with ROOMS, also of its subfolders)
 # but EXCEPT. Each case that matches FILTER becomes a CTest test with LABEL; tests/CMakeLists.txt lists the labels.
-# SANITIZED also puts them into the part `sanitizers`.
+# SANITIZED also puts them into the part `sanitizers`. HOT optimises tests that spend their time in their own code.
 function(circula_test name)
-  cmake_parse_arguments(TEST "ROOMS;SANITIZED" "LABEL;TIMEOUT;FILTER" "FILES;EXCEPT;LINK" ${ARGN})
+  cmake_parse_arguments(TEST "ROOMS;SANITIZED;HOT" "LABEL;TIMEOUT;FILTER" "FILES;EXCEPT;LINK" ${ARGN})
   set(glob GLOB)
   if(TEST_ROOMS)
     set(glob GLOB_RECURSE)
@@ -156,7 +156,9 @@ function(circula_test name)
   if(TEST_SANITIZED AND CIRCULA_SANITIZE)
     set(TEST_LABEL sanitized)
   endif()
-  circula_precompile(${name} TEST)
+  if(NOT TEST_HOT)
+    circula_precompile(${name} TEST)
+  endif()
   circula_together(${name} ${sources})
   circula_part(${TEST_LABEL} ${name})
   gtest_discover_tests(${name} TEST_PREFIX "${name}." TEST_FILTER "${TEST_FILTER}" DISCOVERY_TIMEOUT 60

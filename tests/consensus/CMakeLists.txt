@@ -1,2 +1,2 @@
-circula_test(consensus_test LABEL quick SANITIZED LINK circula_consensus)
+circula_test(consensus_test LABEL quick SANITIZED HOT LINK circula_consensus)
 add_subdirectory(exploration)

@@ -70,7 +70,9 @@ ledger::Bytes before_memory(const std::string& name, const ledger::Bytes& saved)
   ledger::Bytes label;
   crypto::put_u64be(label, name.size());
   crypto::put_bytes(label, name);
-  return {saved.begin(), std::ranges::search(saved, label).begin()};
+  const std::string_view text = crypto::as_text(saved);
+  const std::string_view before = text.substr(0, text.find(crypto::as_text(label)));
+  return {before.begin(), before.end()};
 }
 
 // Each of them learns what the whole one does, and the second one needs nothing else.
