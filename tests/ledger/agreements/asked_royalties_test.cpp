@@ -96,6 +96,17 @@ TEST_P(RoyaltyEvasion, a_cheaper_licence_does_not_reduce_an_inherited_rate) {
   EXPECT_EQ(submit(chain.agreement_spec("vendor-b", wrapper, keeping())), if_guarded("E_ROYALTY_BELOW"));
 }
 
+TEST_P(RoyaltyEvasion, the_highest_of_two_rates_for_a_title_applies) {
+  upgrade();
+  revoke("provider", grant);
+  chain.must(licence("provider", "vendor-b", asset, {.royalty_ppm = 100'000}));
+  add_version("vendor-b", index, licensed(asset));
+  RevenueAgreement cheaper = paying();
+  std::get<RoyaltyStep>(cheaper.steps.front()).items.front().rate_ppm = 199'999;
+  EXPECT_EQ(submit(chain.agreement_spec("vendor-b", index, cheaper)), "E_ROYALTY_BELOW");
+  EXPECT_EQ(submit(chain.agreement_spec("vendor-b", index, paying())), "E_OK");
+}
+
 TEST_P(RoyaltyEvasion, an_ancestor_cannot_raise_the_rate_afterwards) {
   chain.must(licence("provider", "merchant", sale.product, {}));
   const OnSale offer = list("merchant", derive("merchant", licensed(sale.product, 1)), keeping("merchant"));

@@ -254,6 +254,14 @@ TEST_F(Disputes, a_regulator_replaces_a_related_forum_at_once) {
   EXPECT_EQ(submit(rule(0, "regulator")), "E_OK");
 }
 
+TEST_F(Disputes, a_forum_related_to_the_buyer_cannot_rule) {
+  hold();
+  set_parent("arbitrator", "buyer");
+  id = chain.made_by(open());
+  EXPECT_EQ(submit(rule(0)), "E_RELATED");
+  EXPECT_EQ(submit(rule(0, "regulator")), "E_OK");
+}
+
 TEST_F(Disputes, proceed_despite_suspensions_and_a_freeze) {
   accept();
   chain.must(plain_freeze_spec(id_text(sale.product)));

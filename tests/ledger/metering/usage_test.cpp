@@ -13,6 +13,7 @@
 #include "tests/ledger/dispute_records.h"
 #include "tests/ledger/duty_records.h"
 #include "tests/ledger/identity_records.h"
+#include "tests/ledger/trade_records.h"
 #include "tests/ledger/usage_records.h"
 
 namespace circula::ledger::testing {
@@ -265,6 +266,17 @@ TEST_F(Metering, does_not_start_for_a_frozen_buyer) {
   chain.must(plain_freeze_spec(chain.oid("buyer")));
   EXPECT_EQ(first_task(), "start_metering provider blocked");
   EXPECT_EQ(count("provider", 0), "E_FROZEN");
+}
+
+TEST_F(Metering, of_important_data_starts_only_with_the_sellers_cdo_and_officer) {
+  proto::ProductDescription important = description("grid", {of_asset(chain.product("provider", "grid"))});
+  important.set_kind(proto::PRODUCT_KIND_DATASET);
+  important.set_grade(5);
+  chain.must(spec("provider.cdo", kProduct, version_body(sale.product, 2, important), {"provider"}));
+  EXPECT_EQ(count("provider", 0), "E_POLICY");
+  EXPECT_EQ(count("provider.cdo", 0), "E_POLICY");
+  EXPECT_EQ(submit(also_signed_by(count_spec("provider", id, 1, 0), {"provider.cdo"})), "E_OK");
+  EXPECT_EQ(count("provider", 1), "E_OK") << "later counts require only one key";
 }
 
 TEST_F(Metering, a_freeze_or_an_expired_licence_stops_the_service_but_not_the_bill) {

@@ -152,6 +152,14 @@ TEST_F(Pledges, lock_only_the_pledged_shares_until_release) {
   EXPECT_EQ(submit(surrender), "E_OK");
 }
 
+TEST_F(Pledges, of_one_holder_lock_the_sum_of_their_shares) {
+  chain.must(open(400'000));
+  chain.must(open(200'000, "buyer"));
+  EXPECT_EQ(submit(open(100'001)), "E_ENCUMBERED");
+  EXPECT_EQ(submit(transfer(100'001)), "E_ENCUMBERED");
+  EXPECT_EQ(submit(transfer(100'000)), "E_OK");
+}
+
 TEST_F(Pledges, require_the_holders_own_valuation_for_366_days) {
   EXPECT_EQ(submit(open(1, "bank", "vendor-b")), "E_ASSESS_MISSING");
   wait_until(parse_time("2026-12-01").value());

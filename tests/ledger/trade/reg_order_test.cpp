@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "ledger/assets/title.pb.h"
+#include "tests/ledger/bank_chain.h"
 #include "tests/ledger/trade_chain.h"
 
 namespace circula::ledger {
@@ -139,6 +140,26 @@ TEST_F(RegOrders, stop_one_account_or_all_titles_to_some_data) {
       outcome_of(spec("provider.cdo", kRights, transfer_body(chain, asset, "provider", {{"vendor-b", 1}}, 1),
                       {"vendor-b.cdo", "registrar"})),
       "E_FROZEN");
+}
+
+TEST(FrozenAccount, leaves_the_owners_other_currencies_available) {
+  BankChain chain;
+  require_ok(chain.appoint("", "bank", "USD"));
+  proto::RegOrder body;
+  proto::RegFreeze& order = *body.mutable_freeze();
+  order.set_reason("an inquiry");
+  *order.mutable_document() = data_digest("order");
+  order.mutable_account()->set_oid(chain.oid("buyer"));
+  order.mutable_account()->set_exchange(chain.oid("exchange"));
+  order.mutable_account()->set_currency("USD");
+  for (const char* currency : {"USD", "CNY"}) {
+    chain.use("bank", currency);
+    chain.fund("buyer", 100);
+  }
+  chain.must(spec("regulator", kRegOrderType, body));
+  EXPECT_EQ(chain.submit_name(chain.payout_spec("buyer", 100)), "E_OK");
+  chain.use("bank", "USD");
+  EXPECT_EQ(chain.submit_name(chain.payout_spec("buyer", 100)), "E_FROZEN");
 }
 
 }  // namespace

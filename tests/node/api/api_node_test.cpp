@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "crypto/encoding.h"
+#include "tests/ledger/identity_records.h"
 #include "tests/ledger/scratch_directory.h"
 #include "tests/node/api_server.h"
 #include "tests/paths.h"
@@ -166,6 +167,20 @@ TEST_F(ApiNode, a_session_ends_with_its_hour_and_with_its_key) {
   EXPECT_EQ(get("/v1/whoami", "buyer").status, 200);
   now_ms += 3'600'000;
   EXPECT_EQ(get("/v1/whoami", "buyer").code(), "E_SESSION");
+}
+
+TEST_F(ApiNode, a_session_opens_only_once_its_key_is_valid) {
+  using ledger::testing::addition;
+  using ledger::testing::spec;
+  ledger::proto::Key body = addition(chain, "later", chain.oid("provider"), ledger::proto::KEY_USAGE_CDO);
+  body.mutable_add()->set_not_before_s(chain.now_s() + 100);
+  (void)record(spec("provider", 2, body));
+  chain.advance_ms(99'000);
+  (void)backend.run({});
+  EXPECT_EQ(open_session("later", server->origin()).code(), "E_KEY_UNKNOWN");
+  chain.advance_ms(1'000);
+  (void)backend.run({});
+  EXPECT_EQ(get("/v1/whoami", "later").status, 200);
 }
 
 TEST_F(ApiNode, a_session_opens_only_for_a_known_key_and_our_origin) {
