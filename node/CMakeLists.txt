@@ -5,6 +5,8 @@ circula_layer(node LINK circula_ledger circula_consensus circula_node_proto Open
               spdlog::spdlog prometheus_core PkgConfig::tomlplusplus Threads::Threads ${utf8proc_LINK_LIBRARIES} ${OPENCC_LIBRARY}
               ALONE "http_(client|connection|server|stream)" "openapi/[a-z_]+" "pages" "peer_transport.*")
 circula_precompile(circula_node RARELY_HOT)
+# spdlog defines this macro, with which GCC rejects the precompiled fmt. It only affects the visibility of symbols.
+target_compile_options(circula_node PUBLIC $<$<CXX_COMPILER_ID:GNU>:-UFMT_SHARED>)
 
 foreach(name definition words)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/sdk/import/${name}.json)

@@ -36,6 +36,8 @@ function(circula_headers_hash name)
                      COMMENT "Hashing ${name}" VERBATIM)
   target_sources(${name} PRIVATE ${CMAKE_BINARY_DIR}/${sum})
 endfunction()
+# CMake's prologue would make our headers system headers, which the compiler's warnings and clang-tidy skip.
+set(CMAKE_PCH_PROLOGUE "")
 # The compiler cache makes paths relative only in the options that it knows.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -include-pch <PCH_FILE>)

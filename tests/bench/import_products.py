@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Times `circula import products` from a workbook to live listings, on a local rehearsal chain with 3 voters.
 
-Each product has its own source asset, which is imported first and timed separately. Needs the optimised build and an idle
-machine.
+Each product has its own source asset, which is imported first and timed separately. Needs the optimised build and an
+idle machine.
 """
 import argparse
 import hashlib
