@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 option(CIRCULA_QUICK "Compile quickly: leave node, cli and the tests unoptimised, and prefer Clang 16" OFF)
-if(CIRCULA_QUICK AND NOT DEFINED ENV{CXX})
+if(CIRCULA_QUICK AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(CIRCULA_CLANG clang++-16)
   if(CIRCULA_CLANG)
     set(CMAKE_CXX_COMPILER ${CIRCULA_CLANG} CACHE FILEPATH "C++ compiler")
