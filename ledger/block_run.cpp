@@ -16,6 +16,7 @@
 #include "ledger/format/canonical.h"
 #include "ledger/found_chain.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/quorum.h"
@@ -120,17 +121,35 @@ void BlockRun::genesis(const Genesis& genesis) {
   append(GenesisEntry{genesis.chain_id(), effects.count, effects.root}, row);
 }
 
+template <class Work>
+bool BlockRun::attempt(Execution& execution, const EntryName& name, const Work& work) {
+  auto cause = contain(name.deadline ? "deadline" : "record", work);
+  if (!cause) return true;
+  execution.verify_reads();
+  execution.roll_back();
+  faults_.push_back({name, std::move(*cause)});
+  return false;
+}
+
 void BlockRun::due(const DueRow& due) {
   const DueRule* rule = chain_.rules.find_due_rule(due.rule);
-  assert(rule != nullptr && "due rows are written by rules of this program");
+  // Due rows are not under the state root, so only damage to this node's store can explain it.
+  if (rule == nullptr || rule->execute == nullptr)
+    throw StorageFault{error(Code::E_STORAGE_CORRUPT, "state/ contains a deadline of an unknown rule")};
   const SubjectPtr before = state_.subject(due.subject);
   if (!before) return;
   const Digest seed = before->history.root();
   // The legal time of the event is its due time, however late the block came.
   Execution execution = begin(nullptr, due.time_ms, false);
-  rule->execute(execution, due.subject);
+  const EntryName name{.log_index = log_.size(), .deadline = due};
+  const bool succeeded = attempt(execution, name, [&] { rule->execute(execution, due.subject); });
+  if (!succeeded) {
+    if (rule->after_fault != nullptr)
+      (void)attempt(execution, name, [&] { rule->after_fault(execution, due.subject); });
+    note_failed_deadline(execution, due);
+  }
   execution.done(due);
-  system_entry(execution, due.rule, due.subject, seed);
+  system_entry(execution, succeeded ? due.rule : kDueFailed, due.subject, seed);
 }
 
 void BlockRun::configured(const proto::Configuration& configuration) {
@@ -243,26 +262,41 @@ Result<void> BlockRun::check_room(const Execution& execution) const {
       "the block has reached its limit of 32 MiB of effects; sign the record again and submit it later");
 }
 
+Error BlockRun::decide(Execution& execution, const SignedRecord& record) {
+  const EntryName name{log_.size(), record.id};
+  Error outcome{};
+  const bool has_outcome = attempt(execution, name, [&] {
+    Result<void> done = run_rule(execution, record);
+    if (done) done = check_room(execution);
+    if (!done) {
+      outcome = done.error();
+      outcome.detail = shown_text(outcome.detail);  // it may quote what the author wrote
+      if (touched_confidential_terms(execution)) outcome = without_terms(std::move(outcome));
+      execution.roll_back();
+    }
+    close_approval_of(execution, record.fields, done.has_value());
+  });
+  if (!has_outcome) {
+    outcome = rule_fault_error();
+    // If this faults too, the approval stays open until it expires.
+    (void)attempt(execution, name, [&] { close_approval_of(execution, record.fields, false); });
+    note_failed_record(execution);
+  }
+  rows_.add_record(record.id, log_.size());
+  spend(execution, record.fields.expires_at_ms());
+  state_.changes().spent[{expiry_hour(record.fields.expires_at_ms()), record.id}] = log_.size();
+  return outcome;
+}
+
 void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint32_t body) {
   const SignedRecord& record = envelope.records()[position];
   // First, so that its own nonce hides what it does from all who do not hold it.
   if (chain_.rules.has(Feature::kBlinding)) state_.secret().add(record.bytes);
   Execution execution = begin(&record, time_ms_, false);
   // What is out of time or spent already spends nothing: the same bytes may come again.
-  Result<void> done = check_first(record);
-  const bool decides = done.has_value();
-  if (decides) done = run_rule(execution, record);
-  if (done) done = check_room(execution);
-  Error outcome = done ? Error{Code::E_OK, {}, {}} : done.error();
-  outcome.detail = shown_text(outcome.detail);  // it may quote what the author wrote
-  if (!done && touched_confidential_terms(execution)) outcome = without_terms(std::move(outcome));
-  if (!done) execution.roll_back();
-  if (decides) {
-    rows_.add_record(record.id, log_.size());
-    close_approval_of(execution, record.fields, done.has_value());
-    spend(execution, record.fields.expires_at_ms());
-    state_.changes().spent[{expiry_hour(record.fields.expires_at_ms()), record.id}] = log_.size();
-  }
+  const Result<void> is_new = check_first(record);
+  const bool decides = is_new.has_value();
+  const Error outcome = decides ? decide(execution, record) : is_new.error();
 
   proto::IndexedEntry& row = record_row_;
   row.Clear();
@@ -289,7 +323,9 @@ DryRun BlockRun::dry_record(const SignedRecord& record) {
   Execution execution = begin(&record, time_ms_, true);
   Result<void> done = check_first(record);
   DryRun result{};
-  if (done) done = run_rule(execution, record, &result);
+  if (done && contain("dry run", [&] { done = run_rule(execution, record, &result); }))
+    done = rule_fault_error();
+  result.accesses = execution.accesses();
   result.error = done ? Error{Code::E_OK, {}, {}} : done.error();
   result.error.detail = shown_text(result.error.detail);
   result.requirements = execution.requirements();

@@ -31,10 +31,16 @@ class BlockRun {
 
   [[nodiscard]] const crypto::CompactRange& log() const { return log_; }
   [[nodiscard]] std::vector<RecordOutcome> take_outcomes() { return std::move(outcomes_); }
+  [[nodiscard]] std::vector<ContainedFault> take_faults() { return std::move(faults_); }
   [[nodiscard]] IndexWriter& rows() { return rows_; }
 
  private:
   [[nodiscard]] Execution begin(const SignedRecord* record, std::uint64_t time_ms, bool collects) const;
+  // Runs `work` inside the fault boundary. After a fault, rolls the entry back and returns false.
+  template <class Work>
+  [[nodiscard]] bool attempt(Execution& execution, const EntryName& name, const Work& work);
+  // Runs a record that is in time and unspent, and spends it. Returns its outcome.
+  [[nodiscard]] Error decide(Execution& execution, const SignedRecord& record);
   // Time and replay: E_TIME, E_EARLY, E_EXPIRED, E_REPLAY.
   [[nodiscard]] Result<void> check_first(const SignedRecord& record) const;
   // In a dry run, `dry` receives the signatures that policies require.
@@ -61,6 +67,7 @@ class BlockRun {
   proto::IndexedEntry record_row_;  // of each record in turn: it keeps its memory
   std::size_t effect_bytes_ = 0;
   std::vector<RecordOutcome> outcomes_;
+  std::vector<ContainedFault> faults_;
 };
 
 }  // namespace circula::ledger

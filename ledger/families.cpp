@@ -36,6 +36,7 @@
 #include "ledger/market/order.h"
 #include "ledger/market/tariff.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/members/organisation.h"
 #include "ledger/members/pending_upgrade.h"
@@ -75,7 +76,7 @@ constexpr const Family* kFamilies1[] = {
     &kRightsFamily,     &kProductFamily,      &kListingFamily,   &kOrderFamily,       &kAgreementFamily,
     &kContractFamily,   &kLicenceFamily,      &kHoldFamily,      &kDeliveryFamily,    &kAcceptanceFamily,
     &kSettlementFamily, &kIncomeFamily,       &kRefundFamily,    &kPeriodCloseFamily, &kAccountFamily,
-    &kFundsFamily,      &kGovernFamily,
+    &kFundsFamily,      &kGovernFamily,       &kFaultFamily,
 };
 
 // Each later family, with the feature that activates it. Guards run in this order, so append new families.

@@ -63,6 +63,27 @@ void index_envelope(IndexWriter& rows, const LogIndex& index, const Envelope& bo
   rows.add_envelope(body.id(), row);
 }
 
+class CostMeter {
+ public:
+  CostMeter(const WriteBatch& rows, Stopwatch stopwatch)
+      : rows_(rows), stopwatch_(stopwatch), last_(read()) {}
+
+  // The cost of the envelope that was executed since the previous call.
+  BodyCost lap(const Envelope& body) {
+    const BodyCost before = std::exchange(last_, read());
+    return {body.bytes().size() + last_.stored_bytes - before.stored_bytes, last_.time - before.time};
+  }
+
+ private:
+  [[nodiscard]] BodyCost read() const {
+    return {rows_.size_bytes(), stopwatch_ != nullptr ? stopwatch_() : std::chrono::nanoseconds()};
+  }
+
+  const WriteBatch& rows_;
+  Stopwatch stopwatch_;
+  BodyCost last_;
+};
+
 }  // namespace
 
 Result<std::unique_ptr<Ledger>> Ledger::open(const Genesis& genesis, Storage& state, Storage& index,
@@ -188,9 +209,10 @@ Result<Members> Ledger::members() const try {
   return fault.error;
 }
 
-Result<ExecutedBlock> Ledger::execute(const Block& block) try {
+Result<ExecutedBlock> Ledger::execute(const Block& block, Stopwatch stopwatch) try {
   const BlockHeader& header = block.frame.header;
   const Position before = position();
+  current_entry_ = {before.log.size()};
   if (header.height != before.height + 1 || header.parent != before.block_hash) {
     return error(Code::E_STATE,
                  fmt::format("block {} does not follow block {}", header.height, before.height));
@@ -222,12 +244,21 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   if (!due) return due.error();
   // What consensus has done comes before what may change on top of it.
   if (!block.frame.configuration.empty()) run.configured(*configuration);
-  for (const DueRow& row : *due) run.due(row);
+  for (const DueRow& row : *due) {
+    current_entry_ = {.log_index = run.log().size(), .deadline = row};
+    run.due(row);
+  }
+  CostMeter meter(run.rows().rows(), stopwatch);
+  std::vector<BodyCost> costs;
   for (std::uint32_t number = 0; number < block.bodies.size(); ++number) {
     const Envelope& body = *block.bodies[number];
-    for (std::size_t position = 0; position < body.records().size(); ++position)
+    for (std::size_t position = 0; position < body.records().size(); ++position) {
+      current_entry_ = {run.log().size(), body.records()[position].id};
       run.record(body, position, number);
+    }
+    costs.push_back(meter.lap(body));
   }
+  current_entry_ = {run.log().size()};
 
   const auto root = state_->apply(block_state.changes());
   if (!root) return root.error();
@@ -245,9 +276,9 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   if (rules->has(Feature::kBlinding)) sealed.secret_hash = block_state.secret().hash();
   run.seal(sealed);
 
-  ExecutedBlock executed{header.height,       before.log.size(), header.time_ms,
-                         run.log().size(),    run.log().root(),  *root,
-                         run.take_outcomes(), std::nullopt};
+  ExecutedBlock executed{
+      header.height, before.log.size(),   header.time_ms, run.log().size(),  run.log().root(),
+      *root,         run.take_outcomes(), std::nullopt,   run.take_faults(), std::move(costs)};
   const auto& changed = block_state.changes().subjects;
   if (upgrade_expires || changed.contains(config_key("voters/next")) ||
       changed.contains(config_key("upgrade"))) {
@@ -275,10 +306,14 @@ Result<ExecutedBlock> Ledger::execute(const Block& block) try {
   return executed;
 } catch (const StorageFault& fault) {
   return fault.error;
+} catch (const std::bad_alloc&) {
+  return error(Code::E_OUT_OF_MEMORY,
+               fmt::format("out of memory while executing block {}", block.frame.header.height));
 }
 
 void Ledger::publish(const WriteBatch& rows, const StateChanges& changes, const Position& position) {
   const std::lock_guard lock(publish_mutex_);
+  overwritten_.note(changes);
   index_.publish(rows);
   state_->publish(changes, position);
   for (SubjectPage& page : open_pages_) page.note(changes);
@@ -288,6 +323,22 @@ Result<std::optional<Subject>> Ledger::subject(const SubjectKey& key) const {
   // The caller may have found the key in index/ a moment before its block reaches state/.
   std::shared_lock(publish_mutex_).unlock();
   return state_->subject(key);
+}
+
+SubjectReader Ledger::reader() const {
+  const std::shared_lock lock(publish_mutex_);
+  return reader_since(overwritten_.from_now());
+}
+
+SubjectReader Ledger::reader_since(Overwritten::Since since) const {
+  return [this, since = std::move(since)](const SubjectKey& key) -> Result<std::optional<Subject>> {
+    // In this order: if the state has a newer value, its block has noted the older one by now.
+    auto newest = state_->subject(key);
+    const std::shared_lock lock(publish_mutex_);
+    const auto older = Overwritten::find(since, key);
+    if (!older) return newest;
+    return *older ? std::optional(**older) : std::nullopt;
+  };
 }
 
 Result<Subjects> Ledger::subjects(std::string_view prefix, std::string_view after, std::size_t limit) const {
@@ -322,15 +373,18 @@ Result<void> Ledger::write_aside() {
   return state_->write_aside();
 }
 
-Result<std::vector<DryRun>> Ledger::dry_run(const Envelope& envelope, std::uint64_t time_ms) try {
-  BlockState block_state(*state_);
-  auto chain = read_chain_context(block_state, genesis_, *rules_);
-  if (!chain) return chain.error();
-  chain->time_ms = std::max(time_ms, position().time_ms);
+Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> records,
+                                            std::uint64_t time_ms) const try {
+  std::shared_lock lock(publish_mutex_);
+  const Position from = position();
+  BlockState block_state(reader_since(overwritten_.from_now()), state_.get());
+  lock.unlock();
+  CIRCULA_TRY(const auto chain,
+              read_current_context(block_state, genesis_, book_, std::max(time_ms, from.time_ms)));
   block_state.changes().secret = NodeSecret();  // so that nobody foresees what the true one will give
-  BlockRun run(block_state, *chain, position().log, position().height + 1, chain->time_ms);
+  BlockRun run(block_state, chain, from.log, from.height + 1, chain.time_ms);
   std::vector<DryRun> results;
-  for (const SignedRecord& record : envelope.records()) results.push_back(run.dry_record(record));
+  for (const SignedRecord& record : records) results.push_back(run.dry_record(record));
   return results;
 } catch (const StorageFault& fault) {
   return fault.error;

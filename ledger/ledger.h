@@ -2,21 +2,24 @@
 // no clock and no network; what it answers depends on genesis and the blocks alone.
 //
 // Executing a block: due work first, then each record of each body, then the block entry. Every entry is
-// appended to the main log; a record whose rule fails leaves an entry with its code, and its id is spent.
+// appended to the main log; a record whose rule fails leaves an entry with its code, and its id is spent. A rule
+// fault fails only its own record or deadline (rule_fault.h).
 //
 // Invariants
 //  1. equal genesis and equal blocks give equal entries, state root and log root on every node: each block is
 //     executed by the rules that the newest configuration up to its own names;
-//  2. execute() takes the block after position().height and nothing else; on a storage fault it returns the
-//     error and the object must not be used any more;
+//  2. execute() takes the block after position().height and nothing else; on a storage fault or without
+//     memory it returns the error, and the object must not be used any more;
 //  3. state/ and index/ are flushed index first, so index/ is never behind; a crash is answered by executing
 //     the blocks after position() again;
 //  4. a reader that has seen a block in index() also sees it in subject(), and the other way round, once the
 //     blocks after a crash are executed again.
 // Threads: one thread executes, flushes and asks for proofs of the state; write_aside(), index(), subject(),
-// subjects(), time_ms(), is_listed() and is_spent() may be used from any.
+// subjects(), reader(), dry_run(), time_ms(), is_listed() and is_spent() may be used from any.
 #pragma once
 
+#include <chrono>
+#include <functional>
 #include <list>
 #include <memory>
 #include <mutex>
@@ -30,6 +33,7 @@
 #include "ledger/format/genesis.h"
 #include "ledger/state/execution.h"
 #include "ledger/state/log_index.h"
+#include "ledger/state/overwritten.h"
 #include "ledger/state/state.h"
 #include "ledger/state/subject_page.h"
 
@@ -51,6 +55,25 @@ struct Members {
   std::optional<proto::Configuration> next;  // what an enacted decision makes of it
 };
 
+// Names an entry for an operator. With neither a record nor a deadline, it is the block's own work.
+struct EntryName {
+  std::uint64_t log_index = 0;
+  std::optional<Digest> record_id = {};
+  std::optional<DueRow> deadline = {};
+};
+
+struct ContainedFault {
+  EntryName entry;
+  std::string cause;  // differs between binaries, so it is not stored
+};
+
+// The resources that an envelope has used on this node. Not part of consensus.
+struct BodyCost {
+  std::size_t stored_bytes = 0;  // the envelope, and its rows in index/
+  std::chrono::nanoseconds time{};
+};
+using Stopwatch = std::chrono::nanoseconds (*)();
+
 struct ExecutedBlock {
   std::uint64_t height = 0;
   std::uint64_t first = 0;  // log size before it
@@ -60,6 +83,8 @@ struct ExecutedBlock {
   Digest state_root{};
   std::vector<RecordOutcome> outcomes;
   std::optional<Members> members;  // when the block changed them
+  std::vector<ContainedFault> faults = {};
+  std::vector<BodyCost> costs = {};  // in the order of the block's bodies
 };
 
 // Signatures are named in a dry run, not checked: its answer is for who may read `of_parties`, or must sign.
@@ -70,6 +95,7 @@ struct DryRun {
   std::vector<SubjectKey> of_parties;  // read or changed, and for their parties only
   // The signatures that approval policies add. Set if the rule succeeded and any signer has a policy.
   std::optional<std::vector<Requirement>> by_policies = {};
+  std::size_t accesses = 0;  // see Execution::accesses()
 };
 
 // A subject of the executed state with its proof, as of block `height`.
@@ -109,7 +135,10 @@ class Ledger {
   // of it, for a few milliseconds; false: all is here.
   [[nodiscard]] Result<bool> read_ahead() { return state_->read_ahead(); }
   // E_FORMAT_VERSION when the block brings rules that are not in the book; nothing has changed then.
-  [[nodiscard]] Result<ExecutedBlock> execute(const Block& block);
+  // Without a stopwatch, the times of ExecutedBlock::costs are 0.
+  [[nodiscard]] Result<ExecutedBlock> execute(const Block& block, Stopwatch stopwatch = nullptr);
+  // The entry that execute() is working on, or on which it failed.
+  [[nodiscard]] const EntryName& current_entry() const { return current_entry_; }
   // Returns when everything that was executed is on the disk.
   [[nodiscard]] Result<void> flush();
   // A flush in two halves, so that blocks are executed while another thread writes. set_aside() first waits until
@@ -121,7 +150,13 @@ class Ledger {
   [[nodiscard]] std::size_t pending_bytes() const { return state_->pending_bytes() + index_.pending_bytes(); }
 
   // What each record would come to on the present state, one after the other; nothing is kept.
-  [[nodiscard]] Result<std::vector<DryRun>> dry_run(const Envelope& envelope, std::uint64_t time_ms);
+  [[nodiscard]] Result<std::vector<DryRun>> dry_run(const Envelope& envelope, std::uint64_t time_ms) const {
+    return dry_run(envelope.records(), time_ms);
+  }
+  [[nodiscard]] Result<std::vector<DryRun>> dry_run(std::span<const SignedRecord> records,
+                                                    std::uint64_t time_ms) const;
+  // Reads the present state, also after later blocks. It keeps what they overwrite in memory, so drop it soon.
+  [[nodiscard]] SubjectReader reader() const;
   [[nodiscard]] Result<StateAnswer> prove(const SubjectKey& key) const;
   [[nodiscard]] Result<std::optional<Subject>> subject(const SubjectKey& key) const;
   // The first `limit` subjects with this prefix after the key `after`, all as of one height.
@@ -156,6 +191,7 @@ class Ledger {
   [[nodiscard]] Result<const Rules*> find_rules(const proto::Configuration& configuration) const;
   [[nodiscard]] Result<void> check_consistency() const;
   [[nodiscard]] Result<void> execute_genesis();
+  [[nodiscard]] SubjectReader reader_since(Overwritten::Since since) const;
   void publish(const WriteBatch& rows, const StateChanges& changes, const Position& position);
 
   Genesis genesis_;
@@ -167,6 +203,8 @@ class Ledger {
   // Held while a block is published to index/ and state/. Readers never hold it while they read.
   mutable std::shared_mutex publish_mutex_;
   mutable std::list<SubjectPage> open_pages_;  // guarded by publish_mutex_
+  Overwritten overwritten_;                    // guarded by publish_mutex_
+  EntryName current_entry_;
 };
 
 }  // namespace circula::ledger

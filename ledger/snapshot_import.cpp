@@ -7,6 +7,7 @@
 #include "ledger/families.h"
 #include "ledger/format/canonical.h"
 #include "ledger/members/chain_family.h"
+#include "ledger/members/faults.h"
 #include "ledger/members/govern.h"
 #include "ledger/snapshot.h"
 #include "ledger/state/state_rows.h"
@@ -237,6 +238,9 @@ Result<void> SnapshotImport::derive() {
   }
   WriteBatch due;
   Result<void> outcome;
+  const SubjectKey faults = faults_key();
+  std::set<SubjectKey> failed;
+  std::map<SubjectKey, SubjectKey> overdue;  // the subjects of expired deadlines, by failed_deadline_key()
   auto scanned = state_->scan(
       KeyRange::prefix(row_tag(kSubjectRows)), Direction::kForward, [&](ByteView, ByteView value) {
         auto row = decode_subject_row(value);
@@ -248,11 +252,10 @@ Result<void> SnapshotImport::derive() {
           if (each.time_ms > block_.time_ms) {
             due.put(due_row_key(each), {});
           } else if (!may_change_nothing(each)) {
-            // Done, it would have changed the subject. It waits for the next block, with who knows what else.
-            outcome = lie(fmt::format("an expired deadline of {} has not been processed", row->key));
-            return false;
+            overdue.emplace(failed_deadline_key(each), row->key);
           }
         }
+        if (row->key.starts_with(faults)) failed.insert(row->key);
         if (!row->key.starts_with(kReplayPrefix)) return true;
         const auto hour = crypto::u64_from_decimal(std::string_view(row->key).substr(kReplayPrefix.size()));
         if (hour && *hour >= expiry_hour(block_.time_ms))
@@ -261,6 +264,11 @@ Result<void> SnapshotImport::derive() {
       });
   if (!scanned) return scanned;
   if (!outcome) return outcome;
+  // A processed deadline has changed its subject, or has failed. Any other waits for the next block.
+  for (const auto& [marker, subject] : overdue) {
+    if (!failed.contains(marker))
+      return lie(fmt::format("an expired deadline of {} has not been processed", subject));
+  }
   std::ranges::sort(hours_, {}, &SpentHour::hour);
   return state_->write(due);
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "crypto/encoding.h"
+#include "crypto/state_proof.h"
 #include "ledger/format/canonical.h"
 #include "ledger/state/registry.h"
 #include "ledger/values/object_id.h"
@@ -32,31 +33,65 @@ Result<SubjectPtr> read_shared(const SubjectReader& read, const SubjectKey& key)
   return *subject ? std::make_shared<const Subject>(std::move(**subject)) : SubjectPtr();
 }
 
+// An exception from a store depends on this node's files, so it must not pass for a fault of the calling rule.
+template <class Read>
+auto from_storage(const Read& read) {
+  try {
+    auto value = read();
+    if (!value) throw StorageFault{value.error()};
+    return std::move(*value);
+  } catch (const std::bad_alloc&) {
+    throw;
+  } catch (const std::exception& thrown) {
+    throw StorageFault{error(Code::E_STORAGE_CORRUPT, fmt::format("cannot read state/: {}", thrown.what()))};
+  }
+}
+
 }  // namespace
 
 SubjectPtr BlockState::subject(const SubjectKey& key) {
   if (const auto changed = changes_.subjects.find(key); changed != changes_.subjects.end())
     return {SubjectPtr(), &changed->second};
   if (const auto kept = kept_.find(key); kept != kept_.end()) return kept->second;
-  auto stored = state_ != nullptr ? state_->find(key) : read_shared(read_, key);
-  if (!stored) throw StorageFault{stored.error()};
+  SubjectPtr stored =
+      from_storage([&] { return state_ != nullptr ? state_->find(key) : read_shared(read_, key); });
   // Every record looks up its signers' policies, which rarely exist. Other absent subjects are rarely read twice.
-  if ((*stored || key.starts_with("policy/")) && kept_.size() < kKeptMax) kept_.emplace(key, *stored);
-  return std::move(*stored);
+  if ((stored || key.starts_with("policy/")) && kept_.size() < kKeptMax) kept_.emplace(key, stored);
+  return stored;
 }
 
 bool BlockState::is_spent(const SpentId& id) {
   if (changes_.spent.contains(id)) return true;
-  assert(state_ != nullptr);
-  auto spent = state_->is_spent(id);
-  if (!spent) throw StorageFault{spent.error()};
-  return *spent;
+  const State& state = must(spent_);
+  return from_storage([&] { return state.is_spent(id); });
+}
+
+void BlockState::verify(const SubjectKey& key, const Subject* read) {
+  if (state_ == nullptr || changes_.subjects.contains(key)) return;
+  const crypto::StateProof proof = from_storage([&] { return state_->prove(key); });
+  const Digest& root = state_->tree().root();
+  const auto matches = read != nullptr ? crypto::verify_member(root, key, read->value(), proof)
+                                       : crypto::verify_absent(root, key, proof);
+  if (!matches)
+    throw StorageFault{error(Code::E_STORAGE_CORRUPT, fmt::format("{} does not match the state root", key))};
 }
 
 Execution::Seen& Execution::see(const SubjectKey& key) {
-  const auto place = seen_.lower_bound(key);
-  if (place != seen_.end() && place->first == key) return place->second;
-  return seen_.emplace_hint(place, key, Seen{state_.subject(key), std::nullopt})->second;
+  ++accesses_;
+  Seen& seen = seen_[key];
+  if (!seen.is_loaded) seen.before = state_.subject(key);
+  seen.is_loaded = true;
+  return seen;
+}
+
+void Execution::touch(SubjectKey key) {
+  ++accesses_;
+  seen_.try_emplace(std::move(key));
+}
+
+const std::string* Execution::read_bytes(const SubjectKey& key) {
+  const Subject* subject = find(key);
+  return subject != nullptr ? &subject->fields : nullptr;
 }
 
 const Subject* Execution::find(const SubjectKey& key) {
@@ -68,9 +103,7 @@ const Subject* Execution::find(const SubjectKey& key) {
 
 Result<SubjectKey> Execution::object_key(const google::protobuf::Descriptor& fields, const std::string& id,
                                          const std::string& field) const {
-  const SubjectFields* subject = chain_.rules.find_subject_fields(fields);
-  assert(subject != nullptr);
-  const std::string name(row_of(subject->kind).prefix);
+  const std::string name(row_of(must(chain_.rules.find_subject_fields(fields)).kind).prefix);
   if (id.size() == ShortId::kSize) return key_parts::join(name, short_id(id));
   return error(Code::E_FORMAT, fmt::format("the {} id must be 16 bytes", name), field);
 }
@@ -96,9 +129,9 @@ Result<void> Execution::permit(Action action, const Target& target, std::string_
 
 void Execution::change(const SubjectKey& key, std::uint16_t effect_type,
                        const google::protobuf::Message& effect, const google::protobuf::Message& fields) {
-  assert(key.size() <= kSubjectKeyBytesMax);
+  assume(key.size() <= kSubjectKeyBytesMax, "a subject's key is within its limit");
   Seen& seen = see(key);
-  assert(!seen.after && "an entry has at most one effect on a subject");
+  assume(!seen.after, "an entry has at most one effect on a subject");
   const Subject none{};
   const Subject& before = seen.before ? *seen.before : none;
   std::optional<Subject>& subject = seen.after;
@@ -189,7 +222,9 @@ Result<void> Execution::within_limits() const {
 
 void Execution::commit() {
   for (auto& [key, seen] : seen_) {
-    if (seen.after) state_.changes().subjects[key] = std::move(*seen.after);
+    if (!seen.after) continue;
+    const bool is_first = state_.changes().subjects.insert_or_assign(key, std::move(*seen.after)).second;
+    if (is_first) state_.changes().before.emplace_back(key, std::move(seen.before));
   }
   for (const auto& [row, added] : due_) state_.changes().due[row] = added;
 }
@@ -199,6 +234,12 @@ void Execution::roll_back() {
   due_.clear();
   effects_.clear();
   history_heads_.clear();
+}
+
+void Execution::verify_reads() {
+  for (const auto& [key, seen] : seen_) {
+    if (seen.is_loaded) state_.verify(key, seen.before.get());
+  }
 }
 
 }  // namespace circula::ledger

@@ -4,13 +4,15 @@
 // Invariants
 //  1. a rule reads subjects and its context, nothing else; what it changes counts only if it succeeds;
 //  2. an entry has at most one effect on a subject, and touches at most kSubjectsPerEntryMax;
-//  3. a rule never meets a fault of the storage: StorageFault leaves it, and nothing of the block counts.
+//  3. a rule never meets a fault of the storage: StorageFault leaves it, and nothing of the block counts;
+//  4. a rule never aborts: a violated assumption throws, and fails its own entry (rule_fault.h).
 #pragma once
 
 #include <fmt/core.h>
 
 #include <google/protobuf/message.h>
 
+#include <any>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cassert>
 #include <functional>
@@ -18,6 +20,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <typeindex>
 #include <vector>
 
 #include "ledger/format/decided.pb.h"
@@ -27,6 +30,7 @@
 #include "ledger/state/guard.h"
 #include "ledger/state/state.h"
 #include "ledger/values/outcome.h"
+#include "ledger/values/rule_fault.h"
 
 namespace circula::ledger {
 
@@ -49,7 +53,7 @@ struct ChainContext {
   std::uint64_t time_ms = 0;  // of the block, while a due entry has its own time
 };
 
-// A read that failed. Only Ledger and find_restrictions() catch it.
+// A read that failed. It is not a std::exception, so that contain() lets it pass.
 struct StorageFault {
   Error error;
 };
@@ -62,23 +66,26 @@ class BlockState {
   // Subjects that are read once a block and not once a record: the organisations and keys of whoever is busy.
   static constexpr std::size_t kKeptMax = 1024;
 
-  explicit BlockState(State& state) : state_(&state) {}
-  // For running a rule's checks outside the execution thread. is_spent() must not be called.
-  explicit BlockState(SubjectReader read) : read_(std::move(read)) {}
+  explicit BlockState(State& state) : state_(&state), spent_(&state) {}
+  // For running rules outside the execution thread. is_spent() requires `spent`.
+  explicit BlockState(SubjectReader read, const State* spent = nullptr)
+      : spent_(spent), read_(std::move(read)) {}
 
   // One that the block has changed is only lent: the next commit() of an entry may change it.
   [[nodiscard]] SubjectPtr subject(const SubjectKey& key);
   [[nodiscard]] bool is_spent(const SpentId& id);
+  // Throws StorageFault unless the subject, as it was read, is the one that the state root commits to.
+  void verify(const SubjectKey& key, const Subject* read);
   [[nodiscard]] StateChanges& changes() { return changes_; }
+  [[nodiscard]] std::any& memo(std::type_index type) { return memos_[type]; }
   // REQUIRES: the rules blind effects, and so changes() had one from the beginning.
-  [[nodiscard]] NodeSecret& secret() {
-    assert(changes_.secret);
-    return *changes_.secret;
-  }
+  [[nodiscard]] NodeSecret& secret() { return must(changes_.secret); }
 
  private:
   State* state_ = nullptr;
+  const State* spent_ = nullptr;
   StateChanges changes_;
+  std::map<std::type_index, std::any> memos_;
   boost::unordered_flat_map<SubjectKey, SubjectPtr, SeededHash> kept_;  // as they were before the block
   SubjectReader read_;                                                  // used if state_ is null
 };
@@ -149,7 +156,7 @@ class Execution {
   // The author first. Set once, before the rule.
   void set_signers(std::vector<Signer> signers) { signers_ = std::move(signers); }
   [[nodiscard]] const std::vector<Signer>& signers() const { return signers_; }
-  [[nodiscard]] const std::string& author_oid() const { return signers_.front().oid; }
+  [[nodiscard]] const std::string& author_oid() const { return signers_.at(0).oid; }
 
   // The subject's fields, or nothing when it does not exist.
   template <class Fields>
@@ -158,9 +165,29 @@ class Execution {
     if (subject == nullptr) return std::nullopt;
     Fields fields;
     const bool parsed = fields.ParseFromString(subject->fields);
-    assert(parsed && "a subject's fields are written by rules only");
+    assume(parsed, "a subject's fields are written by rules only");
     return fields;
   }
+  // The fields of a subject that the rule assumes to exist.
+  template <class Fields>
+  [[nodiscard]] Fields must_read(const SubjectKey& key,
+                                 std::source_location where = std::source_location::current()) {
+    auto fields = read<Fields>(key);
+    if (!fields) [[unlikely]]
+      throw_rule_fault(key + " exists", where);
+    return *std::move(fields);
+  }
+  // The subject's fields without parsing; null if it does not exist. Valid until the entry changes the subject.
+  [[nodiscard]] const std::string* read_bytes(const SubjectKey& key);
+  // A cache that the entries of one block share. It survives a roll-back, so it may hold only what is derived from
+  // immutable subjects of earlier entries. On a hit, touch() those subjects, so that the outcome is the same.
+  template <class Cache>
+  [[nodiscard]] Cache& memo() {
+    std::any& cache = state_.memo(typeid(Cache));
+    return cache.has_value() ? std::any_cast<Cache&>(cache) : cache.emplace<Cache>();
+  }
+  // Counts the subject as read, without reading it.
+  void touch(SubjectKey key);
   // The object that a body names by its 16 bytes, of the kind that has these fields: E_FORMAT, E_NOT_FOUND.
   template <class Fields>
   [[nodiscard]] Result<Fields> find_object(const std::string& id, const std::string& field) {
@@ -199,6 +226,8 @@ class Execution {
   [[nodiscard]] Result<void> within_limits() const;
   // Each subject that a record expects a version of must be one that it read or changed.
   [[nodiscard]] bool touched(const SubjectKey& key) const { return seen_.contains(key); }
+  // Every access to a subject, repeated ones included: a measure of work that is the same on all machines.
+  [[nodiscard]] std::size_t accesses() const { return accesses_; }
   // Those of the subjects read or changed that only their parties may read.
   [[nodiscard]] std::vector<SubjectKey> touched_of_parties() const;
   [[nodiscard]] const std::vector<AppliedEffect>& effects() const { return effects_; }
@@ -215,12 +244,15 @@ class Execution {
   void commit();
   // Forgets what a failed rule did.
   void roll_back();
+  // Before a fault becomes an outcome: throws StorageFault if this node's damaged state may have caused it.
+  void verify_reads();
 
  private:
   // A subject that the entry has read or changed.
   struct Seen {
     SubjectPtr before;
     std::optional<Subject> after;  // none: unchanged
+    bool is_loaded = false;        // false: only touched
   };
   [[nodiscard]] Seen& see(const SubjectKey& key);
   [[nodiscard]] const Subject* find(const SubjectKey& key);
@@ -238,6 +270,7 @@ class Execution {
   std::vector<Signer> signers_;
   std::vector<Requirement> requirements_;
   std::optional<VetoCause> veto_cause_;
+  std::size_t accesses_ = 0;
   bool is_party_ = false;  // a signature that a rule asked for is there
 };
 

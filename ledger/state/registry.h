@@ -52,12 +52,14 @@ struct DueTime {
   DueTimes (*of)(const std::string& fields, const google::protobuf::Message* parsed);
 };
 
-// What no record brings about, but ledger time alone. It cannot fail: it finds the subject as it is.
+// What no record brings about, but ledger time alone. It has no outcome: it finds the subject as it is.
 struct DueRule {
   std::uint16_t number;
   std::string_view name;
-  void (*execute)(Execution&, const SubjectKey& subject);  // null: a configuration block does it
+  void (*execute)(Execution&, const SubjectKey& subject);  // null: the ledger writes such entries itself
   std::span<const DueTime> times = {};
+  // Runs in place of a faulting `execute`, which is never retried, if members would otherwise be stuck.
+  void (*after_fault)(Execution&, const SubjectKey& subject) = nullptr;
 };
 
 class TaskList;  // task.h
@@ -165,8 +167,8 @@ constexpr DueTime due_time() {
             if (const auto* known = dynamic_cast<const Fields*>(message)) return times(*known);
             Fields fields;
             const bool parsed = fields.ParseFromString(bytes);
-            assert(parsed && "a subject's fields are written by rules only");
-            return parsed ? times(fields) : DueTimes();
+            assume(parsed, "a subject's fields are written by rules only");
+            return times(fields);
           }};
 }
 

@@ -65,6 +65,7 @@ struct StateChanges {
   std::map<DueRow, bool> due;                                      // true: added; false: gone
   std::map<SpentId, std::uint64_t> spent;                          // with the log index of the entry
   std::optional<NodeSecret> secret;                                // none before rules 2
+  std::vector<std::pair<SubjectKey, SubjectPtr>> before;           // each of `subjects` before the block
 };
 
 struct StateStart {

@@ -127,25 +127,30 @@ Result<void> release(Execution& execution, const proto::HoldRelease& body) {
                         proto::MONEY_CAUSE_HOLD_VOIDED);
 }
 
-// Due work. The key is hold/<contract>/<n>.
+// The key is hold/<contract>/<n>.
+std::pair<ShortId, std::uint32_t> milestone_of_hold(const SubjectKey& key) {
+  const std::string_view parts = std::string_view(key).substr(key.find('/') + 1);
+  return {must(crypto::fixed_from_hex<ShortId>(parts.substr(0, parts.find('/')))),
+          static_cast<std::uint32_t>(must(crypto::u64_from_decimal(parts.substr(parts.find('/') + 1))))};
+}
+
+void keep_pinned(Execution& execution, const SubjectKey& key) {
+  const auto [id, n] = milestone_of_hold(key);
+  pin_hold(execution, id, n, execution.must_read<proto::HoldState>(key));
+}
+
 void expire(Execution& execution, const SubjectKey& key) {
   const auto hold = execution.read<proto::HoldState>(key);
   if (!hold || hold->status() != proto::HOLD_STATUS_LIVE || hold->pinned()) return;
-  const std::string_view parts = std::string_view(key).substr(key.find('/') + 1);
-  const auto id = crypto::from_hex(parts.substr(0, parts.find('/')));
-  const auto n = crypto::u64_from_decimal(parts.substr(parts.find('/') + 1));
-  assert(id && n && "the key of a hold");
-  auto contract = live_contract(execution, std::string(crypto::as_text(*id)), {});
-  assert(contract && "a hold is for a contract");
-  // What is on hold when a regulator stops the deal stays there; its sides free it later.
-  if (!permit_on_contract(execution, Action::kReleaseHold, contract->id, {})) {
-    pin_hold(execution, contract->id, static_cast<std::uint32_t>(*n), *hold);
+  const auto [id, n] = milestone_of_hold(key);
+  LiveContract contract = must(live_contract(execution, std::string(id.text()), {}));
+  if (permit_on_contract(execution, Action::kReleaseHold, id, {}) &&
+      free_milestone(execution, contract, n, *hold, proto::HOLD_STATUS_EXPIRED,
+                     proto::MONEY_CAUSE_HOLD_EXPIRED))
     return;
-  }
-  [[maybe_unused]] const auto freed =
-      free_milestone(execution, *contract, static_cast<std::uint32_t>(*n), *hold, proto::HOLD_STATUS_EXPIRED,
-                     proto::MONEY_CAUSE_HOLD_EXPIRED);
-  assert(freed && "the balance had this money before");
+  // A regulator has stopped the deal, or the buyer's balance is at its limit. The parties release the money later.
+  execution.roll_back();
+  keep_pinned(execution, key);
 }
 
 DueTimes expiry(const proto::HoldState& hold) {
@@ -175,7 +180,7 @@ constexpr EffectType kHoldEffects[] = {
 };
 constexpr SubjectFields kHoldSubjects[] = {subject_fields<proto::HoldState>(SubjectKind::kHold, "hold/")};
 constexpr DueTime kExpiry[] = {due_time<proto::HoldState, expiry>()};
-constexpr DueRule kHoldDueRules[] = {{kDueHoldExpires, "hold expires", expire, kExpiry}};
+constexpr DueRule kHoldDueRules[] = {{kDueHoldExpires, "hold expires", expire, kExpiry, keep_pinned}};
 
 }  // namespace
 

@@ -61,8 +61,9 @@ struct OutcomeRow {
 
 struct Error {
   Code code;
-  std::string detail;  // what was found and what was expected, for people
-  std::string field;   // path of the field, such as "shares[3].ppm"; empty when none is meant
+  std::string detail;               // what was found and what was expected, for people
+  std::string field;                // path of the field, such as "shares[3].ppm"; empty when none is meant
+  std::uint32_t retry_after_s = 0;  // of a retryable error; 0: unknown
 };
 
 template <class T>

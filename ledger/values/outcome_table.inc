@@ -98,6 +98,10 @@ CIRCULA_CODE(24, E_PI_FIELD, kExecution, 422, false, 4,
              "Remove identity card, phone and bank card numbers and email addresses. Salt digests of "
              "personal information.",
              "Unprotected personal information", "个人信息未受保护")
+CIRCULA_CODE(25, E_RULE_FAULT, kExecution, 500, false, 4,
+             "A bug in the ledger's rules made this record or request fail. Its changes were rolled back.",
+             "Report the record's id to the node operator. Signing the same record again will not help.",
+             "Rule fault", "账本规则内部错误")
 CIRCULA_CODE(30, E_SIZE, kAdmission, 413, false, 4,
              "A record, envelope or other message exceeds its size limit.",
              "Reduce its size. A record is limited to 32 KiB, and an envelope to 1 MiB and 4,096 records.",
@@ -474,7 +478,7 @@ CIRCULA_CODE(9003, E_FINALITY_STALLED, kNode, 503, true, 6,
              "Retry shortly. If the error persists, run `circula status` and bring the missing voters back online.",
              "Not yet final", "尚未最终确认")
 CIRCULA_CODE(9004, E_QUOTA, kNode, 429, true, 6,
-             "The key or address has exceeded its rate limit, or a queue on the node is full.",
+             "The organisation, key or address has exceeded its budget or rate limit, or a queue on the node is full.",
              "Wait for the interval in the Retry-After header, then resend the same request.",
              "Too many requests", "请求过多")
 CIRCULA_CODE(9005, E_SESSION, kNode, 401, false, 5,
@@ -545,6 +549,10 @@ CIRCULA_CODE(9106, E_DIVERGED, kNode, 500, false, 40,
              "A final checkpoint contradicts this node's own execution.",
              "Stop using the node, and keep its directory as evidence.",
              "State diverged", "状态分歧")
+CIRCULA_CODE(9107, E_OUT_OF_MEMORY, kNode, 500, false, 22,
+             "The process ran out of memory. A node stops, because other nodes may execute the same entry.",
+             "Give the process more memory, then start it again.",
+             "Out of memory", "内存不足")
 CIRCULA_CODE(9201, E_CONFIG, kClient, 400, false, 10,
              "A setting is invalid, or does not match the node's keys or data.",
              "Correct the reported setting, then run `circula config check`.",
