@@ -24,8 +24,8 @@ TEST(Explain, lists_each_code_with_the_test_that_provokes_it) {
     if (reserved) continue;
     const boost::json::string& code = row.at("code").as_string();
     const bool of_a_record = row.at("stage") != "node" && row.at("stage") != "client" && code != "E_OK";
-    // Of `circula revenue evaluate`; and of periods that a rehearsal does not have.
-    if (!of_a_record || code == "E_DUP_EVENT" || code == "E_TOO_SOON") continue;
+    // Of `circula revenue evaluate`; of periods that a rehearsal does not have; and of planted bugs.
+    if (!of_a_record || code == "E_DUP_EVENT" || code == "E_TOO_SOON" || code == "E_RULE_FAULT") continue;
     EXPECT_EQ(row.at("test").as_string(), "node_test.Codes." + std::string(code));
   }
 }

@@ -7,6 +7,7 @@
 #include "crypto/encoding.h"
 #include "ledger/format/membership.h"
 #include "ledger/format/new_message.h"
+#include "ledger/members/faults.h"
 
 namespace circula::corpus {
 namespace {
@@ -181,7 +182,9 @@ Cases required_cases(const ledger::Rules& rules) {
 }
 
 Cases impossible_cases(const ledger::Rules& rules) {
-  Cases cases;
+  // A corpus contains no rule fault.
+  Cases cases = {case_of(Code::E_RULE_FAULT), case_of(*rules.find_effect_type(ledger::kEffectRuleFault)),
+                 case_of(*rules.find_due_rule(ledger::kDueFailed))};
   for (const CodeVersions& row : kCodeVersions) {
     if (rules.number() < row.first || rules.number() > row.last) cases.insert(case_of(row.code));
   }

@@ -22,7 +22,7 @@ using Cases = std::set<std::string>;
 
 // Everything that can appear in a log under these rules.
 [[nodiscard]] Cases required_cases(const ledger::Rules& rules);
-// The outcome codes that these rules never produce, as cases.
+// The outcome codes, effects and deadlines that these rules never produce, as cases.
 [[nodiscard]] Cases impossible_cases(const ledger::Rules& rules);
 
 }  // namespace circula::corpus
