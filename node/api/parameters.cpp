@@ -280,7 +280,7 @@ Result<std::uint64_t> point_parameter(const Backend& backend, const Request& req
 }
 
 Result<std::uint64_t> time_parameter(const Request& request, const std::string& name) {
-  auto time_ms = parse_moment(request.query.at(name));
+  auto time_ms = parse_moment(request.query_value(name).value_or(""));
   if (!time_ms) {
     return error(Code::E_REQUEST,
                  fmt::format("{} must be a month, a date or a time (2023-05-01T08:00:00+08:00)", name), name);

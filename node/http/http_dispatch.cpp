@@ -48,6 +48,17 @@ std::optional<ledger::Error> unknown_query(const Route& route, const Request& re
   return std::nullopt;
 }
 
+std::optional<ledger::Error> missing_query(const Route& route, const Request& request) {
+  for (const QueryParameter& parameter : route.query) {
+    if (!parameter.is_required || request.query.contains(parameter.name)) continue;
+    return ledger::error(
+        Code::E_REQUEST,
+        fmt::format("missing query parameter \"{}\" ({})", parameter.name, parameter.summary),
+        parameter.name);
+  }
+  return std::nullopt;
+}
+
 // Reduces an absolute-form target to its path and query. Its authority replaces the Host header, which is still
 // required (RFC 9112, 3.2.2).
 ledger::Result<std::string> to_origin_form(const std::string& target, Request& request) {
@@ -189,6 +200,7 @@ ledger::Result<const Route*> HttpServer::State::resolve(const HttpConnection& co
   request.query = std::move(*query);
   if (auto unknown = unknown_query(**route, request)) return *unknown;
   if (auto checked = check_session(**route, request); checked.has_error()) return checked.error();
+  if (auto missing = missing_query(**route, request)) return *missing;
   return route;
 }
 
