@@ -20,6 +20,7 @@ namespace {
 constexpr std::uint16_t kUnauthorised = 401;
 constexpr std::uint16_t kTooManyRequests = 429;
 constexpr std::uint16_t kStorageError = 500;
+constexpr std::uint16_t kNoViews = 501;
 constexpr std::uint16_t kUnavailable = 503;  // also with a full disk
 constexpr std::size_t kPagesMax = 100'000;   // of 1,000 items; a list that never ends is a node's fault
 
@@ -58,7 +59,7 @@ std::string own_node_hint(const Shell& shell, const Home& home, const std::strin
 }
 
 bool another_node_may_serve(std::string_view method, std::uint16_t status) {
-  return status == kUnavailable ||
+  return status == kUnavailable || status == kNoViews ||
          (method == "GET" && (status == kTooManyRequests || status == kStorageError));
 }
 
@@ -186,6 +187,8 @@ Result<node::HttpReply> NodeClient::ask_each_node(const Request& request) {
     if (reply ? !another_node_may_serve(request.method, reply->status)
               : !another_node_may_serve(reply.error()))
       return reply;
+    // The failure of a node that has views explains more.
+    if (tried > 0 && reply && reply->status == kNoViews) continue;
     if (attempts_for(reply) >= attempts_for(failure)) failure = std::move(reply);
   }
   if (!failure) return with_hint(failure.error());

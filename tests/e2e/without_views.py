@@ -46,13 +46,16 @@ with tempfile.TemporaryDirectory() as name:
         run("down", "--dir", net)
         (net / "1/node.toml").write_text("views = false\n" + (net / "1/node.toml").read_text())
         run("up", "--dir", net, CIRCULA_HOME=name)
-        learner = Client(json.loads((net / "cluster.json").read_text())["nodes"][1]["http_port"])
+        voter, learner = (Client(one["http_port"]) for one in json.loads((net / "cluster.json").read_text())["nodes"])
         latest = {"Ledger-Min-Seq": "latest"}
         eventually("the learner reads", lambda: learner.ask("GET", "/v1/tasks", headers=latest).status == 200)
         command = "import", "assets", Path(name, "assets.csv"), "--yes", "--quiet", "--home", net / "homes/provider"
         run(*command, "--template")
         Path(name, "roads.csv").write_text("segment,speed")
-        assert "E_NO_VIEWS" in run(*command, expected=9)
-        assert [json.loads(run(*command, "--json", "--url", learner.origin))["sent"] for _ in range(2)] == [1, 0]
+        assert "E_NO_VIEWS" in run(*command, "--url", voter.origin, expected=9)
+        both = "--url", f"{voter.origin},{learner.origin}"
+        assert [json.loads(run(*command, "--json", *both))["sent"] for _ in range(2)] == [1, 0]
+        for words in ["find", "roads"], ["tasks"], ["overdue"], ["market"]:
+            run(*words, *both, "--home", net / "homes/regulator")
     finally:
         run("down", "--dir", net)

@@ -1,12 +1,15 @@
 import { LedgerError } from "../values/problem.ts";
-import { askText, type LedgerNode } from "./node.ts";
+import { ask, askText, type LedgerNode } from "./node.ts";
 
 export interface ConnectOptions extends Pick<LedgerNode, "signal" | "fetchOptions"> {
   /** For each node. The default is 5 seconds. */
   timeoutMs?: number;
 }
 
-/** Returns the first node that is ready. `urls` can be comma-separated, like `url` in a home's settings.json. */
+/**
+ * Returns the first node that is ready, preferring nodes with views. `urls` can be comma-separated, like `url` in a
+ * home's settings.json.
+ */
 export async function connect(
   urls: string | readonly string[],
   { timeoutMs = 5000, ...options }: ConnectOptions = {},
@@ -16,12 +19,16 @@ export async function connect(
   if (invalid !== undefined || candidates.length === 0)
     throw new LedgerError("E_USAGE", `invalid node URL "${invalid ?? ""}"; use the form https://HOST:PORT`);
   const failures: string[] = [];
+  let withoutViews: LedgerNode | undefined;
   for (const url of candidates) {
     const timeout = AbortSignal.timeout(timeoutMs);
     const signal = options.signal ? AbortSignal.any([options.signal, timeout]) : timeout;
     try {
-      await askText({ ...options, url, signal }, "/readyz");
-      return { ...options, url };
+      const probed = { ...options, url, signal };
+      await askText(probed, "/readyz");
+      if (candidates.length === 1 || (await ask<{ views?: boolean }>(probed, "/v1/status")).views !== false)
+        return { ...options, url };
+      withoutViews ??= { ...options, url };
     } catch (fault) {
       options.signal?.throwIfAborted();
       if (fault instanceof LedgerError) failures.push(`${url}: ${fault.detail}`);
@@ -29,6 +36,7 @@ export async function connect(
       else throw fault;
     }
   }
+  if (withoutViews) return withoutViews;
   throw new LedgerError(
     "E_CONNECT",
     `no node is ready; check the URLs or retry later\n${failures.join("\n")}`,

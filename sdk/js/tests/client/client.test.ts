@@ -106,6 +106,13 @@ describe("connect()", () => {
     ]);
   });
 
+  it("prefers a node with views, and falls back to one without", async () => {
+    const answers = [says({ views: false }), says({ views: true }), notReady];
+    const [voter, learner, behind] = await Promise.all(answers.map(async (one) => (await nodeThat(one)).node.url));
+    expect(await connect(`${voter},${learner}`, { timeoutMs: 120_000 })).toEqual({ url: learner });
+    expect(await connect(`${voter},${behind}`, { timeoutMs: 120_000 })).toEqual({ url: voter });
+  });
+
   it("reports why no node is ready", async () => {
     const { url } = (await nodeThat(notReady)).node;
     await expect(connect([url], { timeoutMs: 120_000 })).rejects.toThrow(`${url}: catching up`);
