@@ -52,6 +52,21 @@ groups:
           summary: An exchange has registered a recovery key for an institution
           description: Run `circula status`, and ask the institution to confirm or cancel the key before it is valid.
 
+      - alert: CirculaNodeIsolated
+        expr: max by (job, finding, about) (circula_finding{finding="isolated"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Node {{ $labels.about }} has no contact with any voter
+          description: Check its network, and ask another node whether it is still a member.
+
+      - alert: CirculaVoterIgnored
+        expr: max by (job, finding, about) (circula_finding{finding="voter_ignored"}) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Voter {{ $labels.about }} is listed in ignore_voters
+          description: Remove the voter as the runbook describes, or delete the setting.
+
       - alert: CirculaVoterExcluded
         expr: max by (job, finding, about) (circula_finding{finding="does_not_count"}) == 1
         for: 2m

@@ -149,6 +149,7 @@ void Daemon::start_replica(Replica::Restored restored) {
   state_keys_ = ledger_->state_keys();
   replica_.emplace(*genesis_, std::move(options), std::move(restored));
   replica_->set_read_only(!reserve_->writable());
+  apply_ignored_voters(config_.ignored_voters);
   next_tick_ms_ = mono_ms();
   publish_status();
 }

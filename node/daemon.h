@@ -23,6 +23,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -77,6 +78,8 @@ class Daemon final : public Backend {
   [[nodiscard]] const crypto::SigningKey& log_key() const { return keys_->log; }
   // In place of the `peers` of the configuration.
   void use_addresses(std::vector<PeerConfig> peers);
+  // Replaces the `ignore_voters` of the configuration.
+  void ignore_voters(std::set<NodeNumber> voters);
   // When that of the HTTP API ends, in ms since 1970: the other nodes are told. 0: it has none.
   void set_certificate_end(std::uint64_t at_ms) { certificate_ends_ms_ = at_ms; }
 
@@ -141,6 +144,8 @@ class Daemon final : public Backend {
   [[nodiscard]] ledger::Result<void> read_invitations();
   [[nodiscard]] ledger::Result<void> check_identity(const MemberLog::ByHeight& members) const;
   void connect();
+  void apply_ignored_voters(const std::set<NodeNumber>& voters);
+  [[nodiscard]] bool is_removed_learner(PeerId node) const;
   [[nodiscard]] std::optional<HostPort> address_of(PeerId node) const;
 
   // daemon_snapshots.cpp: how this node begins, and helps others to.
@@ -222,8 +227,9 @@ class Daemon final : public Backend {
   DiskForecast disk_forecast_;
   HealthWatch health_watch_;
   std::uint64_t last_health_ms_ = 0;
-  std::vector<ledger::proto::Member> members_;  // whom the chain lets this node talk to
-  std::optional<proto::Invite> invite_;         // by which it follows the chain, or once did
+  std::vector<ledger::proto::Member> members_;           // whom the chain lets this node talk to
+  std::vector<ledger::proto::Member> removed_learners_;  // that may still fetch their removal
+  std::optional<proto::Invite> invite_;                  // by which it follows the chain, or once did
   std::optional<Guests> guests_;
 
   std::uint64_t last_flush_ms_ = 0;        // of the execution thread
@@ -275,8 +281,9 @@ class Daemon final : public Backend {
 
   PeerInbox inbox_;  // of the replica
 
-  Mutex members_mutex_;  // the transport asks on its own thread
+  mutable Mutex members_mutex_;  // the transport asks on its own thread
   std::map<crypto::PublicKey, PeerId> members_by_key_ CIRCULA_GUARDED_BY(members_mutex_);
+  std::set<PeerId> removed_learner_ids_ CIRCULA_GUARDED_BY(members_mutex_);
   std::unique_ptr<PeerTransport> transport_;
   std::vector<std::unique_ptr<Worker>> verifiers_;
   std::unique_ptr<Unverified> unverified_;

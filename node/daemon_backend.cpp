@@ -68,6 +68,7 @@ std::optional<std::string> Daemon::not_ready() const {
   const NodeStatus now = status();
   if (stopping_) return "stopping";
   if (now.role == "left") return "this node has left the chain and can be shut down";
+  if (now.is_isolated) return "this node has no contact with any voter";
   const bool pulls = now.role == "learner" || now.role == "guest";
   if (!pulls && now.leader == 0) return "no leader is known";
   if (now.is_far_behind || now.executed_height + kReadyLagBlocks < now.committed_height)

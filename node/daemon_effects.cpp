@@ -127,6 +127,7 @@ void Daemon::carry_out(ReplicaEffects effects) {
   }
   if (effects.connect) {
     members_ = std::move(*effects.connect);
+    removed_learners_ = std::move(effects.removed_learners);
     connect();
   }
   // Before the disk is woken: a block has the longer way to those of the others.

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "node/daemon.h"
+#include "node/runtime/event_log.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -68,6 +69,27 @@ void Daemon::use_addresses(std::vector<PeerConfig> peers) {
   });
 }
 
+void Daemon::ignore_voters(std::set<NodeNumber> voters) {
+  replica_thread_->post([this, voters = std::move(voters)] { apply_ignored_voters(voters); });
+}
+
+// An id that is not a voter's is no error: the entry outlasts the removal, and this node may be behind.
+void Daemon::apply_ignored_voters(const std::set<NodeNumber>& voters) {
+  replica_->ignore_voters(voters);
+  const NodeStatus now = replica_->status();
+  for (const NodeNumber node : voters) {
+    const auto peer = std::ranges::find(now.peers, node, &NodeStatus::Peer::node_id);
+    if (peer != now.peers.end() && peer->role == "voter") continue;
+    log_event(LogLevel::kWarn, "configuration",
+              {{"warning", fmt::format("ignore_voters lists node {}, which is not a voter", node)}});
+  }
+}
+
+bool Daemon::is_removed_learner(PeerId node) const {
+  const Lock lock(members_mutex_);
+  return removed_learner_ids_.contains(node);
+}
+
 // The members; whom this node has invited; and until it is a member itself, those whom its host named. Who
 // has no address here dials itself.
 void Daemon::connect() {
@@ -93,8 +115,16 @@ void Daemon::connect() {
     for (const proto::Neighbour& neighbour : invite_->neighbours())
       add(neighbour.node_id(), neighbour.transport_key());
   }
+  // Last, because a new invite may reuse the key.
+  std::set<PeerId> removed;
+  for (const ledger::proto::Member& learner : removed_learners_) {
+    add(learner.node_id(), learner.transport_key());
+    removed.insert(static_cast<PeerId>(learner.node_id()));
+  }
+  for (PeerAddress& peer : peers) peer.dial = peer.dial && !removed.contains(peer.id);
   {
     const Lock lock(members_mutex_);
+    removed_learner_ids_.swap(removed);
     members_by_key_.swap(by_key);
   }
   transport_->set_peers(std::move(peers));

@@ -206,7 +206,7 @@ void Daemon::look_how_far_behind() {
   const std::uint64_t final_size = replica_->finality().known_final_size();
   const std::uint64_t worth_it =
       std::max<std::uint64_t>(state_keys_, config_.snapshot_blocks_min * kEntriesPerBlock);
-  if (final_size < log_size_ + worth_it) return;
+  if (final_size < log_size_ + worth_it || replica_->has_left()) return;
   log_event(LogLevel::kWarn, "far_behind", {{"entries", final_size - log_size_}});
   std::exchange(on_far_behind_, nullptr)();
 }
@@ -240,6 +240,7 @@ void Daemon::end_over(const ledger::Error& failure) {
 }
 
 void Daemon::on_snapshot_frame(PeerId from, const crypto::Bytes& payload) {
+  if (is_removed_learner(from)) return;
   const auto message = stopping_ || !started_ ? std::nullopt : read_message(payload);
   if (!message) return;
   if (const auto answer = service_->answer(from, *message, mono_ms())) {
@@ -292,7 +293,7 @@ Result<void> Daemon::fill_past() {
 PeerId Daemon::next_peer_up(PeerId after) const {
   std::set<PeerId> up;
   for (const PeerStatus& peer : transport_->peers()) {
-    if (peer.up) up.insert(peer.address.id);
+    if (peer.up && !is_removed_learner(peer.address.id)) up.insert(peer.address.id);
   }
   const auto next = up.upper_bound(after);
   if (next != up.end()) return *next;

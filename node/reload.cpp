@@ -68,6 +68,11 @@ bool Reload::take_over(const NodeConfig& wanted, const Users& users, std::string
     users.peers(wanted.peers);
     note(changed, "peers");
   }
+  if (wanted.ignored_voters != config_.ignored_voters) {
+    config_.ignored_voters = wanted.ignored_voters;
+    users.ignored_voters(wanted.ignored_voters);
+    note(changed, "ignore_voters");
+  }
   if (!wanted.http_certificate.empty() && !config_.http_certificate.empty()) {
     config_.http_certificate = wanted.http_certificate;
     config_.http_private_key = wanted.http_private_key;

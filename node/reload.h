@@ -1,5 +1,6 @@
 // What a running node takes anew from its files, without a restart: the certificate of its HTTPS, the file that
-// its log goes to, and the addresses of other nodes. What is broken stays as it was, and the log says why.
+// its log goes to, the addresses of other nodes, and the voters to ignore. What is broken stays as it was, and
+// the log says why.
 //
 // Thread rule: one thread.
 #pragma once
@@ -7,6 +8,7 @@
 #include <filesystem>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +27,7 @@ class Reload {
   struct Users {
     std::function<ledger::Result<void>(const HttpTls&)> certificate;
     std::function<void(std::vector<PeerConfig>)> peers;
+    std::function<void(std::set<std::uint16_t>)> ignored_voters;
   };
   Reload(std::filesystem::path config_file, NodeConfig config);
 

@@ -197,7 +197,8 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
                       if (renewed) (*daemon)->set_certificate_end(certificate_end_ms(tls.certificate_chain));
                       return renewed;
                     },
-                    [&](std::vector<PeerConfig> listed) { (*daemon)->use_addresses(std::move(listed)); }});
+                    [&](std::vector<PeerConfig> listed) { (*daemon)->use_addresses(std::move(listed)); },
+                    [&](std::set<std::uint16_t> listed) { (*daemon)->ignore_voters(std::move(listed)); }});
   log_event(LogLevel::kInfo, "node_stopping", {{"signal", signal_number}});
   (*server)->stop();
   if (witnesses) witnesses->stop();

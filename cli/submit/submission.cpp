@@ -146,6 +146,11 @@ bool is_passing(const Error& problem) {
          problem.code == Code::E_NOT_PARTY;
 }
 
+// A removed node never answers differently. Only the text distinguishes it from one that is briefly unavailable.
+bool has_left_chain(const Error& problem) {
+  return problem.detail.find("has left the chain") != std::string::npos;
+}
+
 // Whether it tells of the address that was asked, not of the envelope.
 bool is_of_address(Code code) {
   return code == Code::E_CHAIN || code == Code::E_EXPECTED_HOST || code == Code::E_NO_ROUTE ||
@@ -285,7 +290,8 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
                                                 text_at(*answer, "waits_for")));
     } else if (is_passing(answer.error())) {
       last = answer.error();
-      if (!told) shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
+      if (!told && !has_left_chain(last))
+        shell.terminal().note(tr("Waiting: {} {}", ledger::name(last.code), last.detail));
       told = true;
     } else if (expired && !is_of_address(answer.error().code)) {
       remove_entry(shell, entry);
@@ -295,7 +301,7 @@ Result<Sent> send_entry(Shell& shell, NodeClient& client, const Home& home, cons
       expired = !is_of_address(last.code) && has_expired(client, *entry.envelope);
       if (!expired) break;
     }
-    if (Clock::now() + kAskAgainPause >= deadline) break;
+    if (has_left_chain(last) || Clock::now() + kAskAgainPause >= deadline) break;
     std::this_thread::sleep_for(kAskAgainPause);
   }
   last.detail +=

@@ -51,6 +51,9 @@ constexpr ConfigKey kKeys[] = {
     {"http.origin", "string", "",
      "Public URL of the node behind a reverse proxy, such as `https://ledger.example.org`."},
     {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
+    {"ignore_voters", "list", "",
+     "Ids of voters that this node excludes from consensus, such as `[2]`. Use it only to remove a censoring "
+     "leader, as the runbook describes."},
     {"witnesses", "list", "",
      "Up to 8 outside witnesses that cosign final checkpoints, as tables with the keys `key` and `url`."},
     {"storage.reserve_bytes", "integer", "268435456",
@@ -97,6 +100,7 @@ class ConfigReader {
     read_hosts();
     read_origin();
     read_peers();
+    read_ignored_voters();
     read_witnesses();
     config_.reserve_bytes = count_of("storage.reserve_bytes", config_.reserve_bytes);
     config_.resume_bytes = count_of("storage.resume_bytes", config_.resume_bytes);
@@ -220,6 +224,22 @@ class ConfigReader {
       if (std::ranges::find(config_.peers, number, &PeerConfig::id) != config_.peers.end())
         fault(fmt::format("node {} is listed twice", number), field + ".id");
       config_.peers.push_back({number, *parsed});
+    }
+  }
+
+  void read_ignored_voters() {
+    constexpr std::string_view kKey = "ignore_voters";
+    if (!table_.contains(kKey)) return;
+    const toml::array* list = table_[kKey].as_array();
+    if (list == nullptr || !(list->empty() || list->is_homogeneous(toml::node_type::integer)))
+      return fault("expected a list of node ids without quotes, such as [2]", kKey);
+    for (const toml::node& entry : *list) {
+      const std::int64_t id = entry.as_integer()->get();
+      if (id < 1 || id > UINT16_MAX) return fault("a node id must be 1 to 65,535", kKey);
+      if (id == config_.node_id)
+        return fault(fmt::format("node {} cannot ignore itself; remove its id from the list", id), kKey);
+      if (!config_.ignored_voters.insert(static_cast<std::uint16_t>(id)).second)
+        return fault(fmt::format("node {} is listed twice", id), kKey);
     }
   }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -40,6 +41,7 @@ struct NodeConfig {
   std::vector<std::string> http_hosts;
   std::optional<PublicOrigin> http_origin;  // of the proxy in front, if there is one
   std::vector<PeerConfig> peers;
+  std::set<std::uint16_t> ignored_voters;
   std::vector<WitnessConfig> witnesses;
   std::uint64_t snapshot_blocks_min = 1'000;
   std::uint64_t scrub_bytes_per_second = 1024ULL * 1024;

@@ -39,16 +39,17 @@ Finality::Outcome Finality::final_note(const proto::FinalNote& message) {
   const std::uint64_t height =
       contradicted != settled_.end() ? contradicted->first : height_of(checkpoint->size);
   const auto block = executed_.find(height);
-  // Newer notes may wait for that of the handover.
-  const bool hands_over =
-      block != executed_.end() && height == reachable() && block->second.size == checkpoint->size;
-  if (checkpoint->size <= known_final_size() && contradicted == settled_.end() && !hands_over) return outcome;
+  // A newer note may be waiting: for that of a handover, or for blocks that a removed node never receives.
+  const bool is_executed =
+      block != executed_.end() && height <= reachable() && block->second.size == checkpoint->size;
+  if (checkpoint->size <= known_final_size() && contradicted == settled_.end() && !is_executed)
+    return outcome;
   if (const CosignerRules rules = this->rules(); !rules.is_enough(rules.signers(*note, height), height))
     return outcome;
   FinalCheckpoint received{height, checkpoint->size, checkpoint->root, message.note()};
   if (contradicted != settled_.end()) {
     diverge_from_note(received, contradicted->second, outcome);
-  } else if (!hands_over) {
+  } else if (!is_executed) {
     pending_note_ = std::move(received);
     settle_pending_note(outcome);
   } else if (block->second.root != received.root) {

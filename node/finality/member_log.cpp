@@ -132,6 +132,20 @@ void MemberLog::list_peers() {
     peers[static_cast<NodeNumber>(member.node_id())] = ledger::votes(member);
   peers_.clear();
   for (const auto& [node, votes] : peers) peers_.push_back({node, votes});
+  list_removed_learners();
+}
+
+// Nodes that a recovery declared lost must never connect again.
+void MemberLog::list_removed_learners() {
+  removed_learners_.clear();
+  for (auto after = std::next(configurations_.begin()); after != configurations_.end(); ++after) {
+    if (after->second.has_recovery()) continue;
+    for (const Member& member : std::prev(after)->second.members()) {
+      if (!ledger::votes(member) && find_member(after->second, member.node_id()) == nullptr)
+        removed_learners_[static_cast<NodeNumber>(member.node_id())] = after->first;
+    }
+  }
+  for (const Peer& peer : peers_) removed_learners_.erase(peer.node);
 }
 
 bool is_signed_by_proposer(const ledger::BlockFrame& frame, const MemberLog& members,

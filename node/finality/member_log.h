@@ -64,6 +64,10 @@ class MemberLog {
   };
   // Whom to let in: everybody to talk to; and who has left with the newest configuration, until it knows.
   [[nodiscard]] std::vector<Member> connected(bool with_leavers) const;
+  // Former learners, each with the height of the configuration block that removed it.
+  [[nodiscard]] const std::map<NodeNumber, std::uint64_t>& removed_learners() const {
+    return removed_learners_;
+  }
   // Rises with each change of what is above.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   // Everybody to talk to, ascending: the members in force, and as learners those that are authorised.
@@ -73,11 +77,13 @@ class MemberLog {
   // The configuration of the recovery that what stands at this height was left to, if any.
   [[nodiscard]] const Configuration* recovered(std::uint64_t height) const;
   void list_peers();
+  void list_removed_learners();
 
   ByHeight configurations_;  // never empty
   ByHeight recoveries_;
   std::optional<Configuration> next_;
   std::vector<Peer> peers_;
+  std::map<NodeNumber, std::uint64_t> removed_learners_;
   std::uint64_t revision_ = 0;
 };
 

@@ -71,6 +71,7 @@ struct NodeStatus {
   std::uint32_t learners_up = 0;
   std::uint64_t committed_height = 0;
   std::uint64_t executed_height = 0;
+  bool is_isolated = false;    // a learner or guest without recent contact with a voter, direct or indirect
   bool is_far_behind = false;  // of what others know to be final
   std::uint64_t ledger_time_ms = 0;
   std::uint64_t log_size = 0;  // executed
@@ -102,6 +103,7 @@ struct NodeStatus {
     std::optional<Condition> condition = {};
     bool has_forgotten = false;                       // as above, or as this node knows by itself
     std::optional<std::int64_t> clock_ahead_ms = {};  // of this node's clock
+    bool is_ignored = false;                          // by this node's ignore_voters
   };
   std::vector<Peer> peers;  // all members, this node too
 };

@@ -34,7 +34,8 @@ bool is_behind(const Peer& peer, const Expectation& expected) {
 
 bool counts(const Peer& peer, const Expectation& expected) {
   const Condition said = peer.condition.value_or(Condition{});
-  return peer.up && !peer.has_forgotten && !said.in_doubt && !said.read_only && !is_behind(peer, expected);
+  return peer.up && !peer.is_ignored && !peer.has_forgotten && !said.in_doubt && !said.read_only &&
+         !is_behind(peer, expected);
 }
 
 // Against the middle one of the other voters' clocks; of two in the middle the one that is nearer, so that
@@ -63,6 +64,25 @@ std::uint32_t lacks_rules(const Peer& peer, const NodeStatus& status) {
   std::ranges::sort(known);
   const std::uint32_t most = known.empty() ? 0 : known[(known.size() - 1) / 2];
   return most > peer.rules ? most : 0;
+}
+
+std::string unreachable(const Peer& peer) {
+  return (peer.address.empty() ? fmt::format("node {} is unreachable", peer.node_id)
+                               : fmt::format("node {} is unreachable at {}", peer.node_id, peer.address)) +
+         (peer.why_unreachable.empty() ? "" : ": " + peer.why_unreachable);
+}
+
+// One failed connection serves as the example.
+Finding isolation(const NodeStatus& status) {
+  std::string text = fmt::format("node {} has no contact with any voter", status.node_id);
+  const auto failed = std::ranges::find_if(
+      status.peers, [](const Peer& peer) { return !peer.up && !peer.why_unreachable.empty(); });
+  if (failed != status.peers.end()) text += "; " + unreachable(*failed);
+  return {.kind = FindingKind::kIsolated,
+          .node = status.node_id,
+          .text = std::move(text),
+          .remedy = "check its network, and ask another node whether it is still a member",
+          .command = "circula voter list --url URL"};
 }
 
 class Judge {
@@ -108,14 +128,14 @@ class Judge {
     if (!can_replace_) return {};
     return "circula voter replace " + std::to_string(peer.node_id) + " NEW.invite.json";
   }
-  static std::string unreachable(const Peer& peer) {
-    return (peer.address.empty() ? fmt::format("node {} is unreachable", peer.node_id)
-                                 : fmt::format("node {} is unreachable at {}", peer.node_id, peer.address)) +
-           (peer.why_unreachable.empty() ? "" : ": " + peer.why_unreachable);
-  }
 
   void look_at_standing(const Peer& peer) {
     if (!votes(peer)) return;
+    if (peer.is_ignored)
+      add(peer, FindingKind::kVoterIgnored,
+          fmt::format("node {} is ignored: node {} lists it in ignore_voters", peer.node_id, status_.node_id),
+          "remove it from the voters (docs/operations/runbook.md), or delete the setting",
+          fmt::format("circula voter remove {}", peer.node_id));
     if (!peer.has_forgotten) {
       if (peer.up && peer.condition && peer.condition->in_doubt)
         add(peer, FindingKind::kDoesNotCount,
@@ -247,6 +267,12 @@ std::string_view word_of(FindingKind kind) {
   switch (kind) {
     case FindingKind::kKeyRecovery:
       return "key_recovery";
+    case FindingKind::kRuleFault:
+      return "rule_fault";
+    case FindingKind::kIsolated:
+      return "isolated";
+    case FindingKind::kVoterIgnored:
+      return "voter_ignored";
     case FindingKind::kDoesNotCount:
       return "does_not_count";
     case FindingKind::kDiskFull:
@@ -271,13 +297,22 @@ std::string_view word_of(FindingKind kind) {
       return "clock_off";
     case FindingKind::kProgramTooOld:
       return "program_too_old";
+    case FindingKind::kBudgetLow:
+      return "budget_low";
   }
   return "unknown";
 }
 
-Health judge_health(const NodeStatus& status, const Expectation& expected) {
+bool can_assess_chain(const NodeStatus& status) {
   // Nobody talks to a node that has left, and only its host to a guest: they do not see how the others are.
-  if (status.role == "left" || status.role == "guest") return {};
+  if (status.role == "left" || status.role == "guest" || status.is_isolated) return false;
+  return status.role != "learner" ||
+         std::ranges::any_of(status.peers, [](const Peer& peer) { return votes(peer) && peer.up; });
+}
+
+Health judge_health(const NodeStatus& status, const Expectation& expected) {
+  if (status.is_isolated) return {{isolation(status)}, {}};
+  if (!can_assess_chain(status)) return {};
   Margin margin = margin_of(status, expected);
   return {Judge(status, expected, margin).findings(), std::move(margin)};
 }

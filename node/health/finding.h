@@ -19,6 +19,9 @@ namespace circula::node {
 // The most urgent first.
 enum class FindingKind : std::uint8_t {
   kKeyRecovery,
+  kRuleFault,
+  kIsolated,
+  kVoterIgnored,
   kDoesNotCount,
   kDiskFull,
   kUnreachable,
@@ -31,6 +34,7 @@ enum class FindingKind : std::uint8_t {
   kCertificateEnds,
   kClockOff,
   kProgramTooOld,
+  kBudgetLow,
 };
 // A stable word, such as "does_not_count".
 [[nodiscard]] std::string_view word_of(FindingKind kind);
@@ -65,6 +69,9 @@ struct Expectation {
   std::uint32_t finality_quorum = 1;
   std::uint64_t wall_ms = 0;
 };
+
+// False for a node that does not vote and sees no voter: it cannot tell an outage from its own exclusion.
+[[nodiscard]] bool can_assess_chain(const NodeStatus& status);
 
 [[nodiscard]] Health judge_health(const NodeStatus& status, const Expectation& expected);
 

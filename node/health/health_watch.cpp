@@ -6,8 +6,9 @@ namespace circula::node {
 namespace {
 
 bool must_last(FindingKind kind) {
-  return kind == FindingKind::kUnreachable || kind == FindingKind::kBehind ||
-         kind == FindingKind::kClockOff || kind == FindingKind::kProgramTooOld;
+  return kind == FindingKind::kUnreachable || kind == FindingKind::kIsolated ||
+         kind == FindingKind::kBehind || kind == FindingKind::kClockOff ||
+         kind == FindingKind::kProgramTooOld;
 }
 
 }  // namespace

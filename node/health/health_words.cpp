@@ -51,6 +51,26 @@ constexpr Row kRows[] = {
       "某数据交易机构为该机构登记了新的管理员密钥"},
      {"Unless the institution requested the key, it or its regulator must revoke the key",
       "如非该机构申请，须由该机构或其监管机构撤销此密钥"}},
+    {FindingKind::kRuleFault,
+     {"reports a fault in a rule", "报告规则执行故障"},
+     {"The affected record or deadline was rolled back; the chain continues",
+      "受影响的记录或到期处理已回滚，链继续运行"},
+     {"The ledger's rules contain a bug", "账本规则存在缺陷"},
+     {"Report the bug, and follow docs/operations/runbook.md",
+      "请报告此缺陷，并按 docs/operations/runbook.md 处理"}},
+    {FindingKind::kIsolated,
+     {"has no contact with any voter", "与所有投票节点失去联系"},
+     {"Its data may be out of date, and it cannot submit records", "其数据可能已过时，且无法提交记录"},
+     {"Its network is down, the voters are down, or it was removed",
+      "其网络中断、投票节点已关闭，或该节点已被移除"},
+     {"Check its network, and ask another node whether it is still a member",
+      "检查其网络，并向其他节点查询它是否仍是成员"}},
+    {FindingKind::kVoterIgnored,
+     {"is ignored", "已被忽略"},
+     {},
+     {"The queried node lists it in ignore_voters", "所查询的节点将其列入了 ignore_voters"},
+     {"Remove it from the voters, or delete it from ignore_voters",
+      "将其移出投票节点，或从 ignore_voters 中删除"}},
     {FindingKind::kDoesNotCount,
      {"can no longer vote", "的投票不计入"},
      {},
@@ -117,6 +137,14 @@ constexpr Row kRows[] = {
      {"It lacks a rules version that the other nodes support", "其程序缺少其他节点已有的规则"},
      {"Install the version that the other nodes have, and start it again",
       "安装与其他节点相同的版本并重新启动"}},
+    {FindingKind::kBudgetLow,
+     {"reports an organisation that is close to its budget", "发现某机构的配额即将用尽"},
+     {"The node will refuse that organisation's submissions until its budget recovers",
+      "配额用尽后，节点将拒绝该机构的提交，直至配额恢复"},
+     {"The organisation has used most of its storage or execution time",
+      "该机构已用掉大部分存储空间或执行时间"},
+     {"Ask the organisation whether the load is intended; if it is, raise its budget",
+      "请向该机构确认负载是否正常；如属正常，请提高其配额"}},
 };
 
 Words words(const Text& text) { return {std::string(text.english), std::string(text.chinese)}; }
@@ -205,9 +233,19 @@ Summary summarize(const NodeStatus& status, const Health& health) {
   if (status.role == "left")
     return with_words(HealthState::kUnknown, "This node has left the chain; query another node",
                       "本节点已退出该链，请查询其他节点");
+  if (status.is_isolated)
+    return with_words(
+        HealthState::kUnknown,
+        "This node has no contact with any voter, and its data may be out of date; query another node",
+        "本节点与所有投票节点失去联系，数据可能已过时，请查询其他节点");
   if (status.role == "guest")
     return with_words(HealthState::kUnknown, "This node is not a member yet; query the node that invited it",
                       "本节点尚未加入，请查询邀请它的节点");
+  if (!can_assess_chain(status))
+    return with_words(
+        HealthState::kUnknown,
+        "This node follows the chain through another learner; query a voter for the chain's health",
+        "本节点通过其他学习节点同步，请向投票节点查询链的运行状况");
   const Margin& margin = health.margin;
   if (margin.text.empty())
     return with_words(HealthState::kUnknown, "This node has just started; try again in a second",

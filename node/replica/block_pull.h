@@ -9,6 +9,7 @@
 // Thread rule: belongs to the replica. Crash rule: nothing is kept.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "node/replica/peers.h"
@@ -21,10 +22,23 @@ class BlockPull {
   static constexpr std::uint64_t kPatienceMs = 2'000;
   static constexpr std::uint64_t kPatienceMaxMs = 64'000;  // for a line on which a block takes that long
   static constexpr std::uint64_t kLeaderLostMs = 5'000;    // several elections
+  static constexpr std::uint64_t kIsolatedMs = 10'000;     // without contact with a voter
 
   void heard_leader(std::uint64_t now_ms) { leader_heard_ms_ = now_ms; }
   [[nodiscard]] bool has_lost_leader(std::uint64_t now_ms) const {
     return now_ms >= leader_heard_ms_ + kLeaderLostMs;
+  }
+
+  void heard_voter(std::uint64_t now_ms) { isolated_at_ms_ = now_ms + kIsolatedMs; }
+  // From the answer to the open question. The silence is counted back from the question, so that learners
+  // that ask each other cannot prolong their contact.
+  void heard_of_voter(NodeNumber from, std::uint64_t silent_ms) {
+    if (open_ && from == asked_ && silent_ms < kIsolatedMs)
+      isolated_at_ms_ = std::max(isolated_at_ms_, asked_at_ms_ + kIsolatedMs - silent_ms);
+  }
+  // At most kIsolatedMs.
+  [[nodiscard]] std::uint64_t voter_silent_ms(std::uint64_t now_ms) const {
+    return std::min(kIsolatedMs, now_ms + kIsolatedMs - isolated_at_ms_);
   }
 
   [[nodiscard]] bool is_due(std::uint64_t now_ms) const {
@@ -50,6 +64,7 @@ class BlockPull {
 
  private:
   std::uint64_t leader_heard_ms_ = 0;
+  std::uint64_t isolated_at_ms_ = 0;
   NodeNumber asked_ = 0;
   std::uint64_t asked_at_ms_ = 0;  // 0: may be asked again at once
   bool open_ = false;

@@ -1,6 +1,11 @@
 #include "node/replica/peers.h"
 
 namespace circula::node {
+namespace {
+
+bool is_usable(const PeerView& view) { return view.up && !view.is_ignored && !view.is_removed; }
+
+}  // namespace
 
 std::optional<std::uint64_t> PeerView::clock_at(std::uint64_t now_ms) const {
   if (clock_told_ms == 0 || clock_told_ms + kLatelyMs < now_ms) return std::nullopt;
@@ -22,15 +27,20 @@ const PeerView* Peers::find(NodeNumber peer) const {
   return found == views_.end() ? nullptr : &found->second;
 }
 
+bool Peers::is_ignored(NodeNumber peer) const {
+  const PeerView* view = find(peer);
+  return view != nullptr && view->is_ignored;
+}
+
 bool Peers::is_up(NodeNumber peer) const {
   const PeerView* view = find(peer);
-  return view != nullptr && view->up;
+  return view != nullptr && is_usable(*view);
 }
 
 std::set<NodeNumber> Peers::up() const {
   std::set<NodeNumber> up;
   for (const auto& [peer, view] : views_) {
-    if (view.up) up.insert(peer);
+    if (is_usable(view)) up.insert(peer);
   }
   return up;
 }
@@ -38,7 +48,7 @@ std::set<NodeNumber> Peers::up() const {
 NodeNumber Peers::next(NodeNumber after) const {
   NodeNumber first = 0;
   for (const auto& [peer, view] : views_) {
-    if (!view.up) continue;
+    if (!is_usable(view)) continue;
     if (peer > after) return peer;
     if (first == 0) first = peer;
   }

@@ -21,6 +21,9 @@ struct PeerView {
   static constexpr std::uint64_t kLatelyMs = 5'000;  // what it said of itself before that counts no more
 
   bool up = false;
+  bool is_ignored = false;             // by this node's operator
+  bool is_removed = false;             // a former learner, connected only to fetch its removal
+  FinalCheckpoint removal;             // the first one here that covered that block
   std::string program;                 // the version that it names; empty: it has said nothing of its program
   std::uint32_t rules = 1;             // the newest that this program has
   std::uint32_t messages = 1;          // the version of peer.proto that it speaks
@@ -53,6 +56,8 @@ class Peers {
   // One that was never met is met now.
   PeerView& operator[](NodeNumber peer) { return views_[peer]; }
   [[nodiscard]] const PeerView* find(NodeNumber peer) const;
+  [[nodiscard]] bool is_ignored(NodeNumber peer) const;
+  // These three omit ignored and removed peers, on which this node must not depend.
   [[nodiscard]] bool is_up(NodeNumber peer) const;
   [[nodiscard]] std::set<NodeNumber> up() const;
   [[nodiscard]] NodeNumber next(NodeNumber after) const;  // of those that are up, in turn; 0: none is

@@ -139,10 +139,8 @@ void Replica::on_peer_message(NodeNumber from, ByteView frame) {
   const std::optional<proto::PeerMessage> read = read_peer_message(frame);
   if (!read) return;
   const proto::PeerMessage& message = *read;
-  // A node that no member log names may ask for what is final, or answer: a node that is new itself does not
-  // know the newest members yet.
-  const bool answers = (message.has_blocks() || message.has_final_note()) && pull_.has_asked(from);
-  if (members_->member(from) == nullptr && !message.has_block_request() && !answers) return;
+  if (!accepts(from, message)) return;
+  if (members_->votes(from) && !peers_.is_ignored(from)) pull_.heard_voter(now_ms_);
   switch (message.kind_case()) {
     case proto::PeerMessage::kConsensus:
       on_consensus(from, message.consensus());
@@ -221,7 +219,7 @@ void Replica::on_peer_up(NodeNumber peer) {
   view.rules = PeerView().rules;
   view.messages = PeerView().messages;
   view.condition.reset();
-  if (members_->member(peer) == nullptr) return;  // a guest asks
+  if (members_->member(peer) == nullptr || removal_height(peer) != 0) return;  // it asks
   send(peer, about());
   send(peer, condition_message());
   ask_for_standing(peer);
@@ -346,7 +344,10 @@ ReplicaEffects Replica::take_effects() {
   for (auto& [peer, view] : peers_) view.unsent_bytes = 0;
   const bool leaving = members_->handover_after(finality_.newest().height) || now_ms_ < farewell_ends_ms_;
   const std::pair connected(members_->revision(), leaving);
-  if (connected != std::exchange(connected_, connected)) effects_.connect = members_->connected(leaving);
+  if (connected != std::exchange(connected_, connected) || ledger_clock_ms() >= admission_ends_ms_) {
+    effects_.connect = members_->connected(leaving);
+    admit_removed_learners();
+  }
   ReplicaEffects taken = std::move(effects_);
   effects_ = {};
   return taken;
@@ -389,6 +390,8 @@ void Replica::write_blocks(const consensus::AppendEffect& append) {
 }
 
 void Replica::send_consensus(const consensus::Outgoing& outgoing) {
+  // Without heartbeats it pulls final blocks, and so learns of its removal.
+  if (peers_.is_ignored(outgoing.to.value)) return;
   std::vector<ledger::BlockFrame> frames;
   std::vector<BlockPtr> old_blocks;
   if (const auto* append = std::get_if<consensus::Append>(&outgoing.message); append != nullptr) {
@@ -463,6 +466,7 @@ void Replica::apply_finality(Finality::Outcome outcome) {
   if (!outcome.handovers.empty()) farewell_ends_ms_ = now_ms_ + kFarewellMs;
   for (FinalCheckpoint& handover : outcome.handovers) effects_.handovers.push_back(std::move(handover));
   if (outcome.finalised && raft_) raft_->release_leavers({outcome.finalised->height});
+  if (outcome.finalised) keep_removal_checkpoints(*outcome.finalised);
   if (outcome.finalised) effects_.finalised = std::move(outcome.finalised);
   if (outcome.diverged) effects_.stop = std::move(outcome.diverged);
   if (!raft_) commit_as_learner();

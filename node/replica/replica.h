@@ -87,6 +87,8 @@ class Replica {
   // finds; the plan is kept and passed on otherwise.
   [[nodiscard]] ledger::Result<void> agree_on_rules(const ledger::proto::RulesInForce& rules);
   void set_read_only(bool read_only);  // disk reserve reached: nothing is appended
+  // Replaces the set of voters that this node excludes from consensus. To Raft they are partitioned away.
+  void ignore_voters(const std::set<NodeNumber>& voters);
   // What it tells the others of its disk and its certificate; the rest it knows itself.
   void set_condition(const Condition& condition) { own_condition_ = condition; }
   // Asks a quorum how high a read has to see to miss nothing that was acknowledged before; the answer is
@@ -107,6 +109,8 @@ class Replica {
   [[nodiscard]] const RecordPool& pool() const { return pool_; }
   [[nodiscard]] const consensus::Raft* raft() const { return raft_ ? &*raft_ : nullptr; }
   [[nodiscard]] NodeStatus status() const;
+  // It was a member, and its removal is complete.
+  [[nodiscard]] bool has_left() const;
   // The newest rules of execution that the program of this node has, or that of another one by its last word.
   [[nodiscard]] std::uint32_t rules_known_by(NodeNumber node) const;
   // Whether an envelope with this intent waits in the pool or in a block that is not executed.
@@ -205,6 +209,13 @@ class Replica {
   // A majority was lost and the operator has accepted a recovery, whose block has not come yet.
   [[nodiscard]] bool follows_survivor() const;
   [[nodiscard]] bool waits_for_operator(const ledger::BlockFrame& frame);
+
+  // replica_exclusion.cpp: ignored voters and removed learners.
+  [[nodiscard]] bool accepts(NodeNumber from, const proto::PeerMessage& message) const;
+  [[nodiscard]] std::uint64_t removal_height(NodeNumber learner) const;  // 0: it was not removed
+  [[nodiscard]] std::uint64_t ledger_clock_ms() const;
+  void admit_removed_learners();
+  void keep_removal_checkpoints(const FinalCheckpoint& finalised);
 
   // replica_standing.cpp: whether this voter's word counts.
   [[nodiscard]] std::set<NodeNumber> voters() const;
@@ -308,6 +319,7 @@ class Replica {
   void drop_unproven();
   void take_envelopes_of(const proto::Blocks& message, NodeNumber from);
   [[nodiscard]] bool hears_no_leader() const;
+  [[nodiscard]] bool is_isolated() const;
   void pull_blocks();
 
   ledger::Genesis genesis_;
@@ -356,6 +368,7 @@ class Replica {
   ReplicaEffects effects_;
   std::pair<std::uint64_t, bool> connected_;  // for which revision, and whether with leavers
   std::uint64_t farewell_ends_ms_ = 0;
+  std::uint64_t admission_ends_ms_ = UINT64_MAX;  // of the next removed learner, by ledger_clock_ms()
   struct Proof {
     std::uint64_t height = 0;
     proto::BlockProof proof;

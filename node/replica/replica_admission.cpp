@@ -79,6 +79,8 @@ void Replica::submit(std::uint64_t token, const EnvelopePtr& envelope, Hurry hur
 
 // Faults that no block could cure. Rules are never judged here.
 std::optional<ledger::Error> Replica::judge_submission(const ledger::Envelope& envelope) const {
+  if (has_left())
+    return ledger::error(Code::E_UNAVAILABLE, "this node has left the chain; choose another node with --url");
   if (read_only_) return ledger::error(Code::E_DISK_FULL, "this node's free disk space is below the reserve");
   if (!verifying_.has_room())
     return ledger::error(Code::E_QUOTA, "too many envelopes are waiting for verification");

@@ -66,6 +66,7 @@ struct ReplicaEffects {
   std::optional<FinalCheckpoint> finalised;  // to be kept in meta/, soon
   std::vector<FinalCheckpoint> handovers;    // the same, for ever
   std::optional<std::vector<ledger::proto::Member>> connect;  // who may be connected from now on
+  std::vector<ledger::proto::Member> removed_learners;        // with `connect`: may dial, but get no snapshot
   std::optional<Standing::Kept> standing;                     // to be synced before the messages are sent
   std::optional<ledger::proto::RulesInForce> agreed_rules;    // to be kept in meta/
   std::vector<consensus::ReadOutcome> reads;                  // of ask_for_latest()

@@ -139,13 +139,21 @@ void Replica::remind_leader() {
 
 void Replica::on_block_request(NodeNumber from, const proto::BlockRequest& message) {
   if (message.from() == 0 || !peers_[from].may_be_served(now_ms_)) return;
-  const FinalCheckpoint covering = finality_.next_for(message.final_height());
+  FinalCheckpoint covering = finality_.next_for(message.final_height());
+  std::uint64_t last = log_.committed_height();
+  if (const std::uint64_t removal = removal_height(from); removal != 0) {
+    // Its key may have been stolen, so it cannot read the history either.
+    if (removal > kBlocksMax && message.from() <= removal - kBlocksMax) return;
+    last = std::min(last, removal);
+    const FinalCheckpoint& first = peers_[from].removal;
+    if (first.height != 0 && first.height < covering.height) covering = first;
+  }
   // A voter may lack envelopes of a block that is committed; nobody else can do anything with one that is not
   // final.
-  const std::uint64_t up_to =
-      is_voter(from) ? log_.committed_height() : std::min(log_.committed_height(), covering.height);
+  const std::uint64_t up_to = is_voter(from) ? last : std::min(last, covering.height);
   proto::PeerMessage reply;
-  reply.mutable_blocks()->set_committed(log_.committed_height());
+  reply.mutable_blocks()->set_committed(last);
+  if (!raft_) reply.mutable_blocks()->set_voter_silent_ms(pull_.voter_silent_ms(now_ms_));
   std::size_t bytes = 0;
   std::uint64_t height = message.from();
   for (; height <= up_to && bytes < kMessageBytesMax / 2 && height < message.from() + kBlocksMax; ++height) {
@@ -161,7 +169,8 @@ void Replica::on_block_request(NodeNumber from, const proto::BlockRequest& messa
   }
   std::size_t proof_cost = 0;
   const std::uint64_t newest = reply.blocks().blocks().empty() ? message.unproven() : height - 1;
-  if (const proto::BlockProof* proof = proof_for(std::min(newest, covering.height), covering, proof_cost))
+  if (const proto::BlockProof* proof =
+          proof_for(std::min({newest, last, covering.height}), covering, proof_cost))
     *reply.mutable_blocks()->mutable_proof() = *proof;
   peers_[from].served_bytes += proof_cost + send(from, reply);
   if (covering.height > message.final_height()) send_final_note(from, covering);

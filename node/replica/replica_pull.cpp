@@ -29,6 +29,12 @@ bool Replica::hears_no_leader() const {
   return raft_ && !raft_->is_leader() && pull_.has_lost_leader(now_ms_);
 }
 
+// Every peer answers a pull, also on an idle chain.
+bool Replica::is_isolated() const {
+  if (raft_ || has_left()) return false;
+  return peers_.next(0) == 0 || pull_.voter_silent_ms(now_ms_) >= BlockPull::kIsolatedMs;
+}
+
 void Replica::pull_blocks() {
   // It can begin to vote when nothing is being written.
   if (!raft_ && is_voter(options_.self) && learner_.is_writing()) return;
@@ -84,6 +90,7 @@ void Replica::drop_unproven() {
 
 void Replica::on_blocks(NodeNumber from, const proto::Blocks& message) {
   hear_whether_final(message);
+  pull_.heard_of_voter(from, message.voter_silent_ms());
   if (held_.any() || (raft_ && !hears_no_leader())) {
     take_envelopes_of(message, from);
     return;

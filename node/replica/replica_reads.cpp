@@ -28,7 +28,7 @@ NodeNumber Replica::newest_proposer() const {
 NodeNumber Replica::voter_for_reads() const {
   NodeNumber chosen = 0;
   for (const auto& [peer, view] : peers_) {
-    if (!view.up || view.messages < kRelayedReadsVersion || !members_->votes(peer)) continue;
+    if (!peers_.is_up(peer) || view.messages < kRelayedReadsVersion || !members_->votes(peer)) continue;
     if (chosen == 0 || peer == newest_proposer()) chosen = peer;
   }
   return chosen;

@@ -76,7 +76,7 @@ void Replica::judge_standing() {
   const std::set<NodeNumber> all = voters();
   // A majority may have confirmed what this node remembers; another voter may know better.
   const bool some_are_silent = std::ranges::any_of(peers_, [this](const auto& peer) {
-    return peer.second.up && is_voter(peer.first) && !standing_.has_answered(peer.first);
+    return peers_.is_up(peer.first) && is_voter(peer.first) && !standing_.has_answered(peer.first);
   });
   standing_.settle(is_confirmed(), all.size() == 1, some_are_silent, now_ms_);
   const bool counts = standing_.word_counts();

@@ -16,11 +16,18 @@ bool Replica::is_far_behind() const {
   return log_.executed_size() + kEntries < finality_.known_final_size();
 }
 
+bool Replica::has_left() const {
+  return std::ranges::count(members_->peers(), options_.self, &MemberLog::Peer::node) == 0 &&
+         members_->member(options_.self) != nullptr && !members_->handover_after(finality_.newest().height);
+}
+
 bool Replica::is_pending(const Digest& envelope_id) const {
   return pool_.holds_intent(envelope_id) || log_.height_of(envelope_id) != 0;
 }
 
 std::string Replica::waits_for(const Digest& envelope_id) const {
+  if (has_left()) return "another node: this node has left the chain";
+  if (is_isolated()) return "contact with a voter";
   if (!is_pending(envelope_id)) return finality_.waiting_for();
   if (raft_ && leader() == 0) return fmt::format("a leader: {}", raft_->why_not_leader().text);
   const std::uint64_t height = log_.height_of(envelope_id);
@@ -38,7 +45,7 @@ NodeStatus Replica::status() const {
   if (members_->member(options_.self) == nullptr) {
     status.role = "guest";
   } else if (std::ranges::none_of(members_->peers(), is_self)) {
-    status.role = members_->handover_after(finality_.newest().height) ? "leaving" : "left";
+    status.role = has_left() ? "left" : "leaving";
   }
   // A learner hears no leader: it names the proposer of the newest block that it holds.
   status.leader = raft_ ? leader() : newest_proposer();
@@ -53,6 +60,7 @@ NodeStatus Replica::status() const {
   }
   status.committed_height = log_.committed_height();
   status.executed_height = log_.executed_height();
+  status.is_isolated = is_isolated();
   status.is_far_behind = is_far_behind();
   status.ledger_time_ms = log_.executed_time_ms();
   status.pool_envelopes = pool_.size();
@@ -67,13 +75,15 @@ NodeStatus Replica::status() const {
   if (finality_.newest().height < log_.executed_height()) status.why_not_final = finality_.waiting_for();
   for (const auto& [node, voter] : members_->peers()) {
     // The transport pings a silent channel and closes a dead one, so an open channel is a peer that is up.
-    const bool up = node == options_.self || peers_.is_up(node);
+    const PeerView* view = peers_.find(node);
+    const bool up = node == options_.self || (view != nullptr && view->up);
     (voter ? status.voters : status.learners) += 1;
     if (up) (voter ? status.voters_up : status.learners_up) += 1;
     NodeStatus::Peer peer;
     peer.node_id = node;
     peer.role = voter ? "voter" : "learner";
     peer.up = up;
+    peer.is_ignored = voter && peers_.is_ignored(node);
     peer.cosigned_height = finality_.newest_cosigned_height(node);
     peer.rules = rules_known_by(node);
     peer.has_forgotten = standing_.has_forgotten(node);
@@ -82,7 +92,7 @@ NodeStatus Replica::status() const {
       peer.messages = kPeerMessagesVersion;
       peer.condition = condition();
       peer.clock_ahead_ms = 0;
-    } else if (const PeerView* view = peers_.find(node)) {
+    } else if (view != nullptr) {
       peer.program = view->program;
       peer.messages = view->messages;
       peer.failures = view->score.failures();

@@ -31,7 +31,7 @@ class ReloadedCertificate : public ::testing::Test {
                                if (is_good_) return {};
                                return ledger::error(ledger::Code::E_CONFIG, "the key does not fit");
                              },
-                             [](const auto&) {}};
+                             [](const auto&) {}, [](const auto&) {}};
 };
 
 TEST_F(ReloadedCertificate, is_found_without_a_word_and_taken_once) {

@@ -300,6 +300,8 @@ void SimNode::carry_out(node::ReplicaEffects effects) {
   if (effects.connect) {
     known_.clear();
     for (const auto& member : *effects.connect) known_.insert(static_cast<NodeNumber>(member.node_id()));
+    for (const auto& learner : effects.removed_learners)
+      known_.insert(static_cast<NodeNumber>(learner.node_id()));
     world_.saw_members();
   }
   for (const node::Admission& admission : effects.admissions) {
